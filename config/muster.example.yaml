@@ -117,7 +117,7 @@ driver:
 #   node: rabbit@n1                 # as rabbitmqctl prints it; unset: `node.broker`, or rabbit@ and this host's short name
 #   cookie: /srv/rabbitmq/.erlang.cookie                # if it is not /var/lib/rabbitmq/.erlang.cookie
 # nats:
-#   users: /etc/muster/nats-users   # the users to log in as: config/nats/README.md
+#   users: /etc/muster/nats-users   # the users to log in as: config/manual/nats.md
 # watch:
 #   expire_after: 30s               # how long a report of the broker is valid
 #   bookmark_interval: 5s           # the broker gets a message at least this often

@@ -24,4 +24,4 @@ api:
 driver:
   kind: nats
   nats:
-    users: /etc/muster/nats-users   # the users that the agent logs in as: see README.md
+    users: /etc/muster/nats-users   # the users that the agent logs in as: see config/manual/nats.md

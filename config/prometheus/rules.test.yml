@@ -44,28 +44,28 @@ tests:
           - exp_labels: {severity: warning, job: muster, cluster: c, member: n1, instance: a}
             exp_annotations:
               summary: The agent n1 of c is a live member, but Prometheus gets no metrics from it
-              runbook: "config/prometheus/README.md#musteragentdown"
+              runbook: "config/manual/monitoring.md#musteragentdown"
       - eval_time: 20m
         alertname: MusterAgentNotReady
         exp_alerts:
           - exp_labels: {severity: warning, cluster: c, member: n2, instance: b}
             exp_annotations:
               summary: The agent n2 of c runs, but is not ready
-              runbook: "config/prometheus/README.md#musteragentnotready"
+              runbook: "config/manual/monitoring.md#musteragentnotready"
       - eval_time: 20m
         alertname: MusterAgentStarved
         exp_alerts:
           - exp_labels: {severity: warning, cluster: c, member: n3}
             exp_annotations:
               summary: The timers of the agent n3 of c fire 991ms late
-              runbook: "config/prometheus/README.md#musteragentstarved"
+              runbook: "config/manual/monitoring.md#musteragentstarved"
       - eval_time: 20m
         alertname: MusterWarning
         exp_alerts:
           - exp_labels: {severity: warning, cluster: c, member: n2, rule: unknown-key}
             exp_annotations:
               summary: The agent n2 of c warns of unknown-key
-              runbook: "config/prometheus/README.md#musterwarning"
+              runbook: "config/manual/monitoring.md#musterwarning"
 
   - name: Members
     interval: 1m
@@ -81,14 +81,14 @@ tests:
           - exp_labels: {severity: warning, cluster: c}
             exp_annotations:
               summary: "Dead members of c: 1"
-              runbook: "config/prometheus/README.md#mustermemberdead"
+              runbook: "config/manual/monitoring.md#mustermemberdead"
       - eval_time: 100m
         alertname: MusterMemberFlapping
         exp_alerts:
           - exp_labels: {severity: warning, cluster: c}
             exp_annotations:
               summary: Members of c were declared dead and came back 60 times within an hour
-              runbook: "config/prometheus/README.md#mustermemberflapping"
+              runbook: "config/manual/monitoring.md#mustermemberflapping"
 
   - name: Partitions and plans
     interval: 1m
@@ -107,7 +107,7 @@ tests:
           - exp_labels: {severity: critical, cluster: c, member: n1, instance: a}
             exp_annotations:
               summary: "Partitions of c without a leader or a majority: 3"
-              runbook: "config/prometheus/README.md#musterpartitionstakenowrites"
+              runbook: "config/manual/monitoring.md#musterpartitionstakenowrites"
       - {eval_time: 29m, alertname: MusterPartitionsUnderReplicated, exp_alerts: []}
       - eval_time: 31m
         alertname: MusterPartitionsUnderReplicated
@@ -115,28 +115,28 @@ tests:
           - exp_labels: {severity: warning, cluster: c, member: n1, instance: a}
             exp_annotations:
               summary: "Partitions of c with too few replicas in sync: 7"
-              runbook: "config/prometheus/README.md#musterpartitionsunderreplicated"
+              runbook: "config/manual/monitoring.md#musterpartitionsunderreplicated"
       - eval_time: 11m
         alertname: MusterPlansStalled
         exp_alerts:
           - exp_labels: {severity: warning, cluster: c, member: n1, instance: a, state: stalled}
             exp_annotations:
               summary: "All moves in c are held: 'muster plan show' has the reason"
-              runbook: "config/prometheus/README.md#musterplansstalled"
+              runbook: "config/manual/monitoring.md#musterplansstalled"
       - eval_time: 13h
         alertname: MusterPlansPaused
         exp_alerts:
           - exp_labels: {severity: warning, cluster: c}
             exp_annotations:
               summary: Plans of c have been paused for 12 hours
-              runbook: "config/prometheus/README.md#musterplanspaused"
+              runbook: "config/manual/monitoring.md#musterplanspaused"
       - eval_time: 2h
         alertname: MusterMovesFail
         exp_alerts:
           - exp_labels: {severity: warning, cluster: c}
             exp_annotations:
               summary: "Moves in c that failed within an hour: 60"
-              runbook: "config/prometheus/README.md#mustermovesfail"
+              runbook: "config/manual/monitoring.md#mustermovesfail"
 
   - name: A plan was rolled back, and then no member coordinates
     interval: 1m
@@ -157,18 +157,18 @@ tests:
           - exp_labels: {severity: warning, cluster: c}
             exp_annotations:
               summary: Plans of c have been paused for 12 hours
-              runbook: "config/prometheus/README.md#musterplanspaused"
+              runbook: "config/manual/monitoring.md#musterplanspaused"
           - exp_labels: {severity: warning, cluster: old}
             exp_annotations:
               summary: Plans of old have been paused for 12 hours
-              runbook: "config/prometheus/README.md#musterplanspaused"
+              runbook: "config/manual/monitoring.md#musterplanspaused"
       - eval_time: 14h
         alertname: MusterNobodyCoordinates
         exp_alerts:
           - exp_labels: {severity: critical, cluster: c}
             exp_annotations:
               summary: "c has no coordinator: lost replicas are not replaced"
-              runbook: "config/prometheus/README.md#musternobodycoordinates"
+              runbook: "config/manual/monitoring.md#musternobodycoordinates"
 
   - name: One cluster has lost its coordinator, and another is configured without one
     interval: 1m
@@ -186,4 +186,4 @@ tests:
           - exp_labels: {severity: critical, cluster: c}
             exp_annotations:
               summary: "c has no coordinator: lost replicas are not replaced"
-              runbook: "config/prometheus/README.md#musternobodycoordinates"
+              runbook: "config/manual/monitoring.md#musternobodycoordinates"

@@ -45,7 +45,7 @@ struct LocalBroker: Hashable {
         settings: [
             Setting(
                 path: "driver.nats.users", text: "/etc/muster/nats-users",
-                comment: "the NATS users that the agent logs in as; see config/nats/README.md")
+                comment: "the NATS users that the agent logs in as; see config/manual/nats.md")
         ])
 
     // MARK: - RabbitMQ
