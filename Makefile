@@ -37,7 +37,7 @@ setup:
 		echo "installing $$missing" && $(SUDO) apt-get update -q && \
 		DEBIAN_FRONTEND=noninteractive $(SUDO) apt-get install -q -y --no-install-recommends $$missing; \
 	fi
-	$(if $(BROKER),@SUDO="$(SUDO)" config/demo/install $(BROKER))
+	$(if $(BROKER),@SUDO="$(SUDO)" Sources/Adapters/demo/install $(BROKER))
 
 # The program for installation.
 build: setup
@@ -45,26 +45,26 @@ build: setup
 
 # The files that users install: a Debian package, an archive and the program itself, in .build/dist.
 dist: build
-	@config/dist/build .build/release/muster
+	@Sources/Packaging/build .build/release/muster
 
 # The agent's image, as an archive in .build/dist. Needs Docker or buildah, but no registry.
 image: dist
-	@config/dist/image
+	@Sources/Packaging/image
 
 demo: setup
 	$(SWIFT) build $(BUILD_OPTIONS) --product muster
-	@$(if $(BROKER),/usr/bin/python3 -B config/demo $(BROKER) --muster .build/debug/muster,.build/debug/muster demo) $(if $(JSON),--json)
+	@$(if $(BROKER),/usr/bin/python3 -B Sources/Adapters/demo $(BROKER) --muster .build/debug/muster,.build/debug/muster demo) $(if $(JSON),--json)
 
 ifdef ONLY
 # One module's tests, built like the demonstration. They run slower, but only changed files are compiled.
 test: setup
 	$(if $(filter $(ONLY),SimulatorTests SystemTests),$(SWIFT) build $(BUILD_OPTIONS) --product muster)
 	MUSTER_TESTS=$(ONLY) $(SWIFT) build $(BUILD_OPTIONS) --product musterPackageTests
-	@Tests/run .build/debug '^$(ONLY)\.'
+	@Tests/Tools/run .build/debug '^$(ONLY)\.'
 else
 test: setup
 	$(TESTED) --build-tests
-	@Tests/run .build/tested/debug
+	@Tests/Tools/run .build/tested/debug
 endif
 
 bench: build
@@ -74,67 +74,67 @@ bench: build
 # Checks that the optimised program computes the same results as the tested one.
 check-release: build
 	$(TESTED) --product muster
-	@for scenario in fault-swarm sealed-replay orders-amid-faults; do \
-		.build/tested/debug/muster sim verify Simulations/$$scenario.yaml --seed 7 --hashes .build/$$scenario.hashes && \
-		.build/release/muster sim verify Simulations/$$scenario.yaml --seed 7 --compare .build/$$scenario.hashes || exit 1; \
+	@for scenario in fault-swarm security/sealed-replay operations/orders-amid-faults; do \
+		.build/tested/debug/muster sim verify Simulations/$$scenario.yaml --seed 7 --hashes .build/release.hashes && \
+		.build/release/muster sim verify Simulations/$$scenario.yaml --seed 7 --compare .build/release.hashes || exit 1; \
 	done
 
 # Checks a separate package that gets Muster by a git URL.
 check-package: setup
-	@SWIFT="$(SWIFT)" Tests/check-package
+	@SWIFT="$(SWIFT)" Tests/Integration/check-package
 
 # Checks the result of `make dist` in a minimal Debian without Swift. Needs root, systemd, lintian and debootstrap.
 check-dist: dist
-	@$(SUDO) Tests/check-dist
+	@$(SUDO) Tests/Integration/check-dist
 
 # Checks the result of `make image` without a container engine. Needs root.
 check-image: image
-	@$(SUDO) Tests/check-image
+	@$(SUDO) Tests/Integration/check-image
 
 # Runs the manifests and the image on a real Kubernetes with three hosts, for about six minutes. VERSION=1.29 selects another version than
 # the newest. Then checks every manifest against the schemas of all versions. Needs root, Debian, micromamba and PyPI.
 check-kubernetes: image
 	$(TESTED) --product muster
-	@$(SUDO) /usr/bin/python3 -B Tests/Kubernetes .build/dist/muster-*-image.tar $(VERSION)
-	@PATH="$$PATH:$$(echo $$PWD/.build/kubernetes-*/bin | tr ' ' :)" Tests/check-kubernetes .build/tested/debug/muster
+	@$(SUDO) /usr/bin/python3 -B Tests/Integration/Kubernetes .build/dist/muster-*-image.tar $(VERSION)
+	@PATH="$$PATH:$$(echo $$PWD/.build/kubernetes-*/bin | tr ' ' :)" Tests/Integration/check-kubernetes .build/tested/debug/muster
 
 # Runs Prometheus beside three agents, and checks the metrics, the rules and the dashboard.
 check-prometheus: setup
 	$(TESTED) --product muster
-	@Tests/check-prometheus .build/tested/debug/muster
+	@Tests/Integration/check-prometheus .build/tested/debug/muster
 
 # Checks the agent's status page and the page of a simulated run in a headless Chromium. Needs Debian's chromium.
 check-page: setup
 	$(TESTED) --product muster
-	@Tests/check-replay .build/tested/debug/muster
-	@Tests/check-page .build/tested/debug/muster
+	@Tests/Integration/check-replay .build/tested/debug/muster
+	@Tests/Integration/check-page .build/tested/debug/muster
 
 # Checks the agent's answers against its OpenAPI description. Needs PyPI.
 check-api: setup
 	$(TESTED) --product muster
-	@Tests/check-api .build/tested/debug/muster
+	@Tests/Integration/check-api .build/tested/debug/muster
 
 # Runs the adapter and the short demonstration with the system's RabbitMQ, 4.0 and 4.2. VERSION=system, 4.0 or 4.2 selects one. 4.0 needs
 # root and debootstrap, 4.2 needs micromamba.
 check-rabbitmq: setup
-	@SUDO="$(SUDO)" config/demo/install rabbitmq
+	@SUDO="$(SUDO)" Sources/Adapters/demo/install rabbitmq
 	$(TESTED) --product muster
-	@Tests/check-rabbitmq .build/tested/debug/muster $(VERSION)
+	@Tests/Integration/check-rabbitmq .build/tested/debug/muster $(VERSION)
 
 # Runs Kafka's adapter beside a cluster that is only a file. With KAFKA_HOME also runs the short demonstration with that Kafka.
 check-kafka:
-	@SUDO="$(SUDO)" config/demo/install kafka
+	@SUDO="$(SUDO)" Sources/Adapters/demo/install kafka
 	$(if $(KAFKA_HOME),$(TESTED) --product muster)
-	@Tests/check-kafka .build/tested/debug/muster
+	@Tests/Integration/check-kafka .build/tested/debug/muster
 
 # Runs the adapter and the short demonstration with nats-server 2.9, 2.10 and the newest version that Debian has. VERSION=2.9, 2.10 or
 # newest selects one.
 check-nats: setup
 	$(TESTED) --product muster
-	@Tests/check-nats .build/tested/debug/muster $(VERSION)
+	@Tests/Integration/check-nats .build/tested/debug/muster $(VERSION)
 
 soak: build
-	@Tests/soak $(FIRST) $$(($(FIRST) + $(SEEDS)))
+	@Tests/Tools/soak $(FIRST) $$(($(FIRST) + $(SEEDS)))
 
 # Switches on the seeded bugs one by one, and prints which scenario finds each, after how many seeds.
 mutants: setup
@@ -149,8 +149,8 @@ fuzz-corpus: setup
 
 lint:
 	$(SWIFT) format lint --strict --parallel --recursive $(FORMATTED)
-	@Tests/describe-api --check
-	@Tests/check-links
+	@Tests/Tools/describe-api --check
+	@Tests/Tools/check-links
 
 format:
 	$(SWIFT) format --in-place --parallel --recursive $(FORMATTED)
@@ -159,7 +159,7 @@ format:
 docs: setup
 	$(SWIFT) package dump-symbol-graph --skip-synthesized-members
 	@rm -rf .build/docc docs
-	@Tests/check-links --docc .build/docc
+	@Tests/Tools/check-links --docc .build/docc
 	@for module in $(DOCUMENTED); do \
 		mkdir -p .build/docc/$$module.docc && \
 		cp .build/*/symbolgraph/$$module.symbols.json .build/docc/$$module.docc && \

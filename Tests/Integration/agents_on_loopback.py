@@ -9,7 +9,7 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import TypeVar
 
-sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "config/demo"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "Sources/Adapters/demo"))
 
 from children import Child, Failure, free_ports, plain_environment, stop  # noqa: E402
 

@@ -12,8 +12,8 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-ROOT = Path(__file__).resolve().parent.parent
-sys.path[:0] = [str(ROOT / "config/demo"), str(ROOT / "config/nats")]
+ROOT = Path(__file__).resolve().parents[2]
+sys.path[:0] = [str(ROOT / "Sources/Adapters/demo"), str(ROOT / "Sources/Adapters/nats")]
 
 from broker import Broker  # noqa: E402
 from children import Failure, stop  # noqa: E402
@@ -106,7 +106,7 @@ def main(check: type[Check], versions: Mapping[str, Install]) -> int:
                     nodes.run()
                 finally:
                     nodes.stop()
-            demonstration = [sys.executable, "-B", ROOT / "config/demo", broker, "--muster", program, "--short"]
+            demonstration = [sys.executable, "-B", ROOT / "Sources/Adapters/demo", broker, "--muster", program, "--short"]
             if subprocess.run(demonstration).returncode != 0:
                 raise Failure("the demonstration failed")
         except (Failure, subprocess.SubprocessError) as error:

@@ -70,7 +70,8 @@ struct MusterMutants {
         private static let largestCluster = 64
 
         private static func load(_ directory: String) throws -> [Scenario] {
-            let files = try FileManager.default.contentsOfDirectory(atPath: directory).sorted()
+            let files = try FileManager.default.subpathsOfDirectory(atPath: directory)
+                .sorted { URL(filePath: $0).lastPathComponent < URL(filePath: $1).lastPathComponent }
             return try files.filter { $0.hasSuffix(".yaml") }.map { file in
                 let path = "\(directory)/\(file)"
                 return try Scenario(parsing: String(contentsOfFile: path, encoding: .utf8), file: path)

@@ -8,8 +8,10 @@ enum ScenarioLibrary {
     static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .appendingPathComponent("../../Simulations").standardized
 
-    static let names = ((try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? [])
-        .filter { $0.hasSuffix(".yaml") }.map { String($0.dropLast(5)) }.sorted()
+    private static let files = ((try? FileManager.default.subpathsOfDirectory(atPath: folder.path)) ?? [])
+        .filter { $0.hasSuffix(".yaml") }.map { folder.appendingPathComponent($0) }
+
+    static let names = files.map { $0.deletingPathExtension().lastPathComponent }.sorted()
 
     /// The files that take five seconds or more without optimisation, two thirds of the total time. `.ci/run` runs ten
     /// seeds of these and of all others.
@@ -25,8 +27,12 @@ enum ScenarioLibrary {
 
     static let small = names.filter { !large.contains($0) }
 
+    static func file(of name: String) throws -> URL {
+        try #require(files.first { $0.lastPathComponent == name + ".yaml" })
+    }
+
     static func text(of name: String) throws -> String {
-        try String(contentsOf: folder.appendingPathComponent(name + ".yaml"), encoding: .utf8)
+        try String(contentsOf: file(of: name), encoding: .utf8)
     }
 
     static func scenario(_ name: String) throws -> Scenario {
@@ -37,6 +43,11 @@ enum ScenarioLibrary {
 @Suite struct ScenarioLibraryTests {
     @Test func theFilesAreFound() {
         #expect(ScenarioLibrary.names.count > 100 && ScenarioLibrary.large.isSubset(of: ScenarioLibrary.names))
+    }
+
+    /// Commands find a scenario by its name, in whichever folder it is.
+    @Test func noTwoFilesHaveOneName() {
+        #expect(Set(ScenarioLibrary.names).count == ScenarioLibrary.names.count)
     }
 
     @Test(arguments: ScenarioLibrary.small)

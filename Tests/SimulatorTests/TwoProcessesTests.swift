@@ -13,10 +13,7 @@ import Testing
     private func hash(_ name: String, seed: UInt64) throws -> String {
         let process = Process()
         process.executableURL = executable
-        process.arguments = [
-            "sim", "run", ScenarioLibrary.folder.appendingPathComponent(name + ".yaml").path, "--seed", "\(seed)",
-            "--json",
-        ]
+        process.arguments = ["sim", "run", try ScenarioLibrary.file(of: name).path, "--seed", "\(seed)", "--json"]
         var environment = ProcessInfo.processInfo.environment
         environment["SWIFT_DETERMINISTIC_HASHING"] = nil
         process.environment = environment

@@ -23,7 +23,7 @@ extension SystemTests {
     }
 }
 
-/// A broker that `config/demo` supports.
+/// A broker that `Sources/Adapters/demo` supports.
 private enum ForeignBroker: String, CaseIterable {
     case rabbitmq
     case nats
@@ -38,7 +38,8 @@ private enum ForeignBroker: String, CaseIterable {
         var lower_bound: Int
     }
 
-    static let demo = "/" + #filePath.split(separator: "/").dropLast(3).joined(separator: "/") + "/config/demo"
+    static let demo =
+        "/" + #filePath.split(separator: "/").dropLast(3).joined(separator: "/") + "/Sources/Adapters/demo"
 
     /// The brokers that `make setup BROKER=…` has installed, or that are in `PATH`.
     static let installed = allCases.filter { broker in

@@ -6,7 +6,7 @@ from pathlib import Path
 from children import Child, plain_environment
 
 Key = tuple[str, str]
-CONFIG = Path(__file__).resolve().parent.parent
+ADAPTERS = Path(__file__).resolve().parent.parent
 
 
 class Publisher(ABC):

@@ -11,7 +11,7 @@ from pathlib import Path
 from confluent_kafka import Consumer, KafkaError, KafkaException, Message, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
 
-from broker import CONFIG, Broker, Key, Publisher
+from broker import ADAPTERS, Broker, Key, Publisher
 from children import Child, Failure, free_ports, wait_for_port
 
 CONTROLLER = "controller"
@@ -34,7 +34,7 @@ class Kafka(Broker):
             raise Failure(f"{self.home} has no Kafka: set KAFKA_HOME to its folder, the one with bin and libs")
         if not shutil.which("javac"):
             raise Failure("javac is not in PATH")
-        subprocess.run([CONFIG / "kafka/build", directory / "adapter"], check=True)
+        subprocess.run([ADAPTERS / "kafka/build", directory / "adapter"], check=True)
         self.environment["MUSTER_ADAPTERS"] = str(directory / "adapter")
         nodes = [*names, CONTROLLER]
         self.ports = dict(zip(nodes, free_ports(socket.SOCK_STREAM, len(nodes))))

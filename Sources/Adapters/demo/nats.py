@@ -8,10 +8,10 @@ import time
 from collections.abc import Iterator
 from pathlib import Path
 
-from broker import CONFIG, Broker, Key, Publisher
+from broker import ADAPTERS, Broker, Key, Publisher
 from children import Child, Failure, free_ports, wait_for_port
 
-sys.path.append(str(CONFIG / "nats"))
+sys.path.append(str(ADAPTERS / "nats"))
 from adapter import Message, Server  # noqa: E402  the program speaks NATS's protocol already
 
 
@@ -75,7 +75,7 @@ system_account: SYS
         raise Failure(f"JetStream on {name} finds no leader")
 
     def adapter(self, name: str) -> list[str]:
-        return ["/usr/bin/python3", "-B", str(CONFIG / "nats" / "adapter.py"), str(self.directory / f"{name}.users")]
+        return ["/usr/bin/python3", "-B", str(ADAPTERS / "nats" / "adapter.py"), str(self.directory / f"{name}.users")]
 
     def connect(self, account: str, first: int = 0) -> Server:
         """A connection to the first server that answers, from some server on."""

@@ -11,7 +11,7 @@ from pathlib import Path
 import pika
 from pika.adapters.blocking_connection import BlockingChannel
 
-from broker import CONFIG, Broker, Key, Publisher
+from broker import ADAPTERS, Broker, Key, Publisher
 from children import Child, Failure, free_ports, wait_for_port
 
 USER = "demo"
@@ -87,7 +87,7 @@ load_definitions = {self.directory}/definitions.json
         wait_for_port(self.children[name], self.ports[name], f"RabbitMQ on {name}", 120)
 
     def adapter(self, name: str) -> list[str]:
-        return [str(self.escript), str(CONFIG / "rabbitmq" / "adapter.escript"), f"{name}@localhost", str(self.cookie)]
+        return [str(self.escript), str(ADAPTERS / "rabbitmq" / "adapter.escript"), f"{name}@localhost", str(self.cookie)]
 
     def connect(self, host: str, first: int = 0) -> BlockingChannel:
         """A channel to the first node that answers, from some node on."""

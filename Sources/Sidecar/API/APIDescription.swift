@@ -1,6 +1,6 @@
 import Foundation
 
-/// The OpenAPI description of the API. `Tests/describe-api` writes the file, with the types' documentation from
+/// The OpenAPI description of the API. `Tests/Tools/describe-api` writes the file, with the types' documentation from
 /// `MusterAPI`.
 enum APIDescription {
     static let document = String(decoding: PackageResources.openapi_json, as: UTF8.self)

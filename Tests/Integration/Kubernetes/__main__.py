@@ -1,4 +1,4 @@
-"""usage: Tests/Kubernetes IMAGE [VERSION]
+"""usage: Tests/Integration/Kubernetes IMAGE [VERSION]
 
 Runs the manifests and the agent's IMAGE, an archive of `make image`, on a real Kubernetes of three hosts on this machine. Pods are deleted,
 updated, drained and lost; meanwhile it is measured how long partitions are without a leader. Needs root, Debian and micromamba. Nothing
@@ -20,7 +20,7 @@ import machine
 from cluster import Cluster, until
 from monitor import Monitor
 
-ROOT: Path = Path(__file__).resolve().parent.parent.parent
+ROOT: Path = Path(__file__).resolve().parents[3]
 BUILD: Path = ROOT / ".build"
 NEWEST: str = "1.34"
 FOLDER: Path = BUILD / "kubernetes-run"

@@ -34,7 +34,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
- * A cluster that is no more than a file, which Tests/check-kafka writes, too. It decides as Kafka's controller does, but copies nothing:
+ * A cluster that is no more than a file, which Tests/Integration/check-kafka writes, too. It decides as Kafka's controller does, but copies nothing:
  * the test says when a replica has everything.
  *
  * <p>The first line has the brokers that are there, the controller's state and how often it was asked for something. Each further one is
