@@ -171,8 +171,8 @@ let package = Package(
             ]),
         test("InputDiagnosticsTests", ["InputDiagnostics"]),
         test("PurityTests", []),
-        // Programs written against the first release, with a user's settings. Never change them. If a change breaks one
-        // of them, restore the interface that it uses.
+        // Programs written against 0.1.0, with a user's settings. Never change them. If a change breaks one of them,
+        // restore the interface that it uses.
         .testTarget(
             name: "ReleasedAPITests",
             dependencies: [
@@ -180,7 +180,7 @@ let package = Package(
                 lifecycle,
             ],
             swiftSettings: [.swiftLanguageMode(.v6)]),
-        // The files, packets, input and answers of the first release.
+        // The files, packets, input and answers of earlier releases.
         .testTarget(
             name: "CompatibilityTests",
             dependencies: [

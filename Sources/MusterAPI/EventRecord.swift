@@ -64,7 +64,7 @@ public struct EventRecord: Hashable, Codable, Sendable {
     public var change: Change?
     /// The member after the change; only in a change.
     public var member: Member?
-    /// When the agent wrote the line, in UTC: `2026-01-31T12:00:00.000Z`. Nil from an agent of the first release.
+    /// When the agent wrote the line, in UTC: `2026-01-31T12:00:00.000Z`. Nil from an agent of 0.1.0 (protocol 1).
     public var time: String?
 
     /// Creates a snapshot.

@@ -43,11 +43,12 @@ public struct MemberRecord: Hashable, Codable, Sendable {
     public var leaders: Int
     /// For how many seconds it has been in its state, as the asked agent sees it.
     public var stateSeconds: Double
-    /// Its version of the cluster's protocol; nil if not known yet, or if the asked agent is of the first release.
+    /// Its version of the cluster's protocol; nil if not known yet, or if the asked agent is of 0.1.0 (protocol 1).
     public var protocolVersion: Int?
-    /// Its release; nil if not known yet, or if it is the first release.
+    /// Its release; nil if not known yet, or if it is 0.1.0 (protocol 1).
     public var version: String?
-    /// The fingerprints of its keys, that of the key in use first; nil if not known yet, or if it runs the first release.
+    /// The fingerprints of its keys, that of the key in use first; nil if not known yet, or if it runs
+    /// 0.1.0 (protocol 1).
     public var keys: [String]?
 
     /// Creates a record.

@@ -18,8 +18,7 @@ extension ConfigurationDocument {
         return try topics(list, file: file)
     }
 
-    /// A warning about the first number in quotes in such a file. It is valid, but agents of the first releases refuse
-    /// it.
+    /// A warning about the first number in quotes in such a file. It is valid, but agents of 0.1.0 refuse it.
     static func quotedNumber(parsing text: String, file: String) -> String? {
         guard let root = try? compose(text, file: file, expected: ""), let topics = root.mapping?["topics"]?.sequence
         else { return nil }

@@ -78,7 +78,7 @@ import Testing
         let bytes = Entries.page(reports).encoded()
         var reader = PacketReader(bytes.span.bytes)
         #expect(try ReplicaPage.read(from: &reader) == reports)
-        // Nodes of the first release read only a flag of 0 or 1.
+        // Nodes of 0.1.0 (protocol 1) read only a flag of 0 or 1.
         #expect(Entries.page(reports.map { $0.readable(inVersion: 1) }).encoded().count < bytes.count)
         // The same goes for the reports of brokers whose groups do not vote.
         (reports[0].voting, reports[0].preferredLeader) = (.none, .fixture(2))

@@ -95,7 +95,7 @@ import Testing
         #expect(remaining == [Self.topic])
     }
 
-    /// Checkpoints of the first release have a directive in every record, even in one about a topic.
+    /// Checkpoints of 0.1.0 (protocol 3) have a directive in every record, even in one about a topic.
     @Test func aRecordIsWrittenAsTheFirstReleaseDid() throws {
         for record in DirectiveEntry.all + [
             DirectiveEntry(.topic(Self.topic), stamp: 7, author: .fixture(1), elapsed: 5, asOf: at(1))

@@ -14,7 +14,7 @@ import Testing
         #expect(entry.value.count <= StateEntry.largestValue)
     }
 
-    /// The first release reads everything after the capacity as labels, so the version is encoded as one.
+    /// Release 0.1.0 (protocol 1) reads everything after the capacity as labels, so the version is encoded as one.
     @Test func theProtocolVersionIsALabelToTheFirstRelease() throws {
         var attributes = NodeAttributes(domain: ["r1"], tags: [.init(key: "disk", value: "ssd")])
         #expect(attributes.protocolVersion == nil)
@@ -67,12 +67,12 @@ import Testing
             let read = try PlannedMove(from: &reader)
             #expect(read.move.cause == cause && read.ordinal == ordinal)
         }
-        // The first release uses the order of these numbers.
+        // Release 0.1.0 (protocol 1) uses the order of these numbers.
         #expect(PublishedPlace(7, .rollback).rawValue < PublishedPlace(8, .loss).rawValue)
         #expect(PublishedPlace(9_999, cause).rawValue <= Int(Int32.max))
     }
 
-    /// The first release published causes only in words.
+    /// Release 0.1.0 (protocol 1) published causes only in words.
     @Test(arguments: [
         (Move.Cause.rollback, Move.Class.leader, "rollback"), (.unfinished, .balance, "unfinished"),
         (.succession, .drain, "replacement"), (.balance, .balance, "over-ideal"), (.loss, .recover, "replica-missing"),
@@ -104,7 +104,7 @@ import Testing
         #expect(read.refusal?.hasPrefix("no é") == true && report.readable(inVersion: 1).refusal == nil)
     }
 
-    /// A step's goal is encoded at its end. Without the goal, the encoding is the one that the first releases read.
+    /// A step's goal is encoded at its end. Without the goal, the encoding is the one that 0.1.0 reads.
     @Test func stepsSayWhereTheyLead() throws {
         var step = ReplicaStep(
             partition: PartitionID(topic: "orders", index: 3), epoch: 7, generation: 9,

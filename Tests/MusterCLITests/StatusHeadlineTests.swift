@@ -207,7 +207,7 @@ import Testing
             line { $0.broker = broker(.expired, true) }.hasPrefix(
                 "not healthy: the broker's adapter has not reported for 40s: the command ended"))
         #expect(line { $0.broker = broker(.reporting, false) }.hasPrefix("healthy: "))
-        // A problem that is over has no rows. An agent of the first release does not say whether it is over.
+        // A problem that is over has no rows. An agent of 0.1.0 (protocol 1) does not say whether it is over.
         #expect(BrokerRows.rows(broker(.reporting, false)).count == 1)
         #expect(BrokerRows.rows(broker(.reporting, nil)).count == 3)
     }

@@ -19,7 +19,7 @@ import Testing
         #expect(settings.cluster.maximumMoves == 7)
     }
 
-    /// Agents of the first releases refuse such a number, so `muster topics set` warns and names its place.
+    /// Agents of 0.1.0 refuse such a number, so `muster topics set` warns and names its place.
     @Test func aNumberInQuotesIsNamed() {
         let text = "topics:\n  - {name: a, partitions: 6, replication_factor: \"2\"}\n"
         let note = AgentSettings.quotedNumber(inTopics: text, file: "t.yaml")

@@ -10,7 +10,7 @@ extension Coordinator {
     ///
     /// - Parameters:
     ///   - force: whether to publish everything, changed or not.
-    ///   - tellsGoals: whether every member can read the goal of a step. The first releases cannot.
+    ///   - tellsGoals: whether every member can read the goal of a step. Members of 0.1.0 cannot.
     ///   - floor: versions below this are from an earlier tenure.
     mutating func takePages(force: Bool, tellsGoals: Bool, floor: UInt64, at now: Instant) -> [Page] {
         var pages: [Page] = []

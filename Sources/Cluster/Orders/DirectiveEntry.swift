@@ -85,7 +85,7 @@ struct DirectiveEntry: Hashable {
     func isCopy(of other: DirectiveEntry) -> Bool { stamp == other.stamp && author == other.author }
 }
 
-/// In the format of the first release's checkpoints, where a record of a topic or a loss had a directive, too.
+/// In the format of the checkpoints of 0.1.0 (protocol 3), where a record of a topic or a loss had a directive, too.
 extension DirectiveEntry: Codable {
     private enum CodingKeys: CodingKey {
         case directive, lost, topic, stamp, author, elapsed, asOf, ending, endedAt

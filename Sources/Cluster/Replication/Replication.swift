@@ -52,7 +52,7 @@ struct Replication: ~Copyable {
         if parts.isRestoring { try state.reindex() }
     }
 
-    /// Reads or writes the rest, in the order of the first release.
+    /// Reads or writes the rest, in the order of 0.1.0 (protocol 3).
     mutating func exchange(with parts: inout CheckpointParts) throws {
         try parts.exchange(&isIntroduced)
         try parts.exchange(&comparison)

@@ -13,7 +13,7 @@ struct PlannedMove: Hashable, Codable, Sendable {
     var idle = 0
     /// Why it waits.
     var wait: Reason?
-    /// Whether the move's cause is published. The first release did not publish it.
+    /// Whether the move's cause is published. Release 0.1.0 (protocol 1) did not publish it.
     var tellsCause = false
 }
 

@@ -2,15 +2,15 @@ import Placement
 
 /// A move's place in the plan and its cause, as one number.
 ///
-/// The first release published only the place, and uses nothing but the order of these numbers. So it can read this
-/// format, too.
+/// Release 0.1.0 (protocol 1) published only the place, and uses nothing but the order of these numbers. So it can read
+/// this format, too.
 struct PublishedPlace: Hashable {
-    /// Above every place of the first release: its plans had 10,000 moves at the most.
+    /// Above every place of 0.1.0 (protocol 1): its plans had 10,000 moves at the most.
     private static let flag = 1 << 18
     private static let bits = 4
 
     var ordinal: Int
-    /// Nil if the first release has published the move, or if this release does not know the cause.
+    /// Nil if 0.1.0 (protocol 1) has published the move, or if this release does not know the cause.
     var cause: Move.Cause?
 
     init(_ ordinal: Int, _ cause: Move.Cause) {
@@ -35,7 +35,7 @@ struct PublishedPlace: Hashable {
 }
 
 extension Move.Cause {
-    /// The cause of a move that the first release has published. That release gave the cause only in the reasons.
+    /// The cause of a move that 0.1.0 (protocol 1) has published. That release gave the cause only in the reasons.
     init(firstRelease move: Move) {
         func tells(_ rule: String) -> Bool { move.reasons.contains { $0.rule == rule } }
         self =

@@ -10,7 +10,7 @@ import SWIM
 ///
 /// The flags: 1: the replica is caught up; 2: a new member votes at once; 4: the number of replicas that the broker
 /// wants follows; 8: the reason why the broker refuses a step follows; 16, only with 2: there are no votes; 32: the
-/// preferred leader follows; 64: the upcoming voters follow. Nodes of the first release know only the first flag, and
+/// preferred leader follows; 64: the upcoming voters follow. Nodes of 0.1.0 (protocol 1) know only the first flag, and
 /// nodes with protocol version 3 or less the first four.
 struct ReplicaPage: StatePage, Codable {
     private(set) var elements: [ReplicaReport] = []

@@ -4,7 +4,7 @@ package import SWIM
 /// has on probation.
 ///
 /// The encoding is the directives one after the other, then a byte with which no directive begins, then the
-/// observations. The first releases read the directives and stop there.
+/// observations. Agents of 0.1.0 read the directives and stop there.
 struct RunningTimes {
     private static let separator: UInt8 = 0xFF
 

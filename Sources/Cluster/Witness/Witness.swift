@@ -70,7 +70,7 @@ struct Witness: ~Copyable {
         voterObservations.quorum = max(1, min(configuration.recoverConfirmations, majority))
     }
 
-    /// Reads or writes all parts of a checkpoint, in the order of the first release.
+    /// Reads or writes all parts of a checkpoint, in the order of 0.1.0 (protocol 3).
     mutating func exchange(with parts: inout CheckpointParts) throws {
         try parts.exchange(&memory)
         try parts.exchange(&flapHistory)

@@ -26,7 +26,7 @@ struct AdapterMemory: Equatable {
 extension AdapterMemory: Codable {
     private enum CodingKeys: String, CodingKey {
         case epoch, groups, identities
-        /// The format of the first release: by topic, with one partition each.
+        /// The format of 0.1.0 (protocol 3): by topic, with one partition each.
         case configurations
     }
 
@@ -50,7 +50,7 @@ extension AdapterMemory: Codable {
         try container.encode(epoch, forKey: .epoch)
         let groups = configurations.map { ($0.key.description, $0.value) }
         try container.encode(Dictionary(uniqueKeysWithValues: groups), forKey: .groups)
-        // The first release needs this key. Without it, a downgrade would lose the epoch.
+        // Release 0.1.0 (protocol 3) needs this key. Without it, a downgrade would lose the epoch.
         try container.encode([String: Configuration](), forKey: .configurations)
         try container.encode(identities.mapValues(\.description), forKey: .identities)
     }

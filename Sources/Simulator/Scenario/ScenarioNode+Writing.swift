@@ -6,7 +6,7 @@ extension ScenarioNode {
 
     /// YAML that reads back as this node, apart from positions.
     ///
-    /// Short values are written on one line, as in files written by hand: a fault, an expectation, the properties of a
+    /// Short values are written on one line, as in the shipped scenarios: a fault, an expectation, the properties of a
     /// link.
     func yaml() -> String {
         // The emitter fails only for values that no parser can produce.

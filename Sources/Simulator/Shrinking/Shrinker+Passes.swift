@@ -191,7 +191,7 @@ extension ScenarioNode {
         guard !drawn.isEmpty else { return }
         let written = (self["timeline"]?.elements ?? []).filter { $0["pick"] == nil }
         let lines = written + (try ScenarioNode(parsing: drawn.joined(separator: "\n"), file: file).elements)
-        // In order of time, as in files written by hand.
+        // In order of time, as in the shipped scenarios.
         func time(_ place: Int) -> UInt64 { lines[place].time("at") ?? scenario.warmup }
         self["timeline"]?.elements = lines.indices.sorted { (time($0), $0) < (time($1), $1) }.map { lines[$0] }
     }

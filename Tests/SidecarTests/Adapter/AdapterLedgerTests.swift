@@ -411,7 +411,7 @@ import Testing
         }
     }
 
-    /// The first release saved the groups by topic.
+    /// Release 0.1.0 (protocol 3) saved the groups by topic.
     @Test func theMemoryOfTheFirstReleaseIsRead() throws {
         let text =
             #"{"configurations":{"shop/orders":{"epoch":3,"index":7,"members":["r1"]}},"epoch":4,"identities":{}}"#

@@ -4,7 +4,7 @@ import Testing
 @testable import Simulator
 
 @Suite struct ExperimentTests {
-    /// Values from the papers, and values that were computed by hand.
+    /// Values from the papers, and values that were worked out for the test.
     @Test func theFormulasGiveThePublishedValues() {
         #expect(abs(Theory.periodsUntilDetection(members: 8) - 1.647) < 0.001)
         #expect(abs(Theory.periodsUntilDetection(members: 128) - 1.586) < 0.001)
