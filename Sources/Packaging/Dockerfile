@@ -6,8 +6,8 @@
 #     docker run --network host --ulimit memlock=1048576 \
 #         --volume /etc/muster:/etc/muster:ro --volume /run/muster:/run/muster --volume muster:/var/lib/muster muster:0.2.0
 #
-# `Sources/Packaging/image` writes `root.tar`: the program, the libraries that it needs, and busybox, all from the host that builds. No registry
-# is needed.
+# `Sources/Packaging/image` writes `root.tar`: the program, the libraries that it needs, and busybox, all from the host that builds. No
+# registry is needed.
 FROM scratch
 ADD root.tar /
 ENV PATH=/usr/bin

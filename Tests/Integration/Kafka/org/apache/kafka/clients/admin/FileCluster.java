@@ -34,8 +34,8 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
- * A cluster that is no more than a file, which Tests/Integration/check-kafka writes, too. It decides as Kafka's controller does, but copies nothing:
- * the test says when a replica has everything.
+ * A cluster that is no more than a file, which Tests/Integration/check-kafka writes, too. It decides as Kafka's controller does, but copies
+ * nothing: the test says when a replica has everything.
  *
  * <p>The first line has the brokers that are there, the controller's state and how often it was asked for something. Each further one is
  * a partition: topic, number, replicas, those in sync, leader, those that come, those that go, and bytes.
