@@ -15,6 +15,8 @@ RELEASED := $(SWIFT) build $(BUILD_OPTIONS) -c release -debug-info-format none -
 # System packages: libsodium for encrypted packets, the headers that Swift builds with, and the tools with which the system tests simulate a
 # lossy network and run the example broker.
 PACKAGES := libsodium-dev pkg-config libc6-dev libstdc++-12-dev iproute2 nftables python3
+# What `make lint` needs for shell, Python and Java.
+LINT_PACKAGES = shellcheck python3 python3-venv $(if $(shell command -v javac),,default-jdk-headless)
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
 DOCUMENTED := SWIM PacketSecurity Placement PlacementFiles Cluster Simulator Muster MusterAPI MusterClient \
 	SidecarConfiguration DirectoryBroker Sidecar
@@ -28,16 +30,24 @@ SECONDS ?= 60
 # `make mutants`: how many seeds to try for each seeded bug.
 SEEDS_PER_MUTANT ?= 20
 
-.PHONY: setup build dist image demo test bench check-release check-package check-dist check-image check-kubernetes check-prometheus \
-	check-page check-api check-rabbitmq check-nats check-kafka soak mutants fuzz fuzz-corpus lint format docs clean
+.PHONY: setup setup-lint build dist image demo test bench check-release check-package check-dist check-image check-kubernetes \
+	check-prometheus check-page check-api check-rabbitmq check-nats check-kafka check-lint soak mutants fuzz fuzz-corpus lint format docs clean
 
-setup:
-	@missing=$$(for p in $(PACKAGES); do dpkg -s $$p >/dev/null 2>&1 || echo $$p; done); \
+# Installs those of the given system packages that are missing.
+define install
+	@missing=$$(for p in $(1); do dpkg -s $$p >/dev/null 2>&1 || echo $$p; done); \
 	if [ -n "$$missing" ]; then \
 		echo "installing $$missing" && $(SUDO) apt-get update -q && \
 		DEBIAN_FRONTEND=noninteractive $(SUDO) apt-get install -q -y --no-install-recommends $$missing; \
 	fi
+endef
+
+setup:
+	$(call install,$(PACKAGES))
 	$(if $(BROKER),@SUDO="$(SUDO)" Sources/Adapters/demo/install $(BROKER))
+
+setup-lint:
+	$(call install,$(LINT_PACKAGES))
 
 # The program for installation.
 build: setup
@@ -53,7 +63,8 @@ image: dist
 
 demo: setup
 	$(SWIFT) build $(BUILD_OPTIONS) --product muster
-	@$(if $(BROKER),/usr/bin/python3 -B Sources/Adapters/demo $(BROKER) --muster .build/debug/muster,.build/debug/muster demo) $(if $(JSON),--json)
+	@$(if $(BROKER),/usr/bin/python3 -B Sources/Adapters/demo $(BROKER) --muster .build/debug/muster,.build/debug/muster demo) \
+		$(if $(JSON),--json)
 
 ifdef ONLY
 # One module's tests, built like the demonstration. They run slower, but only changed files are compiled.
@@ -133,6 +144,10 @@ check-nats: setup
 	$(TESTED) --product muster
 	@Tests/Integration/check-nats .build/tested/debug/muster $(VERSION)
 
+# Checks that `make lint` rejects bad Python, shell and Java, and additions to its exemptions.
+check-lint: setup-lint
+	@Tests/Integration/check-lint
+
 soak: build
 	@Tests/Tools/soak $(FIRST) $$(($(FIRST) + $(SEEDS)))
 
@@ -147,8 +162,11 @@ fuzz: setup
 fuzz-corpus: setup
 	@SWIFT="$(SWIFT)" Tests/Fuzz/run corpus $(TARGET)
 
-lint:
+# Checks Swift's format, the description of the API, the pages' links, and all Python, shell and Java files but those in
+# Tests/Tools/lint/exempt.txt. Needs PyPI.
+lint: setup-lint
 	$(SWIFT) format lint --strict --parallel --recursive $(FORMATTED)
+	@python3 -B Tests/Tools/lint
 	@Tests/Tools/describe-api --check
 	@Tests/Tools/check-links
 
