@@ -5,8 +5,9 @@ import Testing
 extension SystemTests {
     /// The demonstration with real brokers, if they are installed. There are five nodes: one comes late, one is killed,
     /// one is emptied. In the end the broker has every message that it confirmed.
-    @Test(arguments: ForeignBroker.installed)
+    @Test(arguments: ForeignBroker.tested)
     private func noMessageIsLostWhileReplicasMove(broker: ForeignBroker) async throws {
+        try #require(broker.isInstalled, "CI needs every broker: run `make setup BROKER=\(broker.rawValue)`")
         let directory = try LocalDirectory(prefix: "muster-run")
         let (output, story) = (directory.path + "/out", directory.path + "/story")
         let demo = try ChildProcess(
@@ -41,12 +42,15 @@ private enum ForeignBroker: String, CaseIterable {
     static let demo =
         "/" + #filePath.split(separator: "/").dropLast(3).joined(separator: "/") + "/Sources/Adapters/demo"
 
-    /// The brokers that `make setup BROKER=…` has installed, or that are in `PATH`.
-    static let installed = allCases.filter { broker in
+    /// The brokers that are installed. With `CI=true` it is all brokers, so that a missing one fails its test.
+    static let tested = allCases.filter { $0.isInstalled || ProcessInfo.processInfo.environment["CI"] == "true" }
+
+    /// Whether `make setup BROKER=…` has installed the broker, or it is in `PATH`.
+    var isInstalled: Bool {
         let folders = ProcessInfo.processInfo.environment["PATH"]?.split(separator: ":").map(String.init) ?? []
-        return broker.modules.allSatisfy(FileManager.default.fileExists)
+        return modules.allSatisfy(FileManager.default.fileExists)
             && (folders + ["/usr/sbin"]).contains {
-                FileManager.default.isExecutableFile(atPath: "\($0)/\(broker.server)")
+                FileManager.default.isExecutableFile(atPath: "\($0)/\(server)")
             }
     }
 
