@@ -65,9 +65,15 @@ final class Disks {
         return log == null ? null : Long.valueOf(log.size());
     }
 
-    /** How many messages a replica lacks that is not in sync. Of others than the own broker it is only known that something is missing. */
-    Long lag(TopicPartition partition, int replica) {
-        ReplicaInfo log = replica == own ? logs.getOrDefault(own, Map.of()).get(partition) : null;
-        return log == null ? 1 : Math.max(1, log.offsetLag());
+    /**
+     * How many bytes a replica lacks that is not in sync: at least 1. Of other brokers it is only known that something is missing.
+     *
+     * <p>Kafka's own `offsetLag` is of no use: it is the distance to the replica's own high watermark, and so 0 during a copy.
+     */
+    long lag(TopicPartition partition, TopicPartitionInfo info, int replica) {
+        Long whole = replica == own ? size(partition, info) : null;
+        if (whole == null) return 1;
+        ReplicaInfo log = logs.getOrDefault(own, Map.of()).get(partition);
+        return Math.max(1, whole - (log == null ? 0 : log.size()));
     }
 }

@@ -65,7 +65,8 @@ final class Looks {
             Set<Integer> whole = new HashSet<>(numbers(info.isr()));
             Map<String, Object> members = new TreeMap<>();
             for (int replica : replicas) {
-                Long lag = !alive.contains(replica) ? null : whole.contains(replica) ? Long.valueOf(0) : disks.lag(partition, replica);
+                Long lag = null;
+                if (alive.contains(replica)) lag = whole.contains(replica) ? 0 : disks.lag(partition, info, replica);
                 members.put(Integer.toString(replica), lag);
             }
             group.put("members", members);

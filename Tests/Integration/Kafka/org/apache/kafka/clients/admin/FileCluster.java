@@ -38,7 +38,8 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  * nothing: the test says when a replica has everything.
  *
  * <p>The first line has the brokers that are there, the controller's state and how often it was asked for something. Each further one is
- * a partition: topic, number, replicas, those in sync, leader, those that come, those that go, and bytes.
+ * a partition: topic, number, replicas, those in sync, leader, those that come, those that go, its bytes, and the bytes of a replica
+ * that is not in sync.
  */
 final class FileCluster implements Admin {
     private final Path file = Path.of(System.getProperty("cluster"));
@@ -54,7 +55,7 @@ final class FileCluster implements Admin {
     private static final class Partition {
         List<Integer> replicas, isr, adding, removing;
         int leader;
-        long bytes;
+        long bytes, copied;
     }
 
     // The file
@@ -92,6 +93,7 @@ final class FileCluster implements Admin {
             partition.adding = numbers(words[5]);
             partition.removing = numbers(words[6]);
             partition.bytes = Long.parseLong(words[7]);
+            partition.copied = Long.parseLong(words[8]);
             partitions.put(new TopicPartition(words[0], Integer.parseInt(words[1])), partition);
         }
     }
@@ -100,7 +102,7 @@ final class FileCluster implements Admin {
         StringBuilder text = new StringBuilder(text(brokers) + (hasController ? " up " : " away ") + calls + "\n");
         partitions.forEach((name, each) -> text.append(String.join(
             " ", name.topic(), "" + name.partition(), text(each.replicas), text(each.isr), "" + each.leader, text(each.adding),
-            text(each.removing), "" + each.bytes)).append('\n'));
+            text(each.removing), "" + each.bytes, "" + each.copied)).append('\n'));
         return text.toString();
     }
 
@@ -141,7 +143,7 @@ final class FileCluster implements Admin {
             partitions.forEach((name, each) -> {
                 boolean isWhole = each.isr.contains(broker);
                 if (!each.replicas.contains(broker)) return;
-                logs.put(name, new ReplicaInfo(isWhole ? each.bytes : each.bytes / 4, isWhole ? 0 : 75));
+                logs.put(name, new ReplicaInfo(isWhole ? each.bytes : each.copied));
             });
             return Map.of("/data", new LogDirDescription(logs));
         })));

@@ -3,14 +3,11 @@ package org.apache.kafka.clients.admin;
 /** A replica on a disk. */
 public class ReplicaInfo {
     private final long size;
-    private final long offsetLag;
 
-    ReplicaInfo(long size, long offsetLag) {
-        this.size = size;
-        this.offsetLag = offsetLag;
-    }
+    ReplicaInfo(long size) { this.size = size; }
 
     public long size() { return size; }
-    public long offsetLag() { return offsetLag; }
+    /** Kafka measures it against the replica's own high watermark, which is never beyond the replica's end. */
+    public long offsetLag() { return 0; }
     public boolean isFuture() { return false; }
 }
