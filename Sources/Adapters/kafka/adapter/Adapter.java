@@ -53,7 +53,7 @@ public final class Adapter {
         try {
             Map<String, Object> request = Json.read(line);
             switch (String.valueOf(request.get("do"))) {
-                case "look": return looks.look();
+                case "look": return looks.look(request.get("contract") instanceof Long ? (Long) request.get("contract") : 1);
                 case "change": return begin(List.of(request)).get(0);
                 case "changes": return Map.of("answers", begin(Json.objects(request.get("changes"))));
                 case "describe": return describe();

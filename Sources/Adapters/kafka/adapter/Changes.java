@@ -15,6 +15,7 @@ import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
@@ -31,6 +32,8 @@ final class Changes {
     /** What is asked for, in Kafka's terms. */
     private static final class Change {
         final TopicPartition partition;
+        /** Whether the reassignment under way is to be stopped. Then there is no goal. */
+        final boolean cancels;
         final List<Integer> goal;
         final List<Integer> now;
         /** What the partition was being changed to when it was looked at; null: nothing. */
@@ -42,7 +45,8 @@ final class Changes {
                 throw new IllegalArgumentException("expected a topic in \"key\", and its \"partition\"");
             }
             partition = new TopicPartition((String) key.get(0), ((Long) request.get("partition")).intValue());
-            goal = numbers(request.get("replicas"));
+            cancels = request.get("next") instanceof Map && Boolean.TRUE.equals(((Map<?, ?>) request.get("next")).get("cancel"));
+            goal = cancels ? List.of() : numbers(request.get("replicas"));
             now = numbers(request.get("now"));
             becomes = request.containsKey("becomes") ? numbers(request.get("becomes")) : null;
         }
@@ -65,33 +69,29 @@ final class Changes {
 
         Map<TopicPartition, String> refusals = new HashMap<>();
         Map<TopicPartition, Optional<NewPartitionReassignment>> lists = new HashMap<>();
+        Map<TopicPartition, Optional<NewPartitionReassignment>> cancelled = new HashMap<>();
         Set<TopicPartition> led = new HashSet<>();
         for (Change change : changes) {
             TopicPartitionInfo info = partitions.get(change.partition);
             PartitionReassignment present = moving.get(change.partition);
             boolean isUnderWay = present != null && isSame(Looks.goal(present), change.goal);
-            String refusal = isUnderWay ? null : refusal(change, info, present, alive);
+            String refusal = change.cancels ? objection(change, info, present) : isUnderWay ? null : refusal(change, info, present, alive);
             if (refusal != null) {
                 refusals.put(change.partition, refusal);
                 continue;
             }
-            if (!isUnderWay && !Looks.numbers(info.replicas()).equals(change.goal)) {
+            if (present != null && !isUnderWay && !canRedirect(change, info, present)) cancelled.put(change.partition, Optional.empty());
+            if (change.cancels) continue;
+            if (!isUnderWay && (present != null || !Looks.numbers(info.replicas()).equals(change.goal))) {
                 lists.put(change.partition, Optional.of(new NewPartitionReassignment(change.goal)));
             }
             if (info == null || !Looks.hasLeader(info) || info.leader().id() != change.goal.get(0)) led.add(change.partition);
         }
-        if (!lists.isEmpty()) {
-            for (Map.Entry<TopicPartition, KafkaFuture<Void>> result : admin.alterPartitionReassignments(lists).values().entrySet()) {
-                try {
-                    result.getValue().get();
-                } catch (ExecutionException problem) {
-                    Throwable cause = problem.getCause();
-                    if (cause instanceof RetriableException && !(cause instanceof UnknownTopicOrPartitionException)) throw problem;
-                    refusals.put(result.getKey(), connection.explain(cause));
-                    led.remove(result.getKey());
-                }
-            }
-        }
+        if (!cancelled.isEmpty()) elections.end(cancelled.keySet());
+        refusals.putAll(alter(admin, cancelled));
+        lists.keySet().removeAll(refusals.keySet());
+        refusals.putAll(alter(admin, lists));
+        led.removeAll(refusals.keySet());
         elections.begin(led);
         List<Map<String, Object>> answers = new ArrayList<>();
         for (Change change : changes) {
@@ -99,6 +99,50 @@ final class Changes {
             answers.add(refusal == null ? Map.of() : Map.of("refused", refusal));
         }
         return answers;
+    }
+
+    /** Sends new lists of replicas; an empty value cancels a reassignment. Returns why Kafka has refused some. */
+    private Map<TopicPartition, String> alter(Admin admin, Map<TopicPartition, Optional<NewPartitionReassignment>> lists) throws Exception {
+        Map<TopicPartition, String> refusals = new HashMap<>();
+        if (lists.isEmpty()) return refusals;
+        for (Map.Entry<TopicPartition, KafkaFuture<Void>> result : admin.alterPartitionReassignments(lists).values().entrySet()) {
+            try {
+                result.getValue().get();
+            } catch (ExecutionException problem) {
+                Throwable cause = problem.getCause();
+                if (cause instanceof NoReassignmentInProgressException) continue;
+                if (cause instanceof RetriableException && !(cause instanceof UnknownTopicOrPartitionException)) throw problem;
+                refusals.put(result.getKey(), connection.explain(cause));
+            }
+        }
+        return refusals;
+    }
+
+    /**
+     * Whether a new list should replace a reassignment without a cancel before it: only if a cancel would delete a finished copy that
+     * the list keeps.
+     *
+     * <p>After a list that adds no broker, Kafka goes on waiting for those that the former list added. After any other list it counts
+     * them as original replicas, which a later cancel brings back.
+     */
+    private static boolean canRedirect(Change change, TopicPartitionInfo info, PartitionReassignment present) {
+        if (present.replicas().containsAll(change.goal)) return false;
+        return Looks.numbers(info.isr()).stream().filter(present.addingReplicas()::contains).anyMatch(change.goal::contains);
+    }
+
+    /** Why a reassignment is not cancelled; null if nothing is against it, or if there is none. */
+    private static String objection(Change change, TopicPartitionInfo info, PartitionReassignment present) {
+        if (present == null) return null;
+        if (info == null) return "there is no such partition";
+        List<Integer> goal = Looks.goal(present);
+        if (change.becomes == null || !isSame(change.becomes, goal)) return "it is being reassigned to " + list(goal) + " now";
+        return loss(info, present);
+    }
+
+    /** Why a cancel would lose messages; null if it would not. Kafka carries it out if the topic allows unclean elections. */
+    private static String loss(TopicPartitionInfo info, PartitionReassignment present) {
+        if (!present.addingReplicas().containsAll(Looks.numbers(info.isr()))) return null;
+        return "none of its original replicas is in sync, so cancelling its reassignment would lose messages";
     }
 
     /** Why a change is not begun; null if nothing is against it. */
@@ -118,9 +162,10 @@ final class Changes {
         // The replication factor is no more than the length of the list, and would be another one for good.
         if (change.goal.size() != factor) return "it would have " + change.goal.size() + " replicas instead of " + factor;
         for (int broker : change.goal) {
-            if (!alive.contains(broker) && !replicas.contains(broker)) return "broker " + broker + " is not there";
+            boolean isToLead = broker == change.goal.get(0) && broker != replicas.get(0);
+            if (!alive.contains(broker) && (isToLead || !replicas.contains(broker))) return "broker " + broker + " is not there";
         }
-        return null;
+        return present == null || canRedirect(change, info, present) ? null : loss(info, present);
     }
 
     private static boolean isSame(List<Integer> some, List<Integer> others) { return new HashSet<>(some).equals(new HashSet<>(others)); }

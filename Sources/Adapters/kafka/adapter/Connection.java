@@ -85,6 +85,8 @@ final class Connection {
         // A look has to end before the agent gives up on it, also if the first broker that is asked hangs.
         properties.put("request.timeout.ms", "5000");
         properties.put("default.api.timeout.ms", "12000");
+        // The client asks any broker that it knows. It has to forget a fenced one soon, because that one's metadata is stale.
+        properties.put("metadata.max.age.ms", "5000");
         admin = Admin.create(properties);
         return admin;
     }

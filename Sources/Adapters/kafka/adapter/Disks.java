@@ -15,45 +15,63 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 
-/** How large replicas are, and how far the own ones are behind. */
+/** Which replicas the own broker holds, how large they are, and how far they are behind. */
 final class Disks {
-    /** Sizes need not be exact: they are asked for so often, unless something is copied. */
+    /** A new size is news that the agent spreads. So the sizes are renewed only this often, unless the own broker copies something. */
     private static final long GOOD_FOR = TimeUnit.SECONDS.toNanos(30);
-    private static final int PATIENCE_SECONDS = 2;
+    private static final long PATIENCE = TimeUnit.SECONDS.toNanos(4);
 
     private int own;
+    private Set<TopicPartition> held = Set.of();
     private Map<Integer, Map<TopicPartition, ReplicaInfo>> logs = Map.of();
     private long last = System.nanoTime() - GOOD_FOR;
 
-    /** Asks the own broker; and if it copies partitions, also their leaders, which know how large they get. */
-    void read(Admin admin, int own, Map<TopicPartition, TopicPartitionInfo> partitions) throws InterruptedException {
+    /**
+     * Asks the own broker; and if it copies partitions, also their leaders, which know how large they get.
+     *
+     * <p>It fails if the own broker does not answer. Any broker may answer the other questions of a look, and the other brokers call
+     * a dead one in sync until its session has expired.
+     */
+    void read(Admin admin, int own, Map<TopicPartition, TopicPartitionInfo> partitions) throws Exception {
         this.own = own;
-        Set<Integer> brokers = new HashSet<>();
+        Set<Integer> brokers = new HashSet<>(Set.of(own));
         for (TopicPartitionInfo info : partitions.values()) {
             if (Looks.hasLeader(info) && isIn(Looks.numbers(info.replicas())) && !isIn(Looks.numbers(info.isr()))) {
                 brokers.add(info.leader().id());
             }
         }
-        if (brokers.isEmpty() && System.nanoTime() - last < GOOD_FOR) return;
-        brokers.add(own);
-        Map<Integer, Map<TopicPartition, ReplicaInfo>> logs = new HashMap<>();
+        long deadline = System.nanoTime() + PATIENCE;
         Map<Integer, KafkaFuture<Map<String, LogDirDescription>>> answers = admin.describeLogDirs(brokers).descriptions();
-        for (Map.Entry<Integer, KafkaFuture<Map<String, LogDirDescription>>> broker : answers.entrySet()) {
-            Map<TopicPartition, ReplicaInfo> found = new HashMap<>();
+        Map<Integer, Map<TopicPartition, ReplicaInfo>> logs = new HashMap<>();
+        for (int broker : brokers) {
             try {
-                for (LogDirDescription directory : broker.getValue().get(PATIENCE_SECONDS, TimeUnit.SECONDS).values()) {
-                    directory.replicaInfos().forEach((partition, log) -> {
-                        if (!log.isFuture()) found.put(partition, log);
-                    });
-                }
+                logs.put(broker, replicas(answers.get(broker).get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)));
             } catch (ExecutionException | TimeoutException problem) {
-                // Then its sizes are unknown.
+                if (broker == own) throw problem;
+                // A copy must not seem to lose its progress.
+                logs.put(broker, this.logs.getOrDefault(broker, Map.of()));
             }
-            logs.put(broker.getKey(), found);
         }
+        held = logs.get(own).keySet();
+        boolean isCopying = logs.size() > 1 || this.logs.size() > 1;        // also once more after the end
+        if (!isCopying && System.nanoTime() - last < GOOD_FOR) return;
         this.logs = logs;
         last = System.nanoTime();
     }
+
+    /** The replicas in a broker's log directories. Kafka leaves out the metadata log, and directories that are stray or deleted. */
+    private static Map<TopicPartition, ReplicaInfo> replicas(Map<String, LogDirDescription> directories) {
+        Map<TopicPartition, ReplicaInfo> found = new HashMap<>();
+        for (LogDirDescription directory : directories.values()) {
+            directory.replicaInfos().forEach((partition, log) -> {
+                if (!log.isFuture()) found.put(partition, log);
+            });
+        }
+        return found;
+    }
+
+    /** The replicas that the own broker holds now. */
+    Set<TopicPartition> held() { return held; }
 
     private boolean isIn(List<Integer> replicas) { return replicas.contains(own); }
 

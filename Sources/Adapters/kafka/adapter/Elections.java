@@ -3,6 +3,7 @@ package muster.kafka;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -25,20 +26,27 @@ final class Elections {
         return thread;
     });
     private final Set<TopicPartition> awaited = new HashSet<>();
+    private boolean isAsking;
 
     Elections(Connection connection) { this.connection = connection; }
 
     void begin(Collection<TopicPartition> partitions) {
         if (partitions.isEmpty()) return;
         timer.execute(() -> {
-            boolean isAsking = !awaited.isEmpty();
             awaited.addAll(partitions);
             if (!isAsking) elect();
         });
     }
 
+    /** Awaits these partitions no longer: their changes were cancelled, and another broker may now be first in their lists. */
+    void end(Collection<TopicPartition> partitions) throws InterruptedException, ExecutionException {
+        timer.submit(() -> awaited.removeAll(partitions)).get();
+    }
+
     /** Runs on the timer's thread, as all that touches what is awaited. */
     private void elect() {
+        isAsking = !awaited.isEmpty();
+        if (!isAsking) return;
         try {
             connection.admin().electLeaders(ElectionType.PREFERRED, awaited).partitions().get().forEach((partition, problem) -> {
                 if (!(problem.orElse(null) instanceof PreferredLeaderNotAvailableException)) awaited.remove(partition);
@@ -46,6 +54,7 @@ final class Elections {
         } catch (Exception problem) {
             // Nothing is known then: it is asked again.
         }
-        if (!awaited.isEmpty()) timer.schedule(this::elect, PAUSE_SECONDS, TimeUnit.SECONDS);
+        isAsking = !awaited.isEmpty();
+        if (isAsking) timer.schedule(this::elect, PAUSE_SECONDS, TimeUnit.SECONDS);
     }
 }

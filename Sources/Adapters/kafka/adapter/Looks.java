@@ -1,5 +1,6 @@
 package muster.kafka;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
@@ -27,19 +29,28 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 final class Looks {
     /** Changes that one request may ask for. Kafka begins them with one call. */
     static final int BATCH = 1000;
-    /** How long to wait for the controller. */
+    /** How long a look waits for the controller. */
     private static final int PATIENCE_SECONDS = 2;
+    /**
+     * How long looks go on without the controller. The client asks it through any broker, which may be cut off itself. Kafka fences
+     * such a broker after 9 s, and the client forgets it within 5 s more.
+     */
+    private static final long GRACE = TimeUnit.SECONDS.toNanos(15);
 
     private final Connection connection;
     private final Disks disks = new Disks();
-    /** The partitions that are being reassigned, by whomever. Nothing begins or ends while there is no controller. */
-    private Map<TopicPartition, PartitionReassignment> moving = Map.of();
+    private final HiddenTopics hidden = new HiddenTopics();
+    /** The partitions that are being reassigned, by Muster or by other tools; null until the controller has answered. */
+    private Map<TopicPartition, PartitionReassignment> moving;
+    /** Since when the controller has not answered; null if it answered the last look. */
+    private Long silentSince;
     /** How many replicas each partition had, apart from those that come or go. */
     private Map<TopicPartition, Integer> factors = Map.of();
 
     Looks(Connection connection) { this.connection = connection; }
 
-    Map<String, Object> look() throws Exception {
+    /** Answers a look. An agent refuses the keys of a later `contract` than its own. */
+    Map<String, Object> look(long contract) throws Exception {
         Admin admin = connection.admin();
         KafkaFuture<Set<String>> topics = admin.listTopics(new ListTopicsOptions().listInternal(true)).names();
         List<Node> brokers = connection.brokers();
@@ -48,7 +59,7 @@ final class Looks {
         Map<TopicPartition, TopicPartitionInfo> partitions = partitions(admin, topics.get());
         disks.read(admin, own, partitions);
         // The last question: without a controller, its broker answers nothing else on this connection until that has timed out.
-        moving = orLast(admin.listPartitionReassignments().reassignments());
+        readReassignments(admin);
 
         Map<TopicPartition, Integer> factors = new HashMap<>();
         List<Object> groups = new ArrayList<>();
@@ -73,7 +84,12 @@ final class Looks {
             groups.add(group);
         });
         this.factors = factors;
-        return Json.object("node", Integer.toString(own), "batch", BATCH, "groups", groups);
+        Map<String, Object> answer = Json.object("node", Integer.toString(own), "batch", BATCH, "groups", groups);
+        if (contract < 2) return answer;
+        answer.put("cancels", true);
+        long count = hidden.count(admin, disks.held(), topics.get());
+        if (count > 0) answer.put("hidden", count);
+        return answer;
     }
 
     /** The replicas that a partition will have, the preferred leader first. */
@@ -89,16 +105,22 @@ final class Looks {
         return change.replicas().stream().filter(replica -> !change.removingReplicas().contains(replica)).collect(Collectors.toList());
     }
 
-    /** The reassignments under way; those that were known last if there is no controller to say. */
-    private Map<TopicPartition, PartitionReassignment> orLast(KafkaFuture<Map<TopicPartition, PartitionReassignment>> reassignments)
-        throws Exception {
+    /**
+     * Asks for the reassignments under way. This is the only question of a look that a broker passes on to the controller.
+     *
+     * <p>A broker that does not reach the controller answers all other questions from stale metadata. So the looks soon fail then.
+     */
+    private void readReassignments(Admin admin) throws Exception {
+        long began = System.nanoTime();
         try {
-            return reassignments.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        } catch (java.util.concurrent.TimeoutException problem) {
-            return moving;
-        } catch (ExecutionException problem) {
-            if (problem.getCause() instanceof RetriableException) return moving;
-            throw problem;
+            moving = admin.listPartitionReassignments().reassignments().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            silentSince = null;
+        } catch (TimeoutException | ExecutionException problem) {
+            if (problem instanceof ExecutionException && !(problem.getCause() instanceof RetriableException)) throw problem;
+            if (silentSince == null) silentSince = began;
+            if (moving == null || System.nanoTime() - silentSince > GRACE) {
+                throw new IOException("the broker does not reach Kafka's controller");
+            }
         }
     }
 

@@ -29,21 +29,24 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
 import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
+import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.PreferredLeaderNotAvailableException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
  * A cluster that is no more than a file, which Tests/Integration/check-kafka writes, too. It decides as Kafka's controller does, but copies
  * nothing: the test says when a replica has everything.
  *
- * <p>The first line has the brokers that are there, the controller's state and how often it was asked for something. Each further one is
- * a partition: topic, number, replicas, those in sync, leader, those that come, those that go, its bytes, and the bytes of a replica
- * that is not in sync.
+ * <p>The first line has the brokers that are there, the controller's state, how often it was asked for something, and the brokers that
+ * have died unnoticed. Each further one is a partition: topic, number, replicas, those in sync, leader, those that come, those that go,
+ * its bytes, the bytes of a replica that is not in sync, and its topic's state: "listed", "denied" by ACLs, or "deleted" but still on disk.
+ * All topics allow unclean elections.
  */
 final class FileCluster implements Admin {
     private final Path file = Path.of(System.getProperty("cluster"));
-    private List<Integer> brokers;
+    private List<Integer> brokers, silent;
     private boolean hasController;
     private int calls;
     private final Map<TopicPartition, Partition> partitions = new HashMap<>();
@@ -56,6 +59,36 @@ final class FileCluster implements Admin {
         List<Integer> replicas, isr, adding, removing;
         int leader;
         long bytes, copied;
+        String state;
+
+        boolean isMoving() { return !adding.isEmpty() || !removing.isEmpty(); }
+
+        /** KRaft compares a new list with all present replicas. Where it finds no difference, it keeps `adding` or `removing`. */
+        void reassign(List<Integer> goal) {
+            List<Integer> coming = without(goal, replicas), going = without(replicas, goal);
+            Collections.sort(going);
+            if (!coming.isEmpty()) adding = coming;
+            if (!going.isEmpty()) removing = going;
+            replicas = new ArrayList<>(goal);
+            replicas.addAll(going);
+            List<Integer> staying = without(isr, removing);
+            if (!staying.isEmpty() && staying.containsAll(adding)) end(removing);
+        }
+
+        void cancel() { end(adding); }
+
+        private void end(List<Integer> dropped) {
+            replicas = without(replicas, dropped);
+            isr = without(isr, dropped);
+            if (isr.isEmpty()) isr = List.of(replicas.get(0));
+            if (!isr.contains(leader)) leader = replicas.stream().filter(isr::contains).findFirst().orElseThrow();
+            adding = List.of();
+            removing = List.of();
+        }
+
+        private static List<Integer> without(List<Integer> all, List<Integer> some) {
+            return all.stream().filter(broker -> !some.contains(broker)).collect(Collectors.toList());
+        }
     }
 
     // The file
@@ -69,7 +102,11 @@ final class FileCluster implements Admin {
             read(new String(bytes, StandardCharsets.UTF_8).split("\n"));
             calls++;
             Result<T> result = new Result<>(null, new TimeoutException("no answer"));
-            if (!brokers.isEmpty() && (hasController || !needsController)) result = new Result<>(question.get(), null);
+            try {
+                if (!brokers.isEmpty() && (hasController || !needsController)) result = new Result<>(question.get(), null);
+            } catch (TimeoutException problem) {
+                // The result says so already.
+            }
             open.setLength(0);
             open.write(text().getBytes(StandardCharsets.UTF_8));
             return result;
@@ -83,6 +120,7 @@ final class FileCluster implements Admin {
         brokers = numbers(first[0]);
         hasController = first[1].equals("up");
         calls = Integer.parseInt(first[2]);
+        silent = numbers(first[3]);
         partitions.clear();
         for (String line : Arrays.copyOfRange(lines, 1, lines.length)) {
             String[] words = line.split(" ");
@@ -94,15 +132,16 @@ final class FileCluster implements Admin {
             partition.removing = numbers(words[6]);
             partition.bytes = Long.parseLong(words[7]);
             partition.copied = Long.parseLong(words[8]);
+            partition.state = words[9];
             partitions.put(new TopicPartition(words[0], Integer.parseInt(words[1])), partition);
         }
     }
 
     private String text() {
-        StringBuilder text = new StringBuilder(text(brokers) + (hasController ? " up " : " away ") + calls + "\n");
+        StringBuilder text = new StringBuilder(text(brokers) + (hasController ? " up " : " away ") + calls + " " + text(silent) + "\n");
         partitions.forEach((name, each) -> text.append(String.join(
             " ", name.topic(), "" + name.partition(), text(each.replicas), text(each.isr), "" + each.leader, text(each.adding),
-            text(each.removing), "" + each.bytes, "" + each.copied)).append('\n'));
+            text(each.removing), "" + each.bytes, "" + each.copied, each.state)).append('\n'));
         return text.toString();
     }
 
@@ -121,24 +160,34 @@ final class FileCluster implements Admin {
 
     @Override
     public ListTopicsResult listTopics(ListTopicsOptions options) {
-        return new ListTopicsResult(ask(false, () -> partitions.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet())));
+        return new ListTopicsResult(ask(false, () -> topics("listed")));
+    }
+
+    private Set<String> topics(String state) {
+        return partitions.keySet().stream().filter(name -> partitions.get(name).state.equals(state)).map(TopicPartition::topic)
+            .collect(Collectors.toSet());
     }
 
     @Override
     public DescribeTopicsResult describeTopics(Collection<String> topics) {
         Map<String, List<TopicPartitionInfo>> found = new HashMap<>();
+        Set<String> denied = new HashSet<>();
         KafkaFuture<Void> answer = ask(false, () -> {
             partitions.forEach((name, each) -> found.computeIfAbsent(name.topic(), topic -> new ArrayList<>()).add(new TopicPartitionInfo(
                 name.partition(), each.leader < 0 ? null : new Node(each.leader), nodes(each.replicas), nodes(each.isr))));
+            found.keySet().retainAll(topics("listed"));
+            denied.addAll(topics("denied"));
             return null;
         });
         return new DescribeTopicsResult(each(topics, topic -> ((Result<Void>) answer).then(
-            found.containsKey(topic) ? new TopicDescription(found.get(topic)) : null, new UnknownTopicOrPartitionException(topic))));
+            found.containsKey(topic) ? new TopicDescription(found.get(topic)) : null,
+            denied.contains(topic) ? new TopicAuthorizationException(topic) : new UnknownTopicOrPartitionException(topic))));
     }
 
     @Override
     public DescribeLogDirsResult describeLogDirs(Collection<Integer> asked) {
         return new DescribeLogDirsResult(each(asked, broker -> ask(false, () -> {
+            if (silent.contains(broker)) throw new TimeoutException("no answer");
             Map<TopicPartition, ReplicaInfo> logs = new HashMap<>();
             partitions.forEach((name, each) -> {
                 boolean isWhole = each.isr.contains(broker);
@@ -154,7 +203,7 @@ final class FileCluster implements Admin {
         return new ListPartitionReassignmentsResult(ask(true, () -> {
             Map<TopicPartition, PartitionReassignment> moving = new HashMap<>();
             partitions.forEach((name, each) -> {
-                if (each.adding.isEmpty() && each.removing.isEmpty()) return;
+                if (!each.isMoving() || !each.state.equals("listed")) return;
                 moving.put(name, new PartitionReassignment(each.replicas, each.adding, each.removing));
             });
             return moving;
@@ -169,20 +218,17 @@ final class FileCluster implements Admin {
         KafkaFuture<Void> answer = ask(true, () -> {
             wishes.forEach((name, wish) -> {
                 Partition partition = partitions.get(name);
-                List<Integer> goal = wish.orElseThrow().targetReplicas();
+                List<Integer> goal = wish.map(NewPartitionReassignment::targetReplicas).orElse(null);
                 if (partition == null) {
                     problems.put(name, new UnknownTopicOrPartitionException("no " + name));
+                } else if (goal == null && !partition.isMoving()) {
+                    problems.put(name, new NoReassignmentInProgressException("no reassignment is in progress"));
+                } else if (goal == null) {
+                    partition.cancel();
                 } else if (new HashSet<>(goal).size() < goal.size() || Collections.max(goal) > 5) {
                     problems.put(name, new InvalidReplicaAssignmentException("no such brokers"));
                 } else {
-                    List<Integer> present = new ArrayList<>(partition.replicas);
-                    present.removeAll(partition.adding);
-                    partition.adding = new ArrayList<>(goal);
-                    partition.adding.removeAll(present);
-                    partition.removing = new ArrayList<>(present);
-                    partition.removing.removeAll(goal);
-                    partition.replicas = new ArrayList<>(goal);
-                    partition.replicas.addAll(partition.removing);
+                    partition.reassign(goal);
                 }
             });
             return null;
