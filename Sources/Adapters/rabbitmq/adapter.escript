@@ -97,27 +97,39 @@ queues(Node) ->
 %% Those of some nodes that `rabbitmq-upgrade drain` has not put into maintenance mode: it stops their replicas.
 working(Node, Nodes) -> call(Node, rabbit_maintenance, filter_out_drained_nodes_local_read, [Nodes]).
 
+%% The names of the processes on each node that answers within 2 s. A leader's state does not show that a follower's process is gone:
+%% the follower of an idle queue keeps the leader's index.
+processes(Node, Nodes) ->
+    Asked = [{N, erpc:send_request(Node, erpc, call, [N, erlang, registered, [], 2000])} || N <- Nodes],
+    Deadline = erlang:monotonic_time(millisecond) + 2000,
+    [{N, maps:from_keys(Names, true)} || {N, Request} <- Asked, Names <- [catch response(Request, Deadline)], is_list(Names)].
+
+response(Request, Deadline) -> erpc:receive_response(Request, max(0, Deadline - erlang:monotonic_time(millisecond))).
+
 %% The leaders are asked all at once, and have 1.5 s together. A queue whose replicas had everything is asked again every 16th
-%% time, or when its record or the nodes that are up have changed. Until then its JSON is kept, too.
+%% time, or when its record or the nodes that run its replicas have changed. Until then its JSON is kept, too.
 look(Node, Turn, Memory) ->
-    Reached = [Node | call(Node, erlang, nodes, [])],
-    Up = lists:sort(working(Node, Reached)),
+    Connected = lists:sort([Node | call(Node, erlang, nodes, [])]),
+    Up = working(Node, Connected),
+    Processes = processes(Node, Connected),
     Sizes = {call(Node, application, get_env, [rabbit, quorum_cluster_size, 3]),
         call(Node, application, get_env, [rabbit, quorum_membership_reconciliation_target_group_size, 0])},
     Asked = [begin
-        {Name, {_, Leader} = Server, Now} = {amqqueue:get_name(Q), amqqueue:get_pid(Q), {Q, Up}},
-        case {maps:get(Name, Memory, none), (Turn + erlang:phash2(Name)) rem 16} of
-            {#{now := Now, whole := true}, Rest} when Rest > 0 -> {Name, Q, at_rest};
-            _ -> {Name, Q, lists:member(Leader, Reached) andalso erpc:send_request(Node, sys, get_status, [Server, 1500])}
-        end
+        {Name, {Ra, Leader} = Server} = {amqqueue:get_name(Q), amqqueue:get_pid(Q)},
+        Running = [N || {N, Names} <- Processes, is_map_key(Ra, Names), N =:= Leader orelse lists:member(N, Up)],
+        {Name, Q, Running, case {maps:get(Name, Memory, none), (Turn + erlang:phash2(Name)) rem 16} of
+            {#{now := {Q, Running}, whole := true}, Rest} when Rest > 0 -> at_rest;
+            _ -> lists:member(Leader, Running) andalso erpc:send_request(Node, sys, get_status, [Server, 1500])
+        end}
     end || Q <- queues(Node)],
     Deadline = erlang:monotonic_time(millisecond) + 1500,
     Next = maps:from_list([{Name, case Request of
         at_rest -> maps:get(Name, Memory);
         _ ->
-            #{group := Group} = Seen = group(Q, wants(Q, Sizes), Up, state(Request, Deadline), maps:get(Name, Memory, #{})),
-            Seen#{now => {Q, Up}, group => rabbit_json:encode(Group)}
-    end} || {Name, Q, Request} <- Asked]),
+            State = with_majority(state(Request, Deadline), Node, Running),
+            #{group := Group} = Seen = group(Q, wants(Q, Sizes), Running, State, maps:get(Name, Memory, #{})),
+            Seen#{now => {Q, Running}, group => rabbit_json:encode(Group)}
+    end} || {Name, Q, Running, Request} <- Asked]),
     Groups = lists:join($,, [Group || #{group := Group} <- maps:values(Next)]),
     IsDrained = atom_to_binary(not lists:member(Node, Up)),
     {["{\"node\":", rabbit_json:encode(Node), ",\"drained\":", IsDrained, ",\"groups\":[", Groups, "]}"], Next}.
@@ -126,8 +138,7 @@ look(Node, Turn, Memory) ->
 state(false, _) -> none;
 state(Request, Deadline) ->
     try
-        Answer = erpc:receive_response(Request, max(0, Deadline - erlang:monotonic_time(millisecond))),
-        Status = lists:nth(5, element(4, Answer)),
+        Status = lists:nth(5, element(4, response(Request, Deadline))),
         Details = case lists:last(Status) of
             {data, [{"State", {_, Deeper}}]} -> Deeper;         % since RabbitMQ 4.0.6
             _ -> Status
@@ -137,6 +148,15 @@ state(Request, Deadline) ->
     catch
         _:_ -> none
     end.
+
+%% A leader that is cut off from the majority goes on calling itself the leader, while the others may have elected another one.
+with_majority(#{leader_id := {_, Node}, cluster := Cluster} = State, Node, Running) ->
+    Voters = [N || {{_, N}, Peer} <- maps:to_list(Cluster), votes(Peer)],
+    case 2 * length(Voters -- Running) < length(Voters) of true -> State; false -> none end;
+with_majority(State, _, _) -> State.
+
+votes(#{voter_status := #{membership := Membership}}) -> Membership =:= voter;
+votes(_) -> true.
 
 %% How many replicas a queue should have: as many as RabbitMQ gives it, or the size up to which RabbitMQ grows it by itself.
 %% With a lower number Muster would remove again and again what RabbitMQ adds.
@@ -150,7 +170,7 @@ wants(Q, {Initial, Target}) ->
     min(lists:max(Sizes), 64).      % the most that Muster takes
 
 %% A replica that has what was committed at the look before holds everything: the rest is on its way.
-group(Q, Wants, Up, State, Before) ->
+group(Q, Wants, Running, State, Before) ->
     {resource, Host, queue, Name} = amqqueue:get_name(Q),
     Group = #{key => [Host, Name], wants => Wants},
     case State of
@@ -163,11 +183,11 @@ group(Q, Wants, Up, State, Before) ->
         #{cluster := Cluster, commit_index := Commit, leader_id := {_, Leader}, machine := Machine} ->
             Servers = maps:keys(Cluster),
             Due = case Before of #{servers := Servers, commit := Then} -> Then; _ -> Commit end,
-            Members = maps:from_list([{N, case {lists:member(N, Up), Peer} of
+            Members = maps:from_list([{N, case {lists:member(N, Running), votes(Peer)} of
                 _ when N =:= Leader -> 0;
                 {false, _} -> null;
-                {true, #{voter_status := #{membership := Vote}}} when Vote =/= voter -> max(1, Due - Has);
-                {true, _} -> max(0, Due - Has)
+                {true, false} -> max(1, Due - Has);
+                {true, true} -> max(0, Due - Has)
             end} || {{_, N}, #{match_index := Has} = Peer} <- maps:to_list(Cluster)]),
             Bytes = maps:get(enqueue_message_bytes, Machine) + maps:get(checkout_message_bytes, Machine),
             #{whole => lists:usort(maps:values(Members)) =:= [0], servers => Servers, commit => Commit,
@@ -184,6 +204,9 @@ change(Node, #{<<"key">> := [Host, Name], <<"now">> := Now, <<"next">> := Next})
         {_, {ok, Servers, _}} = {"no leader answers", call(Node, ra, members, [Server, 1000])},
         {_, true} = {"its members are others now", lists:sort([atom_to_binary(N) || {_, N} <- Servers]) =:= lists:sort(Now)},
         {_, none} = objection(Node, What, Target, [N || {_, N} <- Servers]),
+        %% A leader that hands over to a stopped member takes no writes while it waits for that one.
+        {_, false} = {"its replica there does not run",
+            What =:= <<"lead">> andalso call(Node, erpc, call, [Target, erlang, whereis, [Ra], 2000]) =:= undefined},
         {_, false} = {"it is a member already", What =:= <<"add">> andalso lists:member({Ra, Target}, Servers)},
         {Function, Arguments} = case What of
             <<"add">> -> clear(Node, {Ra, Target}), {add_member, [Host, Name, Target, 5000]};
