@@ -257,6 +257,8 @@ class Lookout:
         self.leaving: dict[Key, str] = {}
         """The servers that NATS was asked to move replicas away from."""
         self.answer: Message = {}
+        self.with_cancels: Message = {}
+        """The same answer for agents that know the key `cancels`: earlier ones refuse it."""
         self.is_whole = False
         self.taken = self.cost = self.rests_until = 0.0
 
@@ -275,7 +277,7 @@ class Lookout:
                 if not self.is_whole:
                     self.ask(server, has_configurations=True)
                 self.taken, self.cost = now, time.process_time() - began
-            return self.answer
+            return self.with_cancels if request.get("contract", 1) >= 2 else self.answer
         except TimeoutError:
             # To ask an overloaded server again makes it worse. The connection stays: a server that is about to end does so at once when
             # its last client has gone.
@@ -324,6 +326,11 @@ class Lookout:
                 leads = (stream.get("cluster") or {"leader": teller}).get("leader") == teller
                 if leads or key not in groups:
                     groups[key] = self.group(key, stream, teller, leads, copies)
+        for group in groups.values():
+            # A leader that is cut off from the majority steps down only after 10 to 20 s. The others may have elected another one.
+            members = group["members"]
+            if group["leader"] == server.name and 2 * sum(lag is not None for lag in members.values()) <= min(len(members), group["wants"]):
+                group |= {"leader": None, "members": dict.fromkeys(members)}
         self.ends = {key: group.pop("end") for key, group in groups.items()}
         self.wants = {key: group["wants"] for key, group in groups.items()}
         self.is_whole = all(
@@ -335,23 +342,34 @@ class Lookout:
         self.answer = {"node": server.name, "groups": [groups[key] for key in sorted(groups)]}
         if is_leaving or server.name not in answers:
             self.answer["drained"] = True
+        self.with_cancels = self.answer | {"cancels": True}
 
     def group(self, key: Key, stream: Message, teller: str, leads: bool, copies: dict[str, dict[Key, Message]]) -> Message:
         """A stream as one server sees it. Only its leader knows which servers it reaches. Each server says how much it holds."""
         end = stream["state"]["last_seq"]
         members: dict[str, int | None] = {teller: 0 if leads else None}
-        for peer in (stream.get("cluster") or {}).get("replicas") or []:
+        cluster = stream.get("cluster") or {}
+        for peer in cluster.get("replicas") or []:
             name, behind = self.name(peer), None
-            if leads and name in copies and (peer["current"] or 0 < peer["active"] < SILENCE):
-                held = copies[name][key]["state"]["last_seq"] if key in copies[name] else 0
+            # `active` is the time since the leader heard from a replica; 0 if it never did.
+            if leads and name in copies and (peer["current"] or peer["active"] < SILENCE):
+                copy = copies[name].get(key)
+                held = copy["state"]["last_seq"] if copy else 0
+                has_joined = copy and (peer["current"] or peer["active"] > 0)
                 # What came since the last look may be on its way.
-                behind = 0 if held >= min(end, self.ends.get(key, end)) else end - held
+                behind = 0 if has_joined and held >= min(end, self.ends.get(key, end)) else max(1, end - held)
             members[name] = behind
         wants = stream["config"]["num_replicas"] if "config" in stream else self.wants.get(key, 0)
         group = {
             "key": key, "wants": wants, "leader": teller if leads else None, "bytes": stream["state"]["bytes"],
             "members": dict(sorted(members.items())), "end": end}
-        if len(members) == wants + 1 and self.leaving.get(key) in members:
+        # Since 2.15 NATS says where a stream moves. Before that, only a program that has heard the request knows.
+        desired = cluster.get("desired") or {}
+        if desired.get("replicas") and desired.get("origin", {}).get("replicas") == wants:
+            group["becomes"] = sorted(map(self.name, desired["replicas"]))
+            coming = {name: max(1, end) if leads and name in copies else None for name in group["becomes"]}
+            group["members"] = dict(sorted((coming | members).items()))
+        elif len(members) == wants + 1 and self.leaving.get(key) in members:
             group["becomes"] = sorted(members.keys() - {self.leaving[key]})
         return group
 
@@ -375,22 +393,41 @@ class Changes:
 
     def change(self, request: Message) -> Message:
         """Moves one replica, or the leader. NATS does all steps of a move by itself."""
+        if request["next"].get("cancel"):
+            return self.cancel(request)
         (account, stream), now, goal = request["key"], request["now"], request["replicas"]
         coming, going = [name for name in goal if name not in now], [name for name in now if name not in goal]
         if "lead" in request["next"]:
             return self.lead(account, stream, request["next"]["lead"])
         if set(request.get("becomes") or []) - set(goal):
             # The server that a replica is on its way to has died: NATS would wait for it.
-            with Server(self.url) as server:
-                return result(server.ask(f"$JS.API.ACCOUNT.STREAM.CANCEL_MOVE.{account}.{stream}", {}))
+            return self.cancel(request)
         if going and coming:
             return self.move(account, stream, request.get("replaces") or going[0], coming[0])
         if going:
             return {}           # that is the end of a move, and NATS comes to it by itself
         return {"refused": "a stream has as many replicas as its num_replicas says"}
 
+    def cancel(self, request: Message) -> Message:
+        """Stops the move that the agent has seen. NATS removes the new replica."""
+        account, stream = request["key"]
+        lookout = Lookout(self.url)
+        with lookout.connect() as server:
+            group = next((group for group in lookout.look({})["groups"] if group["key"] == (account, stream)), None)
+            if group is None or ("becomes" not in group and len(group["members"]) <= group["wants"]):
+                return {}
+            if group["members"].keys() - set(request["now"]):
+                return {"refused": f"its replicas are on {', '.join(group['members'])} now"}
+            if "becomes" in group and group["becomes"] != sorted(request.get("becomes") or []):
+                return {"refused": f"it is being moved to {', '.join(group['becomes'])} now"}
+            answer = server.ask(f"$JS.API.ACCOUNT.STREAM.CANCEL_MOVE.{account}.{stream}", {})
+        return {} if "not in progress" in answer.get("error", {}).get("description", "") else result(answer)
+
     def move(self, account: str, stream: str, going: str, coming: str) -> Message:
         with Server(self.url) as server:
+            # NATS takes a target that has just died, and drops the old replica as soon as a majority of the new set is current.
+            if refusal := absence(server, coming):
+                return refusal
             answer = server.ask(f"{MOVE}{account}.{stream}", {"server": going, "tags": [f"node:{coming}"]})
             if answer.get("error", {}).get("err_code") != UNKNOWN_SERVER:
                 return result(answer)
@@ -412,6 +449,10 @@ class Changes:
         """Sends the leader away until the right one leads: before 2.11, NATS lets no client choose."""
         if account not in self.accounts:
             return self.nobody(account, "change the leader")
+        # NATS lets a leader step down for a server that is dead, too, and elects another one each time.
+        with Server(self.url) as server:
+            if refusal := absence(server, name):
+                return refusal
         with Server(self.accounts[account]) as server:
             can_choose = version(server) >= (2, 11)
             deadline, former = time.monotonic() + 15, None
@@ -432,6 +473,14 @@ class Changes:
 
     def nobody(self, account: str, deed: str) -> Message:
         return {"refused": f"{self.file} has no user of the account {account}, and only such a user can {deed}"}
+
+
+def absence(server: Server, name: str) -> Message:
+    """A refusal if another server does not answer."""
+    # The filter lets every server answer whose name contains this one.
+    answers = server.answers("$SYS.REQ.SERVER.PING.JSZ", {"server_name": name}, lambda: 2)
+    is_there = any(answer["server"]["name"] == name for answer in answers)
+    return {} if is_there else {"refused": f"{name} does not answer {server.name}"}
 
 
 def version(server: Server) -> tuple[int, ...]:
