@@ -8,25 +8,32 @@ struct SimCheck: ParsableCommand {
         abstract: "Check scenario files without running them.",
         discussion: """
             EXAMPLES
-              muster sim check Simulations/*.yaml
+              muster sim check Simulations
+              muster sim check mine.yaml
 
             EXIT STATUS
               0 all files are right
               2 a file is wrong: the message names the line and the cause
             """)
 
-    @Argument(help: "Scenario files.", completion: .file(extensions: ["yaml"]))
+    @Argument(help: ArgumentHelp(ScenarioSearch.helpForMany), completion: .file(extensions: ["yaml"]))
     var files: [String]
 
     func run() throws {
         var isValid = true
-        for file in files {
+        func attempt(_ work: () throws -> Void) throws {
             do {
-                let scenario = try ScenarioFile.read(file)
-                Terminal.print("ok  \(file)  \(scenario.name)")
+                try work()
             } catch let failure as CommandFailure {
                 isValid = false
                 Terminal.say("muster: \(failure.message)")
+            }
+        }
+        for word in files {
+            var found: [String] = []
+            try attempt { found = try ScenarioSearch().files([word]) }
+            for file in found {
+                try attempt { Terminal.print("ok  \(file)  \(try ScenarioFile.read(file).name)") }
             }
         }
         if !isValid { throw ExitCode(Exit.usage) }

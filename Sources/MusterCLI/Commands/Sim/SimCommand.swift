@@ -8,7 +8,8 @@ struct SimCommand: AsyncParsableCommand {
         discussion: """
             EXAMPLES
               muster sim list
-              muster sim run Simulations/single-crash.yaml
+              muster sim run single-crash
+              muster sim run Simulations/membership --seed 7
               muster sim replay Simulations/single-crash.yaml --seed 7 --node n5
               muster sim replay Simulations/single-crash.yaml --seed 7 --html crash.html
               muster sim explore Simulations/fault-swarm.yaml --for 10m

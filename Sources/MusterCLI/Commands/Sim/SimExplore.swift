@@ -26,7 +26,7 @@ struct SimExplore: AsyncParsableCommand {
               1 a failure was found
             """)
 
-    @Argument(help: "A scenario file.", completion: .file(extensions: ["yaml"]))
+    @Argument(help: ArgumentHelp(ScenarioSearch.help), completion: .file(extensions: ["yaml"]))
     var file: String
 
     @Option(
@@ -57,6 +57,7 @@ struct SimExplore: AsyncParsableCommand {
     }
 
     func run() async throws {
+        let file = try ScenarioSearch().file(file)
         let text = try ScenarioFile.text(of: file)
         _ = try ScenarioFile.parseToRun(text, file)
         let exploration = try Exploration(text, file: file, isSealed: sealed)

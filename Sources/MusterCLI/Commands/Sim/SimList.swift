@@ -13,8 +13,8 @@ struct SimList: ParsableCommand {
               muster sim list some/folder
             """)
 
-    @Argument(help: "The folder with the files.", completion: .directory)
-    var folder = "Simulations"
+    @Argument(help: "The folder with the files. Its subfolders are listed, too.", completion: .directory)
+    var folder = ScenarioSearch.libraryName
 
     @Flag(help: "Print one JSON object per file, each on a line.")
     var json = false
@@ -28,7 +28,7 @@ struct SimList: ParsableCommand {
     }
 
     func run() throws {
-        guard let names = try? FileManager.default.contentsOfDirectory(atPath: folder) else {
+        guard ScenarioSearch.isFolder(folder) else {
             let place = FileManager.default.currentDirectoryPath
             throw CommandFailure(
                 folder.hasPrefix("/")
@@ -36,8 +36,7 @@ struct SimList: ParsableCommand {
                     : "there is no folder \(folder) in \(place); name another one, or run this in Muster's source folder",
                 status: Exit.usage)
         }
-        let rows = try names.filter { $0.hasSuffix(".yaml") }.sorted().map { name in
-            let file = "\(folder)/\(name)"
+        let rows = try ScenarioSearch.files(in: folder).map { file in
             let scenario = try ScenarioFile.read(file)
             return Row(file: file, name: scenario.name, about: scenario.about, seeds: scenario.seeds.count)
         }
@@ -45,8 +44,16 @@ struct SimList: ParsableCommand {
             for row in rows { Terminal.print(try OutputFormat.json(row, isPretty: false)) }
             return
         }
-        var table = Table(["SCENARIO", Table.Column("SEEDS", isNumber: true), "ABOUT"])
-        for row in rows { table.add([Table.Cell(row.name), Table.Cell("\(row.seeds)"), Table.Cell(row.about)]) }
+        let subfolders = rows.map {
+            $0.file.dropFirst(folder.count).split(separator: "/").dropLast().joined(separator: "/")
+        }
+        let hasSubfolders = subfolders.contains { !$0.isEmpty }
+        var table = Table(
+            ["SCENARIO", Table.Column("SEEDS", isNumber: true)] + (hasSubfolders ? ["FOLDER", "ABOUT"] : ["ABOUT"]))
+        for (row, subfolder) in zip(rows, subfolders) {
+            let place = hasSubfolders ? [subfolder.isEmpty ? "." : subfolder] : []
+            table.add(([row.name, "\(row.seeds)"] + place + [row.about]).map { Table.Cell($0) })
+        }
         Terminal.print(table.render(isColoured: Terminal.hasColour(1)))
     }
 }

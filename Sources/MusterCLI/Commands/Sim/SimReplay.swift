@@ -40,7 +40,7 @@ struct SimReplay: ParsableCommand {
               2 a file cannot be read
             """)
 
-    @Argument(help: "A scenario file.", completion: .file(extensions: ["yaml"]))
+    @Argument(help: ArgumentHelp(ScenarioSearch.help), completion: .file(extensions: ["yaml"]))
     var file: String?
 
     @Option(
@@ -96,7 +96,7 @@ struct SimReplay: ParsableCommand {
     }
 
     func run() throws {
-        guard let file else { return try playRecordings() }
+        guard let file = try file.map(ScenarioSearch().file) else { return try playRecordings() }
         let scenario = try sealing.read(file)
         var options = Simulation.ReplayOptions()
         options.showsSteps = log

@@ -1,7 +1,6 @@
 import ArgumentParser
 import Foundation
 import Simulator
-import Synchronization
 import SystemCalls
 
 /// `muster sim run`.
@@ -14,11 +13,11 @@ struct SimRun: ParsableCommand {
             failure, and what the nodes knew of each other at that moment.
 
             EXAMPLES
-              muster sim run Simulations/*.yaml
-              muster sim run Simulations/loss-20-percent.yaml --seed 7
+              muster sim run Simulations
+              muster sim run loss-20-percent --seed 7
               muster sim run Simulations/single-crash.yaml --seeds '0..<100' --jobs 4
-              muster sim run Simulations/*.yaml --seed 7 --sealed
-              muster sim run Simulations/single-crash.yaml --seed 1 --json | jq .trace_hash
+              muster sim run Simulations/security --seed 7 --sealed
+              muster sim run single-crash --seed 1 --json | jq .trace_hash
 
             EXIT STATUS
               0 all expectations hold
@@ -26,7 +25,7 @@ struct SimRun: ParsableCommand {
               2 a file cannot be read
             """)
 
-    @Argument(help: "Scenario files; see Simulations/README.md.", completion: .file(extensions: ["yaml"]))
+    @Argument(help: ArgumentHelp(ScenarioSearch.helpForMany), completion: .file(extensions: ["yaml"]))
     var files: [String]
 
     @Option(help: "Run with this seed. (default: the file's seeds)", transform: PlainNumber.read)
@@ -37,7 +36,7 @@ struct SimRun: ParsableCommand {
 
     @OptionGroup var sealing: SealingOption
 
-    @Option(help: "How many seeds to run at once. (default: one per core)", transform: PlainNumber.read)
+    @Option(help: "How many runs to make at once. (default: one per core)", transform: PlainNumber.read)
     var jobs: Int?
 
     @Flag(help: "Print one JSON object per line: one for each run, and with several seeds a summary for each file.")
@@ -53,29 +52,32 @@ struct SimRun: ParsableCommand {
 
     func run() throws {
         // All files are read before the first run, so that an error in the last file is reported at once.
-        let scenarios = try files.map { (file: $0, scenario: try sealing.read($0)) }
+        let scenarios = try ScenarioSearch().files(files).map { (file: $0, scenario: try sealing.read($0)) }
         let isWatched = Terminal.isTerminal(2) && !json
-        let jobs = jobs ?? ProcessInfo.processInfo.activeProcessorCount
+        let batches = scenarios.map { RunQueue.Batch(scenario: $0.scenario, seeds: chosenSeeds($0.scenario)) }
+        let memory = batches.map(\.scenario.expectedMemory).max() ?? 0
+        let jobs = min(jobs ?? SimRun.usualJobs(needing: memory), batches.reduce(0) { $0 + $1.seeds.count })
         // The heap grows in advance for runs that are made one at a time: by at most 4 GiB, because the machine has to have that memory.
-        let alone = scenarios.map(\.scenario).filter { min(jobs, chosenSeeds($0).count) == 1 }
-        if let most = alone.map(\.expectedMemory).max() {
-            Heap.grow(by: min(most, 4 << 30), preparing: LargePages.request)
-        }
+        if jobs == 1 { Heap.grow(by: min(memory, 4 << 30), preparing: LargePages.request) }
+        let queue = RunQueue(batches, jobs: jobs)
+        defer { queue.cancel() }
         var failedFiles = 0
-        for (file, scenario) in scenarios {
-            let chosen = chosenSeeds(scenario)
+        for ((file, scenario), chosen) in zip(scenarios, batches.map(\.seeds)) {
             var summary = ScenarioSummary(scenario)
             var single: SimulationReport?
             var failure: SimulationReport?
             let clock = ContinuousClock()
-            let start = clock.now
-            var shown = start
-            try SimRun.inOrder(scenario, chosen, jobs: min(jobs, chosen.count)) { report in
+            var shown = clock.now
+            var period: (start: ContinuousClock.Instant, end: ContinuousClock.Instant)?
+            for _ in chosen {
+                let run = queue.next()
+                let report = run.report
+                period = (min(period?.start ?? run.start, run.start), max(period?.end ?? run.end, run.end))
                 summary.add(report)
                 single = report
                 if !report.passed, failure == nil { failure = report }
                 if json { Terminal.print(try OutputFormat.json(report, isPretty: false)) }
-                guard isWatched, clock.now - shown > .milliseconds(200) else { return }
+                guard isWatched, clock.now - shown > .milliseconds(200) else { continue }
                 shown = clock.now
                 let bar = Progress.bar(UInt64(summary.runs), of: UInt64(chosen.count))
                 let failed = summary.failedSeeds.isEmpty ? "" : "  \(summary.failedSeeds.count) failed"
@@ -83,7 +85,7 @@ struct SimRun: ParsableCommand {
                 Terminal.write(line, to: 2, isEssential: false)
             }
             if isWatched { Terminal.write("\r\u{1B}[K", to: 2, isEssential: false) }
-            let elapsed = SimRun.seconds(clock.now - start)
+            let elapsed = period.map { ($0.end - $0.start) / .seconds(1) } ?? 0
             // Expectations about all runs together are not checked for a single seed.
             let passed = seed == nil ? summary.passed : summary.failedSeeds.isEmpty
             if !passed { failedFiles += 1 }
@@ -125,45 +127,9 @@ struct SimRun: ParsableCommand {
             """)
     }
 
-    private static func seconds(_ duration: Duration) -> Double {
-        Double(duration.components.seconds) + Double(duration.components.attoseconds) / 1e18
-    }
-
-    /// Runs several seeds at once, and passes on their reports in the order of the seeds.
-    ///
-    /// With one job the seeds run in this thread, the first one, whose heap has grown in advance.
-    private static func inOrder(
-        _ scenario: Scenario, _ seeds: [UInt64], jobs: Int, _ report: (SimulationReport) throws -> Void
-    ) throws {
-        guard jobs > 1 else {
-            for seed in seeds { try report(Simulation.run(scenario, seed: seed)) }
-            return
-        }
-        let next = Mutex(0)
-        let finished = Mutex<[Int: SimulationReport]>([:])
-        let hasFinished = DispatchSemaphore(value: 0)
-        defer { next.withLock { $0 = seeds.count } }
-        for _ in 0..<jobs {
-            DispatchQueue.global().async {
-                while true {
-                    let index = next.withLock { next in
-                        defer { next += 1 }
-                        return next
-                    }
-                    guard index < seeds.count else { return }
-                    let report = Simulation.run(scenario, seed: seeds[index])
-                    finished.withLock { $0[index] = report }
-                    hasFinished.signal()
-                }
-            }
-        }
-        var shown = 0
-        while shown < seeds.count {
-            hasFinished.wait()
-            while let result = finished.withLock({ $0.removeValue(forKey: shown) }) {
-                try report(result)
-                shown += 1
-            }
-        }
+    /// One job for each core, or fewer if the machine's memory would not hold so many runs.
+    private static func usualJobs(needing memory: Int) -> Int {
+        let fitting = ProcessInfo.processInfo.physicalMemory / UInt64(max(1, memory))
+        return max(1, min(ProcessInfo.processInfo.activeProcessorCount, Int(clamping: fitting)))
     }
 }

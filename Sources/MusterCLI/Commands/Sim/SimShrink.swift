@@ -21,7 +21,7 @@ struct SimShrink: ParsableCommand {
               2 the run does not fail
             """)
 
-    @Argument(help: "A scenario file.", completion: .file(extensions: ["yaml"]))
+    @Argument(help: ArgumentHelp(ScenarioSearch.help), completion: .file(extensions: ["yaml"]))
     var file: String
 
     @Option(
@@ -38,6 +38,7 @@ struct SimShrink: ParsableCommand {
     var output: String?
 
     func run() throws {
+        let file = try ScenarioSearch().file(file)
         let text = try ScenarioFile.text(of: file)
         let scenario = try ScenarioFile.parseToRun(text, file)
         let seed = seed ?? scenario.seeds[0]

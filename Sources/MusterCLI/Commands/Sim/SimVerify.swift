@@ -26,7 +26,7 @@ struct SimVerify: ParsableCommand {
               2 the files do not belong together, or cannot be read
             """)
 
-    @Argument(help: "A scenario file.", completion: .file(extensions: ["yaml"]))
+    @Argument(help: ArgumentHelp(ScenarioSearch.help), completion: .file(extensions: ["yaml"]))
     var file: String
 
     @Option(help: "The seed of the run. (default: the file's first seed)", transform: PlainNumber.read)
@@ -50,6 +50,7 @@ struct SimVerify: ParsableCommand {
     }
 
     func run() throws {
+        let file = try ScenarioSearch().file(file)
         let scenario = try sealing.read(file)
         let seed = seed ?? scenario.seeds[0]
         if let second {
