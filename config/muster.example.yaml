@@ -1,8 +1,8 @@
 # A configuration for `muster agent`. Every setting that is not required is shown with its default.
 #
-# Durations need a unit (ns, us, ms, s, m, h), and so do sizes (B, KiB, MiB, GiB). Numbers have no leading zeros. Unknown keys, wrong
-# types and timings that contradict each other are errors. Every setting is also an option and an environment variable. The first of
-# these that is given is used:
+# Durations need a unit (ns, us, ms, s, m, h, d), as in 1.5s or 1h30m. So do sizes (B, KiB, MiB, GiB, TiB, or kB, MB, GB, TB). Numbers
+# have no leading zeros. Unknown keys, wrong types and timings that contradict each other are errors. Every setting is also an option and
+# an environment variable. The first of these that is given is used:
 #
 #     muster agent --membership-probe-interval 2s     # overrides the variable
 #     MUSTER_MEMBERSHIP_PROBE_INTERVAL=2s             # overrides the file

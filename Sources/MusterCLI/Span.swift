@@ -1,49 +1,33 @@
 import ArgumentParser
+import InputDiagnostics
 
-/// A duration on the command line: `90s`, `30m`, `1h30m`, `1500ms`.
+/// A duration on the command line, from a millisecond to a hundred days: `90s`, `1.5h`, `1h30m`, `1500ms`.
 struct Span: ExpressibleByArgument, Hashable, CustomStringConvertible {
-    /// The longest duration: a hundred days.
-    static let limit = 100.0 * 86_400
+    private static let range: ClosedRange<UInt64> = 1_000_000...100 * 86_400_000_000_000
 
-    var seconds: Double
+    private let nanoseconds: UInt64
 
-    var duration: Duration { .milliseconds(Int64(seconds * 1000)) }
+    var seconds: Double { Double(nanoseconds) / 1e9 }
 
-    private static let units: [(name: String, seconds: Double)] = [
-        ("d", 86_400), ("h", 3600), ("m", 60), ("s", 1), ("ms", 0.001),
-    ]
+    var duration: Duration { .nanoseconds(nanoseconds) }
 
     /// The duration as it is typed: `1s`, `1h30m`.
     var description: String {
         var text = ""
-        var rest = Int64((seconds * 1000).rounded())
-        for unit in Span.units {
-            let size = Int64((unit.seconds * 1000).rounded())
-            if rest >= size { text += "\(rest / size)\(unit.name)" }
-            rest %= size
+        var rest = nanoseconds
+        for unit in WrittenQuantity.timeUnits {
+            if rest >= unit.factor { text += "\(rest / unit.factor)\(unit.name)" }
+            rest %= unit.factor
         }
         return text
     }
 
-    /// Parses whole numbers with units, from the largest unit to the smallest.
+    /// Accepts leading zeros. Options that refuse them do so in ``PlainNumber``.
     init?(argument: String) {
-        let units = Span.units
-        var rest = argument[...]
-        var next = 0
-        var total = 0.0
-        while !rest.isEmpty {
-            let digits = rest.prefix { $0.isASCII && $0.isNumber }
-            rest = rest.dropFirst(digits.count)
-            let word = rest.prefix { $0.isLetter }
-            rest = rest.dropFirst(word.count)
-            guard digits.count <= 12, let number = Double(digits),
-                let unit = units[next...].firstIndex(where: { $0.name == word })
-            else { return nil }
-            total += number * units[unit].seconds
-            next = unit + 1
-        }
-        guard total > 0, total <= Span.limit else { return nil }
-        seconds = total
+        guard let nanoseconds = WrittenQuantity.duration(LeadingZeros.removed(from: argument) ?? argument),
+            Span.range.contains(nanoseconds)
+        else { return nil }
+        self.nanoseconds = nanoseconds
     }
 
     static var allValueStrings: [String] { [] }

@@ -107,10 +107,10 @@ package enum ConfigurationKind: Hashable, Sendable {
         case .domain: "a list of names of failure domains like [eu-a, r1]"
         case .labels: "labels like disk: ssd"
         case .integer(let range): "a whole number from \(range.lowerBound) to \(range.upperBound)"
-        case .duration: "a whole number with ns, us, ms, s, m or h, like 500ms"
-        case .size: "a whole number with B, KiB, MiB or GiB, like 64MiB"
-        case .memory: "a whole number with B, KiB, MiB or GiB, like 8MiB, at most 128MiB, or 0B for none"
-        case .rate: "a whole number with B/s, KiB/s, MiB/s or GiB/s, like 8MiB/s"
+        case .duration: "a number with ns, us, ms, s, m, h or d, like 500ms or 1h30m"
+        case .size: "a number with a unit of bytes, like 64MiB or 500GB"
+        case .memory: "a number with a unit of bytes, like 8MiB, at most 128MiB, or 0B for none"
+        case .rate: "a number with a unit of bytes per second, like 8MiB/s or 100MB/s"
         case .weight: "a number of shares from 0 to 1000 with at most three decimals, like 1.5"
         case .topics: "the path of a file, or a list of topics"
         case .command: "a program with an absolute path and its arguments like [/usr/bin/python3, /opt/hook.py]"
@@ -148,15 +148,13 @@ package enum ConfigurationKind: Hashable, Sendable {
         case .integer(let range):
             Self.digits(text).flatMap { Int(exactly: $0) }.flatMap { range.contains($0) ? .integer($0) : nil }
         case .duration:
-            Self.time(text).map { .number($0) }
+            WrittenQuantity.duration(text).map { .number($0) }
         case .size:
-            Self.number(text, units: Self.byteUnits).flatMap { $0 > 0 ? .number($0) : nil }
+            WrittenQuantity.bytes(text).flatMap { $0 > 0 ? .number($0) : nil }
         case .memory:
-            Self.number(text, units: Self.byteUnits).flatMap { $0 <= 128 << 20 ? .number($0) : nil }
+            WrittenQuantity.bytes(text).flatMap { $0 <= 128 << 20 ? .number($0) : nil }
         case .rate:
-            text.hasSuffix("/s")
-                ? Self.number(String(text.dropLast(2)), units: Self.byteUnits).flatMap { $0 > 0 ? .number($0) : nil }
-                : nil
+            WrittenQuantity.rate(text).flatMap { $0 > 0 ? .number($0) : nil }
         case .weight:
             Self.thousandths(text).map { .number(UInt64($0)) }
         case .names, .seeds, .hosts, .domain, .publicKeys:
@@ -210,39 +208,8 @@ package enum ConfigurationKind: Hashable, Sendable {
         }
     }
 
-    private static let timeUnits: [(String, UInt64)] = [
-        ("ns", 1), ("us", 1000), ("ms", 1_000_000), ("s", 1_000_000_000), ("m", 60_000_000_000),
-        ("h", 3_600_000_000_000),
-    ]
-
-    private static let byteUnits: [(String, UInt64)] = [("KiB", 1 << 10), ("MiB", 1 << 20), ("GiB", 1 << 30), ("B", 1)]
-
     private static func digits(_ text: String) -> UInt64? {
         text.utf8.allSatisfy { (0x30...0x39).contains($0) } ? UInt64(text) : nil
-    }
-
-    private static func number(_ text: String, units: [(name: String, factor: UInt64)]) -> UInt64? {
-        let amount = text.prefix { $0.isASCII && $0.isNumber }
-        guard let count = digits(String(amount)), let unit = units.first(where: { $0.name == text[amount.endIndex...] })
-        else { return nil }
-        let (product, overflow) = count.multipliedReportingOverflow(by: unit.factor)
-        return overflow ? nil : product
-    }
-
-    /// Reads a time in nanoseconds: one number with its unit, or several like `1h30m`, the largest unit first.
-    private static func time(_ text: String) -> UInt64? {
-        var (total, rest, last) = (UInt64(0), text[...], UInt64.max)
-        repeat {
-            let digits = rest.prefix { $0.isASCII && $0.isNumber }
-            let name = rest[digits.endIndex...].prefix { !$0.isNumber }
-            guard let unit = timeUnits.first(where: { $0.0 == name })?.1, unit < last,
-                let amount = number(String(digits + name), units: timeUnits)
-            else { return nil }
-            let (sum, overflow) = total.addingReportingOverflow(amount)
-            if overflow { return nil }
-            (total, rest, last) = (sum, rest[name.endIndex...], unit)
-        } while !rest.isEmpty
-        return total
     }
 
     /// Reads a decimal number as thousandths, without floating point.

@@ -32,7 +32,7 @@ import Testing
     static let names = "1 to 63 letters, digits, \"-\", \"_\" or \".\""
     static let command =
         "a program with an absolute path and its arguments like [/usr/bin/python3, /opt/hook.py]"
-    static let duration = "a whole number with ns, us, ms, s, m or h, like 500ms"
+    static let duration = "a number with ns, us, ms, s, m, h or d, like 500ms or 1h30m"
 
     static let mistakes: [Mistake] = [
         .init("empty file", "", "m.yaml:1:1: the file is empty; expected the sections cluster, node and security"),
@@ -127,8 +127,8 @@ import Testing
             "duration with a strange unit", with("membership: {probe_interval: 1sec}"),
             "m.yaml:4:30: \"membership.probe_interval\" cannot be \"1sec\"; expected \(duration)"),
         .init(
-            "fraction of a duration", with("membership: {probe_interval: 1.5s}"),
-            "m.yaml:4:30: \"membership.probe_interval\" cannot be \"1.5s\"; expected \(duration)"),
+            "fraction of a nanosecond", with("membership: {probe_interval: 1.5ns}"),
+            "m.yaml:4:30: \"membership.probe_interval\" cannot be \"1.5ns\"; expected \(duration)"),
         .init(
             "negative duration", with("membership: {probe_interval: -1s}"),
             "m.yaml:4:30: \"membership.probe_interval\" cannot be \"-1s\"; expected \(duration)"),
@@ -241,12 +241,12 @@ import Testing
             "m.yaml:1:22: \"node.tags\" holds the number 3; expected labels like disk: ssd; a number goes in quotes"),
         .init(
             "size without unit", with("driver: {directory: {root: r, segment_bytes: 65536}}"),
-            "m.yaml:4:46: \"driver.directory.segment_bytes\" is the number 65536; expected a whole number with B, KiB, "
-                + "MiB or GiB, like 64MiB"),
+            "m.yaml:4:46: \"driver.directory.segment_bytes\" is the number 65536; expected a number with a unit of "
+                + "bytes, like 64MiB or 500GB"),
         .init(
             "rate without time", with("driver: {directory: {root: r, copy_rate: 8MiB}}"),
-            "m.yaml:4:42: \"driver.directory.copy_rate\" cannot be \"8MiB\"; expected a whole number with B/s, KiB/s, "
-                + "MiB/s or GiB/s, like 8MiB/s"),
+            "m.yaml:4:42: \"driver.directory.copy_rate\" cannot be \"8MiB\"; expected a number with a unit of "
+                + "bytes per second, like 8MiB/s or 100MB/s"),
         .init(
             "a driver without a root", with("driver: {directory: {copy_rate: 8MiB/s}}"),
             "m.yaml:4:33: \"driver.directory.copy_rate\" is given and \"driver.directory.root\" is missing; expected "

@@ -16,11 +16,6 @@ enum NodeQuantity {
     /// The same from a text. It may have a decimal comma, as some spreadsheets write it.
     static func weight(_ text: some StringProtocol) -> UInt32? { number(text).flatMap { weight($0) } }
 
-    private static let units: [(name: String, bytes: Double)] = [
-        ("kib", 0x1p10), ("mib", 0x1p20), ("gib", 0x1p30), ("tib", 0x1p40), ("pib", 0x1p50), ("kb", 1e3), ("mb", 1e6),
-        ("gb", 1e9), ("tb", 1e12), ("pb", 1e15), ("b", 1),
-    ]
-
     /// A whole number without its decimals: a table whose column has gaps is saved with `1.0` for 1. A number with
     /// three zeros after the point stays as it is, because these may be thousands.
     static func whole(_ text: String) -> String {
@@ -34,6 +29,8 @@ enum NodeQuantity {
 
     /// A number of bytes, alone or with a unit: `2199023255552`, `5E+11`, `500GB`, `1.5 TiB`. Nil if it is invalid.
     static func bytes(_ text: some StringProtocol) -> UInt64? {
+        if let bytes = WrittenQuantity.bytes(String(text)) { return bytes < 1 << 63 ? bytes : nil }
+        // Spreadsheets also write bare numbers, exponents, decimal commas, and units in any case.
         if let bytes = UInt64(text), LeadingZeros.removed(from: text) == nil { return bytes }
         if let bytes = UInt64(whole(String(text))), LeadingZeros.removed(from: text) == nil { return bytes }
         if text.contains(where: { $0 == "E" || $0 == "e" }), let value = number(text), value < 0x1p63,
@@ -42,11 +39,13 @@ enum NodeQuantity {
             return UInt64(value)
         }
         let word = text.lowercased()
-        guard let unit = units.first(where: { word.hasSuffix($0.name) }) else { return nil }
+        guard let unit = WrittenQuantity.sizeUnits.first(where: { word.hasSuffix($0.name.lowercased()) }) else {
+            return nil
+        }
         var digits = word.dropLast(unit.name.count)
         while digits.last == " " { digits.removeLast() }
-        guard let value = number(digits), value >= 0, value * unit.bytes < 0x1p63 else { return nil }
-        return UInt64((value * unit.bytes).rounded())
+        guard let value = number(digits), value >= 0, value * Double(unit.factor) < 0x1p63 else { return nil }
+        return UInt64((value * Double(unit.factor)).rounded())
     }
 
     /// Reads a number, also in the form in which spreadsheets write large ones: `5.00E+11`.

@@ -1,7 +1,9 @@
+import InputDiagnostics
+
 extension Quantity {
     /// A plain number in millionths: `0.01`, `2`.
     static func millionths(_ text: String) -> UInt64? {
-        scaled(text, units: [("", 1_000_000)])
+        WrittenQuantity.scaled(text, units: [("", 1_000_000)])
     }
 
     /// A decimal number with six decimals.
