@@ -46,7 +46,7 @@ extension AgentSettings {
             return .adapter(try adapter(settings, command: command))
         default:
             guard let broker = settings.broker else { return nil }
-            var adapter = try adapter(settings, command: arguments(for: broker, settings, path: path))
+            var adapter = try adapter(settings, command: broker.profile.arguments(settings, path))
             adapter.broker = broker
             return .adapter(adapter)
         }
@@ -66,27 +66,6 @@ extension AgentSettings {
         try require(settings, "driver.adapter.look_timeout", below: "driver.adapter.expire_after", orEqual: false)
         try checkOutputLimit(adapter.outputLimit, "driver.adapter.output_limit", settings)
         return adapter
-    }
-
-    /// The arguments that tell the program that comes with Muster how to reach the broker.
-    private static func arguments(
-        for broker: BrokerKind, _ settings: ConfigurationSettings, path: (String) throws(ConfigurationError) -> String?
-    ) throws(ConfigurationError) -> [String] {
-        let name = try settings.text("node.broker")
-        switch broker {
-        case .kafka:
-            var arguments = ["--bootstrap", try settings.list("driver.kafka.bootstrap").joined(separator: ",")]
-            if let file = try path("driver.kafka.command_config") { arguments += ["--command-config", file] }
-            if let name { arguments += ["--broker", name] }
-            if let home = try path("driver.kafka.home") { arguments += ["--home", home] }
-            return arguments
-        case .rabbitmq:
-            let node = try settings.text("driver.rabbitmq.node") ?? name
-            guard let cookie = try path("driver.rabbitmq.cookie") else { return node.map { [$0] } ?? [] }
-            return [node ?? "", cookie]
-        case .nats:
-            return [try path("driver.nats.users") ?? ""]
-        }
     }
 
     /// The highest output limit that a program may have.

@@ -40,7 +40,12 @@ public struct ConfigurationKey: Hashable, Sendable {
 
 extension ConfigurationKey {
     /// Every setting, in the order in which they are documented.
-    public static let all: [ConfigurationKey] = [
+    public static let all: [ConfigurationKey] =
+        beforeBrokers + BrokerKind.allCases.flatMap(\.profile.keys) + afterBrokers
+
+    private static let brokers = BrokerKind.allCases.map(\.rawValue)
+
+    private static let beforeBrokers: [ConfigurationKey] = [
         .init("cluster.name", .name, "the cluster's name; packets of another cluster are rejected", isRequired: true),
         .init(
             "cluster.voters", .names, "the nodes that elect the coordinator: 1, 3 or 5, the same on every node"),
@@ -193,7 +198,7 @@ extension ConfigurationKey {
             fallback: "50"),
         .init(
             "placement.manage", .management,
-            "the partitions to manage: declared (those in topics), reported (all of the broker's; the default with kafka, rabbitmq, nats and adapter), or patterns of topic names"
+            "the partitions to manage: declared (those in topics), reported (all of the broker's; the default with \(brokers.joined(separator: ", ")) and adapter), or patterns of topic names"
         ),
         .init(
             "placement.stall_after", .duration, "how long a step may make no progress before it is given up",
@@ -202,24 +207,11 @@ extension ConfigurationKey {
             "placement.renew_interval", .duration, "how often the coordinator asks the voters to confirm it",
             fallback: "2s"),
         .init(
-            "driver.kind", .choice(["kafka", "rabbitmq", "nats", "directory", "watch", "exec", "adapter", "none"]),
+            "driver.kind", .choice(brokers + ["directory", "watch", "exec", "adapter", "none"]),
             "the broker, or the way to reach it"),
-        .init(
-            "driver.kafka.bootstrap", .hosts, "Kafka's bootstrap servers, the broker on this host first",
-            fallback: "localhost:9092"),
-        .init(
-            "driver.kafka.command_config", .path,
-            "the file with client settings that Kafka's own tools need, for TLS or a password"),
-        .init("driver.kafka.home", .path, "Kafka's directory, if it is not in a usual place"),
-        .init(
-            "driver.rabbitmq.node", .brokerName,
-            "the node's name as rabbitmqctl prints it; unset: node.broker, or rabbit@ and this host's short name"),
-        .init(
-            "driver.rabbitmq.cookie", .path,
-            "the file with Erlang's cookie, if it is not in RabbitMQ's usual place"),
-        .init(
-            "driver.nats.users", .path, "the file with the users to log in to NATS as",
-            fallback: "/etc/muster/nats-users"),
+    ]
+
+    private static let afterBrokers: [ConfigurationKey] = [
         .init("driver.directory.root", .path, "the directory that holds the replicas, shared by all members"),
         .init("driver.directory.segment_bytes", .size, "the size of a segment file", fallback: "1MiB"),
         .init("driver.directory.partition_bytes", .size, "the size of a new partition", fallback: "256KiB"),

@@ -1,10 +1,10 @@
 import Cluster
 import Foundation
 import PacketSecurity
-import SidecarConfiguration
 import Testing
 
 @testable import MusterCLI
+@testable import SidecarConfiguration
 
 /// The brokers that `muster init` finds, and the files that it writes.
 @Suite struct InitTests {
@@ -100,6 +100,15 @@ import Testing
         #expect(try kind("--driver-rabbitmq-node", "b@x") == .rabbitmq)
         #expect(try kind("--driver-kind", "watch") == nil)
         #expect(try kind("--driver-kind", "kafka") == .kafka)
+    }
+
+    @Test func aGuardedKafkaNeedsItsClientSettings() throws {
+        let host = HostView(programs: []) { $0 == "/etc/kafka/server.properties" ? "listeners=SSL://:9093" : nil }
+        var draft = ConfigurationDraft()
+        let failure = #expect(throws: CommandFailure.self) { try InitCommand.addBroker(to: &draft, on: host) }
+        #expect(failure?.message.hasSuffix("--driver-kafka-command-config FILE") == true)
+        draft = try ConfigurationDraft(arguments: ["--driver-kafka-command-config", "/c"])
+        #expect(try InitCommand.addBroker(to: &draft, on: host) == .kafka)
     }
 
     /// A node that does not run yet may have another cookie.

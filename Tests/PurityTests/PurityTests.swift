@@ -38,6 +38,16 @@ import Testing
         }
     }
 
+    /// A new kind of broker is added in one file. Kafka is not searched for, because `muster plan` also reads its files.
+    @Test func oneFileKnowsTheKindsOfBrokers() throws {
+        let knowing = try PurityTests.sources(of: "").filter { file in
+            file.text.split(separator: "\n").contains { line in
+                !line.contains("// ") && (line.contains("NATS") || line.lowercased().contains("rabbitmq"))
+            }
+        }
+        #expect(knowing.map(\.name) == ["BrokerKind.swift"])
+    }
+
     /// The files of a module, with their texts.
     private static func sources(of module: String) throws -> [(name: String, text: String)] {
         let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()

@@ -27,7 +27,7 @@ struct AgentCommand: AsyncParsableCommand {
 
             EXIT STATUS
               2 the configuration is wrong
-              5 with --check: it is right, but Kafka, RabbitMQ or NATS does not answer
+              5 with --check: it is right, but \(BrokerKind.titles) does not answer
               6 another process has taken over the agent's identity: find that process
                 before you start this agent again
 

@@ -139,12 +139,7 @@ package struct BrokerInquiry: Sendable {
             // The adapters that come with Muster print the reason.
             return BrokerCommandFailure.lastLine(of: errors) ?? "\(failure)"
         case .exited(status: 127) where broker != nil:
-            let interpreter =
-                switch broker {
-                case .kafka: "java"
-                case .rabbitmq: "Erlang's 'escript'"
-                case .nats, nil: "'python3'"
-                }
+            let interpreter = broker?.profile.interpreter ?? ""
             return "\(failure.description(with: errors)); \(interpreter) has to be in PATH"
         default:
             return failure.description(with: errors)

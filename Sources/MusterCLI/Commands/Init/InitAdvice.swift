@@ -13,8 +13,8 @@ struct InitAdvice {
     var others: [String]
     /// Commands to run before the service is started.
     var preparations: [String] = []
-    /// The file for systemd, if one was written.
-    var unit: String?
+    /// The file for systemd, if one was written, and the name of the secret that it hands over.
+    var unit: (file: String, secret: String)?
 
     /// Adds the commands that let the service's user read its files.
     ///
@@ -37,7 +37,7 @@ struct InitAdvice {
         var lines = [
             "wrote \(configuration) for \(name), beside \(broker)", "the cluster's key \(fingerprint) is in \(keyring)",
         ]
-        if let unit { lines.append("wrote \(unit), which gives the agent Erlang's cookie") }
+        if let unit { lines.append("wrote \(unit.file), which gives the agent \(unit.secret)") }
         lines += ["", "next, on this host:"]
         lines += preparations.map { "  " + $0 }
         lines.append("  systemctl enable --now muster")

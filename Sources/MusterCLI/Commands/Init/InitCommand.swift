@@ -11,7 +11,7 @@ import SystemCalls
 struct InitCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "init",
-        abstract: "Set up the agent beside this host's Kafka, RabbitMQ or NATS.",
+        abstract: "Set up the agent beside this host's \(BrokerKind.titles).",
         discussion: """
             Asks the broker for its name, its rack and the other hosts, and writes /etc/muster/muster.yaml. It changes nothing in the \
             broker, and replaces existing files only with --force.
@@ -62,8 +62,10 @@ struct InitCommand: AsyncParsableCommand {
         }
         let kind = try InitCommand.addBroker(to: &draft, on: HostView.current())
         let description = try await describe(kind, draft)
+        let profile = kind?.profile
+        let ownHost = description.flatMap { profile?.hostOfNode($0.node) }
         let plan = InitPlan(hosts: description?.hosts ?? []) { host in
-            InitCommand.isHere(host, node: kind == .rabbitmq ? description?.node : nil)
+            ownHost.map { $0 == host } ?? InitCommand.isHere(host)
         }
         let files = InitFiles(configuration: isShown ? AgentSockets.configuration : output, isReplacing: force)
         try plan.fill(
@@ -91,11 +93,11 @@ struct InitCommand: AsyncParsableCommand {
         let user = ServiceUser()
         if isNew { user?.own(path) }
         advice.prepare(
-            for: user, files: [path, draft.value("driver.nats.users")].compactMap(\.self),
-            ofOthers: draft.value("driver.kafka.command_config"))
-        if kind == .rabbitmq {
-            let cookie = draft.value("driver.rabbitmq.cookie") ?? LocalBroker.rabbitMQHome + "/.erlang.cookie"
-            advice.unit = try files.handOver(cookie: cookie)
+            for: user, files: [path] + (profile?.ownFiles ?? []).compactMap(draft.value),
+            ofOthers: profile?.sharedFile.flatMap(draft.value))
+        if let kind, let credential = kind.profile.credential {
+            let source = draft.value(credential.setting) ?? credential.usualPath
+            advice.unit = try files.handOver(credential, at: source, of: kind).map { ($0, credential.title) }
         }
         Terminal.say(advice.text)
     }
@@ -139,7 +141,7 @@ struct InitCommand: AsyncParsableCommand {
         }
         guard let kind = given.flatMap(BrokerKind.init) ?? kinds.first else {
             throw CommandFailure(
-                "no Kafka, RabbitMQ or NATS runs on this host; start the broker, or name it, as with --driver-kind kafka",
+                "no \(BrokerKind.titles) runs on this host; start the broker, or name it, as with --driver-kind \(BrokerKind.allCases[0])",
                 status: Exit.notFound)
         }
         draft.propose("driver.kind", kind.rawValue, "the broker beside this agent")
@@ -155,11 +157,7 @@ struct InitCommand: AsyncParsableCommand {
         let unnamed = found.first { broker in broker.settings.first.map { !draft.has($0.path) } ?? true }
         guard let meant = named ?? unnamed else { return kind }
         for setting in meant.settings { draft.propose(setting.path, setting.text, setting.comment) }
-        if meant.isGuarded, !draft.has("driver.kafka.command_config") {
-            throw CommandFailure(
-                "this Kafka needs a password or a certificate: name the file that its own tools get with --command-config, "
-                    + "with --driver-kafka-command-config FILE")
-        }
+        if let demand = meant.demand, !draft.has(demand.path) { throw CommandFailure(demand.message) }
         return kind
     }
 
@@ -192,10 +190,7 @@ struct InitCommand: AsyncParsableCommand {
     }
 
     /// Whether a host that the broker lists is this one.
-    ///
-    /// - Parameter node: the name of this host's broker, such as `rabbit@mq1`; nil if it contains no host.
-    private static func isHere(_ host: String, node: String?) -> Bool {
-        if let node { return node.split(separator: "@").last.map(String.init) == host }
+    private static func isHere(_ host: String) -> Bool {
         let name = ProcessInfo.processInfo.hostName
         return host.lowercased() == name.lowercased() || HostPlace.isHere(host)
     }

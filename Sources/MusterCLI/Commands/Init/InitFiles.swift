@@ -1,5 +1,6 @@
 import Glibc
 import PacketSecurity
+import SidecarConfiguration
 import SystemCalls
 
 /// The files that `muster init` writes.
@@ -63,17 +64,17 @@ struct InitFiles {
         }
     }
 
-    /// Writes a file for systemd that gives the agent a copy of Erlang's cookie, because only RabbitMQ's user may read the cookie. Does
+    /// Writes a file for systemd that gives the agent a copy of a secret that only the broker's user may read. Does
     /// nothing if the configuration is not the service's, or if systemd does not run.
     ///
     /// - Returns: the path of the file.
-    func handOver(cookie: String) throws -> String? {
+    func handOver(_ credential: BrokerProfile.Credential, at path: String, of kind: BrokerKind) throws -> String? {
         guard configuration == AgentSockets.configuration, Files.exists("/run/systemd/system") else { return nil }
-        let file = "/etc/systemd/system/muster.service.d/rabbitmq.conf"
+        let file = "/etc/systemd/system/muster.service.d/\(kind.rawValue).conf"
         let text = """
-            # Written by 'muster init'. Only RabbitMQ's user may read Erlang's cookie, so the agent gets a copy.
+            # Written by 'muster init'. Only \(kind.title)'s user may read \(credential.title), so the agent gets a copy.
             [Service]
-            LoadCredential=erlang.cookie:\(cookie.replacing("%", with: "%%"))
+            LoadCredential=\(credential.name):\(path.replacing("%", with: "%%"))
 
             """
         do throws(FileError) {

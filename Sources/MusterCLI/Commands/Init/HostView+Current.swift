@@ -1,31 +1,7 @@
-import Foundation
+import SidecarConfiguration
 import SystemCalls
 
-/// The processes and files of a host from which `muster init` finds its broker.
-struct HostView: Sendable {
-    /// A running program.
-    struct Program: Sendable {
-        /// Its path and its arguments.
-        var arguments: [String]
-        /// Its environment variables; empty if the program belongs to another user.
-        var environment: [String: String] = [:]
-        /// Its working directory, at which relative paths among its arguments start.
-        var directory = "/"
-
-        /// The program's name without its folder.
-        var name: Substring { arguments.first?.split(separator: "/").last ?? "" }
-
-        /// The argument after another one.
-        func value(after argument: String) -> String? {
-            guard let place = arguments.firstIndex(of: argument), place + 1 < arguments.count else { return nil }
-            return arguments[place + 1]
-        }
-    }
-
-    var programs: [Program]
-    /// Reads a file; nil if there is none, or if this user may not read it.
-    var read: @Sendable (String) -> String?
-
+extension HostView {
     /// This host, as /proc and its files show it.
     static func current() -> HostView {
         let identifiers = ((try? Files.names(in: "/proc")) ?? []).filter { Int($0) != nil }

@@ -1,0 +1,105 @@
+/// Everything that Muster knows of one kind of broker, apart from its adapter. ``BrokerKind`` has one for each kind.
+package struct BrokerProfile: Sendable {
+    /// Reads a setting that is a path.
+    typealias PathReader = (String) throws(ConfigurationError) -> String?
+
+    /// A secret of the broker that only the broker's user may read. systemd gives the agent a copy.
+    package struct Credential: Sendable {
+        /// The name of the copy, by which the adapter finds it.
+        package var name: String
+        /// The secret's name for people.
+        package var title: String
+        /// The setting with the secret's path.
+        package var setting: String
+        /// The path if that setting is not given.
+        package var usualPath: String
+    }
+
+    /// The broker's name for people.
+    package var title: String
+    /// The broker's own word for a replication group.
+    package var group: String
+    /// The program that the adapter needs in `PATH`, for messages.
+    package var interpreter: String
+
+    /// The settings of the section `driver.KIND`.
+    var keys: [ConfigurationKey]
+    /// The defaults that differ from those of the other brokers, by the paths of their keys.
+    var defaults: [String: String] = [:]
+    /// The arguments that tell the adapter how to reach the broker.
+    var arguments: @Sendable (ConfigurationSettings, PathReader) throws(ConfigurationError) -> [String]
+
+    // MARK: - muster init
+
+    /// The broker that a process is; nil for any other process.
+    var running: @Sendable (HostView.Program, HostView) -> LocalBroker?
+    /// The broker whose configuration is where packages install it; nil if there is none.
+    var installed: @Sendable (HostView) -> LocalBroker?
+    /// The host in the name of one of the broker's nodes; nil if such names contain no host.
+    package var hostOfNode: @Sendable (String) -> String? = { _ in nil }
+    /// The settings that name files which only the agent reads.
+    package var ownFiles: [String] = []
+    /// The setting that names a file which the broker's own tools read, too.
+    package var sharedFile: String?
+    package var credential: Credential?
+}
+
+extension BrokerKind {
+    /// The broker's name for people.
+    package var title: String { profile.title }
+
+    /// The broker's own word for a replication group.
+    package var group: String { profile.group }
+
+    /// The names of all kinds for people, with `or` before the last.
+    package static var titles: String {
+        let titles = allCases.map(\.title)
+        return titles.dropLast().joined(separator: ", ") + " or " + titles.suffix(1).joined()
+    }
+
+    /// The defaults that differ from those of other drivers, by the paths of their keys.
+    ///
+    /// These brokers have many groups, and most of them are small. With the limits for a few large groups, a thousand
+    /// moves would take the better part of an hour. The broker itself limits what a copy costs it.
+    var defaults: [String: String] {
+        [
+            "placement.maximum_moves": "200", "placement.maximum_moves_in": "20", "placement.maximum_moves_out": "40",
+            "placement.maximum_rack_moves_in": "40", "placement.maximum_rack_moves_out": "80",
+        ].merging(profile.defaults) { _, own in own }
+    }
+}
+
+extension ConfigurationKey {
+    /// The default for people, with the values that differ for some brokers: `50, 200 with kafka/rabbitmq/nats`.
+    package var fallbackText: String? {
+        guard let fallback else { return nil }
+        var others: [(value: String, kinds: [String])] = []
+        for kind in BrokerKind.allCases {
+            guard let value = kind.defaults[path] else { continue }
+            if let place = others.firstIndex(where: { $0.value == value }) {
+                others[place].kinds.append(kind.rawValue)
+            } else {
+                others.append((value, [kind.rawValue]))
+            }
+        }
+        return ([fallback] + others.map { "\($0.value) with \($0.kinds.joined(separator: "/"))" })
+            .joined(separator: ", ")
+    }
+}
+
+extension AgentSettings {
+    /// The broker of this agent, if its adapter comes with Muster.
+    package var broker: BrokerKind? {
+        if case .adapter(let adapter)? = driver { adapter.broker } else { nil }
+    }
+
+    /// The defaults that are in force because of the broker: keys in the order in which they are documented, and their
+    /// values.
+    package var brokerDefaults: [(path: String, value: String)] {
+        guard let defaults = broker?.defaults else { return [] }
+        return ConfigurationKey.all.compactMap { key in
+            guard let value = defaults[key.path], !origin.settings.isGiven(key.path) else { return nil }
+            return (key.path, value)
+        }
+    }
+}

@@ -1,0 +1,28 @@
+/// A broker on this host, and the settings that its agent needs.
+package struct LocalBroker: Hashable {
+    /// A setting with its value as in an option, and a comment for the file.
+    package struct Setting: Hashable {
+        package var path: String
+        package var text: String
+        package var comment: String
+    }
+
+    /// A setting that cannot be found on the host, and that the user has to give.
+    package struct Demand: Hashable {
+        package var path: String
+        /// The error if the setting is not given.
+        package var message: String
+    }
+
+    package var kind: BrokerKind
+    /// The settings that differ from the defaults. The first one tells several brokers of a kind apart.
+    package var settings: [Setting] = []
+    package var demand: Demand?
+
+    /// The brokers that run. If none runs, those whose configuration is where packages install it.
+    package static func find(on host: HostView) -> [LocalBroker] {
+        let profiles = BrokerKind.allCases.map(\.profile)
+        let running = host.programs.flatMap { program in profiles.compactMap { $0.running(program, host) } }
+        return running.isEmpty ? profiles.compactMap { $0.installed(host) } : running
+    }
+}
