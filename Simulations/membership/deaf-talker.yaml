@@ -34,6 +34,7 @@ expect:
     - {member: n16, is: alive, at: "n[1-15]", within: 5s, after: quiet}
     - {views: agree, within: 8s, after: quiet}
   measure:
-    # If its local health did not slow it down, it would accuse more often, and there would be more than three messages.
+    # If its local health did not slow it down, there would be 19 to 24 accusations instead of 11 to 18, and 3.7 messages or more.
     accusations: "<= 20"
+    accusations_mean: "<= 17"
     messages_per_node_second: "<= 3"

@@ -32,5 +32,5 @@ expect:
   sometimes: [indirect-probe, indirect-ack, cut]
   measure:
     false_deaths: "== 0"
-    # 1.5 times two if the member cannot reach its neighbour; otherwise 1.3 times.
+    # 1.5 times two if the member cannot reach its neighbour; otherwise 1.3 times. Without indirect probes it is 3.8.
     messages_per_node_second: "<= 3"

@@ -44,5 +44,6 @@ expect:
     - {member: n11, is: alive, at: all, within: 5s, after: 32s}
     - {views: agree, within: 5s, after: 50s}
   measure:
-    # Exactly as many as without these bytes, because they are not answered.
+    # Exactly as many as without these bytes, because they are not answered. Answers would add 0.2, which is less than single runs differ.
     messages_per_node_second: "<= 3"
+    messages_per_node_second_mean: "<= 2.8"
