@@ -143,7 +143,10 @@ import Testing
         var attributes = NodeAttributes(tags: [.init(key: "os", value: "linux")])
         attributes.shared = settings([orders], voters: ["a", "b-1", "c.d"])
         let value = attributes.encoded()
-        guard case .attributes(let read) = try StatePayload(.attributes, from: value) else { return }
+        guard case .attributes(let read) = try StatePayload(.attributes, from: value) else {
+            Issue.record("another kind")
+            return
+        }
         #expect(read.shared == attributes.shared && read.tags == attributes.tags)
         #expect(SharedSettings.voters(in: "a,,b").isEmpty && SharedSettings.voters(in: "").isEmpty)
         #expect(SharedSettings.voters(in: Array(repeating: "a", count: 10).joined(separator: ",")).isEmpty)

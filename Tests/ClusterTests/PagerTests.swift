@@ -26,7 +26,10 @@ import Testing
         #expect(pager.pages.count < 200, "\(pager.pages.count)")
         for page in pager.pages {
             #expect(page.encoded().count <= page.size && page.size <= StateEntry.largestValue)
-            guard case .replicas(let read) = try StatePayload(.replicas, from: page.encoded()) else { return }
+            guard case .replicas(let read) = try StatePayload(.replicas, from: page.encoded()) else {
+                Issue.record("another kind")
+                return
+            }
             #expect(read == page.elements)
         }
     }

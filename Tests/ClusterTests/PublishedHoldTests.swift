@@ -112,7 +112,10 @@ import Testing
     /// Long texts, and the largest numbers, are cut or refused, but never trap.
     @Test func whatIsTooLongIsCut() throws {
         let long = Hold.invalidInput(String(repeating: "ü", count: 4_000))
-        guard case .holds(let read) = try StatePayload(.holds, from: long.encoded(at: Hold.publication)) else { return }
+        guard case .holds(let read) = try StatePayload(.holds, from: long.encoded(at: Hold.publication)) else {
+            Issue.record("another kind")
+            return
+        }
         #expect(read == [.invalidInput(String(repeating: "ü", count: 100))])
         let endless = Hold.stabilizing(until: Instant(nanoseconds: .max)).encoded(at: Instant(nanoseconds: 0))
         #expect(throws: Never.self) { try StatePayload(.holds, from: endless) }

@@ -230,7 +230,10 @@ import Testing
         // This node's own texts are readable nevertheless.
         var attributes = NodeAttributes(domain: ["r" + text])
         attributes.tags = [.init(key: "k", value: text)]
-        guard case .attributes(let read) = try StatePayload(.attributes, from: attributes.encoded()) else { return }
+        guard case .attributes(let read) = try StatePayload(.attributes, from: attributes.encoded()) else {
+            Issue.record("another kind")
+            return
+        }
         #expect(read.domain.count == 1 && read.domain[0].hasPrefix("r") && read.domain[0].contains("?"))
         #expect(!PartitionID(topic: "t" + text, index: 0).isReplicable)
     }
@@ -242,7 +245,10 @@ import Testing
         }
         let value = attributes.encoded()
         #expect(value.count <= StateEntry.largestValue)
-        guard case .attributes(let read) = try StatePayload(.attributes, from: value) else { return }
+        guard case .attributes(let read) = try StatePayload(.attributes, from: value) else {
+            Issue.record("another kind")
+            return
+        }
         #expect(read.domain.count == 8 && read.domain[0].utf8.count <= 63 && read.domain[0].hasPrefix("0-ä"))
         #expect(read.tags.count > 1)
 
@@ -258,7 +264,10 @@ import Testing
         planned.wait = Reason(rule: String(repeating: "w", count: 90), text: String(repeating: "ü", count: 300))
         #expect(Pager(empty: MovePage(epoch: EpochVoter.largestEpoch, generation: .max)).accepts(planned))
         let entry = Entries.make(1, StateKey(.moves), 1, .moves(.init(epoch: 1, generation: 1, elements: [planned])))
-        guard case .moves(let page) = try StatePayload(.moves, from: entry.value) else { return }
+        guard case .moves(let page) = try StatePayload(.moves, from: entry.value) else {
+            Issue.record("another kind")
+            return
+        }
         #expect(page.elements[0].move.leaderAfter == long && page.elements[0].partition == move.partition)
         #expect(page.elements[0].wait?.text == String(repeating: "ü", count: 50) && page.elements[0].idle > 0)
     }
