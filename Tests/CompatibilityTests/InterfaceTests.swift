@@ -35,6 +35,13 @@ import Testing
         "muster plan wait": form(Status.self), "muster cordon *": form(DirectiveRecord.self),
     ]
 
+    /// The same for the requests that later releases added.
+    private static let laterForms: [String: Form] = [
+        "GET /v1/examination": form([ExaminationRecord].self), "GET /v1/topics": form([TopicRecord].self),
+        "GET /v1/scale": form(ScaleRecord.self), "GET /v1/keys": form(KeyExchangeRecord.self),
+        "GET /v1/members/*/stop": form(StopRecord.self), "POST /v1/reload": form(ReloadRecord.self),
+    ]
+
     /// A line of the file: the request, the status, and the answer.
     private struct Answer {
         var question: String
@@ -56,18 +63,30 @@ import Testing
         }
     }
 
-    @Test func everyFieldIsKept() throws {
-        var unseen = Set(Self.forms.keys)
-        for line in try Recorded.lines("interface/answers.txt") {
+    /// Checks that today's types keep every field of a file's answers. Returns the patterns of the requests that succeeded.
+    private func checkAnswers(in file: String) throws -> Set<String> {
+        let forms = Self.forms.merging(Self.laterForms) { first, _ in first }
+        var seen: Set<String> = []
+        for line in try Recorded.lines(file) {
             let answer = try #require(Answer(line))
-            let pattern = Self.forms.keys.first { answer.isOf($0) } ?? ""
+            let pattern = forms.keys.first { answer.isOf($0) } ?? ""
             let isProblem = answer.status >= 400 && pattern != "GET /readyz"
-            if !isProblem { unseen.remove(pattern) }
-            let again = try (isProblem ? Self.form(Problem.self) : #require(Self.forms[pattern]))(answer.body)
+            if !isProblem { seen.insert(pattern) }
+            let again = try (isProblem ? Self.form(Problem.self) : #require(forms[pattern]))(answer.body)
             let losses = try JSONValue(answer.body).losses(in: try JSONValue(again))
             #expect(losses == [], "\(answer.question)")
         }
-        #expect(unseen == [], "no answer is recorded")
+        return seen
+    }
+
+    @Test func everyFieldIsKept() throws {
+        #expect(try checkAnswers(in: "interface/answers.txt") == Set(Self.forms.keys))
+    }
+
+    @Test(arguments: Release.all)
+    func everyFieldOfALaterReleaseIsKept(release: Release) throws {
+        let lacking: Set = release.protocolVersion < 4 ? ["GET /v1/members/*/stop"] : []
+        #expect(try Set(Self.laterForms.keys).subtracting(checkAnswers(in: release.file("answers.txt"))) == lacking)
     }
 
     private typealias Vocabulary = @Sendable (String) -> Bool

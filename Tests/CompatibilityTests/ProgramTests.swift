@@ -9,7 +9,7 @@ import Testing
 /// Each file contains a command line after `$ muster`, the exit status, and the output.
 @Suite struct ProgramTests {
     /// The built program, in the same directory as the tests.
-    private static let program: String = {
+    static let program: String = {
         let own = (try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")) ?? ""
         let bundles = CommandLine.arguments.filter { $0.hasSuffix(".xctest") }
         let places = ([own, CommandLine.arguments[0]] + bundles).map {
