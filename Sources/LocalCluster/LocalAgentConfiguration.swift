@@ -13,6 +13,8 @@ package struct LocalAgentConfiguration: Sendable {
     package var keyring = LocalCluster.keyring
     /// The agent's state directory; nil for one with the agent's name.
     package var stateDirectory: String?
+    /// The address of the API over TCP; nil for none.
+    package var listen: String?
     package var timings = LocalTimings.standard
     /// Further sections, for instance `topics` and `driver`.
     package var more = ""
@@ -38,7 +40,7 @@ package struct LocalAgentConfiguration: Sendable {
           domain: [\(rack)]
           state_directory: \(stateDirectory ?? "\(name).state")
         security: {keyring: \(keyring)}
-        api: {socket: \(name).sock}
+        api: {socket: \(name).sock\(listen.map { ", listen: \"\($0)\"" } ?? "")}
         \(timings.sections)\(more)
         """
     }

@@ -11,7 +11,7 @@ import Testing
 
 @Suite struct AgentTests {
     /// Keeps the logged messages.
-    private final class Log: Sendable {
+    final class Log: Sendable {
         let lines = Mutex<[String]>([])
 
         struct Handler: LogHandler {

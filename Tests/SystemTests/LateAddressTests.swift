@@ -12,11 +12,16 @@ extension SystemTests {
         defer { namespace.remove() }
         try await namespace.changeAddress("del")
         try await LocalCluster.with(namespace: namespace.name) { cluster in
-            try cluster.start([("n1", "a"), ("n2", "b")], cluster: "system-test") { _ in }
+            try cluster.start([("n1", "a"), ("n2", "b")], cluster: "system-test") { agent in
+                if agent.name == "n1" { agent.listen = "127.0.0.1:7947" }
+            }
             try await cluster.wait(for: "both to report the missing address", within: .seconds(15)) {
                 let first = await isWaiting(cluster.agent("n1").client)
                 let second = await isWaiting(cluster.agent("n2").client)
                 return first && second
+            }
+            try await cluster.wait(for: "the API to report the missing address", within: .seconds(15)) {
+                cluster.logTail("n1", lines: 100).contains { $0.contains("the API waits for it") }
             }
             // An agent that waits for its address can be stopped.
             let second = cluster.agent("n2").process
@@ -28,6 +33,9 @@ extension SystemTests {
             try await namespace.changeAddress("add")
             try await cluster.wait(for: "all to be alive", within: .seconds(15)) {
                 await cluster.all(["n1", "n2"], see: ["n1", "n2"], .alive)
+            }
+            try await cluster.wait(for: "the API to answer over TCP", within: .seconds(10)) {
+                (try? await namespace.get("/livez", port: 7947))?.contains(#"{"live":true}"#) == true
             }
         }
     }

@@ -3,6 +3,7 @@ import Logging
 import MusterAPI
 import SWIM
 import ServiceLifecycle
+import Synchronization
 import Testing
 
 @testable import Sidecar
@@ -80,18 +81,27 @@ import Testing
     }
 
     /// At boot the host may get the address after the agent's start. An agent that is stopped while it waits ends.
-    @Test func anAddressThatIsNotThereIsWaitedFor() async throws {
+    ///
+    /// Only root can add an address, so the system test `anAddressThatComesLateIsWaitedFor` checks that the API then answers.
+    @Test func aListenerThatWaitsForItsAddressSaysSoAndCanBeStopped() async throws {
+        let log = AgentTests.Log()
         let listener = APIListener(
             address: Endpoint(ipv4: 0xC000_024D, port: 0), access: .healthOnly,
             router: APIRouter(
                 queries: AgentQueries(source: FakeSource(), cluster: "c", hasSeeds: false),
-                logger: APIServerTests.logger, leave: {}), logger: APIServerTests.logger)
+                logger: APIServerTests.logger, leave: {}),
+            logger: Logger(label: "test") { _ in AgentTests.Log.Handler(log: log) })
         let group = ServiceGroup(
             configuration: .init(
                 services: [.init(service: listener, successTerminationBehavior: .gracefullyShutdownGroup)],
                 logger: APIServerTests.logger))
         async let ending: Void = group.run()
-        try await Task.sleep(for: .milliseconds(20))
+        let deadline = ContinuousClock.now + .seconds(60)
+        while log.lines.withLock(\.isEmpty), .now < deadline { try await Task.sleep(for: .milliseconds(10)) }
+        #expect(
+            log.lines.withLock(\.self) == [
+                "api.listen: this host does not have the address 192.0.2.77 yet; the API waits for it"
+            ])
         await group.triggerGracefulShutdown()
         try await ending
     }

@@ -4,7 +4,7 @@ import LocalCluster
 
 /// A network namespace with a loopback interface, made for one test and removed after it.
 struct NetworkNamespace {
-    let name = "muster-test-\(getpid())"
+    let name = "muster-test-\(getpid())-\(UInt32.random(in: 0 ... .max))"
 
     /// Whether this process may create one, and has the programs for it.
     static let isAvailable: Bool = {
@@ -47,6 +47,13 @@ struct NetworkNamespace {
         let words = try await inside("nft", "list", "table", "inet", "loss").split { $0 == " " || $0 == "\n" }
         guard let index = words.firstIndex(of: "packets"), index + 1 < words.count else { return 0 }
         return Int(words[index + 1]) ?? 0
+    }
+
+    /// The whole HTTP answer of a server on this namespace's loopback interface.
+    func get(_ path: String, port: UInt16) async throws -> String {
+        let request = #"GET \#(path) HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"#
+        return try await inside(
+            "bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/\(port) && printf '\(request)' >&3 && cat <&3")
     }
 
     func remove() {
