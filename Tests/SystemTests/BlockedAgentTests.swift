@@ -15,12 +15,7 @@ import Testing
         let directory = try LocalDirectory(prefix: "muster-system")
         let wrapper = directory.path + "/muster"
         let text = "#!/bin/sh\nulimit -n 64\nexec \"\(Program.path)\" \"$@\"\n"
-        // Another process writes the file. Otherwise a program that another test starts at the same time could inherit
-        // the open file, and then it could not be executed.
-        let writer = try ChildProcess(
-            "/bin/sh", arguments: ["-c", #"printf %s "$2" > "$1" && chmod 700 "$1""#, "sh", wrapper, text],
-            output: "/dev/null", errors: "/dev/null")
-        try #require(await eventually(within: .seconds(10)) { !writer.isRunning })
+        try await Program.writeScript(text, to: wrapper)
         try await LocalCluster.with(executable: wrapper) { cluster in
             let names = ["watching", "disk", "log", "program", "clients"]
             let log = try FullPipe(at: cluster.path("log.log"))

@@ -13,9 +13,10 @@ extension SystemTests {
     func theExampleBrokerKeepsTheContract() async throws {
         try await LocalCluster.with { cluster in
             let names = ["n1", "n2", "n3", "n4"]
+            // A broker has to restart within `expire_after`, and Python starts slowly while other tests run.
             let more = """
                 topics: [{name: t, partitions: 4, replication_factor: 3}]
-                driver: {kind: watch, watch: {expire_after: 3s, bookmark_interval: 500ms}}
+                driver: {kind: watch, watch: {expire_after: 10s, bookmark_interval: 500ms}}
 
                 """
             try cluster.start(names.map { ($0, "rack-\($0)") }, cluster: "system-test") { agent in

@@ -12,15 +12,15 @@ extension SystemTests {
     func whatTheFirstProcessInheritsIsReaped() async throws {
         let directory = try LocalDirectory(prefix: "muster-system")
         let wrapper = directory.path + "/muster"
-        try """
-        #!/usr/bin/env python3
-        import ctypes, os, sys
-        PR_SET_CHILD_SUBREAPER = 36
-        ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
-        os.execv("\(Program.path)", ["muster", *sys.argv[1:]])
+        let text = """
+            #!/usr/bin/env python3
+            import ctypes, os, sys
+            PR_SET_CHILD_SUBREAPER = 36
+            ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
+            os.execv("\(Program.path)", ["muster", *sys.argv[1:]])
 
-        """.write(toFile: wrapper, atomically: true, encoding: .utf8)
-        try #require(chmod(wrapper, 0o700) == 0)
+            """
+        try await Program.writeScript(text, to: wrapper)
         try await LocalCluster.with(executable: wrapper) { cluster in
             try cluster.write("sleep 1000 &\nsleep 0.05\nexit 7\n", to: "hook.sh")
             try cluster.start([("n1", "a")], cluster: "system-test") { agent in

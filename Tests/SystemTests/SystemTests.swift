@@ -5,8 +5,8 @@ import MusterAPI
 import MusterClient
 import Testing
 
-/// Real processes on loopback. The tests run one after the other, because they measure time.
-@Suite(.serialized) struct SystemTests {
+/// Real processes on loopback. The tests mostly wait, so they run side by side. Each has its own directory and ports.
+@Suite struct SystemTests {
     /// An agent leaves at SIGTERM. A killed agent restarts as the same member. Two agents cannot share a state
     /// directory.
     @Test

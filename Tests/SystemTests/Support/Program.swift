@@ -12,6 +12,19 @@ enum Program {
         return candidates.first { FileManager.default.isExecutableFile(atPath: $0) } ?? candidates[0]
     }()
 
+    /// Writes an executable script.
+    ///
+    /// Another process writes the file. Otherwise a program that another test starts at the same time could inherit the open file, and
+    /// then the script could not be executed.
+    static func writeScript(_ text: String, to path: String) async throws {
+        let writer = try ChildProcess(
+            "/bin/sh", arguments: ["-c", #"printf %s "$2" > "$1" && chmod 700 "$1""#, "sh", path, text],
+            output: "/dev/null", errors: "/dev/null")
+        guard await eventually(within: .seconds(10), { !writer.isRunning }), writer.status == 0 else {
+            throw LocalClusterError("cannot write \(path)")
+        }
+    }
+
     /// The result of a run.
     struct Result: Sendable {
         /// The exit status; nil if the program took too long.
