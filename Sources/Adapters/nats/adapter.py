@@ -257,8 +257,8 @@ class Lookout:
         self.leaving: dict[Key, str] = {}
         """The servers that NATS was asked to move replicas away from."""
         self.answer: Message = {}
-        self.with_cancels: Message = {}
-        """The same answer for agents that know the key `cancels`: earlier ones refuse it."""
+        self.second_contract: Message = {}
+        """The same answer for agents that know the keys `cancels` and `relays`: earlier ones refuse them."""
         self.is_whole = False
         self.taken = self.cost = self.rests_until = 0.0
 
@@ -269,7 +269,7 @@ class Lookout:
             if time.monotonic() < self.rests_until and not server.info.get("ldm"):
                 raise TimeoutError(f"{server.name} did not say in time how JetStream is, and is left alone for a while")
             patience = self.cost * (200 if self.is_whole and not server.heard else 20)
-            if time.monotonic() > self.taken + min(10, patience):
+            if request.get("fresh") or time.monotonic() > self.taken + min(10, patience):
                 now, began = time.monotonic(), time.process_time()
                 # The configurations are half of all that servers say. A stream with another number of replicas has other servers soon.
                 if self.is_whole:
@@ -277,7 +277,7 @@ class Lookout:
                 if not self.is_whole:
                     self.ask(server, has_configurations=True)
                 self.taken, self.cost = now, time.process_time() - began
-            return self.with_cancels if request.get("contract", 1) >= 2 else self.answer
+            return self.second_contract if request.get("contract", 1) >= 2 else self.answer
         except TimeoutError:
             # To ask an overloaded server again makes it worse. The connection stays: a server that is about to end does so at once when
             # its last client has gone.
@@ -342,7 +342,7 @@ class Lookout:
         self.answer = {"node": server.name, "groups": [groups[key] for key in sorted(groups)]}
         if is_leaving or server.name not in answers:
             self.answer["drained"] = True
-        self.with_cancels = self.answer | {"cancels": True}
+        self.second_contract = self.answer | {"cancels": True, "relays": True}
 
     def group(self, key: Key, stream: Message, teller: str, leads: bool, copies: dict[str, dict[Key, Message]]) -> Message:
         """A stream as one server sees it. Only its leader knows which servers it reaches. Each server says how much it holds."""

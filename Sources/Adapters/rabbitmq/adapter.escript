@@ -42,7 +42,7 @@ serve(Node, Turn, Memory) ->
         {ok, Line} ->
             runs(Node, 1) orelse throw("does not run any more"),
             {Answer, Next} = case rabbit_json:decode(Line) of
-                #{<<"do">> := <<"look">>} -> look(Node, Turn, Memory);
+                #{<<"do">> := <<"look">>} = Look -> look(Node, Look, Turn, Memory);
                 #{<<"do">> := <<"describe">>} -> {rabbit_json:encode(describe(Node)), Memory};
                 #{<<"do">> := <<"change">>} = Change -> {rabbit_json:encode(change(Node, Change)), Memory}
             end,
@@ -107,8 +107,9 @@ processes(Node, Nodes) ->
 response(Request, Deadline) -> erpc:receive_response(Request, max(0, Deadline - erlang:monotonic_time(millisecond))).
 
 %% The leaders are asked all at once, and have 1.5 s together. A queue whose replicas had everything is asked again every 16th
-%% time, or when its record or the nodes that run its replicas have changed. Until then its JSON is kept, too.
-look(Node, Turn, Memory) ->
+%% time, when its record or the nodes that run its replicas have changed, or for a fresh look. Until then its JSON is kept, too.
+look(Node, Look, Turn, Memory) ->
+    IsFresh = maps:get(<<"fresh">>, Look, false),
     Connected = lists:sort([Node | call(Node, erlang, nodes, [])]),
     Up = working(Node, Connected),
     Processes = processes(Node, Connected),
@@ -118,7 +119,7 @@ look(Node, Turn, Memory) ->
         {Name, {Ra, Leader} = Server} = {amqqueue:get_name(Q), amqqueue:get_pid(Q)},
         Running = [N || {N, Names} <- Processes, is_map_key(Ra, Names), N =:= Leader orelse lists:member(N, Up)],
         {Name, Q, Running, case {maps:get(Name, Memory, none), (Turn + erlang:phash2(Name)) rem 16} of
-            {#{now := {Q, Running}, whole := true}, Rest} when Rest > 0 -> at_rest;
+            {#{now := {Q, Running}, whole := true}, Rest} when Rest > 0, not IsFresh -> at_rest;
             _ -> lists:member(Leader, Running) andalso erpc:send_request(Node, sys, get_status, [Server, 1500])
         end}
     end || Q <- queues(Node)],
@@ -132,7 +133,8 @@ look(Node, Turn, Memory) ->
     end} || {Name, Q, Running, Request} <- Asked]),
     Groups = lists:join($,, [Group || #{group := Group} <- maps:values(Next)]),
     IsDrained = atom_to_binary(not lists:member(Node, Up)),
-    {["{\"node\":", rabbit_json:encode(Node), ",\"drained\":", IsDrained, ",\"groups\":[", Groups, "]}"], Next}.
+    Relays = [",\"relays\":true" || maps:get(<<"contract">>, Look, 1) >= 2],       % earlier agents refuse the key
+    {["{\"node\":", rabbit_json:encode(Node), ",\"drained\":", IsDrained, Relays, ",\"groups\":[", Groups, "]}"], Next}.
 
 %% What a leader knows of its group; none if it does not answer, or does not lead.
 state(false, _) -> none;

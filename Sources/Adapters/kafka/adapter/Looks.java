@@ -87,6 +87,7 @@ final class Looks {
         Map<String, Object> answer = Json.object("node", Integer.toString(own), "batch", BATCH, "groups", groups);
         if (contract < 2) return answer;
         answer.put("cancels", true);
+        answer.put("relays", true);
         long count = hidden.count(admin, disks.held(), topics.get());
         if (count > 0) answer.put("hidden", count);
         return answer;
