@@ -52,7 +52,7 @@ extension DirectoryBroker {
         return candidates.compactMap { member in
             guard member != store.id, let name = directoryName(member), store.isServed(name),
                 let found = store.manifest(of: partition, on: name), found.manifest.owner == member.description,
-                found.manifest.isComplete
+                found.manifest.isComplete, replicas[partition]?.manifest.isRelated(to: found.manifest) ?? true
             else { return nil }
             return found
         }

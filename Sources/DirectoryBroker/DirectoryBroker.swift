@@ -208,7 +208,8 @@ actor DirectoryBroker {
             segments.append(.init(name: name, bytes: size, blake2b: BLAKE2b.digest(of: content)))
             rest -= size
         }
-        let manifest = ReplicaManifest(owner: store.id, group: group, segments: segments, isComplete: true)
+        var manifest = ReplicaManifest(owner: store.id, group: group, segments: segments, isComplete: true)
+        manifest.origin = "\(store.id)-\(group.epoch)"
         try store.write(manifest, of: partition)
         replicas[partition] = DirectoryReplica(
             manifest: manifest, group: group, verified: Set(segments.map(\.name)), bytes: manifest.totalBytes)
@@ -256,7 +257,8 @@ actor DirectoryBroker {
                     logger.debug("replica removed", metadata: ["partition": "\(partition)"])
                 }
             } else if isMember {
-                let manifest = ReplicaManifest(owner: store.id, group: group)
+                var manifest = ReplicaManifest(owner: store.id, group: group)
+                manifest.origin = newest.manifest.origin
                 try store.write(manifest, of: partition)
                 replicas[partition] = DirectoryReplica(manifest: manifest, group: group)
             }

@@ -144,10 +144,16 @@ final class DirectoryStore: Sendable {
     }
 
     /// The newest manifest of a partition: the one with the highest index. The leader's own manifest wins a tie.
+    ///
+    /// If the partition was created twice, only the creation counts that this member has a replica of. The other one
+    /// must neither remove nor overwrite that replica.
     func newest(of partition: PartitionID, among members: [String]) -> Found? {
+        let own = manifest(of: partition, on: name)?.manifest
         var best: Found?
         for member in members {
-            guard let found = manifest(of: partition, on: member) else { continue }
+            guard let found = manifest(of: partition, on: member), own?.isRelated(to: found.manifest) ?? true else {
+                continue
+            }
             guard let present = best else {
                 best = found
                 continue

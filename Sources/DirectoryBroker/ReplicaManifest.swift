@@ -26,6 +26,9 @@ struct ReplicaManifest: Hashable, Codable, Sendable {
     var version = ReplicaManifest.currentVersion
     /// The identity of the member that has the replica.
     var owner: String
+    /// Which creation of the partition the replica comes from: the creator, and the coordinator's epoch. Nil if a release
+    /// before 0.3.0 has written the manifest.
+    var origin: String?
     /// The newest group configuration that this member has read or committed.
     var group: Group
     /// The segments that the replica has or, while it is copied, will have.
@@ -54,6 +57,9 @@ struct ReplicaManifest: Hashable, Codable, Sendable {
         self.segments = segments
         self.isComplete = isComplete
     }
+
+    /// Whether another manifest may be of the same creation of the partition.
+    func isRelated(to other: ReplicaManifest) -> Bool { origin == nil || other.origin == nil || origin == other.origin }
 
     /// Reads a manifest; nil if it is invalid. Another member may have written it, so everything is checked.
     init?(parsing bytes: [UInt8]) {

@@ -60,7 +60,11 @@ enum StepDecision: Hashable, Sendable {
         case .promote(let member, _):
             guard group.leader == local else { return .ignore(.notCommitter) }
             guard isCaughtUp(member) else { return .ignore(.notCaughtUp) }
-        case .create, .addLearner, .demote, .removeLearner:
+        case .demote(let member), .removeLearner(let member):
+            guard group.leader == local else { return .ignore(.notCommitter) }
+            // The others may have found damaged segments since they reported.
+            guard !isCaughtUp(member) || next.voters.contains(where: isCaughtUp) else { return .ignore(.notCaughtUp) }
+        case .create, .addLearner:
             guard group.leader == local else { return .ignore(.notCommitter) }
         }
         return .commit(next)

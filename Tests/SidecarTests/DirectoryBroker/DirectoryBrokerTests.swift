@@ -372,4 +372,24 @@ import Testing
         // The former state directory is found again.
         #expect(try store(directory.path, Steps.a, "n3").localPartitions() == [Steps.partition])
     }
+
+    /// The partition was created again while its first hosts were away, and has changed more often since.
+    @Test func anotherCreationOfAPartitionRemovesNoReplica() async throws {
+        let (directory, elsewhere) = (try Directory(), try Directory())
+        let (first, second) = try await pair(directory.path)
+        let rival = try await Fixture(3, root: elsewhere.path)
+        await rival.broker.perform(
+            Steps.step(.create(voters: [Steps.c]), epoch: 4, index: 0, voters: [], leader: Steps.c))
+        await rival.broker.perform(
+            Steps.step(.addLearner(Steps.d), epoch: 4, index: 1, voters: [Steps.c], leader: Steps.c))
+        #expect(rival.group?.index == 2)
+        try FileManager.default.copyItem(atPath: elsewhere.path + "/n3", toPath: directory.path + "/n3")
+
+        let step = Steps.step(.addLearner(Steps.a), epoch: 4, index: 2, voters: [Steps.c], leader: Steps.c)
+        for fixture in [first, second] {
+            await fixture.broker.perform(step)
+            #expect(fixture.group?.voters == [Steps.a, Steps.b])
+        }
+        #expect(verify(directory.path, "n1", "n2").replicas == 2)
+    }
 }

@@ -118,4 +118,12 @@ import Testing
         let usurpation = Self.step(.transferLeader(to: Self.c), leader: Self.b)
         #expect(decide(usurpation, Self.group(), local: Self.b) == .ignore(.notCommitter))
     }
+
+    /// The other voters have found damaged segments since the coordinator made the step.
+    @Test func theLastCompleteReplicaStays() {
+        let (demote, remove) = (Self.step(.demote(Self.c)), Self.step(.removeLearner(Self.d)))
+        #expect(decide(demote, Self.group(), caughtUp: [Self.c]) == .ignore(.notCaughtUp))
+        #expect(decide(remove, Self.group(learners: [Self.d]), caughtUp: [Self.d]) == .ignore(.notCaughtUp))
+        #expect(decide(remove, Self.group(learners: [Self.d])) == .commit(Self.group(index: 6)))
+    }
 }
