@@ -9,6 +9,8 @@ public struct ClusterConfiguration: Hashable, Codable, Sendable {
     /// Whether this node publishes its attributes. If not, a node that hosts nothing and coordinates nothing replicates
     /// no state at all. This is for measurements of the membership protocol by itself.
     package var publishesAttributes = true
+    /// Whether the driver sends datagrams before ``ClusterEffects/persisted`` is on disk, and says when it is.
+    package var confirmsSaves = false
     /// The names of the nodes that elect the coordinator by majority: 1, 3 or 5 of them. They must be equal on every
     /// node.
     ///

@@ -17,6 +17,8 @@ public struct ClusterEffects: ~Copyable {
     public private(set) var viewChanged = false
     /// The moves that are over, if this node coordinates. The driver need not act on them.
     package private(set) var endedMoves: [EndedMove] = []
+    /// What the ledger has made of steps. The caller of the ledger gets them, too.
+    private(set) var turns: [Turn] = []
     /// The node has left and may be shut down.
     public private(set) var leaveCompleted = false
 
@@ -29,6 +31,7 @@ public struct ClusterEffects: ~Copyable {
         if persisted != nil { persisted = nil }
         if !steps.isEmpty { steps.removeAll(keepingCapacity: true) }
         if !endedMoves.isEmpty { endedMoves = [] }
+        if !turns.isEmpty { turns = [] }
         desiredChanged = false
         viewChanged = false
         leaveCompleted = false
@@ -36,6 +39,7 @@ public struct ClusterEffects: ~Copyable {
 
     package mutating func perform(_ step: ReplicaStep) { steps.append(step) }
     package mutating func report(_ moves: [EndedMove]) { endedMoves += moves }
+    mutating func note(_ turns: [Turn]) { self.turns += turns }
     package mutating func markDesiredChanged() { desiredChanged = true }
     package mutating func markViewChanged() { viewChanged = true }
     package mutating func completeLeave() { leaveCompleted = true }

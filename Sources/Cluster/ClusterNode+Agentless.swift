@@ -8,13 +8,28 @@ extension ClusterNode {
     /// broker changes by itself.
     static let votingVersion = 4
 
+    /// The first protocol version in which members read what leaders say of their followers, what a node says of its
+    /// own troubles, which targets brokers refuse, and which members create partitions.
+    static let evidenceVersion = 5
+
     /// Handles a report of the local broker.
     mutating func takeReport(_ reports: [ReplicaReport], at now: Instant) {
         witness.noteSightings(in: reports, at: now)
-        let version = [ClusterNode.votingVersion, 2].first { everybodyReads(version: $0) } ?? 1
-        let isPlain = version == ClusterNode.votingVersion && reports.allSatisfy { $0.inSync.isEmpty }
-        replication.report(isPlain ? reports : reports.map { $0.readable(inVersion: version) }, at: now)
+        let versions = [ClusterNode.evidenceVersion, ClusterNode.votingVersion, 2]
+        let (version, local) = (versions.first { everybodyReads(version: $0) } ?? 1, local)
+        let isPlain = version == ClusterNode.evidenceVersion && reports.allSatisfy { $0.inSync.isEmpty }
+        replication.report(isPlain ? reports : reports.map { $0.readable(inVersion: version, of: local) }, at: now)
         statistics.rejectedReports = replication.rejectedReports
+        publishAgentless(at: now)
+        noteBroker(isPresent: true, at: now)
+    }
+
+    /// The local broker is gone, or does not answer.
+    mutating func noteBrokerAbsent(at now: Instant) {
+        foreign?.isAnswering = false
+        replication.noteBrokerAbsent(at: now)
+        witness.noteBrokerAbsent()
+        noteBroker(isPresent: false, at: now)
         publishAgentless(at: now)
     }
 

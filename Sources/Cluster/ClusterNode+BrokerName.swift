@@ -34,6 +34,16 @@ extension ClusterNode {
         updateDeadline()
     }
 
+    /// Changes the troubles that this node publishes, once every member reads them.
+    mutating func describeTroubles(at now: Instant, _ change: (inout NodeAttributes.Troubles) -> Void) {
+        guard !isSilent, let former = replication.state.attributes(of: local)?.troubles else { return }
+        var troubles = former
+        change(&troubles)
+        guard troubles != former else { return }
+        if !everybodyReads(version: ClusterNode.evidenceVersion) { troubles = NodeAttributes.Troubles() }
+        describeItself(at: now) { $0.troubles = troubles }
+    }
+
     /// Changes the attributes that this node publishes. Publishes nothing if they stay the same.
     mutating func describeItself(at now: Instant, _ change: (inout NodeAttributes) -> Void) {
         let reference = StateEntry.Reference(owner: local, key: StateKey(.attributes))

@@ -54,6 +54,12 @@ extension ClusterNode {
         return active + void.suffix(ClusterNode.mostVoid)
     }
 
+    /// How many groups a node's broker has that Muster does not see or does not report.
+    func unreportedGroups(of name: String) -> Int {
+        guard !Mutant.takesSilenceForHealth.isActive else { return 0 }
+        return roster.id(named: name).flatMap { replication.state.attributes(of: $0) }?.troubles.unreported ?? 0
+    }
+
     /// How many of some members the groups still name.
     private static func count(_ members: [MemberID], in partitions: [PartitionView]) -> Int {
         var named: Set<MemberID> = []
@@ -76,6 +82,7 @@ extension ClusterNode {
             view.left = partitions.count { partition in
                 partition.replicas.contains { membership.member($0.member)?.name == name }
             }
+            view.left = max(view.left, unreportedGroups(of: name))
             if view.left == 0 { view.state = .done }
         case .maintenance(let name, _):
             if record.remaining(at: now) == 0 {

@@ -80,6 +80,13 @@ extension ClusterNode {
         if coordinator!.target.generation == 0, coordinator!.pending.contains(.plan) {
             coordinator!.inherited.update(to: newestPlan())
         }
+        let (voters, majority) = (election.electorate.compactMap { $0 }, election.candidate.majority)
+        let isCurrent = everybodyReads(version: ClusterNode.evidenceVersion)
+        let own = witness.memory.creators
+        let others = replication.state.creators(rememberedBy: 1, of: voters)
+        coordinator!.situation.creators = own + others.filter { !own.contains($0) }
+        coordinator!.rememberedCreators =
+            isCurrent ? replication.state.creators(rememberedBy: majority, of: voters) : nil
         let hasChanged = coordinator!.tick(
             state: replication.state, membership: membership, directives: orders.directives,
             voterObservations: witness.voterObservations,
@@ -94,7 +101,10 @@ extension ClusterNode {
             haveEnded = true
         }
         if haveEnded { keepDirectives(isOwn: true, at: now, into: &effects) }
-        if hasChanged { effects.markViewChanged() }
+        if hasChanged {
+            effects.markViewChanged()
+            witness.expect(creators: plannedCreators, at: now)
+        }
         if hasChanged || coordinator!.haveToldGoals != everybodyReads(version: ClusterNode.goalVersion) {
             publishPlan(at: now, force: false)
         }
@@ -111,7 +121,9 @@ extension ClusterNode {
             ? replication.state.lastVersion
             : replication.state.owner(local)?.tenure?.floor ?? replication.state.lastVersion
         let tellsGoals = everybodyReads(version: ClusterNode.goalVersion) && !Mutant.keepsGoalsToItself.isActive
-        var pages = coordinator!.takePages(force: force, tellsGoals: tellsGoals, floor: floor, at: now)
+        let tellsRefusals = everybodyReads(version: ClusterNode.evidenceVersion)
+        var pages = coordinator!.takePages(
+            force: force, tellsGoals: tellsGoals, tellsRefusals: tellsRefusals, floor: floor, at: now)
         if !force {
             let said = replication.state.entry(StateEntry.Reference(owner: local, key: StateKey(.tenure)))?.value
             pages.removeAll { $0.key.kind == .tenure && $0.value == said }

@@ -5,18 +5,20 @@ extension ClusterNode {
     ///
     /// - Complexity: O(replicas). With an earlier view: O(partitions), and the changes since then.
     func partitionViews(after earlier: ClusterView?) -> ([PartitionView], PartitionPlaces) {
-        let presence = presence
-        if let earlier, earlier.places.presence == presence, let views = partitionViews(updating: earlier) {
+        let evidence = memberSigns
+        if let earlier, earlier.places.presence == evidence.digest,
+            let views = partitionViews(updating: earlier, evidence)
+        {
             return views
         }
         let (table, nodes) = (replication.state.partitions, nodesForReplicas)
         var views: [PartitionView] = []
         var places = PartitionPlaces(
             rows: table.numbers, places: .init(repeating: -1, count: table.rows.count), revision: table.revision,
-            presence: presence)
+            presence: evidence.digest)
         for number in table.order {
             let row = table.rows[Int(number)]
-            let view = partitionView(row, nodes: nodes)
+            let view = partitionView(row, nodes: nodes, evidence)
             guard row.isDeclared || view.group != nil else { continue }
             places.places[Int(number)] = Int32(views.count)
             places.count(view, 1)
@@ -26,13 +28,15 @@ extension ClusterNode {
     }
 
     /// The partitions of an earlier view with the changes since then; nil if other partitions have to be shown.
-    private func partitionViews(updating earlier: ClusterView) -> ([PartitionView], PartitionPlaces)? {
+    private func partitionViews(
+        updating earlier: ClusterView, _ evidence: MemberSigns
+    ) -> ([PartitionView], PartitionPlaces)? {
         let (table, nodes) = (replication.state.partitions, nodesForReplicas)
         var (views, places) = (earlier.partitions, earlier.places)
         guard table.orderRevision <= places.revision else { return nil }
         for number in table.rows.indices where table.rows[number].revision > places.revision {
             let place = Int(places.places[number])
-            let view = partitionView(table.rows[number], nodes: nodes)
+            let view = partitionView(table.rows[number], nodes: nodes, evidence)
             guard (place >= 0) == (table.rows[number].isDeclared || view.group != nil) else { return nil }
             guard place >= 0 else { continue }
             places.count(views[place], -1)
@@ -41,17 +45,6 @@ extension ClusterNode {
         }
         places.revision = table.revision
         return (views, places)
-    }
-
-    /// Changes whenever a member comes, goes or changes its state.
-    private var presence: UInt64 {
-        var sum: UInt64 = 0
-        for slot in 0..<membership.slotCount {
-            guard let member = membership.member(at: slot) else { continue }
-            sum &+= RandomGenerator.mix(
-                member.id.high ^ RandomGenerator.mix(member.id.low &+ UInt64(member.state.rawValue)))
-        }
-        return sum
     }
 
     /// How many nodes may hold replicas, including those that are expected to return.
@@ -65,8 +58,12 @@ extension ClusterNode {
     /// What this node knows about a partition.
     ///
     /// - Parameter nodes: ``nodesForReplicas``
-    func partitionView(_ row: ReplicaTable.Row, nodes: Int) -> PartitionView {
-        let group = row.group { membership.member($0)?.state.isPresent ?? false }
+    func partitionView(_ row: ReplicaTable.Row, nodes: Int, _ evidence: MemberSigns) -> PartitionView {
+        let group = row.group { evidence.signs(of: $0).isPresent }
+        func replica(of id: MemberID) -> PartitionView.Replica {
+            let condition = group.map { evidence.condition(of: id, in: $0, row) } ?? .unknown
+            return PartitionView.Replica(id, isVoter: group?.voters.contains(id) ?? false, condition, in: row)
+        }
         var replicas: [PartitionView.Replica] = []
         if let group {
             var ids = group.voters
@@ -74,37 +71,36 @@ extension ClusterNode {
                 ids.remove(at: position)
                 ids.insert(leader, at: 0)
             }
-            for id in ids { replicas.append(replica(of: id, isVoter: true, in: row)) }
-            for id in group.learners { replicas.append(replica(of: id, isVoter: false, in: row)) }
+            replicas = (ids + group.learners).map(replica)
         }
         var view = PartitionView(
             id: row.id, replicationFactor: row.replicationFactor(among: nodes), group: group, replicas: replicas)
         view.brokerDemand = row.holders.lazy.compactMap(\.report.wantedReplicas).max()
         view.voting = row.voting
-        view.noteBeginnings { isAlive($0) }
+        view.noteBeginnings { evidence.signs(of: $0).state == .alive }
         for holder in row.holders where isPresent(holder.owner) {
             guard !replicas.contains(where: { $0.member == holder.owner }) else { continue }
-            view.leftovers.append(replica(of: holder.owner, isVoter: false, in: row))
+            view.leftovers.append(replica(of: holder.owner))
         }
         return view
     }
 
-    private func replica(of id: MemberID, isVoter: Bool, in row: ReplicaTable.Row) -> PartitionView.Replica {
-        let report = row.holder(id)?.report
-        let replicaState: PartitionView.ReplicaState =
-            if let report, isAlive(id) {
-                isVoter && report.isCaughtUp ? .inSync : .catchingUp
-            } else {
-                .missing
-            }
-        return PartitionView.Replica(
-            member: id, isVoter: isVoter, state: replicaState, bytes: report?.bytes ?? 0,
-            totalBytes: report?.totalBytes ?? 0)
-    }
-
     func isPresent(_ id: MemberID) -> Bool { membership.member(id)?.state.isPresent ?? false }
+}
 
-    private func isAlive(_ id: MemberID) -> Bool { membership.member(id)?.state == .alive }
+extension PartitionView.Replica {
+    fileprivate init(_ id: MemberID, isVoter: Bool, _ condition: ReplicaCondition, in row: ReplicaTable.Row) {
+        let report = row.holder(id)?.report
+        let state: PartitionView.ReplicaState =
+            switch condition {
+            case .inSync: isVoter ? .inSync : .catchingUp
+            case .behind: .catchingUp
+            case .unknown, .unreached: .missing
+            }
+        self.init(
+            member: id, isVoter: isVoter, state: state, bytes: report?.bytes ?? 0, totalBytes: report?.totalBytes ?? 0,
+            isUnreached: condition == .unreached)
+    }
 }
 
 extension ReplicaTable.Row {
@@ -121,7 +117,7 @@ extension PartitionView {
     mutating func noteBeginnings(isAlive: (MemberID) -> Bool) {
         guard !replicas.isEmpty, !isUnderReplicated else { return }
         for index in replicas.indices where replicas[index].state == .missing && isAlive(replicas[index].member) {
-            replicas[index].state = .catchingUp
+            if !replicas[index].isUnreached { replicas[index].state = .catchingUp }
         }
     }
 }

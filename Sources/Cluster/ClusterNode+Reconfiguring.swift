@@ -16,6 +16,7 @@ extension ClusterNode {
         configuration = wanted
         configuration.membership = former.membership
         configuration.publishesAttributes = former.publishesAttributes
+        configuration.confirmsSaves = former.confirmsSaves
         configuration.voters = former.voters
         configuration.topics = former.topics
         configuration.managedPatterns = former.managedPatterns

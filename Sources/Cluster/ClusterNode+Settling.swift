@@ -11,6 +11,7 @@ extension ClusterNode {
             changes = noteEvents(effects.network.events, at: now)
             publishAgentless(at: now)
         }
+        if let bootEpoch = effects.network.renewedBootEpoch { replication.renew(bootEpoch: bootEpoch, at: now) }
         if election.areOtherListsStale { election.updateOtherLists(membership, at: now) }
         changes.formUnion(replication.takeChanges())
         if !changes.isEmpty {
@@ -21,6 +22,7 @@ extension ClusterNode {
             }
             if changes.contains(.observations) {
                 witness.listen(to: election.electorate.compactMap { $0 }, in: replication.state, at: now)
+                if election.isVoter { witness.expect(creators: plannedCreators, at: now) }
             }
             if changes.contains(.directives) { adoptDirectives(at: now, into: &effects) }
             if changes.contains(.plan), coordinator == nil {
@@ -39,7 +41,7 @@ extension ClusterNode {
             assert(replication.state.checkInvariants(), "the replicated state is inconsistent")
         }
         membership.stateDigest = replication.state.digest
-        return !changes.isEmpty
+        return !changes.isEmpty || effects.network.renewedBootEpoch != nil
     }
 
     /// Handles the changes that this call has made in the member list.

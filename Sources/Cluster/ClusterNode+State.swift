@@ -1,4 +1,4 @@
-import SWIM
+package import SWIM
 
 extension ClusterNode {
     /// Whether this node has started so recently that others may know of plans that it has not received.
@@ -16,12 +16,41 @@ extension ClusterNode {
     /// Updates what this node remembers and publishes about other members, if that is due.
     mutating func advanceWitness(at now: Instant, into effects: inout ClusterEffects) {
         guard let deadline = witness.deadline, deadline <= now else { return }
-        let mustPersist = witness.remember(replication.state, membership, at: now)
-        replication.publish(witness.takeMemoryPages(lastVersion: replication.state.lastVersion), at: now)
+        let creators = plannedCreators
+        let mustPersist = witness.remember(replication.state, membership, creators: creators, at: now)
+        if !configuration.confirmsSaves { witness.noteSaved() }
+        publishMemory(at: now)
         publishAgentless(at: now)
         let pages = witness.takePages(from: replication.state, membership, at: now)
         replication.publish(pages, at: now)
         if mustPersist || !pages.isEmpty { effects.persisted = persistedState(at: now) }
+    }
+
+    /// The members on which the coordinator creates partitions, as far as this node knows.
+    var plannedCreators: [MemberID] {
+        coordinator?.creators ?? highestTenure().map { replication.state.creators(rememberedBy: $0.owner) } ?? []
+    }
+
+    /// Whether something is published only after ``noteSaved(at:into:)``.
+    package var awaitsSave: Bool { witness.memory.hasUnsavedCreators }
+
+    /// Everything that ``ClusterEffects/persisted`` has asked for is on disk. See
+    /// ``ClusterConfiguration/confirmsSaves``.
+    package mutating func noteSaved(at now: Instant, into effects: inout ClusterEffects) {
+        if isRecorded { record(.saved, at: now) }
+        defer { if isRecorded { record(effects) } }
+        firstEvent = effects.network.events.count
+        witness.noteSaved()
+        if !isSilent { publishMemory(at: now) }
+        settle(at: now, into: &effects)
+        updateDeadline()
+    }
+
+    private mutating func publishMemory(force: Bool = false, at now: Instant) {
+        let withCreators = !witness.memory.creators.isEmpty && everybodyReads(version: ClusterNode.evidenceVersion)
+        let pages = witness.takeMemoryPages(
+            withCreators: withCreators, lastVersion: replication.state.lastVersion, force: force)
+        replication.publish(pages, at: now)
     }
 
     /// Other members hold entries of this node that this process has not published. Publishes everything again, with
@@ -41,8 +70,7 @@ extension ClusterNode {
         publishDirectives(at: now, force: true)
         replication.publish(witness.takePages(from: replication.state, membership, force: true, at: now), at: now)
         publishAgentless(at: now, force: true)
-        replication.publish(
-            witness.takeMemoryPages(lastVersion: replication.state.lastVersion, force: true), at: now)
+        publishMemory(force: true, at: now)
         if coordinator != nil {
             publishPlan(at: now, force: true)
         } else if isOfTenure {

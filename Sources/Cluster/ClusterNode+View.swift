@@ -13,6 +13,7 @@ extension ClusterNode {
         view.stateDigest = replication.state.digest
         (view.partitions, view.places) = partitionViews(after: earlier)
         view.members = memberViews(view.places.parts, at: now)
+        showStrangers(in: &view)
         view.isCatchingUp = isCatchingUp(at: now)
         let unplaced = view.members.filter { $0.attributes == nil }.map { PlacementRule.Selector.node($0.member.name) }
         view.constraints = configuration.topics.flatMap { $0.rules(unplaced: unplaced) }
@@ -49,7 +50,7 @@ extension ClusterNode {
     }
 
     /// The members with the names that the planner uses for them.
-    private var roster: Roster { ClusterNode.roster(of: membership) }
+    var roster: Roster { ClusterNode.roster(of: membership) }
 
     private static func roster(of membership: borrowing Membership) -> Roster {
         var entries: [Roster.Entry] = []
@@ -102,8 +103,9 @@ extension ClusterNode {
             view.protocolVersion = state.attributes(of: member.id).map {
                 $0.protocolVersion ?? NodeAttributes.firstProtocolVersion
             }
-            view.replicasToMove = part.replicas
+            view.replicasToMove = part.replicas + (state.attributes(of: member.id)?.troubles.unreported ?? 0)
             view.hasReported = state.inventory(of: member.id) != nil
+            view.isBrokerAbsent = member.state.isPresent && state.isBrokerAbsent(member.id)
             members.append(view)
         }
         return members

@@ -35,6 +35,7 @@ public struct ClusterNode: ~Copyable {
     var isRecorded = false
     /// How many of the events in the effects have been handled.
     var firstEvent = 0
+    var reach = ReachWatch()
     /// The member list.
     public internal(set) var membership: Membership
 
@@ -49,6 +50,10 @@ public struct ClusterNode: ~Copyable {
     var orders: Orders
     var witness: Witness
     var stopRequest: StopRequest?
+    /// The ledger of the local broker, if that does not know Muster.
+    var foreign: ForeignBroker?
+    /// The local broker's groups with a member that has no agent.
+    var shownStrangers: [Look.Group] = []
 
     var recorder: Recorder?
 
@@ -94,7 +99,7 @@ public struct ClusterNode: ~Copyable {
         _ = state.publish(orders.takePages(withTopics: false, lastVersion: state.lastVersion, at: nil))
         witness.restore(
             restored.memory, observations: RunningTimes(restored: restored.directives).observations, into: &state)
-        _ = state.publish(witness.takeMemoryPages(lastVersion: state.lastVersion))
+        _ = state.publish(witness.takeMemoryPages(withCreators: false, lastVersion: state.lastVersion))
         membership.stateDigest = state.digest
         replication = Replication(configuration, state: state)
         updateDeadline()
@@ -150,6 +155,7 @@ public struct ClusterNode: ~Copyable {
         firstEvent = effects.network.events.count
         anchorDirectives(at: now)
         membership.advance(to: now, into: &effects.network)
+        if reach.isDue(membership.statistics) { watchReach(at: now) }
         let isStateTouched = settle(at: now, into: &effects)
         // A voter checks at every call whether the coordinator is still there.
         if !isStateTouched, !isLeaving, !election.isVoter, now < stateDeadline ?? Instant(nanoseconds: .max) {
@@ -186,14 +192,10 @@ public struct ClusterNode: ~Copyable {
             leaveForGood(at: now, into: &effects)
         case .report(let reports):
             takeReport(reports, at: now)
-            noteBroker(isPresent: true, at: now)
         case .direct(let directive):
             direct(directive, at: now, into: &effects)
         case .brokerAbsent:
-            replication.noteBrokerAbsent(at: now)
-            witness.noteBrokerAbsent()
-            noteBroker(isPresent: false, at: now)
-            publishAgentless(at: now)
+            noteBrokerAbsent(at: now)
         }
         settle(at: now, into: &effects)
         updateDeadline()
@@ -211,6 +213,8 @@ public struct ClusterNode: ~Copyable {
         earliest = Instant.earlier(earliest, stopRequest?.until)
         stateDeadline = earliest
         updateMembershipDeadline()
+        // A node that has no member to tell has left at once. The next timer reports it.
+        if isLeaving, membership.hasLeft, !hasReportedLeave { nextDeadline = Instant(nanoseconds: 0) }
     }
 
     /// Ends a call in which nothing but the member list can have changed.

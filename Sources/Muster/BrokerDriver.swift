@@ -38,19 +38,15 @@ public struct BrokerContext: Sendable {
     public let reportAbsence: @Sendable () -> Void
     /// The name of a member, dead ones included; nil if it is not in the member list.
     public let name: @Sendable (MemberID) -> String?
-    /// Tells the other members the broker's own name for itself, and whether the broker is drained: it leads nothing
-    /// and takes no replicas. Never blocks.
-    package let announce: @Sendable (String, Bool) -> Void
-    /// The newest view of the node.
-    package let view: @Sendable () -> ClusterView
+    /// Passes looks and answers to the node, for a broker that does not know Muster. Nil if the node is not running.
+    package let foreign: @Sendable (ForeignInput) async -> ForeignOutput?
 
     /// Creates a context.
     package init(
         member: LocalMember, steps: ReplicaSteps, desired: DesiredSteps,
         report: @escaping @Sendable ([ReplicaReport]) -> Void, reportAbsence: @escaping @Sendable () -> Void,
         name: @escaping @Sendable (MemberID) -> String?,
-        announce: @escaping @Sendable (String, Bool) -> Void = { _, _ in },
-        view: @escaping @Sendable () -> ClusterView = { ClusterView() }
+        foreign: @escaping @Sendable (ForeignInput) async -> ForeignOutput? = { _ in nil }
     ) {
         self.member = member
         self.steps = steps
@@ -58,7 +54,6 @@ public struct BrokerContext: Sendable {
         self.report = report
         self.reportAbsence = reportAbsence
         self.name = name
-        self.announce = announce
-        self.view = view
+        self.foreign = foreign
     }
 }

@@ -188,9 +188,13 @@ public final class MusterNode: Service {
 
     /// Whether a member can stop without any partition losing its leader or its majority in sync.
     ///
-    /// - Parameter id: the member; nil: this one, which is about to stop and hands its leaders over.
+    /// - Parameters:
+    ///   - id: the member; nil: this one, which is about to stop and hands its leaders over.
+    ///   - askedAt: when the question came.
     /// - Returns: nil if the node is not running, or leaves.
-    package func stopAnswer(for id: MemberID?) async -> StopAnswer? { await ask { $0.stopAnswer(for: id) } ?? nil }
+    package func stopAnswer(for id: MemberID?, askedAt: Instant) async -> StopAnswer? {
+        await ask { $0.stopAnswer(for: id, askedAt: askedAt) } ?? nil
+    }
 
     /// Announces that this node does not stop after all.
     package func cancelStop() async {
@@ -454,15 +458,12 @@ extension MusterNode {
     }
 
     private func makeContext() -> BrokerContext {
-        let (gateway, hub, published) = (gateway, hub, published)
+        let (gateway, hub) = (gateway, hub)
         return BrokerContext(
             member: published.local, steps: steps, desired: desired,
             report: { replicas in gateway.submit { $0.report(replicas) } },
             reportAbsence: { gateway.submit { $0.reportBrokerAbsence() } },
             name: { id in hub.read { $0.member(id)?.name } ?? nil },
-            announce: { name, isDrained in
-                gateway.submit { $0.announce(brokerName: name, isDrained: isDrained) }
-            },
-            view: { published.view(at: .now()) })
+            foreign: { input in await gateway.ask(or: nil) { $0.take(input) } })
     }
 }

@@ -1,12 +1,18 @@
 extension Status {
     /// Whether the cluster is healthy: then `muster health` and `muster status` end with 0. A state that is not known yet is not healthy.
     ///
-    /// Computed from the other fields, because older agents do not send the result.
+    /// The agent's own verdict counts. The other fields are checked, too, because agents of 0.1.0 send none.
     package var isHealthy: Bool {
-        ready && membership.nameWinner == nil && members.suspect == 0 && members.dead == 0
+        healthy ?? true && ready && membership.nameWinner == nil && members.suspect == 0 && members.dead == 0
             && partitions.underReplicated == 0 && partitions.leaderless == 0 && refused.isEmpty
             && broker?.state ?? .reporting == .reporting && !isUncoordinated
             && !coordination.holds.contains(where: \.isTrouble) && !isVoterMissing
+    }
+
+    /// What is wrong with brokers and their agents, by name.
+    package var brokerFaults: [ReasonRecord] {
+        let rules = ["broker-silent", "broker-unreached", "member-deaf", "no-agent", "groups-unreported"]
+        return warnings.filter { rules.contains($0.rule) }
     }
 
     /// Whether a voter has never been seen. This is as bad as a dead voter: the majority can lose one member less.

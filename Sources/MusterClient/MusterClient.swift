@@ -26,6 +26,8 @@ public final class MusterClient: Sendable {
     /// The path of the agent's socket.
     public let socketPath: String
     private let timeout: TimeAmount
+    /// How much longer an agent may take to say that a node can stop: it first waits for up to two looks at its broker.
+    private static let lookTime = TimeAmount.seconds(60)
     private let connections = OpenConnections()
 
     /// Creates a client. Call ``shutdown()`` when done, or use ``withClient(socketPath:timeout:_:)``.
@@ -104,13 +106,16 @@ public final class MusterClient: Sendable {
 
     /// Whether a member can stop without any partition losing its leader or its majority in sync.
     public func stopRecord(of name: String) async throws(MusterClientError) -> StopRecord {
-        try await get("\(APIPath.members)/\(MusterClient.escape(name))/\(APIPath.memberStop)")
+        let path = "\(APIPath.members)/\(MusterClient.escape(name))/\(APIPath.memberStop)"
+        let (status, body) = try await send(path, method: .GET, accepting: [200], waiting: MusterClient.lookTime)
+        return try MusterClient.decode(body, status: status)
     }
 
     /// Announces that the agent's node is about to stop, so that its leaders move off. Returns whether the node can stop now; repeat the
     /// call until it can. The announcement expires after 15 minutes, or once the broker has restarted.
     public func prepareStop() async throws(MusterClientError) -> StopRecord {
-        let (status, body) = try await send(APIPath.stop, method: .POST, accepting: [200])
+        let (status, body) = try await send(
+            APIPath.stop, method: .POST, accepting: [200], waiting: MusterClient.lookTime)
         return try MusterClient.decode(body, status: status)
     }
 
@@ -278,9 +283,10 @@ public final class MusterClient: Sendable {
     }
 
     private func send(
-        _ path: String, method: HTTPMethod, body content: Data? = nil, accepting statuses: [UInt]
+        _ path: String, method: HTTPMethod, body content: Data? = nil, accepting statuses: [UInt],
+        waiting extra: TimeAmount = .zero
     ) async throws(MusterClientError) -> (UInt, ByteBuffer) {
-        let (status, answer) = try await open(path, method: method, body: content)
+        let (status, answer) = try await open(path, method: method, body: content, waiting: extra)
         let body: ByteBuffer
         do {
             body = try await answer.body(limit: MusterClient.answerLimit)
@@ -293,7 +299,7 @@ public final class MusterClient: Sendable {
 
     /// Sends a request, and returns once the head of the answer has arrived.
     func open(
-        _ path: String, method: HTTPMethod, body: Data? = nil
+        _ path: String, method: HTTPMethod, body: Data? = nil, waiting extra: TimeAmount = .zero
     ) async throws(MusterClientError) -> (status: UInt, answer: HTTPExchange) {
         var headers: HTTPHeaders = [
             "host": "localhost", "user-agent": "muster/\(MusterVersion.current)", "connection": "close",
@@ -307,7 +313,7 @@ public final class MusterClient: Sendable {
             let deadline = NIODeadline.now() + timeout
             let exchange = try await HTTPExchange.connect(to: socketPath, of: connections, deadline: deadline)
             let answer = try await exchange.send(
-                head, body: body.map { ByteBuffer(bytes: $0) }, deadline: deadline, patience: timeout)
+                head, body: body.map { ByteBuffer(bytes: $0) }, deadline: deadline + extra, patience: timeout)
             return (answer.status.code, exchange)
         } catch {
             throw clientError(error)

@@ -247,6 +247,78 @@ package enum Mutant: String, CaseIterable, Sendable {
     case believesFormerReports = "believes-former-reports"
     /// If all voters of a group are about to stop, the leader keeps the lead to the end.
     case leadsToTheEnd = "leads-to-the-end"
+    /// Partitions are created before the voters remember on which members.
+    case createsUnremembered = "creates-unremembered"
+    /// A partition that no member reports is created although its possible creators are away.
+    case createsAgain = "creates-again"
+    /// A partition that turns up while its creation is planned is moved to the planned members.
+    case movesWhatTurnsUp = "moves-what-turns-up"
+    /// A partition that was created twice is changed like any other.
+    case mergesIncarnations = "merges-incarnations"
+    /// A move waits for a target that the broker refuses.
+    case insistsOnRefused = "insists-on-refused"
+    /// A move waits for a member whose broker died while it copied.
+    case waitsForDeadTargets = "waits-for-dead-targets"
+    /// A cancelled move goes on in a broker whose new members vote at once.
+    case cancelsOnPaper = "cancels-on-paper"
+    /// A member is blamed for a stalled move although it was never asked to copy.
+    case blamesBystanders = "blames-bystanders"
+
+    // In the rule for evidence.
+
+    /// A broker's last look stays valid although the next ones fail.
+    case outlivesFailedLooks = "outlives-failed-looks"
+    /// What a leader says of its followers does not count.
+    case ignoresLeaders = "ignores-leaders"
+    /// What a group's new leader says of a member does not count before its own agent has reported.
+    case trustsFormerLeaders = "trusts-former-leaders"
+    /// A broker gets replicas and leaders as long as its agent is present.
+    case takesAgentsForBrokers = "takes-agents-for-brokers"
+    /// A broker counts as gone if its looks fail, even if other brokers reach it.
+    case takesAdaptersForBrokers = "takes-adapters-for-brokers"
+    /// Groups that Muster does not see or does not report count as fine.
+    case takesSilenceForHealth = "takes-silence-for-health"
+    /// A broker without its agent counts as gone while it is copying.
+    case missesCopyingBrokers = "misses-copying-brokers"
+    /// A member that hears only answers gets replicas.
+    case fillsTheDeaf = "fills-the-deaf"
+    /// A group counts as leaderless for the moment in which its leader changes.
+    case alarmsAtHandOvers = "alarms-at-hand-overs"
+    /// A node can stop by looks that began before the question.
+    case stopsByOldLooks = "stops-by-old-looks"
+    /// A node can stop because other brokers have not noticed yet that a host has died.
+    case countsOnTheJustDead = "counts-on-the-just-dead"
+
+    // In the ledger of brokers that do not know Muster: each takes one of its refusals away.
+
+    /// A step of a lower epoch is carried out.
+    case obeysFormerCoordinators = "obeys-former-coordinators"
+    /// A change is asked for again before its effect can be seen.
+    case repeatsChanges = "repeats-changes"
+    /// A step is carried out although the group has other members by now.
+    case comparesNoMembers = "compares-no-members"
+    /// An agent changes a group that another agent's broker leads.
+    case actsForOtherLeaders = "acts-for-other-leaders"
+    /// A step replaces the change that the broker is making by itself.
+    case overridesBrokersChanges = "overrides-brokers-changes"
+    /// The broker's change to a dead broker stands as long as that broker's agent is present.
+    case waitsForPresentAgents = "waits-for-present-agents"
+    /// An adapter that cannot stop a change is asked for another one.
+    case hidesLackOfCancel = "hides-lack-of-cancel"
+    /// A member is dropped before its successor is added, although its broker is healthy.
+    case dropsTheAgentless = "drops-the-agentless"
+    /// A member is added whose broker cannot take a replica.
+    case addsTheUnfit = "adds-the-unfit"
+    /// A member is added although the group then has no majority in sync.
+    case addsBesideLaggards = "adds-beside-laggards"
+    /// A member is dropped although the others have no majority in sync.
+    case dropsTheMajority = "drops-the-majority"
+    /// A member that holds everything is dropped before another one has replaced it.
+    case dropsTheComplete = "drops-the-complete"
+    /// The lead goes to a member that the broker does not reach.
+    case leadsToTheUnheard = "leads-to-the-unheard"
+    /// A healthy leader loses the lead because its agent is missing.
+    case unseatsTheAgentless = "unseats-the-agentless"
 
     // In the brokers.
 

@@ -54,10 +54,10 @@ import Testing
             if case .create = step.action { step.epoch > epoch && missing.contains(step.partition) } else { false }
         }
         #expect(creations.isEmpty == !isCreated)
-        // The node that holds them returns. Its partitions are back, unless others have replaced them by empty ones.
+        // The node that holds them returns. It keeps them, even if others have created them again.
         harness.restart(4)
         #expect(harness.run(atMost: .seconds(30)) { lost(harness).isEmpty && harness.isConverged })
-        #expect(held(by: 4, harness) == (isCreated ? [] : missing))
+        #expect(held(by: 4, harness) == missing)
     }
 
     /// After a power cut the operator has to see which host is still missing.

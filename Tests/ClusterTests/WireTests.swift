@@ -101,7 +101,8 @@ import Testing
         #expect(bytes.count <= 4 + cost)
         var reader = PacketReader(bytes.span.bytes)
         let read = try #require(try ReplicaPage.read(from: &reader).first)
-        #expect(read.refusal?.hasPrefix("no é") == true && report.readable(inVersion: 1).refusal == nil)
+        #expect(
+            read.refusal?.hasPrefix("no é") == true && report.readable(inVersion: 1, of: .fixture(1)).refusal == nil)
     }
 
     /// A step's goal is encoded at its end. Without the goal, the encoding is the one that 0.1.0 reads.

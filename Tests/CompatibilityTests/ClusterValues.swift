@@ -153,7 +153,7 @@ extension ClusterValues {
         case .directivePages(let records): records.flatMap { $0.encoded(at: nil) }
         case .observationPages(let observations): observations.flatMap(\.bytes)
         case .holds(let holds): holds.flatMap { $0.encoded(at: Hold.publication) }
-        case .existencePages(let ranges): ranges.flatMap(\.bytes)
+        case .existencePages(let ranges, _): ranges.flatMap(\.bytes)
         case .agentlessPages(let brokers): brokers.flatMap(\.bytes)
         }
     }

@@ -131,26 +131,11 @@ import Testing
         #expect(forgets(true))
     }
 
-    /// Every probe of the node is answered, but almost none of the others' probes arrives.
-    @Test func aNodeThatHearsOnlyAnswersIsNotReached() {
-        var watch = ReachWatch()
-        var statistics = MembershipStatistics()
-        func look(answers: UInt64, refutations: UInt64, questions: UInt64 = 0, isAlone: Bool = false) -> Bool {
-            statistics.directAcks += answers
-            statistics.refutations += refutations
-            statistics.received[Int(MessageKind.ping.rawValue)] += questions
-            watch.note(statistics, isAlone: isAlone)
-            return watch.isUnreached
-        }
-        #expect(!look(answers: 9, refutations: 5), "too few answers for a verdict")
-        #expect(look(answers: 1, refutations: 0))
-        let place = Endpoint(ipv4: 0x0A00_0001, port: 7946)
-        #expect(watch.fault(advertised: place)?.text.contains("arrive at 10.0.0.1:7946") == true)
-        #expect(look(answers: 10, refutations: 2, questions: 5), "a few probes arrive")
-        #expect(!look(answers: 20, refutations: 9, questions: 20), "as many probes as expected")
-        #expect(!look(answers: 50, refutations: 1), "not suspected: others may ask less often")
-        #expect(look(answers: 10, refutations: 2))
-        #expect(!look(answers: 10, refutations: 2, isAlone: true), "no other member is there to ask")
+    @Test func aNodeThatHearsOnlyAnswersNamesItsAddress() {
+        var watch = SeveranceWatch(Endpoint(ipv4: 0x7F00_0001, port: 7946), at: seconds(0))
+        #expect(watch.look(MembershipStatistics(), isDeaf: false, at: seconds(1)) == nil)
+        let fault = watch.look(MembershipStatistics(), isDeaf: true, at: seconds(2))
+        #expect(fault?.text.contains("arrive at 127.0.0.1:7946") == true)
     }
 
     /// A node only misses an address that was on its host. The address of a router in front of the host never was.

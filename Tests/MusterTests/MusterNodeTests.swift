@@ -479,7 +479,7 @@ import Testing
             _ = try await node.statistics { _ in node.view.partitions.first?.inSync == 1 }
             gone.yield()
             _ = try await node.statistics { _ in node.view.partitions.first?.inSync == 0 }
-            #expect(node.view.partitions.first?.replicas.first?.state == .catchingUp)
+            #expect(node.view.partitions.first?.replicas.first?.state == .missing)
             gone.finish()
         }
     }

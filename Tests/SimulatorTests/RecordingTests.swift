@@ -16,7 +16,7 @@ import Testing
     /// Scenarios about membership, placement and orders, with faults drawn from the seed.
     private static let scenarios = [
         "fault-swarm", "orders-amid-faults", "agreed-topic", "voters-differ", "coordinator-death", "twin-process",
-        "removed-member", "steady-state",
+        "removed-member", "steady-state", "copy-to-dead-broker", "first-rollout", "target-refused",
     ]
 
     @Test(arguments: scenarios) func aRestoredNodeGoesOnInTheSameWay(name: String) throws {

@@ -64,7 +64,7 @@ extension SystemTests {
             try await cluster.wait(for: "all agents to know it", within: .seconds(10)) {
                 let partitions = (try? await cluster.agent("n1").client.partitions()) ?? []
                 let held = partitions.flatMap(\.replicas).filter { $0.member == "n2" }
-                return !held.isEmpty && held.allSatisfy { $0.state == .catchingUp }
+                return !held.isEmpty && held.allSatisfy { $0.state == .missing }
             }
             brokers["n2"] = try ExampleBroker(beside: "n2", in: cluster)
             try await cluster.wait(for: "all moves to end", within: .seconds(20)) {

@@ -53,7 +53,7 @@ struct AbsentReplicas: Codable {
     ///
     /// - Complexity: O(replicas)
     mutating func update(from table: ReplicaTable, roster: Roster, at now: Instant) {
-        brokerless = roster.entries.filter { $0.isPresent && $0.isBrokerAbsent }.map { entry in
+        brokerless = roster.entries.filter(\.signs.isBrokerGone).map { entry in
             Brokerless(member: entry.id, since: absentSince(entry.id) ?? now)
         }
         var found: [Item] = []
@@ -62,9 +62,10 @@ struct AbsentReplicas: Codable {
             guard let group = row.group(isPresent: { roster[$0]?.isPresent ?? false }) else { continue }
             var absent: [Item] = []
             for (place, id) in (group.voters + group.learners).enumerated() {
-                guard let entry = roster[id], entry.isPresent, entry.hasReported, row.holder(id) == nil else {
-                    continue
-                }
+                guard let entry = roster[id], entry.isPresent, entry.hasReported, row.holder(id) == nil,
+                    // The leader speaks for a new member until that one's agent has looked again.
+                    roster.condition(of: id, in: group, row) >= .unknown
+                else { continue }
                 let since = item(row.id, at: id)?.since ?? now
                 absent.append(Item(partition: row.id, member: id, since: since, isVoter: place < group.voters.count))
             }
@@ -108,7 +109,7 @@ struct AbsentReplicas: Codable {
         return place < brokerless.count && brokerless[place].member == member ? brokerless[place].since : nil
     }
 
-    /// Since when a node's broker has been gone, by the node's own report; nil if it is there. O(log such nodes).
+    /// Since when a node's broker has been gone beside its living agent; nil if it is there. O(log such nodes).
     func brokerGoneSince(_ member: MemberID) -> Instant? {
         absentSince(member).flatMap { $0 + patience.silence <= lookedAt ? $0 : nil }
     }

@@ -97,7 +97,7 @@ extension Coordinator {
         let removed = move.remove.compactMap { roster.id(named: $0) }
         guard added.count == move.add.count, removed.count == move.remove.count else { return nil }
         var leader = move.leaderAfter.flatMap { roster.id(named: $0) }
-        if let id = leader, !roster.isPresent(id) {
+        if let id = leader, !roster.signs(of: id).canTake {
             // A node that may come back keeps its replicas, but cannot lead now. A leader that should not lead does not
             // wait for it.
             leader = subject.row.flatMap { row in
@@ -150,10 +150,10 @@ extension Coordinator {
     /// The goal that completes a change which an earlier coordinator or plan left unfinished, where the planner sees
     /// nothing to do.
     private func remainder(of subject: Subject) -> Goal? {
-        guard let row = subject.row, let group = subject.group, !Mutant.leavesUnfinished.isActive,
-            row.report(on: group)?.upcomingVoters.isEmpty ?? true
-        else { return nil }
-        let placed = subject.placed
+        guard let row = subject.row, let group = subject.group, !Mutant.leavesUnfinished.isActive else { return nil }
+        let (placed, upcoming) = (subject.placed, row.report(on: group)?.upcomingVoters ?? [])
+        // The broker finishes its own change, unless the planner's input has given that up.
+        guard upcoming.isEmpty || !upcoming.allSatisfy(placed.contains) else { return nil }
         var names: [String] = []
         for id in placed + group.voters + group.learners where !(placed.contains(id) && group.voters.contains(id)) {
             let name = situation.roster.name(of: id)

@@ -40,6 +40,22 @@ extension Coordinator {
         return .needless(goal.move.remove.count == 1 ? "\(names) keeps its replicas" : "\(names) keep their replicas")
     }
 
+    /// ``PlacementTarget/Goal/Ending/abandoned`` if the broker of a member that copies for a goal is gone; else nil.
+    ///
+    /// The group is not a replica short because of that, so the copy does not wait for `recover_after`.
+    func futility(of goal: Goal, group: GroupConfiguration, health: GroupHealth) -> Goal.Ending? {
+        guard !goal.change.isCreation, !Mutant.waitsForDeadTargets.isActive else { return nil }
+        let isLost = goal.receivers.contains { id in
+            // A learner whose agent is gone, too, makes the change impossible.
+            let isCopying =
+                health.isForeign
+                ? group.voters.contains(id) && goal.transfer?.copied.contains(id) == false
+                : group.learners.contains(id) && health[id] == .silent
+            return isCopying && situation.isLostAsTarget(id)
+        }
+        return isLost || !health.fallbackVoters.isEmpty ? .abandoned : nil
+    }
+
     /// Whether replicas are being copied for a goal, and none of them has a vote yet.
     private func isReversible(_ goal: Goal, in group: GroupConfiguration) -> Bool {
         !Mutant.finishesNeedlessCopies.isActive && !goal.isRollback && !goal.change.isCreation

@@ -68,6 +68,13 @@ extension ClusterNode {
         default: return nil
         }
         guard !isSilent, !isCatchingUp, !election.candidate.voters.isEmpty else { return nil }
+        let unreported = unreportedGroups(of: name)
+        guard unreported == 0 else {
+            return DirectiveObjection(
+                .nowhereToGo,
+                "\(name) cannot be emptied: Muster does not manage \(unreported) of its broker's groups ('muster status' "
+                    + "there says why)")
+        }
         let order = DirectiveEntry(
             .directive(directive), stamp: orders.directives.nextStamp, author: local, elapsed: 0, asOf: now)
         let left = trial(at: now).remainder(on: name, after: order, in: replication.state.partitions)

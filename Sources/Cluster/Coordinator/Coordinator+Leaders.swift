@@ -20,12 +20,20 @@ extension Coordinator {
             if let leader = group.leader, !relieved.contains(leader), situation.isServing(leader, row) { continue }
             let health = situation.health(of: group.voters, in: group, row: row)
             let takeover = GroupChange.takeover(group, health)
-            let change = GroupChange(target: group.voters, leader: wanted[row.id])
+            while let first = present.first, first.partition < row.id { present.removeFirst() }
+            let former = present.first.flatMap { $0.partition == row.id ? $0 : nil }
+            if let former {
+                let refusal = row.holder(former.leader)?.report.refusal
+                _ = situation.refusedTargets.note(former, refusal: refusal, configuration, at: situation.now)
+            }
+            let preferred = ((wanted[row.id].map { [$0] } ?? []) + group.voters).first { id in
+                group.voters.contains(id) && health[id] == .caughtUp && !health.lastToLead.contains(id)
+                    && !situation.refusedTargets.refusesLead(of: row.id, to: id)
+            }
+            let change = GroupChange(target: group.voters, leader: preferred)
             guard case .step(.transferLeader(let heir), _)? = takeover ?? change.relief(group, health),
                 active[row.id] == nil
             else { continue }
-            while let first = present.first, first.partition < row.id { present.removeFirst() }
-            let former = present.first.flatMap { $0.partition == row.id ? $0 : nil }
             steps.append(
                 step(
                     .transferLeader(to: heir), keeping: former, of: row.id, group: group, isLed: takeover == nil,

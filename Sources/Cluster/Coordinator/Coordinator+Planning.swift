@@ -90,12 +90,12 @@ extension Coordinator {
             if node.state == .up, !entry.isPresent, !promised.contains(entry.id) { input.basis.away.append(node.id) }
             if let until = situation.expiry(of: entry) { input.expires = input.expires.map { min($0, until) } ?? until }
         }
-        let active = target.active
+        let (active, absentCreators) = (target.active, situation.absentCreators)
         for number in table.order {
             let row = table.rows[Int(number)]
             let group = situation.group(of: row)
             if let index = active[row.id] {
-                let members = destination(of: target.goals[index], group: group, lost: lost)
+                let members = destination(of: target.goals[index], row, group: group, lost: lost)
                 append(row, placed: members, group: group, to: &input)
                 continue
             }
@@ -111,15 +111,19 @@ extension Coordinator {
                     input.uncertain += 1
                 } else if row.hasExisted {
                     input.basis.refused.append(Coordinator.withoutReplicas(row.id))
+                } else if let refusal = Coordinator.maybeCreated(row, by: absentCreators) {
+                    input.basis.refused.append(refusal)
                 } else {
                     append(row, placed: [], group: nil, to: &input)
                 }
                 continue
             }
             let health = situation.health(of: group.voters + group.learners, in: group, row: row)
-            // A change that the broker is making by itself counts as done.
+            // A change that the broker is making by itself counts as done, unless it waits for a dead broker.
             guard health.upcomingVoters.isEmpty else {
-                append(row, placed: health.upcomingVoters, group: group, to: &input)
+                let isFutile = !health.fallbackVoters.isEmpty
+                append(row, placed: isFutile ? health.fallbackVoters : health.upcomingVoters, group: group, to: &input)
+                if isFutile { input.basis.unfinished.append(row.id) }
                 continue
             }
             let factor = row.replicationFactor(among: input.nodeCount)
@@ -128,8 +132,11 @@ extension Coordinator {
             if !(group.voters + group.learners).allSatisfy(placed.contains) || placed.count > group.voters.count {
                 input.basis.unfinished.append(row.id)
             }
-            if let refusal = refusal(of: row.id, group, health, lost: lost) { input.basis.refused.append(refusal) }
+            if let refusal = createdTwice(row, group) ?? refusal(of: row.id, group, health, lost: lost) {
+                input.basis.refused.append(refusal)
+            }
         }
+        input.basis.refusedTargets = situation.refusedRules(among: input.basis.partitions)
         return input
     }
 
@@ -183,11 +190,13 @@ extension Coordinator {
     /// The members that count as holding a partition that is on its way to a goal. Usually these are the members of the
     /// goal. If the goal is given up, they are those that the group keeps. If the group has lost a replica since and
     /// the goal brings none back, they are the present voters, so that the recovery does not wait for the copy.
-    private func destination(of goal: Goal, group: GroupConfiguration?, lost: [MemberID]) -> [MemberID] {
+    private func destination(
+        of goal: Goal, _ row: ReplicaTable.Row, group: GroupConfiguration?, lost: [MemberID]
+    ) -> [MemberID] {
         let members = goal.change.target
         guard let group else { return members }
         if goal.ending != nil || isForNobody(goal, in: group) {
-            return goal.change.kept(in: group, former: goal.transfer?.formerVoters ?? []).target
+            return goal.kept(in: group, situation.health(of: group.voters, in: group, row: row)).target
         }
         // The copy is complete.
         if case .promote? = goal.transfer?.step?.action { return members }
@@ -251,13 +260,28 @@ extension Coordinator {
     }
 
     /// Makes a plan. Nodes that failed to copy a replica get none, unless replicas would be missing because of that.
-    /// Nodes that are away get none if a lost replica would have to wait for them.
+    /// Nodes that are away get none if a lost replica would have to wait for them. A target that a broker has refused is
+    /// tried again only for a partition that has no other place.
     ///
     /// - Throws: `PlacementError` if the input contradicts itself.
     func plan(
         _ basis: PlanBasis, for purposes: Set<Move.Class> = Set(Move.Class.allCases)
     ) throws(PlacementError) -> Plan {
-        let open = try Coordinator.solve(basis, purposes)
+        var basis = basis
+        var open = try Coordinator.solve(basis, purposes)
+        if !basis.refusedTargets.isEmpty {
+            let (demands, refused) = (basis.constraints, Set(open.refused.map(\.partition)))
+            basis.constraints = demands + basis.refusedTargets
+            open = try Coordinator.solve(basis, purposes)
+            let stuck = Set(open.refused.lazy.map(\.partition).filter { !refused.contains($0) })
+            if !stuck.isEmpty {
+                let isStuck = { (rule: PlacementRule) in
+                    stuck.contains(PartitionID(topic: rule.topic ?? "", index: rule.index ?? 0))
+                }
+                basis.constraints = demands + basis.refusedTargets.filter { !isStuck($0) }
+                open = try Coordinator.solve(basis, purposes)
+            }
+        }
         let waits = open.moves.contains { move in
             move.class == .recover && !move.remove.isEmpty && move.add.contains(where: basis.away.contains)
         }

@@ -11,8 +11,11 @@ extension Coordinator {
     /// - Parameters:
     ///   - force: whether to publish everything, changed or not.
     ///   - tellsGoals: whether every member can read the goal of a step. Members of 0.1.0 cannot.
+    ///   - tellsRefusals: whether every member can read ``Hold/refused(name:_:_:until:)``.
     ///   - floor: versions below this are from an earlier tenure.
-    mutating func takePages(force: Bool, tellsGoals: Bool, floor: UInt64, at now: Instant) -> [Page] {
+    mutating func takePages(
+        force: Bool, tellsGoals: Bool, tellsRefusals: Bool = true, floor: UInt64, at now: Instant
+    ) -> [Page] {
         var pages: [Page] = []
         let generation = target.generation
         if force || arePlanPagesNew { movePages = Pager(empty: MovePage(epoch: epoch, generation: generation)) }
@@ -44,7 +47,8 @@ extension Coordinator {
         }
         let refusalPages = refusalPages()
         if force || arePlanPagesNew { pages += refusalPages }
-        for (number, page) in holdPages.update(holds, all: force, at: now) {
+        let told = holds.filter { tellsRefusals || $0.parts.tag != .refused }
+        for (number, page) in holdPages.update(told, all: force, at: now) {
             pages.append((StateKey(.holds, page: UInt16(number)), .holds(page.holds), page.bytes))
         }
 

@@ -76,6 +76,7 @@ extension Coordinator {
         if leaderless.contains(goal.partition) { return .leaderless }
         let receivers = goal.change.isCreation ? goal.change.target : goal.receivers
         if let away = receivers.first(where: situation.isAwaited) { return .away(away) }
+        if isUnremembered(goal) { return .unremembered }
         if let exhaustion = budgets.exhausted(by: scopes, lane: goal.lane) { return .budget(exhaustion) }
         if !goal.receivers.isEmpty, !goal.change.isCreation, !byteBudget.hasRoom(in: goal.lane) {
             return .bytes(byteBudget.rate)

@@ -33,9 +33,16 @@ extension Coordinator {
         else {
             return create(&goal, former, brakes)
         }
+        // The partition has turned up on other members. It exists, and the next plan begins with what it has.
+        if goal.change.isCreation, group.voters.sorted() != goal.change.target.sorted(),
+            !Mutant.movesWhatTurnsUp.isActive
+        {
+            return end(&goal, as: .cancelled)
+        }
         var transfer = former
         let members = group.voters + group.learners + goal.change.target
-        let health = situation.health(of: members, in: group, row: row)
+        var health = situation.health(of: members, in: group, row: row)
+        transfer.copied += goal.receivers.filter { health[$0] == .caughtUp && !transfer.copied.contains($0) }
         transfer.notice(Transfer.Seen(group, health, row), at: now)
         if !goal.receivers.isEmpty {
             let copied = goal.copiedBytes(in: row)
@@ -43,10 +50,14 @@ extension Coordinator {
             transfer.owed = min(transfer.owed, goal.bytes - min(goal.bytes, copied))
         }
         goal.transfer = transfer
-        if goal.ending == nil { goal.ending = needlessness(of: goal, group: group, health: health) }
-        let change = goal.destination(of: group)
+        if goal.ending == nil {
+            goal.ending =
+                needlessness(of: goal, group: group, health: health) ?? futility(of: goal, group: group, health: health)
+        }
+        let change = goal.destination(of: group, health)
         // Cancelled moves and rollbacks go on while plans are paused.
         let isBack = goal.ending != nil || goal.isRollback
+        health.isTakenBack = isBack && !Mutant.cancelsOnPaper.isActive
         let mayStep = isBack ? brakes.permitRepairs : brakes.permitPlans
         goal.wait = nil
         switch change.next(group, health, added: transfer.added) {
@@ -54,7 +65,7 @@ extension Coordinator {
             // The intended leader is gone. When it is back the planner's input may be the same as now, and yet the lead
             // still has to change.
             if let leader = change.leader, leader != group.leader { basis.leavesOut = true }
-            return end(&goal, as: goal.ending == nil ? .done : .cancelled)
+            return end(&goal, as: goal.ending?.outcome ?? .done)
         case .impossible:
             guard let away = awaitedReceiver(of: change, group: group) else { return end(&goal, as: .failed) }
             goal.wait = .away(away)
@@ -68,8 +79,11 @@ extension Coordinator {
                 if case .addLearner(let learner) = action { transfer.added = learner }
                 transfer.state = state
             }
-            if let leader = transfer.step?.leader, let refusal = row.holder(leader)?.report.refusal {
-                goal.wait = .refused(by: leader, refusal)
+            guard let step = transfer.step else { break }
+            let refusal = row.holder(step.leader)?.report.refusal
+            if let refusal { goal.wait = .refused(by: step.leader, refusal) }
+            if !isBack, situation.refusedTargets.note(step, refusal: refusal, configuration, at: now) {
+                return end(&goal, as: .failed)
             }
         case .wait(let state):
             transfer.state = state
@@ -155,12 +169,19 @@ extension Coordinator {
         }
         // Of several new members only one has been tried.
         let tried = joiners.first(where: group.learners.contains) ?? transfer.added ?? joiners.first
-        // A member has not failed if its group has no leader to copy from, or if it holds everything and only waits for
-        // its vote.
-        if let tried, joiners.contains(tried), GroupChange.takeover(group, health) == nil, health[tried] != .caughtUp {
+        // A member has not failed if the group never took it in, if it has no leader to copy from, or if it holds
+        // everything and only waits for its vote.
+        let hasBegun = tried.map { group.voters.contains($0) || group.learners.contains($0) } ?? false
+        let hasSource = group.leader.map { health[$0] == .caughtUp } ?? false
+        if let tried, joiners.contains(tried), health[tried] != .caughtUp,
+            hasBegun && hasSource || Mutant.blamesBystanders.isActive
+        {
             noteFailedCopy(by: tried, of: goal.partition)
         }
-        end(&goal, as: .stalled)
+        // A broker that makes the change by itself would go on with it for ever.
+        guard hasBegun, !health.upcomingVoters.isEmpty, goal.ending == nil else { return end(&goal, as: .stalled) }
+        goal.ending = .stalled
+        goal.transfer?.progressAt = situation.now
     }
 
     /// Notes a failed copy, so that other members get the next ones for a while.

@@ -60,6 +60,9 @@ struct Coordinator: Codable {
     var stranded: [Refusal] = []
     var strandedExpire: Instant?
     var directiveProgress = DirectiveProgress()
+    /// The members that a majority of the voters remembers as creators of partitions, sorted; nil if some members
+    /// cannot tell that yet.
+    var rememberedCreators: [MemberID]?
 
     // MARK: Reconciling
 
@@ -190,6 +193,7 @@ struct Coordinator: Codable {
         holds = brakes.holds
         if target.isRollback, pause == nil { holds.append(.rollingBack) }
         holds += situation.delays + situation.absences + situation.orderHolds(in: table) + situation.failures
+        holds += situation.refusals
         return brakes
     }
 

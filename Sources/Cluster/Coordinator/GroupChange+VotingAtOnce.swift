@@ -12,19 +12,23 @@ extension GroupChange {
     func nextVotingAtOnce(
         _ group: GroupConfiguration, _ health: GroupHealth, joiner: MemberID? = nil
     ) -> Next {
+        // To drop a member that the broker is adding stops the broker's change.
+        if health.isTakenBack, let undone = health.upcomingVoters.first(where: { !target.contains($0) }) {
+            return .step(.demote(undone), .removing)
+        }
         // The broker is changing the group by itself, perhaps on an operator's request.
         guard health.upcomingVoters.isEmpty || health.isUpcomingLost else { return .wait(.catchingUp) }
         guard health.isMajorityReporting(group.voters) else { return .wait(.transferring) }
         let extra = group.voters.filter { !target.contains($0) }
         // If only the lead moves, the group does not wait for a member that is gone.
         let isAboutLead =
-            extra.isEmpty && target.count == group.voters.count && group.leader.map { health[$0] != .gone } ?? false
+            extra.isEmpty && target.count == group.voters.count && group.leader.map { !health.isAway($0) } ?? false
             && !Mutant.leadersWaitForTheGone.isActive
         let isWhole = group.voters.allSatisfy { id in
-            !target.contains(id) || health[id] == .caughtUp || isAboutLead && id != joiner && health[id] == .gone
+            !target.contains(id) || health[id] == .caughtUp || isAboutLead && id != joiner && health.isAway(id)
         }
-        if let added = target.first(where: { !group.voters.contains($0) }) {
-            guard health[added] != .gone else { return .impossible }
+        if let added = self.joiner(to: group, health) {
+            guard !health.isAway(added) else { return .impossible }
             if !Mutant.keepsLaggards.isActive, !health.isOperable(group.voters + [added]),
                 let late = extra.first(where: { health[$0] != .caughtUp })
             {
@@ -33,10 +37,16 @@ extension GroupChange {
             }
             return isWhole ? .step(.addLearner(added), .adding) : .wait(.catchingUp)
         }
+        // An unfinished copy that is given up does not wait for members that are away.
+        if health.isTakenBack, let late = extra.first(where: { $0 != group.leader && health[$0] != .caughtUp }),
+            health.isOperable(group.voters.filter { $0 != late })
+        {
+            return .step(.demote(late), .removing)
+        }
         guard isWhole else { return .wait(.catchingUp) }
         if let dropped = extra.first(where: { $0 != group.leader }) { return .step(.demote(dropped), .removing) }
         let heir = leader.flatMap { group.voters.contains($0) ? $0 : nil } ?? target.first { $0 != group.leader }
-        guard let heir, health[heir] != .gone, !health.leads(heir, group),
+        guard let heir, !health.isAway(heir), !health.leads(heir, group),
             !extra.isEmpty || wantedLeader(group, health) != nil
         else {
             return .done

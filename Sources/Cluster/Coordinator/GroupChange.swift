@@ -57,7 +57,7 @@ struct GroupChange: Hashable, Codable {
             return demote(lost, group, health)
         }
         if let added = joiner(to: group, health) {
-            return health[added] == .gone ? .impossible : .step(.addLearner(added), .adding)
+            return health.isAway(added) ? .impossible : .step(.addLearner(added), .adding)
         }
         if let extra = demotable(group, health) {
             return extra == group.leader
@@ -112,10 +112,10 @@ struct GroupChange: Hashable, Codable {
     }
 
     /// The step that replaces a leader that should not lead. Any other voter that stays and holds everything may take
-    /// over at once, even if the change names another leader.
+    /// over at once, even if the change names another leader. A broker that is changing the group would refuse it.
     func relief(_ group: GroupConfiguration, _ health: GroupHealth) -> Next? {
         guard let present = group.leader, health.lastToLead.contains(present), health.isMajorityReporting(group.voters),
-            !Mutant.waitsForWantedLeaders.isActive
+            health.upcomingVoters.isEmpty, !Mutant.waitsForWantedLeaders.isActive
         else { return nil }
         let heirs = group.voters.filter {
             target.contains($0) && health[$0] == .caughtUp && !health.lastToLead.contains($0)
@@ -133,7 +133,7 @@ struct GroupChange: Hashable, Codable {
 
     /// The member that is added next: it shares the fewest failure domains with the members beside it. Among equals, a
     /// member that replaces an absent voter comes first.
-    private func joiner(to group: GroupConfiguration, _ health: GroupHealth) -> MemberID? {
+    func joiner(to group: GroupConfiguration, _ health: GroupHealth) -> MemberID? {
         let joiners = target.filter { !group.voters.contains($0) }
         guard joiners.count > 1 else { return joiners.first }
         return joiners.enumerated().map { offset, id in

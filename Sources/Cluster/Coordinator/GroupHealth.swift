@@ -9,8 +9,8 @@ struct GroupHealth {
         /// Its node is present and has reported all that it holds, but not this replica, for so long that it counts as
         /// lost.
         case unreported
-        /// Its node is present, but its broker is gone or has not reported the replica for a while. It keeps its vote,
-        /// but cannot lead.
+        /// Its broker is gone or not reached, or has not reported the replica for a while. It keeps its vote, but cannot
+        /// lead.
         case silent
         /// It is being copied. Or its node is suspect, is restarting, or has not reported what it holds. Or its broker
         /// has not reported the replica for a moment.
@@ -32,8 +32,13 @@ struct GroupHealth {
     var preferredLeader: MemberID?
     /// The voters after the change that the broker is making by itself; empty if it makes none.
     var upcomingVoters: [MemberID] = []
-    /// Whether one of these was given up, so that the broker would wait for ever.
+    /// The voters that hold everything, if the group is whole with them and its change waits for a copy to a broker that
+    /// is gone; else empty.
+    var fallbackVoters: [MemberID] = []
+    /// Whether one of the upcoming voters was given up, so that the broker would wait for ever.
     var isUpcomingLost = false
+    /// Whether a change that Muster has begun is being taken back.
+    var isTakenBack = false
     /// Whether the broker was not written for Muster: its groups have no learners, and elect by themselves.
     var isForeign: Bool { voting != .promoted }
 
@@ -60,25 +65,30 @@ struct GroupHealth {
         agentless = members.filter { !roster.isPresent($0) }
         replicas = members.map { id in
             guard let entry = roster[id], entry.isPresent || hasLivingBroker(entry) else { return (id, .gone) }
-            // Only the learner itself reports its progress.
-            guard entry.isPresent else {
-                return (id, entry.isBrokerSeen && group.voters.contains(id) ? .caughtUp : .copying)
-            }
             guard !absent.isBrokerGone(id) else { return (id, .silent) }
+            let condition = roster.condition(of: id, in: group, row)
+            // Muster names the leaders of other groups, so there a broker may be silent for a moment.
+            if condition == .unreached, row.voting != .promoted { return (id, .silent) }
+            guard entry.isPresent else { return (id, condition == .inSync ? .caughtUp : .copying) }
             guard let holder = row.holder(id) else {
+                guard condition != .inSync else { return (id, .caughtUp) }
                 guard entry.hasReported else { return (id, .copying) }
                 if absent.isLost(row.id, at: id) { return (id, .unreported) }
                 return (id, absent.isSilent(row.id, at: id) ? .silent : .copying)
             }
             // A learner's report may be about an earlier replica, which it gave up before it was added again.
             let isCurrent = holder.report.group.index >= group.index || !group.learners.contains(id)
-            // A suspect member gets neither a vote nor the lead.
-            return (id, holder.report.isCaughtUp && isCurrent && entry.state == .alive ? .caughtUp : .copying)
+            return (id, condition == .inSync && isCurrent ? .caughtUp : .copying)
         }
     }
 
     subscript(id: MemberID) -> Replica {
         replicas.first { $0.id == id }?.replica ?? .gone
+    }
+
+    /// Whether a member's broker is gone or not reached, so that it can neither copy nor lead.
+    func isAway(_ id: MemberID) -> Bool {
+        self[id] == .gone || self[id] == .silent && !Mutant.takesAgentsForBrokers.isActive
     }
 
     /// How much is left of a replica: lost ones sort first.

@@ -8,7 +8,7 @@ extension Hold {
         case noQuorum = 0
         case uncoordinated, waitingForMembers, uncertain, invalidInput, paused, rolledBack, stabilizing, recoverDelay
         case massFailure, minority, unconfirmed, maintenance, flapping, drainLate, successorMissing, cancelled
-        case allCancelled, brokerSilent, unreported, avoided, rollingBack, agentMissing
+        case allCancelled, brokerSilent, unreported, avoided, rollingBack, agentMissing, refused
     }
 
     /// One part of a hold.
@@ -54,6 +54,8 @@ extension Hold {
         case .avoided(let name, let partition, let until):
             (.avoided, [.name(name), .partition(partition), .until(until)])
         case .agentMissing(let name): (.agentMissing, [.name(name)])
+        case .refused(let name, let partition, let text, let until):
+            (.refused, [.name(name), .partition(partition), .text(text), .until(until)])
         }
     }
 }

@@ -89,6 +89,10 @@ extension Hold {
             self = .avoided(
                 name: try reader.readText(), try reader.readPartition(), until: try reader.readFuture())
         case .agentMissing: self = .agentMissing(name: try reader.readText())
+        case .refused:
+            self = .refused(
+                name: try reader.readText(), try reader.readPartition(), try reader.readText(),
+                until: try reader.readFuture())
         }
     }
 }

@@ -39,7 +39,7 @@ enum Hold: Hashable, Codable {
     case successorMissing(name: String, successor: String)
     /// An operator has cancelled the move of a partition; nil: all moves.
     case cancelled(PartitionID?)
-    /// A node is present, but its broker does not report.
+    /// A node is present, but its broker does not answer.
     case brokerSilent(name: String)
     /// A broker does not report replicas that groups name.
     case unreported(name: String, replicas: Int, until: Instant)
@@ -47,6 +47,8 @@ enum Hold: Hashable, Codable {
     case avoided(name: String, PartitionID, until: Instant)
     /// A node's agent is missing, but its broker is healthy.
     case agentMissing(name: String)
+    /// A broker refuses to give a node a replica or the lead of a partition, for this reason.
+    case refused(name: String, PartitionID, String, until: Instant)
 
     /// The hold as it is shown: with the time that is left, and what it is about.
     func view(at now: Instant) -> HoldView {
@@ -150,7 +152,7 @@ enum Hold: Hashable, Codable {
         case .brokerSilent(let name):
             return Reason(
                 rule: "broker-silent",
-                text: "the broker of \(name) does not report; it keeps its replicas, but leads and receives nothing")
+                text: "the broker of \(name) does not answer; it keeps its replicas, but leads and receives nothing")
         case .unreported(let name, let replicas, _):
             let count = replicas == 1 ? "1 replica" : "\(replicas) replicas"
             return Reason(
@@ -165,6 +167,10 @@ enum Hold: Hashable, Codable {
                 rule: "agent-missing",
                 text: "the agent of \(name) is missing, but its broker is healthy, so its replicas stay: "
                     + "start the agent, or move them with 'muster drain \(name)'")
+        case .refused(let name, let partition, let text, _):
+            return Reason(
+                rule: "target-refused",
+                text: "the broker refuses \(name) for \(partition), so plans use other nodes if they can: \(text)")
         }
     }
 

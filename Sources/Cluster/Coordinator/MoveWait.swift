@@ -13,6 +13,8 @@ enum MoveWait: Hashable, Codable {
     case away(MemberID)
     /// Its group gets a leader first.
     case leaderless
+    /// The voters have to remember its creation first.
+    case unremembered
     /// The broker refuses to make its next step.
     case refused(by: MemberID, String)
     /// An operator has paused plans.
@@ -41,6 +43,8 @@ enum MoveWait: Hashable, Codable {
             Reason(rule: PlanView.MoveView.refusedRule, text: "the broker of \(roster.name(of: id)) refuses: \(text)")
         case .leaderless:
             Reason(rule: "leader-first", text: "the group gets a leader first")
+        case .unremembered:
+            Reason(rule: "voters-first", text: "a majority of the voters has to remember the creation first")
         case .paused:
             Reason(rule: "paused", text: "moves are paused")
         case .held(let rule):

@@ -80,6 +80,19 @@ extension PlacementTarget {
             case cancelled
             /// The change is not needed any more.
             case needless(String)
+            /// A member that was copying is gone.
+            case abandoned
+            /// There was no progress for too long.
+            case stalled
+
+            /// How the goal ends once the group is back.
+            var outcome: PlanView.MoveState {
+                switch self {
+                case .cancelled, .needless: .cancelled
+                case .abandoned: .failed
+                case .stalled: .stalled
+                }
+            }
         }
 
         /// What changes, for people: with the names of nodes.
@@ -144,8 +157,25 @@ extension PlacementTarget {
         }
 
         /// Where the group goes: it keeps what it has if the goal is given up.
-        func destination(of group: GroupConfiguration) -> GroupChange {
-            ending == nil ? change : change.kept(in: group, former: transfer?.formerVoters ?? [])
+        func destination(of group: GroupConfiguration, _ health: GroupHealth) -> GroupChange {
+            ending == nil ? change : kept(in: group, health)
+        }
+
+        /// What the group keeps if the goal is given up.
+        ///
+        /// Where new members vote at once, they are removed like learners. One that has finished its copy stays only if
+        /// the group would lack a replica without it.
+        func kept(in group: GroupConfiguration, _ health: GroupHealth) -> GroupChange {
+            guard health.isForeign, !Mutant.cancelsOnPaper.isActive else {
+                return change.kept(in: group, former: transfer?.formerVoters ?? [])
+            }
+            guard health.fallbackVoters.isEmpty else { return GroupChange(target: health.fallbackVoters) }
+            let areEnough =
+                group.voters.count { !receivers.contains($0) && health[$0] == .caughtUp } >= change.target.count
+            let staying = group.voters.filter { id in
+                !receivers.contains(id) || !areEnough && transfer?.copied.contains(id) ?? false
+            }
+            return GroupChange(target: staying.isEmpty ? group.voters : staying)
         }
     }
 }
@@ -160,6 +190,8 @@ struct PlanBasis: Equatable, Codable {
     var unfinished: [PartitionID] = []
     /// Nodes that failed to copy a replica. They get nothing if others can take it.
     var avoided: [String] = []
+    /// What brokers have refused. It is heeded unless a partition has no other place.
+    var refusedTargets: [PlacementRule] = []
     /// Nodes that are away for a moment. They keep what they have, but no lost replica waits for them.
     var away: [String] = []
     /// Partitions whose group cannot decide anything, or that exist and no member reports. In order.

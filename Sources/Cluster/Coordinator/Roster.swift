@@ -23,6 +23,10 @@ struct Roster {
         var isBrokerAbsent = false
         /// Whether its agent is missing, but other brokers see that its broker is healthy.
         var isBrokerSeen = false
+        /// Whether other brokers reach its broker.
+        var contact = BrokerSigns.Contact.untold
+        /// Reports with a lower version are from an earlier run of its agent.
+        var firstVersion: UInt64 = 0
         /// When its broker was last seen, if it stayed longer than its agent.
         var brokerLostAt: Instant?
         /// Whether it is known from more than a single member's reports.
@@ -40,6 +44,11 @@ struct Roster {
         /// Whether the member has published its place itself, and its broker has reported what it holds.
         var hasSaidAll: Bool { attributes != nil && isSelfDescribed && hasReported }
         var isPresent: Bool { state?.isPresent ?? false }
+        var signs: BrokerSigns {
+            BrokerSigns(
+                state: state, firstVersion: firstVersion, isAbsent: isBrokerAbsent, isSeen: isBrokerSeen,
+                isDeaf: attributes?.troubles.isDeaf ?? false, contact: contact)
+        }
         /// Whether its broker says that it leads nothing and takes no replicas now.
         var isBrokerDrained: Bool {
             isPresent && attributes?.isBrokerDrained ?? false && !Mutant.ignoresDrainedBrokers.isActive
@@ -97,6 +106,18 @@ struct Roster {
 
     static func shortForm(of id: MemberID) -> String { String(id.description.prefix(8)) }
     static func nameOfUnknown(_ id: MemberID) -> String { "unknown~" + shortForm(of: id) }
+}
+
+extension Roster: BrokerEvidence {
+    func signs(of id: MemberID) -> BrokerSigns { numbers[id].map { entries[Int($0)].signs } ?? BrokerSigns() }
+
+    /// Notes which brokers the others reach.
+    ///
+    /// - Complexity: O(replicas)
+    mutating func noteContacts(in table: ReplicaTable) {
+        let contacts = contacts(in: table)
+        for index in entries.indices { entries[index].contact = contacts[entries[index].id] ?? .untold }
+    }
 }
 
 /// Only the entries are encoded: they contain the unique names.

@@ -61,6 +61,13 @@ extension Situation {
 
     func isAwaited(_ id: MemberID) -> Bool { roster[id].map { awaitedUntil($0) != nil } ?? false }
 
+    /// Whether a copy to a member is not worth waiting for: its broker has been gone for longer than a start takes.
+    func isLostAsTarget(_ id: MemberID) -> Bool {
+        guard let entry = roster[id] else { return true }
+        guard entry.isPresent else { return !hasLivingBroker(entry) && awaitedUntil(entry) == nil }
+        return absent.brokerGoneSince(id).map { $0 + startPatience <= now } ?? false
+    }
+
     /// Whether a member came and went too often lately.
     func isOnProbation(_ entry: Roster.Entry) -> Bool {
         !Mutant.trustsFlapping.isActive && entry.probation.map { $0 > now } ?? false

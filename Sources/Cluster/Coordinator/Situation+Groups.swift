@@ -22,10 +22,14 @@ extension Situation {
     func health(of members: [MemberID], in group: GroupConfiguration, row: ReplicaTable.Row) -> GroupHealth {
         var health = GroupHealth(
             of: members, in: group, row: row, roster: roster, absent: absent, hasLivingBroker: hasLivingBroker)
+        if health.upcomingVoters.contains(where: isLostAsTarget), !Mutant.waitsForDeadTargets.isActive {
+            let whole = group.voters.filter { health[$0] == .caughtUp }
+            if whole.count >= health.upcomingVoters.count { health.fallbackVoters = whole }
+        }
         health.isUpcomingLost =
             !Mutant.waitsInVain.isActive
             && health.upcomingVoters.contains { id in
-                roster[id].map(isGivenUp) ?? false
+                !health.fallbackVoters.isEmpty || roster[id].map(isGivenUp) ?? false
             }
         health.lastToLead = elections.defeated(of: row.id, at: now)
         let exclusions = leaderExclusions[row.id.topic]

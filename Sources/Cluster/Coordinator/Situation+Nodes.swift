@@ -17,7 +17,7 @@ extension Situation {
             return node
         }
         let order = directives.order(for: entry.name, at: now)
-        if order == nil, entry.isPresent, entry.hasSaidAll, !isOnProbation(entry) {
+        if order == nil, entry.isPresent, entry.hasSaidAll, entry.signs.canTake, !isOnProbation(entry) {
             return node(entry.isSteppingAside ? .maintenance : .up)
         }
         // A member without replicas may have left for good.
@@ -44,8 +44,12 @@ extension Situation {
         if let remaining = directives.record(for: entry.name, at: now)?.remaining(at: now), remaining > 0 {
             return now + remaining
         }
-        return [entry.probation, entry.failure?.until, recoverAt(entry), elections.end(for: entry.id, at: now)]
-            .compactMap(later).min()
+        let lostAsTarget = absent.brokerGoneSince(entry.id).map { $0 + startPatience }
+        return [
+            entry.probation, entry.failure?.until, recoverAt(entry), lostAsTarget,
+            elections.end(for: entry.id, at: now),
+        ]
+        .compactMap(later).min()
     }
 
     // MARK: - Successors

@@ -31,6 +31,10 @@ struct Situation: Codable {
     var absent: AbsentReplicas
     /// Leaders that groups have replaced by their own elections.
     var elections = Elections()
+    /// Targets that brokers refuse.
+    var refusedTargets = RefusedTargets()
+    /// The members that any voter remembers as creators of partitions.
+    var creators: [MemberID] = []
     /// Whether enough members have been seen to conclude that a partition without reports does not exist.
     private(set) var isComplete = false
 
@@ -53,7 +57,8 @@ struct Situation: Codable {
         }
         self.now = now
         lookedAt = now
-        let hasChanged = absent.advance(to: now) || isMissed
+        let haveRefusalsEnded = refusedTargets.advance(to: now)
+        let hasChanged = absent.advance(to: now) || isMissed || haveRefusalsEnded
         guard !isComplete else { return hasChanged }
         // A dead member counts, too, if it has reported what it holds.
         let heard = roster.entries.count { $0.isPresent || $0.hasReported }
@@ -107,6 +112,7 @@ struct Situation: Codable {
             entry.isRemoved = membership.isRemoved(at: slot)
             entry.isSelfDescribed = state.attributes(of: member.id) != nil
             entry.isBrokerAbsent = state.isBrokerAbsent(member.id)
+            entry.firstVersion = ReplicatedState.firstVersion(bootEpoch: member.incarnation.bootEpoch)
             entry.probation = voterObservations.probation(of: member.id)
             entry.failure = flapHistory.failure(of: member.id)
             if entry.isPresent, !state.hasFullExistence(of: member.id) { isExistenceOpen = true }
@@ -139,6 +145,7 @@ struct Situation: Codable {
             entries.append(entry)
         }
         roster = unknown.isEmpty ? members : Roster(entries)
+        roster.noteContacts(in: state.partitions)
         replaceable = replaceableMembers(in: state.partitions)
         absent.update(from: state.partitions, roster: roster, at: now)
     }

@@ -8,6 +8,8 @@ struct Transfer: Codable {
     var step: ReplicaStep?
     /// A learner that was added. Its broker may take a moment to report it.
     var added: MemberID?
+    /// The receivers that have held everything at some time.
+    var copied: [MemberID] = []
     /// The voters at the start. They get their votes back if the goal is given up.
     let formerVoters: [MemberID]
     /// When this coordinator started it; nil if an earlier one did.

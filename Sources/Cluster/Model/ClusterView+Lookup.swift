@@ -11,7 +11,7 @@ struct PartitionPlaces: Sendable {
     var parts: [MemberID: Part] = [:]
     /// The revision of the table.
     var revision: UInt64 = 0
-    /// A hash of the members and their states at that time.
+    /// ``MemberSigns/digest`` at that time.
     var presence: UInt64 = 0
 
     /// A member's part in all groups.

@@ -27,6 +27,9 @@ public struct ClusterView: Sendable {
     package var isCatchingUp = false
     /// The names of brokers that groups count on and whose agents are missing.
     package var agentlessBrokers: [AgentlessBroker] = []
+    /// Brokers that never had an agent, as far as the local broker shows them, with the identities that stand for them
+    /// in ``partitions``.
+    package var strangers: [BrokerIdentity] = []
     /// Where each partition stands in ``partitions``.
     var places = PartitionPlaces()
 
@@ -56,6 +59,8 @@ public struct MemberView: Hashable, Sendable {
     public var replicasToMove = 0
     /// Whether it has ever reported what its broker holds.
     package var hasReported = true
+    /// Whether it is present, and reports that its broker does not answer.
+    package var isBrokerAbsent = false
 
     /// Creates a member's view, with nothing said about its replicas.
     public init(member: Member, stateAge: Nanoseconds, attributes: NodeAttributes?, replicas: Int, leaders: Int) {
@@ -75,7 +80,7 @@ public struct PartitionView: Hashable, Sendable {
         case inSync
         /// Is being copied.
         case catchingUp
-        /// The group counts on it, but its node is suspect or dead, has left, or does not report it.
+        /// The group counts on it, but its broker is not reached, or no fresh report says how it is.
         case missing
     }
 
@@ -91,6 +96,8 @@ public struct PartitionView: Hashable, Sendable {
         public var bytes: UInt64
         /// The bytes it should hold.
         public var totalBytes: UInt64
+        /// Whether it is missing because its broker does not answer its agent or its leader.
+        package var isUnreached = false
     }
 
     /// Which partition.

@@ -5,9 +5,7 @@ extension GroupConfiguration {
     ///
     /// This does not check whether the broker may commit the step now. That depends on the epoch, on the configuration
     /// that the step expects, and on which members hold the data.
-    ///
-    /// - Parameter votesAtOnce: whether the broker has no learners, so that a member votes as soon as it is added.
-    package func changed(by step: ReplicaStep, votesAtOnce: Bool = false) -> GroupConfiguration? {
+    package func changed(by step: ReplicaStep) -> GroupConfiguration? {
         guard index < .max else { return nil }
         var next = self
         next.index += 1
@@ -18,7 +16,7 @@ extension GroupConfiguration {
             (next.voters, next.leader) = (members, members[0])
         case .addLearner(let id):
             guard !voters.contains(id), !learners.contains(id) else { return nil }
-            if votesAtOnce { next.voters.append(id) } else { next.learners.append(id) }
+            next.learners.append(id)
         case .promote(let id, let demoted):
             guard next.learners.remove(id) else { return nil }
             next.voters.append(id)
@@ -29,7 +27,7 @@ extension GroupConfiguration {
             }
         case .demote(let id):
             guard id != leader, next.voters.remove(id) else { return nil }
-            if !votesAtOnce { next.learners.append(id) }
+            next.learners.append(id)
         case .removeLearner(let id):
             guard next.learners.remove(id) else { return nil }
         case .transferLeader(let id):

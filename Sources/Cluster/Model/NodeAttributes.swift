@@ -25,6 +25,22 @@ public struct NodeAttributes: Hashable, Codable, Sendable {
     /// packets. Ignored in comparisons.
     package var release: String?
     package var keys: [String] = []
+    /// Optional, so that values which earlier releases have encoded can be decoded.
+    private var storedTroubles: Troubles?
+
+    /// What only the node itself can notice. Ignored in comparisons.
+    package var troubles: Troubles {
+        get { storedTroubles ?? Troubles() }
+        set { storedTroubles = newValue }
+    }
+
+    /// What is wrong with a node, as the node says itself.
+    package struct Troubles: Hashable, Codable, Sendable {
+        /// How many groups of its broker it cannot see, or cannot report.
+        package var unreported = 0
+        /// Whether it hears only the answers to its own packets.
+        package var isDeaf = false
+    }
 
     /// A label.
     public struct Tag: Hashable, Codable, Sendable {

@@ -27,6 +27,20 @@ public struct ReplicaReport: Hashable, Codable, Sendable {
     public var inSync: [MemberID] = []
     /// Why the broker refuses what is desired of the partition, for people; nil if it does not refuse.
     public var refusal: String?
+    /// What the group's leader says of the other voters; nil if this report does not tell.
+    package var peers: Peers?
+
+    /// The other voters that are not in sync. Usually there are none, so this is cheaper to publish than ``inSync``.
+    package struct Peers: Hashable, Codable, Sendable {
+        /// The leader reaches them, and they lack data.
+        package var behind: [MemberID] = []
+        /// The leader does not reach them.
+        package var unreached: [MemberID] = []
+        /// They are not in sync, and the broker does not say why.
+        package var omitted: [MemberID] = []
+
+        package init() {}
+    }
 
     /// How a group decides on its members.
     public enum Voting: UInt8, Hashable, Codable, Sendable {

@@ -49,6 +49,13 @@ extension ClusterNode {
         try witness.exchange(with: &parts)
         try election.exchange(with: &parts)
         try parts.exchange(&statistics)
+        try parts.exchange(&stopRequest)
+        try parts.exchange(&reach)
+        try parts.exchange(&foreign)
+        try parts.exchange(&shownStrangers)
+        guard foreign?.entries.count ?? 0 == foreign?.look?.groups.count ?? 0 else {
+            throw CheckpointError("the broker's ledger contradicts itself")
+        }
         if parts.isRestoring { updateDeadline() }
     }
 

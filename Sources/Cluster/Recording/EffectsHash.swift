@@ -29,11 +29,12 @@ struct EffectsHash {
         if let member = effects.network.original { absorb(member) }
         if let member = effects.network.nameWinner { absorb(member) }
         // These are rare, and not worth a function each.
-        if effects.persisted != nil || !effects.steps.isEmpty || !effects.endedMoves.isEmpty {
+        if effects.persisted != nil || !effects.steps.isEmpty || !effects.endedMoves.isEmpty || !effects.turns.isEmpty {
             let encoder = CheckpointEncoder()
             try? encoder.write(effects.persisted)
             try? encoder.write(effects.steps)
             try? encoder.write(effects.endedMoves)
+            try? encoder.write(effects.turns)
             absorb(encoder.bytes.span.bytes)
         }
     }

@@ -1,4 +1,4 @@
-import SWIM
+package import SWIM
 
 /// An input of a node, other than datagrams and timers.
 package enum NodeInput: Codable, Sendable {
@@ -8,13 +8,26 @@ package enum NodeInput: Codable, Sendable {
     case stop
     case announceBroker(name: String, isDrained: Bool)
     case announceKeys([String])
-    case prepareStop
+    case prepareStop(askedAt: Instant)
     case cancelStop
     case remove(name: String, isForced: Bool)
     case declare([TopicDeclaration])
     case withdraw(topic: String)
     /// ``ClusterNode/peersToRemember(at:)``, which draws random numbers.
     case peersToRemember
+    case foreign(ForeignInput)
+    /// A look that has succeeded, as its difference from the one before.
+    case look(LookChanges, beganAt: Instant, clock: UInt64)
+    /// ``ClusterNode/noteSaved(at:into:)``
+    case saved
+
+    init(_ input: ForeignInput, after former: Look?) {
+        if case .look(let look?, let beganAt, let clock) = input {
+            self = .look(LookChanges(from: former?.groups ?? [], to: look), beganAt: beganAt, clock: clock)
+        } else {
+            self = .foreign(input)
+        }
+    }
 }
 
 extension NodeInput {
@@ -36,6 +49,12 @@ extension NodeInput {
         case .declare: "the declaration of topics"
         case .withdraw: "the withdrawal of a topic"
         case .peersToRemember: "the request for addresses to remember"
+        case .foreign(.attach): "the adapter's saved state"
+        case .foreign(.look): "a look that failed"
+        case .foreign(.ready): "the request for changes"
+        case .foreign(.answers): "the adapter's answers"
+        case .look: "a look at the broker"
+        case .saved: "the end of a write"
         }
     }
 }
@@ -50,12 +69,17 @@ extension ClusterNode {
         case .announceBroker(let name, let isDrained):
             announce(brokerName: name, isDrained: isDrained, at: now, into: &effects)
         case .announceKeys(let keys): announce(keys: keys, at: now, into: &effects)
-        case .prepareStop: _ = prepareStop(at: now, into: &effects)
+        case .prepareStop(let askedAt): _ = prepareStop(askedAt: askedAt, at: now, into: &effects)
         case .cancelStop: cancelStop(at: now, into: &effects)
         case .remove(let name, let isForced): _ = remove(name, isForced: isForced, at: now, into: &effects)
         case .declare(let topics): _ = declare(topics, at: now, into: &effects)
         case .withdraw(let topic): _ = withdraw(topic: topic, at: now, into: &effects)
         case .peersToRemember: _ = peersToRemember(at: now)
+        case .foreign(let input): take(input, at: now, into: &effects)
+        case .look(let changes, let beganAt, let clock):
+            let look = changes.applied(to: foreign?.look?.groups ?? [])
+            take(ForeignInput.look(look, beganAt: beganAt, clock: clock), at: now, into: &effects)
+        case .saved: noteSaved(at: now, into: &effects)
         }
     }
 }

@@ -67,6 +67,9 @@ struct Replication: ~Copyable {
     /// What has changed since the last call of this function.
     mutating func takeChanges() -> StateChanges { state.takeChanges() }
 
+    /// Notes a change of something else that views show.
+    mutating func noteChange(_ change: StateChanges) { state.note(change) }
+
     /// Sets which partitions should exist.
     ///
     /// - Parameter removed: members that will not return.
@@ -146,6 +149,12 @@ struct Replication: ~Copyable {
     mutating func outrank(_ claim: ReplicatedState.OwnVersion, at now: Instant) {
         state.outrank(claim.version)
         republication.request(includingTenure: claim.isOfTenure, at: now)
+    }
+
+    /// This process has taken a higher boot epoch. Its entries follow, or they would count as those of an earlier run.
+    mutating func renew(bootEpoch: UInt64, at now: Instant) {
+        state.outrank(ReplicatedState.firstVersion(bootEpoch: bootEpoch))
+        republication.request(includingTenure: false, at: now)
     }
 
     /// Publishes this node's attributes and replicas again, if that is due. Then the other parts have to do the same.

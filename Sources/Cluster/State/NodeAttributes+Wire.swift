@@ -6,7 +6,7 @@ extension NodeAttributes {
     /// The protocol version of nodes that publish none.
     package static let firstProtocolVersion = 1
     /// The protocol version of this release. Formats that are new in it are sent once every present member reads them.
-    package static let currentProtocolVersion = 4
+    package static let currentProtocolVersion = 5
     /// A node publishes its protocol version as a label, because 0.1.0 (protocol 1) reads everything after the capacity
     /// as labels.
     private static let protocolVersionKey = "muster.protocol"
@@ -14,6 +14,8 @@ extension NodeAttributes {
     private static let brokerNameKey = "muster.broker"
     private static let drainedKey = "muster.drained"
     private static let stoppingKey = "muster.stopping"
+    private static let unreportedKey = "muster.unreported"
+    private static let deafKey = "muster.deaf"
     private static let votersKey = "muster.voters"
     private static let topicsKey = "muster.topics"
     private static let releaseKey = "muster.version"
@@ -35,6 +37,10 @@ extension NodeAttributes {
                 isBrokerDrained = true
             } else if tag.key == NodeAttributes.stoppingKey {
                 stopping = StopStage(rawValue: tag.value) ?? .asked
+            } else if tag.key == NodeAttributes.unreportedKey {
+                troubles.unreported = Int(Int32(tag.value).map { max(0, $0) } ?? .max)
+            } else if tag.key == NodeAttributes.deafKey {
+                troubles.isDeaf = true
             } else if tag.key == NodeAttributes.votersKey {
                 shared.voters = SharedSettings.voters(in: tag.value)
             } else if tag.key == NodeAttributes.topicsKey {
@@ -92,6 +98,10 @@ extension NodeAttributes {
             writer.write(stopping.rawValue)
         }
         var labels: [Tag] = []
+        if troubles.unreported > 0 {
+            labels.append(Tag(key: NodeAttributes.unreportedKey, value: "\(troubles.unreported)"))
+        }
+        if troubles.isDeaf { labels.append(Tag(key: NodeAttributes.deafKey, value: "1")) }
         if !shared.voters.isEmpty { labels.append(Tag(key: NodeAttributes.votersKey, value: shared.votersText)) }
         if let topics = shared.topics {
             labels.append(Tag(key: NodeAttributes.topicsKey, value: String(topics, radix: 16)))

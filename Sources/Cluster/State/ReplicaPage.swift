@@ -10,8 +10,11 @@ import SWIM
 ///
 /// The flags: 1: the replica is caught up; 2: a new member votes at once; 4: the number of replicas that the broker
 /// wants follows; 8: the reason why the broker refuses a step follows; 16, only with 2: there are no votes; 32: the
-/// preferred leader follows; 64: the upcoming voters follow. Nodes of 0.1.0 (protocol 1) know only the first flag, and
-/// nodes with protocol version 3 or less the first four.
+/// preferred leader follows; 64: the upcoming voters follow; 128: what the leader says of the other voters follows. That
+/// is a byte with a bit for each list that is not empty, and these lists: 1: behind; 2: unreached; 4: omitted.
+///
+/// Nodes with protocol 1 know only the first flag, those with protocol 2 or 3 the first four, and those with protocol 4
+/// all but the last.
 struct ReplicaPage: StatePage, Codable {
     private(set) var elements: [ReplicaReport] = []
     private(set) var size = 4
@@ -40,8 +43,9 @@ struct ReplicaPage: StatePage, Codable {
                 ValueWriter.size(of: ValueWriter.prefix(of: $0, bytes: ReplicaPage.longestRefusal))
             } ?? 0) + (report.preferredLeader == nil ? 0 : 1)
             + (report.upcomingVoters.isEmpty ? 0 : 1 + report.upcomingVoters.count)
+        let peers = report.peers?.lists.reduce(1) { $0 + ($1.isEmpty ? 0 : 1 + $1.count) } ?? 0
         return joiners.count * 16 + (topics.contains(topic) ? 0 : ValueWriter.size(of: topic)) + references + numbers
-            + 1
+            + peers + 1
     }
 
     mutating func append(_ report: ReplicaReport) {
@@ -71,6 +75,9 @@ struct ReplicaPage: StatePage, Codable {
             if let refusal = report.refusal { writer.write(refusal, atMost: ReplicaPage.longestRefusal) }
             if let leader = report.preferredLeader { writer.write(number: members.firstIndex(of: leader)!) }
             if !report.upcomingVoters.isEmpty { write(report.upcomingVoters, to: &writer) }
+            guard let lists = report.peers?.lists else { continue }
+            writer.write(lists.indices.reduce(0 as UInt8) { $0 | (lists[$1].isEmpty ? 0 : 1 << $1) })
+            for list in lists where !list.isEmpty { write(list, to: &writer) }
         }
         return writer.bytes
     }
@@ -99,7 +106,7 @@ struct ReplicaPage: StatePage, Codable {
                 partition: partition, group: group, bytes: try reader.readNumber(), totalBytes: try reader.readNumber(),
                 isCaughtUp: false)
             let flags: UInt8 = try reader.read()
-            guard flags < 128, flags & 18 != 16 else { throw .badValue }
+            guard flags & 18 != 16 else { throw .badValue }
             report.isCaughtUp = flags & 1 != 0
             if flags & 2 != 0 { report.voting = flags & 16 == 0 ? .atOnce : .none }
             if flags & 4 != 0 { report.wantedReplicas = try reader.readNumber(upTo: largestGroup) }
@@ -110,10 +117,24 @@ struct ReplicaPage: StatePage, Codable {
                 report.preferredLeader = members[leader]
             }
             if flags & 64 != 0 { report.upcomingVoters = try readReferences(to: members, from: &reader) }
+            if flags & 128 != 0 { report.peers = try readPeers(among: members, from: &reader) }
             guard report.isWellFormed, !reports.contains(where: { $0.partition == partition }) else { throw .badValue }
             reports.append(report)
         }
         return reports
+    }
+
+    @_lifetime(reader: copy reader)
+    private static func readPeers(
+        among members: [MemberID], from reader: inout PacketReader
+    ) throws(WireError) -> ReplicaReport.Peers {
+        let lists: UInt8 = try reader.read()
+        guard lists < 8 else { throw .badValue }
+        var peers = ReplicaReport.Peers()
+        if lists & 1 != 0 { peers.behind = try readReferences(to: members, from: &reader) }
+        if lists & 2 != 0 { peers.unreached = try readReferences(to: members, from: &reader) }
+        if lists & 4 != 0 { peers.omitted = try readReferences(to: members, from: &reader) }
+        return peers
     }
 
     @_lifetime(reader: copy reader)
@@ -134,6 +155,7 @@ extension ReplicaReport: PageElement {
     func isMereProgress(since earlier: ReplicaReport) -> Bool {
         group == earlier.group && isCaughtUp == earlier.isCaughtUp && refusal == earlier.refusal
             && preferredLeader == earlier.preferredLeader && upcomingVoters == earlier.upcomingVoters
+            && peers == earlier.peers
     }
 
     fileprivate var flags: UInt8 {
@@ -144,7 +166,7 @@ extension ReplicaReport: PageElement {
             case .none: 2 | 16
             }
         return (isCaughtUp ? 1 : 0) | voting | (wantedReplicas == nil ? 0 : 4) | (refusal == nil ? 0 : 8)
-            | (preferredLeader == nil ? 0 : 32) | (upcomingVoters.isEmpty ? 0 : 64)
+            | (preferredLeader == nil ? 0 : 32) | (upcomingVoters.isEmpty ? 0 : 64) | (peers == nil ? 0 : 128)
     }
 
     /// All members that it names.
@@ -152,11 +174,17 @@ extension ReplicaReport: PageElement {
         group.voters + group.learners + [group.leader, preferredLeader].compactMap(\.self) + upcomingVoters
     }
 
-    /// The same report, without what members with this protocol version cannot read, and without the members that the
-    /// broker sees. These are published once, and not with each replica.
-    func readable(inVersion version: Int) -> ReplicaReport {
+    /// The same report, without what members with this protocol version cannot read. In place of the members that the
+    /// broker sees, a leader's report has the voters that it does not name.
+    func readable(inVersion version: Int, of local: MemberID) -> ReplicaReport {
         var report = self
+        if peers == nil, group.leader == local, !inSync.isEmpty {
+            report.peers = Peers()
+            report.peers?.omitted = group.voters.filter { $0 != local && !inSync.contains($0) }
+        }
         report.inSync = []
+        guard version < ClusterNode.evidenceVersion else { return report }
+        report.peers = nil
         guard version < ClusterNode.votingVersion else { return report }
         report.votesAtOnce = votesAtOnce
         report.preferredLeader = nil
@@ -173,9 +201,15 @@ extension ReplicaReport: PageElement {
         let all = group.voters + group.learners
         for (index, id) in all.enumerated() where all[..<index].contains(id) { return false }
         for (index, id) in upcomingVoters.enumerated() where upcomingVoters[..<index].contains(id) { return false }
+        if let peers, !peers.lists.allSatisfy({ $0.allSatisfy(group.voters.contains) }) { return false }
         return partition.isReplicable && upcomingVoters.count <= ReplicaPage.largestGroup
             && group.epoch <= EpochVoter.largestEpoch
             && (0...ReplicaPage.largestGroup).contains(wantedReplicas ?? 0)
             && group.voters.count <= ReplicaPage.largestGroup && group.learners.count <= ReplicaPage.largestGroup
     }
+}
+
+extension ReplicaReport.Peers {
+    /// The lists, in the order in which they are published.
+    fileprivate var lists: [[MemberID]] { [behind, unreached, omitted] }
 }

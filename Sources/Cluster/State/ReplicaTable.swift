@@ -154,8 +154,13 @@ struct ReplicaTable: Codable {
         // A replica that moves from one page to another may be in both for a while.
         guard holder.page == before.page || holder.version > before.version else { return [] }
         rows[row].holders[position] = holder
-        if before.report != holder.report { rows[row].revision = revision }
-        if before.report.group != holder.report.group || hasDemandChanged { return .groups }
+        // The same report counts again once a restarted agent has repeated it.
+        let isRenewed =
+            Incarnation(rawValue: before.version).bootEpoch != Incarnation(rawValue: holder.version).bootEpoch
+        if before.report != holder.report || isRenewed { rows[row].revision = revision }
+        let hasReachChanged = before.report.peers?.unreached != holder.report.peers?.unreached
+        if before.report.group != holder.report.group || hasDemandChanged || hasReachChanged { return .groups }
+        if isRenewed { return .progress }
         return before.report == holder.report ? [] : .progress
     }
 
@@ -204,6 +209,11 @@ struct ReplicaTable: Codable {
 }
 
 extension ReplicaTable {
+    /// Whether a declared partition has never existed.
+    ///
+    /// - Complexity: O(partitions)
+    var hasUncreated: Bool { rows.contains { $0.isDeclared && $0.replicationFactor > 0 && !$0.hasExisted } }
+
     /// The declared partitions that exist or once existed, in order.
     ///
     /// - Complexity: O(partitions)

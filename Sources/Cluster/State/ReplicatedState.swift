@@ -82,9 +82,14 @@ struct ReplicatedState: Codable {
     ) {
         self.local = local
         self.secret = secret | 1
-        lastVersion = min(Incarnation(bootEpoch: bootEpoch).rawValue, StateEntry.largestVersion)
+        lastVersion = ReplicatedState.firstVersion(bootEpoch: bootEpoch)
         partitions = ReplicaTable(topics: topics, managing: patterns)
         setPresence(of: local, true)
+    }
+
+    /// The version above which a run of a process numbers its entries.
+    static func firstVersion(bootEpoch: UInt64) -> UInt64 {
+        min(Incarnation(bootEpoch: bootEpoch).rawValue, StateEntry.largestVersion)
     }
 
     // MARK: - Reading
@@ -167,6 +172,9 @@ struct ReplicatedState: Codable {
         }
         return owner.pages(.existencePages).count >= index.pages
     }
+
+    /// Notes a change of something else that views show.
+    mutating func note(_ change: StateChanges) { changes.formUnion(change) }
 
     mutating func takeChanges() -> StateChanges {
         let taken = changes
@@ -319,8 +327,9 @@ struct ReplicatedState: Codable {
             changes.insert(.observations)
         case .existence:
             break
-        case .existencePages(let ranges):
+        case .existencePages(let ranges, let creators):
             noteExistence(of: ranges)
+            if !creators.isEmpty { changes.insert(.observations) }
         }
     }
 
@@ -331,7 +340,7 @@ struct ReplicatedState: Codable {
         partitions.declare(topics, without: removed)
         for owner in owners where !removed.contains(owner.id) {
             for entry in owner.pages(.existencePages) {
-                if case .existencePages(let ranges) = entry.payload { noteExistence(of: ranges) }
+                if case .existencePages(let ranges, _) = entry.payload { noteExistence(of: ranges) }
             }
         }
         changes.insert(.groups)

@@ -19,8 +19,8 @@ enum StatePayload: Hashable, Codable, Sendable {
     /// With instants relative to ``Hold/publication``.
     case holds([Hold])
     case existence(Inventory)
-    /// In order, without overlaps.
-    case existencePages([PartitionRange])
+    /// The ranges are in order, without overlaps. The members that may be creating partitions follow, in order.
+    case existencePages([PartitionRange], creators: [MemberID] = [])
     case agentless(Inventory)
     case agentlessPages([AgentlessBroker])
 
@@ -93,13 +93,20 @@ enum StatePayload: Hashable, Codable, Sendable {
             self = .existence(
                 Inventory(pages: try reader.readNumber(upTo: Int(UInt16.max)), floor: try reader.readNumber()))
         case .existencePages:
-            var ranges: [PartitionRange] = []
-            while reader.remaining > 0 {
+            var (ranges, creators): ([PartitionRange], [MemberID]) = ([], [])
+            // No range begins with a zero.
+            while reader.remaining > 0, value[value.count - reader.remaining] != 0 {
                 let range = try PartitionRange(from: &reader)
                 guard ranges.last?.precedes(range) ?? true else { throw .badValue }
                 ranges.append(range)
             }
-            self = .existencePages(ranges)
+            while reader.remaining > 0 {
+                guard try reader.readText().isEmpty else { throw .badValue }
+                let id = try reader.readMemberID()
+                guard creators.last.map({ $0 < id }) ?? true else { throw .badValue }
+                creators.append(id)
+            }
+            self = .existencePages(ranges, creators: creators)
         case .agentless:
             self = .agentless(
                 Inventory(pages: try reader.readNumber(upTo: Int(UInt16.max)), floor: try reader.readNumber()))

@@ -1,3 +1,4 @@
+import Placement
 package import SWIM
 
 /// Stops a node on purpose, without any partition losing its leader or its majority in sync.
@@ -10,9 +11,12 @@ extension ClusterNode {
     /// Announces that this node is about to stop. Returns whether it can stop now. To be called again and again until
     /// it can.
     ///
+    /// - Parameter askedAt: see ``stopAnswer(for:askedAt:at:)``.
     /// - Returns: nil if the node is leaving or was superseded, so that it cannot tell.
-    package mutating func prepareStop(at now: Instant, into effects: inout ClusterEffects) -> StopAnswer? {
-        if isRecorded { record(.prepareStop, at: now) }
+    package mutating func prepareStop(
+        askedAt: Instant? = nil, at now: Instant, into effects: inout ClusterEffects
+    ) -> StopAnswer? {
+        if isRecorded { record(.prepareStop(askedAt: askedAt ?? now), at: now) }
         defer { if isRecorded { record(effects) } }
         firstEvent = effects.network.events.count
         anchorDirectives(at: now)
@@ -20,7 +24,7 @@ extension ClusterNode {
         var request = stopRequest ?? StopRequest(at: now)
         request.until = now + StopRequest.lifetime
         stopRequest = request
-        let answer = stopAnswer(for: local, at: now)
+        let answer = stopAnswer(for: local, askedAt: askedAt, at: now)
         if answer.isYes { request.stage = .agreed }
         stopRequest = request
         describeItself(at: now) { $0.stopping = request.stage }
@@ -42,28 +46,40 @@ extension ClusterNode {
 
     /// Whether a node can stop without any partition losing its leader or its majority in sync.
     ///
+    /// - Parameter askedAt: when the question came, if that was earlier. Beside a broker that does not know Muster, a
+    ///   yes needs a look that began after it.
     /// - Complexity: O(replicas)
-    package func stopAnswer(for id: MemberID, at now: Instant) -> StopAnswer {
+    package func stopAnswer(for id: MemberID, askedAt: Instant? = nil, at now: Instant) -> StopAnswer {
         let request = id == local ? stopRequest : nil
         var answer = StopAnswer()
-        let isBrokerAbsent = replication.state.isBrokerAbsent(id)
         let earlier = members(stoppingBefore: request.map { StopTurn($0.stage, of: id) }, besides: id)
-        let nodes = nodesForReplicas
-        for row in replication.state.partitions.rows {
-            let view = partitionView(row, nodes: nodes)
-            guard let group = view.group, group.voters.contains(id) else { continue }
+        let (nodes, table) = (nodesForReplicas, replication.state.partitions)
+        let evidence = memberSigns.withContacts(of: [id], in: table)
+        let isBrokerGone = evidence.signs(of: id).isAbsent && evidence.signs(of: id).isBrokerGone
+        var judged: Set<PartitionID> = []
+        for row in table.rows {
+            guard let group = row.group(isPresent: { evidence.signs(of: $0).isPresent }), group.voters.contains(id)
+            else { continue }
+            judged.insert(row.id)
+            let view = partitionView(row, nodes: nodes, evidence)
             // A group that is being repaired has fewer voters than it should have.
-            let count = min(max(group.voters.count, view.demand(voters: group.voters.count)), nodes)
+            let unheard = group.voters.count { evidence.signs(of: $0).state == nil }
+            let count = min(max(group.voters.count, view.demand(voters: group.voters.count)), nodes + unheard)
             let needed = view.voting.neededBeside(oneOf: count)
             guard (1..<count).contains(needed) else {
                 answer.unprotected.append(row.id)
                 continue
             }
-            let staying = group.voters.count { $0 != id && !earlier.contains($0) && isInSync($0, view, row) }
+            let seen = foreign?.news(of: row.id)
+            let staying = view.replicas.count { replica in
+                replica.state == .inSync && replica.member != id && !earlier.contains(replica.member)
+                    && seen?.inSync.contains(replica.member) ?? true && isCountedOn(replica.member, evidence, at: now)
+            }
             // Without its broker the node contributes nothing, and stopping costs the partition nothing. Other replicas
-            // take over its leaders where they can.
-            guard !isBrokerAbsent || staying >= needed else { continue }
-            if group.leader == id { answer.led.append(row.id) }
+            // take over its leaders where they can. But another node's broker may be back: only the look can tell.
+            let isLeftOut = id == local || seen.map { $0.leader != nil && !$0.inSync.contains(id) } ?? true
+            guard !(isBrokerGone && isLeftOut) || staying >= needed else { continue }
+            if group.leader == id || seen?.leader == id { answer.led.append(row.id) }
             guard staying < needed, !Mutant.stopsWithoutMajority.isActive else { continue }
             answer.endangered.append(row.id)
             for id in earlier where group.voters.contains(id) && !answer.earlier.contains(id) {
@@ -73,25 +89,35 @@ extension ClusterNode {
         if let request {
             // Two nodes that ask at the same moment must have time to hear of each other.
             let isHeard = now - request.askedAt >= configuration.stabilize || Mutant.stopsAtOnce.isActive
-            answer.isEarly = !isHeard || isCatchingUp(at: now)
+            answer.isEarly = !isHeard
             answer.isShutdown = isShutdown(since: request.askedAt, at: now)
         }
+        if isCatchingUp(at: now) { answer.isEarly = true }
+        if !isBrokerGone, !Mutant.takesSilenceForHealth.isActive {
+            answer.unreported = max(
+                replication.state.attributes(of: id)?.troubles.unreported ?? 0,
+                foreign?.unjudged(on: id, isKnown: judged.contains) ?? 0)
+        }
+        guard let foreign, !Mutant.stopsByOldLooks.isActive else { return answer }
+        // A broker that does not answer is only known to be gone if another agent can ask its own.
+        let isKnownGone = id == local && isBrokerGone && evidence.isAnySpeaking
+        // No group can name a member whose broker's name is unknown.
+        answer.isBlind = !foreign.isAnswering && !isKnownGone || !knowsBroker(of: id)
+        answer.needsLook = answer.isClear && foreign.lookedAt.map { $0 < askedAt ?? now } ?? true
         return answer
     }
 
-    /// Whether a member holds everything of a partition. Its broker must have reported that since the agent's start; or
-    /// other brokers see it while the agent is missing.
-    private func isInSync(_ id: MemberID, _ view: PartitionView, _ row: ReplicaTable.Row) -> Bool {
-        guard let member = membership.member(id), member.state.isPresent else {
-            return witness.voterObservations.agentless.isSeen(id)
-        }
-        guard let holder = row.holder(id), view.replicas.contains(where: { $0.member == id && $0.state == .inSync })
-        else {
-            return false
-        }
-        // The report of an earlier run is kept until there is a new one. But the broker may not be up yet.
-        return holder.version >= Incarnation(bootEpoch: member.incarnation.bootEpoch).rawValue
-            || Mutant.believesFormerReports.isActive
+    private func knowsBroker(of id: MemberID) -> Bool {
+        foreign?.names.name(of: id) != nil || foreign?.memory.identities.contains { $0.member == id } ?? false
+    }
+
+    /// Whether a member's broker counts for a stop. If its agent is missing, others must have seen the broker since. If
+    /// the agent has just died, the broker may have died with it, and other brokers may not have noticed yet.
+    private func isCountedOn(_ id: MemberID, _ evidence: MemberSigns, at now: Instant) -> Bool {
+        let signs = evidence.signs(of: id)
+        guard signs.state == .dead, let slot = membership.slot(of: id) else { return signs.isPresent || signs.isSeen }
+        let hasJustDied = now - membership.stateSince(at: slot) < configuration.reportPatience / 2
+        return signs.isSeen && (!hasJustDied || Mutant.countsOnTheJustDead.isActive)
     }
 
     /// The members that stop before a node does; if that does not stop, all that are about to stop.

@@ -13,6 +13,12 @@ package struct StopAnswer: Hashable, Sendable {
     package var earlier: [MemberID] = []
     /// Whether the node has not had enough time to hear what others hold, and which of them are about to stop.
     package var isEarly = false
+    /// How many groups on the node Muster does not see, or does not report.
+    package var unreported = 0
+    /// Whether the broker beside the node that answers cannot be asked, so that no fresh look tells how the groups are.
+    package var isBlind = false
+    /// Whether only a look at the broker that begins after the question is missing for a yes.
+    package var needsLook = false
     /// Whether the whole cluster is being stopped, so that no partition can stay available.
     package var isShutdown = false
 
@@ -20,5 +26,8 @@ package struct StopAnswer: Hashable, Sendable {
     package init() {}
 
     /// Whether the node can stop now.
-    package var isYes: Bool { isShutdown || !isEarly && led.isEmpty && endangered.isEmpty }
+    package var isYes: Bool { isShutdown || isClear && !needsLook }
+
+    /// Whether nothing is known against it.
+    var isClear: Bool { !isEarly && !isBlind && unreported == 0 && led.isEmpty && endangered.isEmpty }
 }

@@ -67,6 +67,9 @@ struct AgentlessBrokers: Codable {
     /// When a member's broker was last seen beside a missing agent; nil if it never was, or is now.
     func lostAt(_ member: MemberID) -> Instant? { Mutant.datesLossesByAgents.isActive ? nil : self[member]?.lostAt }
 
+    /// The members whose brokers are running although their agents are missing.
+    var seen: [MemberID] { records.lazy.filter { $0.witnesses > 0 }.map(\.member) }
+
     /// The members whose brokers were seen beside a missing agent, and are not any more.
     var lost: [MemberID] { records.lazy.filter { $0.lostAt != nil }.map(\.member) }
 

@@ -34,8 +34,11 @@ struct BrokerSightings: Codable {
         var found: [Sighting] = []
         var last: [MemberID] = []
         // Most groups have the same members as the group before.
-        for report in reports where !report.inSync.isEmpty && report.inSync != last {
-            last = report.inSync
+        for report in reports {
+            // A broker that is copying runs, too.
+            let behind = Mutant.missesCopyingBrokers.isActive ? [] : report.peers?.behind ?? []
+            guard !behind.isEmpty || report.inSync != last else { continue }
+            last = behind.isEmpty ? report.inSync : report.inSync + behind
             for id in last where found.count < BrokerSightings.largestCount && isFound.insert(id).inserted {
                 found.append(Sighting(member: id, at: now))
             }

@@ -8,7 +8,8 @@ import SWIM
 /// would place replicas beside absent ones, ignore operators' orders for absent nodes, and create partitions again that
 /// exist.
 ///
-/// The memory changes when a node gets its first replica and when partitions are created, and is written only then.
+/// The memory changes when a node gets its first replica, and before and after partitions are created. It is written
+/// only then.
 struct VoterMemory: Codable {
     /// A member that groups name and that is not in the member list.
     struct Stranger: Codable {
@@ -21,6 +22,8 @@ struct VoterMemory: Codable {
     /// The most bytes about partitions. That is enough for 100,000 of them, even if each has a topic of its own. Any
     /// more are not remembered.
     static let largestExistence = 3 << 20
+    /// Stands before each creator in the saved bytes.
+    private static let creatorMark = MemberID(high: 0, low: 0)
 
     /// The members that groups name now come first.
     private(set) var members: [RememberedMember] = []
@@ -32,6 +35,12 @@ struct VoterMemory: Codable {
     private var missed: [Stranger] = []
     /// Brokers that groups name and whose agents are missing, with their names.
     private(set) var agentless: [AgentlessBroker] = []
+    /// The members that may have created partitions which are not known to exist, sorted.
+    private(set) var creators: [MemberID] = []
+    /// Whether some of them are not on disk yet. Until they are, the coordinator must not count on this voter.
+    private(set) var hasUnsavedCreators = false
+    /// Those that were published last.
+    private var toldCreators: [MemberID] = []
     /// When to check next what there is to remember; nil while nothing has changed.
     private(set) var lookAt: Instant?
     private var existence: [PartitionRange] = []
@@ -99,9 +108,27 @@ struct VoterMemory: Codable {
             })
     }
 
-    /// Topics came or went. The check follows at once, so that a topic that an operator deletes and soon declares again
-    /// can begin empty.
-    mutating func noteTopics(at now: Instant) { lookAt = now }
+    /// Makes the next check due at once.
+    mutating func lookNow(at now: Instant) { lookAt = now }
+
+    // MARK: - Creators
+
+    func isCreator(_ id: MemberID) -> Bool {
+        let place = creators.partitioningIndex { $0 >= id }
+        return place < creators.count && creators[place] == id
+    }
+
+    /// Replaces the members that may have created partitions.
+    mutating func note(creators all: [MemberID]) {
+        var seen: Set<MemberID> = []
+        let sorted = all.filter { seen.insert($0).inserted }.sorted()
+        guard sorted != creators else { return }
+        if !sorted.allSatisfy(isCreator) { hasUnsavedCreators = true }
+        (creators, isUnwritten) = (sorted, true)
+    }
+
+    /// All of the memory is on disk.
+    mutating func noteSaved() { hasUnsavedCreators = false }
 
     // MARK: - Missed members
 
@@ -128,13 +155,24 @@ struct VoterMemory: Codable {
     /// The pages with the partitions that exist or once existed, if anything in them is new.
     ///
     /// - Parameters:
+    ///   - withCreators: whether every member can read which members create partitions.
     ///   - lastVersion: the highest version that this node has made.
     ///   - force: all pages, because other members hold versions that this process has not made.
-    mutating func takePages(lastVersion: UInt64, force: Bool) -> [Publication] {
-        guard isUntold || force else { return [] }
-        isUntold = false
-        let elements = existence.map { PackedPages.Element(bytes: $0.bytes, meaning: $0.bytes) }
+    mutating func takePages(withCreators: Bool = false, lastVersion: UInt64, force: Bool) -> [Publication] {
+        let saved = !withCreators ? [] : hasUnsavedCreators ? toldCreators : creators
+        guard isUntold || force || saved != toldCreators else { return [] }
+        (isUntold, toldCreators) = (false, saved)
+        let values = existence.map(\.bytes) + saved.map(VoterMemory.bytes(ofCreator:))
+        let elements = values.map { PackedPages.Element(bytes: $0, meaning: $0) }
         return pages.update(elements, lastVersion: lastVersion, force: force)
+    }
+
+    /// a zero · the member
+    private static func bytes(ofCreator id: MemberID) -> [UInt8] {
+        var writer = ValueWriter()
+        writer.write("")
+        writer.write(id)
+        return writer.bytes
     }
 
     /// Other members hold pages of an earlier run. An index has to declare them void, even if there are no pages now.
@@ -166,31 +204,40 @@ struct VoterMemory: Codable {
         isUnwritten = existence != ranges
     }
 
-    /// Reads the names of the members' brokers, if they follow.
+    /// Reads the names of the members' brokers and the creators, if they follow.
     @_lifetime(reader: copy reader)
     private mutating func readBrokerNames(from reader: inout PacketReader) {
         guard (try? reader.readText())?.isEmpty ?? false else { return }
         while reader.remaining > 0, let id = try? reader.readMemberID(), let name = try? reader.readText() {
-            if let place = members.firstIndex(where: { $0.id == id }) { members[place].attributes?.brokerName = name }
+            if id == VoterMemory.creatorMark, let creator = MemberID(name), creators.last.map({ $0 < creator }) ?? true
+            {
+                creators.append(creator)
+            } else if let place = members.firstIndex(where: { $0.id == id }) {
+                members[place].attributes?.brokerName = name
+            }
         }
     }
 
     /// number of members · members · ranges of partitions · a zero and the names of the members' brokers, if any are
     /// known. Empty if there are neither members nor partitions. An earlier release stops at the zero, because no range
-    /// begins with one.
+    /// begins with one. Each creator follows like a name, of a member that earlier releases do not find.
     var bytes: [UInt8] {
-        guard !members.isEmpty || !existence.isEmpty else { return [] }
+        guard !members.isEmpty || !existence.isEmpty || !creators.isEmpty else { return [] }
         var writer = ValueWriter()
         writer.write(number: members.count)
         for member in members { member.write(to: &writer) }
         var bytes = existence.reduce(into: writer.bytes) { $0 += $1.bytes }
         let named = members.filter { $0.attributes?.brokerName != nil }
-        guard !named.isEmpty else { return bytes }
+        guard !named.isEmpty || !creators.isEmpty else { return bytes }
         var names = ValueWriter()
         names.write("")
         for member in named {
             names.write(member.id)
             names.write(member.attributes?.brokerName ?? "", atMost: 255)
+        }
+        for id in creators {
+            names.write(VoterMemory.creatorMark)
+            names.write(id.description)
         }
         bytes += names.bytes
         return bytes

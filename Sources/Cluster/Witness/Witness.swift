@@ -172,15 +172,27 @@ struct Witness: ~Copyable {
         isVoter ? observations(membership, at: now) : []
     }
 
-    /// Topics came or went.
+    /// Topics came or went. The check follows at once, so that a topic that an operator deletes and soon declares again
+    /// can begin empty.
     mutating func noteTopics(at now: Instant) {
-        if isVoter { memory.noteTopics(at: now) }
+        if isVoter { memory.lookNow(at: now) }
     }
+
+    /// The coordinator waits until the voters remember these members as creators of partitions.
+    mutating func expect(creators: [MemberID], at now: Instant) {
+        if isVoter, !creators.allSatisfy(memory.isCreator) { memory.lookNow(at: now) }
+    }
+
+    /// What this voter remembers is on disk.
+    mutating func noteSaved() { memory.noteSaved() }
 
     /// Checks what there is to remember, if that is due. Returns whether it has to be saved.
     ///
+    /// - Parameter creators: the members on which the coordinator creates partitions.
     /// - Complexity: O(replicas)
-    mutating func remember(_ state: ReplicatedState, _ membership: borrowing Membership, at now: Instant) -> Bool {
+    mutating func remember(
+        _ state: ReplicatedState, _ membership: borrowing Membership, creators: [MemberID] = [], at now: Instant
+    ) -> Bool {
         guard let lookAt = memory.lookAt, lookAt <= now else { return false }
         let (strangers, voterObservations) = (memory.strangers.map(\.id), voterObservations)
         let ids = state.partitions.members { membership.member($0)?.state.isPresent ?? false }
@@ -191,6 +203,14 @@ struct Witness: ~Copyable {
                 id, name: membership.member(id)?.name ?? voterObservations.name(of: id) ?? "", attributes: attributes)
         }
         memory.noteMissing(counted.filter { !(membership.standing(of: $0.id)?.state.isPresent ?? false) })
+        // Once every partition is known to exist, it does not matter any more which members have created them.
+        let former = memory.creators.isEmpty || state.partitions.hasUncreated ? memory.creators : []
+        var kept: [MemberID] = []
+        for id in former {
+            if let slot = membership.slot(of: id), membership.isRemoved(at: slot) { continue }
+            kept.append(id)
+        }
+        memory.note(creators: kept + creators)
         let hasChanged = memory.update(
             counted, isListed: { membership.member($0) != nil }, partitions: state.partitions, at: now)
         self.voterObservations.remember(memory.members)
@@ -201,10 +221,12 @@ struct Witness: ~Copyable {
     /// The pages with the partitions that exist or once existed, if anything in them is new.
     ///
     /// - Parameters:
+    ///   - withCreators: whether every member can read which members create partitions.
     ///   - lastVersion: the highest version that this node has made.
     ///   - force: all pages, because other members hold versions that this process has not made.
-    mutating func takeMemoryPages(lastVersion: UInt64, force: Bool = false) -> [Publication] {
-        memory.takePages(lastVersion: lastVersion, force: force)
+    mutating func takeMemoryPages(withCreators: Bool = false, lastVersion: UInt64, force: Bool = false) -> [Publication]
+    {
+        memory.takePages(withCreators: withCreators, lastVersion: lastVersion, force: force)
     }
 
     /// Other members hold pages of an earlier run of this node.

@@ -35,6 +35,10 @@ extension NodeEngine {
                 packet.bytes.withUnsafeBytes { send($0.bytes, to: packet.endpoint, packet.receiver, at: now) }
             }
         }
+        if durability.isComplete, node.awaitsSave, !isFinished {
+            node.noteSaved(at: now, into: &effects)
+            perform(at: now)
+        }
         handOverDesired()
         save(at: now)
         answerOperators(at: now, isOver: durability.isComplete || failure != nil)

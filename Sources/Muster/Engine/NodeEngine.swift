@@ -111,9 +111,9 @@ final class NodeEngine {
         formerTenants = FormerTenants(startedAt: startTime)
         let local = setup.local
         var random = SystemRandomNumberGenerator()
-        node = ClusterNode(
-            local: local, configuration: setup.configuration.cluster, seed: random.next(),
-            restored: setup.directory.resumed)
+        var cluster = setup.configuration.cluster
+        cluster.confirmsSaves = true
+        node = ClusterNode(local: local, configuration: cluster, seed: random.next(), restored: setup.directory.resumed)
         if setup.configuration.recordingMemory > 0 {
             node.startRecording(memory: setup.configuration.recordingMemory)
         }
@@ -326,11 +326,11 @@ final class NodeEngine {
     }
 
     /// Asks the logic whether a node can stop. Nil stands for this node, which is about to stop.
-    func stopAnswer(for id: MemberID?) -> StopAnswer? {
+    func stopAnswer(for id: MemberID?, askedAt: Instant) -> StopAnswer? {
         let now = Instant.now()
-        if let id { return node.stopAnswer(for: id, at: now) }
+        if let id { return node.stopAnswer(for: id, askedAt: askedAt, at: now) }
         guard !isFinished, !isLeaving else { return nil }
-        let answer = node.prepareStop(at: now, into: &effects)
+        let answer = node.prepareStop(askedAt: askedAt, at: now, into: &effects)
         perform(at: now)
         publishView(at: now)
         completeRound()
@@ -443,7 +443,7 @@ extension NodeEngine {
         troubles.note(statistics, at: now)
         statistics.troubles = troubles.ages(at: now)
         let isAlone = node.membership.presentCount <= 1
-        let unreached = severance.look(node.membership.statistics, isAlone: isAlone, at: now)
+        let unreached = severance.look(node.membership.statistics, isDeaf: node.isDeaf, at: now)
         noteSeverance(unreached)
         statistics.addressFaults =
             (unreached.map { [$0] } ?? []) + addressFaults.own

@@ -1,7 +1,7 @@
 import Cluster
 import NIOCore
 import PacketSecurity
-import SWIM
+package import SWIM
 import Synchronization
 
 /// The state that the node's thread publishes, for any thread to read at any time.
@@ -89,7 +89,7 @@ extension ClusterView {
 extension Instant {
     /// The monotonic clock that nodes use. It stands still while the host is suspended, and ignores changes of the wall
     /// clock.
-    static func now() -> Instant {
+    package static func now() -> Instant {
         Instant(nanoseconds: NIODeadline.now().uptimeNanoseconds + hostStart)
     }
 

@@ -4,7 +4,6 @@ import SWIM
 struct SeveranceWatch {
     private let address: Endpoint
     private var home: HomeWatch
-    private var reach = ReachWatch()
     private var toldRule: String?
     /// How many pings had arrived at the last check.
     private var pings: UInt64 = 0
@@ -17,14 +16,19 @@ struct SeveranceWatch {
 
     /// Checks whether others reach this node.
     ///
-    /// - Parameter isAlone: whether no other member is present.
+    /// - Parameter isDeaf: whether the node hears only the answers to its own packets.
     /// - Returns: why others do not reach this node; nil if they do.
-    mutating func look(_ statistics: MembershipStatistics, isAlone: Bool, at now: Instant) -> AddressFault? {
+    mutating func look(_ statistics: MembershipStatistics, isDeaf: Bool, at now: Instant) -> AddressFault? {
         let pings = statistics.received[Int(MessageKind.ping.rawValue)]
         home.look(at: now, isReached: pings != self.pings)
         self.pings = pings
-        reach.note(statistics, isAlone: isAlone)
-        return home.fault ?? reach.fault(advertised: address)
+        guard home.fault == nil, isDeaf else { return home.fault }
+        return AddressFault(
+            rule: "unreached",
+            text:
+                "other members answer this node but cannot reach it: almost none of their own probes arrive at \(address); allow "
+                + "incoming UDP there, or set 'node.advertise' to an address that they can reach",
+            isFatal: true, cutsOff: true)
     }
 
     /// Records the fault that is logged now.

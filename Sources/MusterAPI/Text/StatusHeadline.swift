@@ -32,10 +32,12 @@ package enum StatusHeadline {
         }
         // Only this agent reports problems of its broker.
         if let broker = status.broker, broker.state != .waiting || status.unreadyReason == nil { add(broker.trouble) }
+        status.brokerFaults.forEach { add($0.text) }
         let holds = status.coordination.holds.filter { $0.subject == nil }
         holds.filter { $0.remainingSeconds == nil }.forEach { add(HoldText.plain($0)) }
         add(absence(status))
-        status.refused.forEach { add("cannot place \(RefusalText.line($0))") }
+        status.refused.filter { $0.reason.rule != "no-agent" || status.brokerFaults.isEmpty }
+            .forEach { add("cannot place \(RefusalText.line($0))") }
         if problems.isEmpty { add(shortage(status)) }
         if problems.isEmpty { holds.filter(\.isTrouble).forEach { add(HoldText.plain($0)) } }
         if problems.isEmpty, status.isUncoordinated { add("there is no coordinator\(status.coordination.vacancy)") }

@@ -11,6 +11,9 @@ struct OkToStopCommand: AsyncParsableCommand {
             A node can stop once it leads nothing, and every partition that it holds has a majority in sync without it. Partitions that \
             have too few replicas for this are named, but the command does not wait for them.
 
+            With an adapter, a yes rests on a look at the broker that began after the question. The answer is no while the \
+            node has groups that Muster cannot see, or while no agent can ask a broker.
+
             --hand-over announces that this host's node is about to stop. Its leaders move off. It gets no new ones until its broker has \
             restarted, or for 15 minutes. If several nodes are about to stop, they take turns.
 

@@ -1,4 +1,5 @@
 import Cluster
+import Muster
 import MusterAPI
 import Placement
 import SWIM
@@ -9,7 +10,13 @@ extension AgentQueries {
     /// - Parameter name: the member; nil: the agent's own node, which is about to stop and hands its leaders over.
     func stop(_ name: String?) async throws(Problem) -> StopRecord {
         let member = try name.map { name throws(Problem) in try memberView(name).member }
-        guard let answer = await source.stopAnswer(for: member?.id) else {
+        let askedAt = Instant.now()
+        var answer = await source.stopAnswer(for: member?.id, askedAt: askedAt)
+        if answer?.needsLook == true {
+            await broker?.freshLooks.wait()
+            answer = await source.stopAnswer(for: member?.id, askedAt: askedAt)
+        }
+        guard let answer else {
             throw Problem(type: "not-serving", title: "the node is not running", status: 503)
         }
         let view = source.view
@@ -33,6 +40,14 @@ extension StopRecord {
             return
         }
         var reasons: [String] = []
+        if answer.unreported > 0 {
+            reasons.append(
+                "Muster cannot judge \(Units.count(answer.unreported, "group")) of its broker ('muster status' there says why)"
+            )
+        }
+        if answer.isBlind || answer.needsLook {
+            reasons.append("this agent cannot ask its own broker about that node ('muster status' says why)")
+        }
         if let first = answer.led.first {
             let obstacle = isCoordinated ? "" : ", and no coordinator can move leaders"
             reasons.append("it leads \(StopRecord.some(first, of: answer.led.count))\(obstacle)")

@@ -39,7 +39,8 @@ struct AgentQueries: Sendable {
         let local = source.localMember
         let statistics = source.statistics
         let name = AgentQueries.names(view)
-        let partitions = PartitionTally(view)
+        let health = ClusterHealth(view)
+        let partitions = health.partitions
         let coordination = coordination(view)
         let plan = view.plan.map { PlanRecord($0, holds: [], directives: []) }
         let count = { (state: MemberState) in view.members.count { $0.member.state == state } }
@@ -48,7 +49,7 @@ struct AgentQueries: Sendable {
             version: MusterVersion.current, cluster: cluster, name: local.name, id: local.id.description,
             address: local.endpoint.description, processID: Int(getpid()),
             uptimeSeconds: Double(seconds) + Double(attoseconds) / 1e18, ready: readiness(view, statistics).ready,
-            warnings: AgentQueries.warnings(statistics)
+            warnings: health.faults.map(ReasonRecord.init) + AgentQueries.warnings(statistics)
                 + AgentQueries.warnings(ofVoters: voters, view, holds: coordination.holds)
                 + AgentQueries.warnings(of: partitions),
             members: .init(alive: count(.alive), suspect: count(.suspect), dead: count(.dead), left: count(.left)),
@@ -75,7 +76,7 @@ struct AgentQueries: Sendable {
         let present = Set(view.members.lazy.filter { $0.member.state.isPresent }.map(\.member.name))
         let replaced = status.absent?.filter(present.contains) ?? []
         if !replaced.isEmpty { status.replaced = replaced }
-        status.healthy = status.isHealthy
+        status.healthy = health.isGreen && status.isHealthy
         let problems = StatusHeadline.problems(status)
         status.headline = StatusHeadline.line(status, problems: problems)
         status.problems = problems
@@ -240,7 +241,8 @@ struct AgentQueries: Sendable {
 
     static func names(_ view: ClusterView) -> (MemberID) -> String {
         let names = Dictionary(
-            view.members.map { ($0.member.id, $0.member.name) }, uniquingKeysWith: { first, _ in first })
+            view.members.map { ($0.member.id, $0.member.name) } + view.strangers.map { ($0.member, $0.name) },
+            uniquingKeysWith: { first, _ in first })
         return { names[$0] ?? $0.description }
     }
 }

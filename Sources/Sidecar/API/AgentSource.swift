@@ -27,7 +27,7 @@ protocol AgentSource: Sendable {
     func remove(_ name: String, isForced: Bool) async -> Reason?
     /// Whether a member can stop. Without an identity: whether this node can stop, which is about to. Nil if the node
     /// is not running.
-    func stopAnswer(for id: MemberID?) async -> StopAnswer?
+    func stopAnswer(for id: MemberID?, askedAt: Instant) async -> StopAnswer?
     /// Cancels the announced stop of this node.
     func cancelStop() async
     /// Lets the members agree on topics. Returns why they cannot; nil if they do.
@@ -56,7 +56,7 @@ protocol AgentSource: Sendable {
 extension AgentSource {
     func obstacle(to directive: Directive) async -> DirectiveObjection? { nil }
     func remove(_ name: String, isForced: Bool) async -> Reason? { nil }
-    func stopAnswer(for id: MemberID?) async -> StopAnswer? { nil }
+    func stopAnswer(for id: MemberID?, askedAt: Instant) async -> StopAnswer? { nil }
     func cancelStop() async {}
     func declare(_ topics: [TopicDeclaration]) async -> Reason? { nil }
     func withdraw(topic name: String) async -> Reason? { nil }

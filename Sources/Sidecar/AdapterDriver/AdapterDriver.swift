@@ -1,19 +1,16 @@
-import Dispatch
+import Cluster
 import Logging
 import Muster
 import MusterAPI
+import SystemCalls
 
 /// Manages the groups of a broker that does not know Muster, through a small program that answers line by line.
 ///
-/// The contract with the program is in the article <doc:Adapters>. The work that is the same for all such brokers is
-/// done here.
+/// The contract with the program is in the article <doc:Adapters>. The node decides what the program may change.
 struct AdapterDriver: BrokerDriver {
     var endsWithNode: Bool { false }
     /// How long after a change the broker's state is read again. The effect of the change decides what comes next.
     static let pause = Duration.milliseconds(200)
-
-    /// The usual patience for an unknown member name. An agent's update about its broker arrives within about a second.
-    static let patience = Duration.seconds(5)
 
     /// The largest answer to a change in bytes.
     static let longestRefusal = 64 << 10
@@ -22,8 +19,6 @@ struct AdapterDriver: BrokerDriver {
     let looks: BrokerCommand
     let changes: BrokerCommand
     let interval: Duration
-    /// How long to wait until an agent reports an unknown name as its broker; see ``AdapterLedger``.
-    let patience: Duration
     /// The expected name of the broker; nil if `node.broker` is not set.
     let brokerName: String?
     let file: AdapterMemoryFile
@@ -32,15 +27,17 @@ struct AdapterDriver: BrokerDriver {
     func run(_ context: BrokerContext) async throws {
         exchange.attach(context)
         defer { exchange.end() }
+        let memory = readMemory()
+        _ = await context.foreign(.attach(memory.restored, changeTimeout: UInt64(changes.timeout / .nanoseconds(1))))
         let session = AdapterSession(
-            context: context, expectedName: brokerName, looks: looks, changes: changes, patience: patience, file: file,
-            memory: readMemory())
-        let lookQueue = DispatchQueue(label: "muster.adapter.looks")
-        let changeQueue = DispatchQueue(label: "muster.adapter.changes")
+            node: context.foreign, expectedName: brokerName, looks: looks, changes: changes,
+            memory: AdapterMemoryKeeper(file: file, epoch: memory.epoch))
         // Requests that arrive while one is handled are merged into one.
         let (lookWishes, look) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
         let (changeWishes, change) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
         let (pauses, pause) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
+        exchange.freshLooks.open { look.yield() }
+        defer { exchange.freshLooks.close() }
         await withTaskGroup { group in
             group.addTask { await exchange.keepTime() }
             group.addTask {
@@ -58,7 +55,9 @@ struct AdapterDriver: BrokerDriver {
             group.addTask {
                 var log = AdapterLog(exchange: exchange, logger: logger)
                 for await _ in lookWishes where !Task.isCancelled {
-                    let result = await lookQueue.waiting { session.look($0) }
+                    let questions = exchange.freshLooks.take()
+                    let result = await session.look(isFresh: !questions.isEmpty)
+                    for question in questions { question.resume() }
                     // Changes are based on a successful reading of the present groups.
                     if !Task.isCancelled, log.take(result) { change.yield() }
                 }
@@ -67,22 +66,21 @@ struct AdapterDriver: BrokerDriver {
                 var log = AdapterLog(exchange: exchange, logger: logger)
                 for await _ in changeWishes {
                     while !Task.isCancelled {
-                        let results = await changeQueue.waiting { session.change($0) }
+                        let results = await session.change()
                         guard !Task.isCancelled else { return }
                         guard !results.isEmpty else { break }
                         for result in results { log.take(result) }
-                        if results.contains(where: \.isBegun) { pause.yield() }
+                        if results.contains(where: { $0.answer == .begun }) { pause.yield() }
                     }
                 }
             }
             for await steps in context.desired {
                 exchange.desire(steps)
-                session.desire(steps)
                 look.yield()
             }
             group.cancelAll()
         }
-        await lookQueue.waiting { _ in session.stop() }
+        await session.stop()
     }
 
     private func readMemory() -> AdapterMemory {

@@ -1,3 +1,4 @@
+import Cluster
 import Logging
 import MusterAPI
 import Placement
@@ -17,13 +18,14 @@ struct AdapterLog {
     }
 
     /// Records a reading of the broker's state. Returns whether it succeeded.
-    mutating func take(_ look: AdapterSession.Look) -> Bool {
-        switch look.account {
-        case .success(let account):
+    mutating func take(_ look: AdapterSession.Sight) -> Bool {
+        switch look.output {
+        case .success(let output):
             if failures.end() { logger.info("the adapter works again") }
             // After a start, it takes a moment until the agents know each other.
-            if account.reports != nil { note(account.unreported) }
-            exchange.accept(account.reports, unreported: account.unreported)
+            let unreported = Dictionary(uniqueKeysWithValues: output.unreported.map { ($0.partition, $0.stranger) })
+            if output.reports != nil { note(unreported) }
+            exchange.accept(output.reports, unreported: unreported, hidden: look.hidden)
             return true
         case .failure(let failure):
             exchange.noteFailure("look_" + failure.word, failure.description(with: look.errors))
@@ -34,10 +36,11 @@ struct AdapterLog {
 
     /// Records the result of a step.
     mutating func take(_ change: AdapterSession.Change) {
-        if let word = change.word { exchange.acknowledge(word, on: change.partition) }
+        if let word = change.word { exchange.acknowledge(word, on: change.step.partition) }
         if let failure = change.failure {
             exchange.noteFailure(
-                "change_" + failure.word, "\(change.partition): \(failure.description(with: change.errors))", .change)
+                "change_" + failure.word, "\(change.step.partition): \(failure.description(with: change.errors))",
+                .change)
             note(failure, change.errors, asked: "change")
         } else {
             exchange.noteChange()

@@ -4,7 +4,7 @@ import Placement
 import SWIM
 import SystemCalls
 
-/// The saved state of an agent whose broker stores nothing for Muster.
+/// ``ForeignMemory`` as its file has it.
 struct AdapterMemory: Equatable {
     /// A configuration of a group that the broker beside this agent leads.
     struct Configuration: Codable, Equatable {
@@ -21,6 +21,28 @@ struct AdapterMemory: Equatable {
     var configurations: [PartitionID: Configuration] = [:]
     /// The members, by the names of their brokers.
     var identities: [String: MemberID] = [:]
+}
+
+extension AdapterMemory {
+    init(_ memory: ForeignMemory) {
+        epoch = memory.epoch
+        for group in memory.configurations {
+            configurations[group.partition] = Configuration(
+                index: group.index, epoch: group.epoch, members: group.members)
+        }
+        for identity in memory.identities { identities[identity.name] = identity.member }
+    }
+
+    /// The same for the node.
+    var restored: ForeignMemory {
+        var memory = ForeignMemory()
+        memory.epoch = epoch
+        memory.configurations = configurations.sorted { $0.key < $1.key }.map { partition, group in
+            ForeignMemory.Configuration(partition, index: group.index, epoch: group.epoch, members: group.members)
+        }
+        memory.identities = identities.sorted { $0.key < $1.key }.map { BrokerIdentity(name: $0.key, member: $0.value) }
+        return memory
+    }
 }
 
 extension AdapterMemory: Codable {

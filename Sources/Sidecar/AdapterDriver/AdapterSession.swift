@@ -1,4 +1,5 @@
 import Cluster
+import Dispatch
 import Foundation
 import Muster
 import MusterAPI
@@ -8,96 +9,115 @@ import SidecarConfiguration
 import Synchronization
 import SystemCalls
 
-/// One run of the adapter driver: its two programs, and the known state of the broker.
+/// One run of the adapter driver. It carries looks from the adapter to the node, and changes from the node to the
+/// adapter. The node decides.
 ///
-/// ``look(_:)`` and ``change(_:)`` use a program and a thread each, so that a slow change does not delay reading the
-/// broker's state.
+/// ``look(isFresh:)`` and ``change()`` use a program and a thread each, so that a slow change does not delay looks.
 final class AdapterSession: Sendable {
-    /// The result of reading the broker's state.
-    struct Look: Sendable {
-        var account: Result<AdapterLedger.Account, BrokerCommandFailure>
+    /// The result of a look.
+    struct Sight: Sendable {
+        var output: Result<ForeignOutput, BrokerCommandFailure>
+        /// How many replicas the broker holds that the adapter cannot see.
+        var hidden = 0
         /// The beginning of the program's standard error.
         var errors: [UInt8]
     }
 
     /// The result of a step.
     struct Change: Sendable {
-        var partition: PartitionID
-        var word: BrokerWord?
-        /// Whether the program may have started a change.
-        var isBegun = false
+        var step: ReplicaStep
+        var answer: ChangeAnswer?
         /// Why the result is unknown; nil if the program has answered.
         var failure: BrokerCommandFailure?
         /// The beginning of the program's standard error.
         var errors: [UInt8] = []
     }
 
-    /// The program that reads the broker's state, and the reader of its answers.
+    /// The program that looks at the broker, and the readers of its answers.
     private struct Looker: ~Copyable {
         var program: AdapterProgram
         var reader = LookReader()
+        var translator = LookTranslator()
     }
 
-    private static let lookRequest = AdapterRequest.look.line
-
-    private let context: BrokerContext
+    private let node: @Sendable (ForeignInput) async -> ForeignOutput?
     /// The expected name of the broker; nil if `node.broker` is not set.
     private let expectedName: String?
-    private let file: AdapterMemoryFile
-    private let now: @Sendable () -> SuspendingClock.Instant
+    private let memory: AdapterMemoryKeeper
     private let looker: Mutex<Looker>
     private let changer: Mutex<AdapterProgram>
-    private let ledger: Mutex<AdapterLedger>
-    /// The content of the file, and when it was written. This lock is taken before the ledger's.
-    private let saved: Mutex<(memory: AdapterMemory, at: SuspendingClock.Instant?)>
-    /// The epoch in the file. It has a lock of its own, because writing the file takes long if there are many groups.
-    private let savedEpoch: Mutex<UInt64>
-    /// How often the file may be written if only the groups' numbers have changed.
-    private static let saveInterval = Duration.seconds(10)
+    /// Whether the program takes several changes in one request.
+    private let takesBatches = Atomic(false)
+    private let lookQueue = DispatchQueue(label: "muster.adapter.looks")
+    private let changeQueue = DispatchQueue(label: "muster.adapter.changes")
 
     /// Creates a session. The programs are started by the first request.
     init(
-        context: BrokerContext, expectedName: String?, looks: BrokerCommand, changes: BrokerCommand, patience: Duration,
-        file: AdapterMemoryFile, memory: AdapterMemory,
-        now: @escaping @Sendable () -> SuspendingClock.Instant = { SuspendingClock().now }
+        node: @escaping @Sendable (ForeignInput) async -> ForeignOutput?, expectedName: String?, looks: BrokerCommand,
+        changes: BrokerCommand, memory: AdapterMemoryKeeper
     ) {
-        self.context = context
+        self.node = node
         self.expectedName = expectedName
-        self.file = file
-        self.now = now
+        self.memory = memory
         looker = Mutex(Looker(program: AdapterProgram(command: looks)))
         changer = Mutex(AdapterProgram(command: changes))
-        ledger = Mutex(
-            AdapterLedger(
-                local: context.member.id, memory: memory, changeTimeout: changes.timeout, patience: patience))
-        saved = Mutex((memory, nil))
-        savedEpoch = Mutex(memory.epoch)
     }
 
     /// Ends both programs, and saves the state.
-    func stop() {
-        looker.withLock { $0.program.stop() }
-        changer.withLock { $0.stop() }
-        try? save()
+    func stop() async {
+        await lookQueue.waiting { _ in
+            self.looker.withLock { $0.program.stop() }
+            self.changer.withLock { $0.stop() }
+            try? self.memory.save()
+        }
     }
 
-    /// Replaces the desired steps.
-    func desire(_ steps: [ReplicaStep]) { ledger.withLock { $0.desire(steps) } }
+    private func tell(_ input: ForeignInput) async -> ForeignOutput {
+        let output = await node(input) ?? ForeignOutput()
+        if let changed = output.memory { memory.note(changed) }
+        return output
+    }
 
-    // MARK: - Reading the broker's state
+    // MARK: - Looking
 
-    /// Asks for the broker's state.
-    func look(_ isCancelled: () -> Bool) -> Look {
+    /// Looks at the broker, and tells the node.
+    ///
+    /// - Parameter isFresh: whether a question waits for this look, so that the adapter must use nothing that it has
+    ///   kept.
+    func look(isFresh: Bool) async -> Sight {
+        let beganAt = Instant.now()
+        let (result, errors) = await lookQueue.waiting { self.read(isFresh: isFresh, $0) }
+        // The agent is stopping, and has ended the program. The broker has not failed.
+        guard !Task.isCancelled else { return Sight(output: result.map { _ in ForeignOutput() }, errors: errors) }
+        let clock = UInt64(max(1, Date().timeIntervalSince1970 * 1000))
+        let output = await tell(.look(try? result.get(), beganAt: beganAt, clock: clock))
+        // If the numbers are not saved, they are created again after a restart. That is harmless.
+        if memory.isDue { await lookQueue.waiting { _ in try? self.memory.save() } }
+        let checked = result.flatMap { look -> Result<ForeignOutput, BrokerCommandFailure> in
+            guard let rival = output.rival else { return .success(output) }
+            let problem =
+                "\(look.heading.node) is already the broker of \(rival.name); every agent needs its own \"node.broker\""
+            return .failure(.badOutput(ContractViolation("node", problem).description))
+        }
+        return Sight(output: checked, hidden: (try? result.get())?.heading.hidden ?? 0, errors: errors)
+    }
+
+    private func read(isFresh: Bool, _ isCancelled: () -> Bool) -> (Result<Look, BrokerCommandFailure>, [UInt8]) {
         looker.withLock { looker in
-            let run = looker.program.ask(Self.lookRequest, isCancelled: isCancelled)
+            let run = looker.program.ask((isFresh ? AdapterRequest.freshLook : .look).line, isCancelled: isCancelled)
             do throws(BrokerCommandFailure) {
-                let answer = try run.output.get()
+                let text = try run.output.get()
                 do throws(ContractViolation) {
-                    let changed = try looker.reader.read(answer)
-                    if let reason = looker.reader.look.failure {
-                        return Look(account: .failure(.reported(reason)), errors: run.errors)
+                    let changed = try looker.reader.read(text)
+                    let answer = looker.reader.look
+                    if let reason = answer.failure { return (.failure(.reported(reason)), run.errors) }
+                    if let expectedName, answer.node != expectedName {
+                        throw ContractViolation(
+                            "node",
+                            "the broker's name is \"\(answer.node)\", but \"node.broker\" is \"\(expectedName)\"")
                     }
-                    return Look(account: .success(try take(looker.reader.look, changed: changed)), errors: run.errors)
+                    takesBatches.store(answer.batch > 1, ordering: .relaxed)
+                    return (.success(try looker.translator.translate(answer, changed: changed)), run.errors)
                 } catch {
                     // The program's next output might belong to this request.
                     looker.program.stop()
@@ -105,97 +125,43 @@ final class AdapterSession: Sendable {
                     throw .badOutput(error.description)
                 }
             } catch {
-                return Look(account: .failure(error), errors: run.errors)
+                return (.failure(error), run.errors)
             }
         }
-    }
-
-    private func take(_ look: BrokerLook, changed: [Int]?) throws(ContractViolation) -> AdapterLedger.Account {
-        if let expectedName, look.node != expectedName {
-            throw ContractViolation(
-                "node", "the broker's name is \"\(look.node)\", but \"node.broker\" is \"\(expectedName)\"")
-        }
-        let view = context.view()
-        let clock = UInt64(max(1, Date().timeIntervalSince1970 * 1000))
-        let account = try ledger.withLock { ledger -> Result<AdapterLedger.Account, ContractViolation> in
-            do throws(ContractViolation) {
-                return .success(try ledger.take(look, view: view, clock: clock, at: now(), changed: changed))
-            } catch {
-                return .failure(error)
-            }
-        }.get()
-        let known = view.members.first { $0.member.id == context.member.id }?.attributes
-        if known?.brokerName != look.node || known?.isBrokerDrained != look.isDrained {
-            context.announce(look.node, look.isDrained)
-        }
-        // If the numbers are not saved, they are created again after a restart. That is harmless.
-        try? save(every: Self.saveInterval)
-        return account
-    }
-
-    /// Saves the state if it has changed.
-    private func save(every interval: Duration = .zero) throws(FileError) {
-        try saved.withLock { saved -> Result<Void, FileError> in
-            if let last = saved.at, last.duration(to: now()) < interval { return .success(()) }
-            let memory = ledger.withLock { $0.memory }
-            guard memory != saved.memory else { return .success(()) }
-            do throws(FileError) {
-                try file.write(memory)
-                saved = (memory, now())
-                savedEpoch.withLock { $0 = memory.epoch }
-                return .success(())
-            } catch {
-                return .failure(error)
-            }
-        }.get()
     }
 
     // MARK: - Changing
 
-    /// A step that needs a change by the program.
-    private struct Wish {
-        var step: ReplicaStep
-        var change: BrokerChange
-    }
+    private typealias Wish = (step: ReplicaStep, change: ForeignChange)
 
-    /// Carries out the next steps, as far as they are allowed, and as many as the program takes at once. Returns
-    /// nothing if there are no more steps until the next reading.
-    func change(_ isCancelled: () -> Bool) -> [Change] {
-        let view = context.view()
-        var outcomes: [Change] = []
-        var wishes: [Wish] = []
-        let batch = ledger.withLock { ledger in
-            while wishes.count < ledger.batch, let (step, turn) = ledger.next(view: view, at: now()) {
-                switch turn {
-                case .word(let result, let reason):
-                    outcomes.append(Change(partition: step.partition, word: Self.word(step, result, reason)))
-                case .change(let change): wishes.append(Wish(step: step, change: change))
-                }
+    /// Carries out the next steps that the node allows, as many as the program takes at once. Returns nothing if there
+    /// are no more until the next look.
+    func change() async -> [Change] {
+        var (outcomes, wishes): ([Change], [Wish]) = ([], [])
+        for turn in await tell(.ready).turns {
+            switch turn.outcome {
+            case .change(let change): wishes.append((turn.step, change))
+            case .refused(let reason): outcomes.append(Change(step: turn.step, answer: .refused(reason)))
+            case .done: outcomes.append(Change(step: turn.step))
             }
-            return ledger.batch
         }
         guard !wishes.isEmpty else { return outcomes }
-        for (wish, outcome) in zip(wishes, begin(wishes, isBatch: batch > 1, isCancelled)) {
-            var outcome = outcome
-            outcome.isBegun = outcome.failure != nil || outcome.word?.result == .accepted
-            if case .notStarted? = outcome.failure { outcome.isBegun = false }
-            ledger.withLock { $0.end(wish.step.partition, isBegun: outcome.isBegun, at: now()) }
-            outcomes.append(outcome)
-        }
-        return outcomes
+        let answered = await changeQueue.waiting { [wishes] in self.begin(wishes, $0) }
+        _ = await tell(.answers(answered.map(\.step), answered.map { $0.answer ?? .unasked }))
+        return outcomes + answered
     }
 
-    /// Asks the program to start changes. Returns the result of each.
-    private func begin(_ wishes: [Wish], isBatch: Bool, _ isCancelled: () -> Bool) -> [Change] {
+    /// Asks the program to begin changes. Returns the result of each.
+    private func begin(_ wishes: [Wish], _ isCancelled: () -> Bool) -> [Change] {
         do throws(FileError) {
-            // The epoch is saved before the change starts. So steps of lower epochs are refused even after a crash of
-            // this process.
-            let epoch = wishes.map(\.step.epoch).max() ?? 0
-            if savedEpoch.withLock({ $0 }) < epoch { try save() }
+            // So steps of lower epochs are refused even after a crash of this process.
+            try memory.save(epoch: wishes.map(\.step.epoch).max() ?? 0)
         } catch {
-            return wishes.map { Self.refused($0, "not-durable", "the epoch cannot be saved: \(error)") }
+            return wishes.map { Self.refused($0.step, "not-durable", "the epoch cannot be saved: \(error)") }
         }
-        let request: AdapterRequest = isBatch ? .changes(wishes.map(\.change)) : .change(wishes[0].change)
+        let changes = wishes.map { BrokerChange($0.change) }
+        let isBatch = changes.count > 1 || takesBatches.load(ordering: .relaxed)
+        let request: AdapterRequest = isBatch ? .changes(changes) : .change(changes[0])
         return changer.withLock { program in
             let run = program.ask(request.line, isCancelled: isCancelled)
             do throws(BrokerCommandFailure) {
@@ -209,38 +175,27 @@ final class AdapterSession: Sendable {
                         throw ContractViolation(
                             "answers", "expected \(wishes.count) answers, but there are \(answers.count)")
                     }
-                    return zip(wishes, answers).map { Self.outcome(of: $0, $1) }
+                    return zip(wishes, answers).map { Self.outcome(of: $0.step, $1) }
                 } catch {
                     program.stop()
                     throw .badOutput(error.description)
                 }
             } catch {
-                return wishes.map { Change(partition: $0.step.partition, failure: error, errors: run.errors) }
+                // A program that was started may have begun the change before it failed.
+                let answer: ChangeAnswer = if case .notStarted = error { .unasked } else { .begun }
+                return wishes.map { Change(step: $0.step, answer: answer, failure: error, errors: run.errors) }
             }
         }
     }
 
-    private static func outcome(of wish: Wish, _ answer: BrokerChangeAnswer) -> Change {
-        if let reason = answer.failure { return Change(partition: wish.step.partition, failure: .reported(reason)) }
-        if let reason = answer.refused { return refused(wish, "broker-refused", reason) }
-        return Change(partition: wish.step.partition, word: word(wish.step, .accepted, nil))
+    private static func outcome(of step: ReplicaStep, _ answer: BrokerChangeAnswer) -> Change {
+        if let reason = answer.failure { return Change(step: step, answer: .begun, failure: .reported(reason)) }
+        if let reason = answer.refused { return refused(step, "broker-refused", reason) }
+        return Change(step: step, answer: .begun)
     }
 
-    private static func refused(_ wish: Wish, _ rule: String, _ text: String) -> Change {
-        Change(
-            partition: wish.step.partition,
-            word: word(wish.step, .refused, ReasonRecord(rule: rule, text: printable(text))))
-    }
-
-    // MARK: - Answers
-
-    private static func word(
-        _ step: ReplicaStep, _ result: BrokerWord.Result, _ reason: ReasonRecord?
-    ) -> BrokerWord {
-        let record = DesiredRecord.Step(step) { $0.description }
-        return BrokerWord(
-            partition: step.partition.description, epoch: step.epoch, generation: step.generation,
-            op: record.operation, result: result, reason: reason)
+    private static func refused(_ step: ReplicaStep, _ rule: String, _ text: String) -> Change {
+        Change(step: step, answer: .refused(Reason(rule: rule, text: printable(text))))
     }
 
     /// A text in one line, cut to the length that a reason may have.
@@ -252,5 +207,21 @@ final class AdapterSession: Sendable {
             printable += character
         }
         return printable
+    }
+}
+
+extension AdapterSession.Change {
+    /// The result as the API shows it; nil if it is not known.
+    var word: BrokerWord? {
+        guard failure == nil else { return nil }
+        let (result, reason): (BrokerWord.Result, ReasonRecord?) =
+            switch answer {
+            case .refused(let reason)?: (.refused, ReasonRecord(reason))
+            case .begun?, .unasked?: (.accepted, nil)
+            case nil: (.done, nil)
+            }
+        return BrokerWord(
+            partition: step.partition.description, epoch: step.epoch, generation: step.generation,
+            op: DesiredRecord.Step(step) { $0.description }.operation, result: result, reason: reason)
     }
 }

@@ -31,8 +31,7 @@ extension Agent {
             let driver = AdapterDriver(
                 exchange: exchange, looks: command(adapter.lookTimeout, .max),
                 changes: command(adapter.changeTimeout, AdapterDriver.longestRefusal),
-                interval: adapter.interval, patience: AdapterDriver.patience,
-                brokerName: configuration.node.cluster.attributes.brokerName,
+                interval: adapter.interval, brokerName: configuration.node.cluster.attributes.brokerName,
                 file: AdapterMemoryFile(path: configuration.node.stateDirectory + "/adapter.json"), logger: logger)
             return (driver, exchange)
         }

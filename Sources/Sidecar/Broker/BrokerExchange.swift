@@ -71,6 +71,8 @@ final class BrokerExchange: Sendable {
     /// The driver's kind, as in the configuration.
     let driver: String
     let cluster: String
+    /// Questions that wait for the adapter's next look.
+    let freshLooks = FreshLooks()
     private let settings: BrokerSettings
     private let logger: Logger
     private let now: @Sendable () -> Time
@@ -307,12 +309,13 @@ final class BrokerExchange: Sendable {
         }.get()
     }
 
-    /// Handles the reports that an adapter made of the broker's state.
+    /// Notes the reports that the node made of an adapter's look.
     ///
     /// - Parameters:
     ///   - reports: all replicas of the broker, sorted by partition; nil: it is not known yet whether these are all.
     ///   - unreported: the groups that cannot be reported, each with the name of an unknown member.
-    func accept(_ reports: [ReplicaReport]?, unreported: [PartitionID: String]) {
+    ///   - hidden: how many replicas the adapter cannot see.
+    func accept(_ reports: [ReplicaReport]?, unreported: [PartitionID: String], hidden: Int = 0) {
         let first = unreported.min { $0.key < $1.key }
         let isBack = state.withLock { state in
             guard !state.machine.isEnded else { return false }
@@ -323,10 +326,12 @@ final class BrokerExchange: Sendable {
             state.troubles.remove(.strangers)
             if let (partition, name) = first {
                 state.note("\(partition) is not reported: \(Self.reason(name))", .strangers, at: now())
+            } else if hidden > 0 {
+                let replicas = Units.count(hidden, "replica")
+                state.note("it cannot see \(replicas) of this broker; give its user more rights", .strangers, at: now())
             }
             state.machine.account.replace(withSorted: reports, at: now())
             state.machine.count("reports")
-            state.node?.context.report(state.machine.reports)
             return wasSilent
         }
         if isBack { logger.info("the broker reports", metadata: ["event": "broker-reports"]) }
@@ -336,9 +341,9 @@ final class BrokerExchange: Sendable {
         "no agent reports \(name) as its broker"
     }
 
-    /// Handles an adapter's answer to a step.
+    /// Notes an adapter's answer to a step. The node knows it already.
     func acknowledge(_ word: BrokerWord, on partition: PartitionID) {
-        state.withLock { $0.acknowledge(word, on: partition) }
+        state.withLock { _ = $0.machine.acknowledge(word, on: partition) }
     }
 
     /// Counts a failure of a command, and remembers its description.

@@ -5,6 +5,8 @@ import MusterAPI
 package enum AdapterRequest: Hashable, Encodable, Sendable {
     /// For the broker's state.
     case look
+    /// For the broker's state, without anything that the adapter has kept from earlier looks.
+    case freshLook
     /// For the broker's name and hosts. Only commands such as `muster init` ask, and only adapters that come with
     /// Muster.
     case describe
@@ -14,14 +16,20 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
     case changes([BrokerChange])
 
     private enum CodingKeys: String, CodingKey {
-        case `do`, changes
+        case `do`, contract, fresh, changes
     }
+
+    /// The version of the adapters' contract that this agent reads. Agents refuse keys that they do not know.
+    private static let contract = 2
 
     /// Encodes a request as one object, with its word under `do`.
     package func encode(to encoder: any Encoder) throws {
         var container = encoder.container(keyedBy: CodingKeys.self)
         switch self {
-        case .look: try container.encode("look", forKey: .do)
+        case .look, .freshLook:
+            try container.encode("look", forKey: .do)
+            try container.encode(Self.contract, forKey: .contract)
+            if self == .freshLook { try container.encode(true, forKey: .fresh) }
         case .describe: try container.encode("describe", forKey: .do)
         case .change(let change):
             try container.encode("change", forKey: .do)
@@ -44,12 +52,15 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
 /// A change of one group, in the broker's own names: its present and its planned members, and the next single change. A
 /// broker uses the parts that it supports.
 package struct BrokerChange: Hashable, Encodable, Sendable {
-    /// The next single change. Exactly one of the three is set.
+    /// The next single change. Exactly one of the four is set.
     package struct Next: Hashable, Encodable, Sendable {
         package var add: String?
         package var drop: String?
         package var lead: String?
+        /// Stop the change that the broker is making.
+        package var cancel: Bool?
 
+        package static let cancellation = Next(cancel: true)
         package static func add(_ node: String) -> Next { Next(add: node) }
         package static func drop(_ node: String) -> Next { Next(drop: node) }
         package static func lead(_ node: String) -> Next { Next(lead: node) }

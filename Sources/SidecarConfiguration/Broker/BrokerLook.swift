@@ -83,6 +83,12 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
     package var isDrained = false
     /// How many changes the adapter takes in one request.
     package var batch = 1
+    /// How many replicas the broker holds that the adapter cannot see.
+    package var hidden = 0
+    /// Whether the adapter can stop a change that the broker is making.
+    package var cancels = false
+    /// Whether each group is shown as its leader sees it.
+    package var relays = false
     /// Why the adapter could not read the broker's state; nil if it could.
     package var failure: String?
 
@@ -92,7 +98,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
     }
 
     private enum CodingKeys: String, CodingKey, CaseIterable {
-        case node, groups, drained, batch, failed
+        case node, groups, drained, batch, hidden, cancels, relays, failed
     }
 
     /// Decodes a look; keys that it does not have are refused.
@@ -107,6 +113,9 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         node = try container.decode(String.self, forKey: .node)
         groups = try container.decode([Group].self, forKey: .groups)
         isDrained = try container.decodeIfPresent(Bool.self, forKey: .drained) ?? false
+        hidden = Int(Int32(clamping: try container.decodeNumberIfPresent(forKey: .hidden) ?? 0))
+        cancels = try container.decodeIfPresent(Bool.self, forKey: .cancels) ?? false
+        relays = try container.decodeIfPresent(Bool.self, forKey: .relays) ?? false
         let batch = try container.decodeNumberIfPresent(forKey: .batch) ?? 1
         guard (1...BrokerLook.largestBatch).contains(batch) else {
             throw DecodingError.dataCorruptedError(

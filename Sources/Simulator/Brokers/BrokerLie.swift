@@ -11,4 +11,7 @@ enum BrokerLie: String, CaseIterable, Hashable, Sendable {
     /// It does nothing, and reports an additional group with unknown members, like a broker that was started with the
     /// backup of another cluster.
     case restored
+    /// It does nothing, and reports a group of its own for each partition that it has no replica of, like a broker on
+    /// which these partitions were created a second time.
+    case rival
 }

@@ -18,6 +18,12 @@ struct GroupRules {
     let permitted: [Bool]
     /// Whether each node could get replicas when the change began.
     let open: [Bool]
+    /// The look by which an agent has decided on the change, if it has. No program can know more than that.
+    var seen: Look.Group?
+    /// Whether the broker can replace a member only by adding the new one first.
+    var addsBeforeItDrops = false
+    /// Whether an operator has chosen the group's members without Muster.
+    var isOperators = false
 
     /// The rules that a change breaks, each with a description.
     ///
@@ -57,6 +63,8 @@ struct GroupRules {
                     "\(change): voters added \(list(added)), removed \(list(removed)), learners \(list(new.learners))"
                 ))
         }
+        // A group of one has no other way to grow, and some brokers have no other way to replace a member.
+        let isForced = areForeign && removed.isEmpty && (old.voters.count == 1 || addsBeforeItDrops)
         if healthy(after) < quorum(after), healthy(before) >= quorum(before) {
             result.append(
                 (
@@ -107,8 +115,18 @@ struct GroupRules {
         voting.quorum(of: group.configuration.voters.count)
     }
 
-    private func healthy(_ group: ReplicaGroup) -> Int {
-        group.configuration.voters.count { id in indices[id].map { up[$0] && group.isCaughtUp($0) } ?? false }
+    /// - Parameter orSeen: whether a member also counts that the agent's look has shown in sync.
+    private func healthy(_ group: ReplicaGroup, orSeen: Bool = false) -> Int {
+        group.configuration.voters.count { id in
+            orSeen && wasSeenInSync(id) == true || indices[id].map { up[$0] && group.isServing($0) } ?? false
+        }
+    }
+
+    /// Whether the agent's look has shown a member in sync; nil if no agent has decided on the change.
+    private func wasSeenInSync(_ id: MemberID) -> Bool? {
+        seen.map { look in
+            indices[id].map { node in look.members.contains { $0.name == names[node] && $0.lag == 0 } } ?? false
+        }
     }
 
     private func isUp(_ id: MemberID) -> Bool { indices[id].map { up[$0] } ?? false }

@@ -22,6 +22,8 @@ struct ReplicaGroup {
         var isUnknown: Bool { isBlank && known.index == 0 }
         /// It was complete at some time.
         var wasWhole = false
+        /// Its process has stopped, although its broker runs.
+        var isStopped = false
         /// Since when it has not heard from the leader; nil if it does.
         var leaderLostAt: UInt64?
     }
@@ -44,6 +46,13 @@ struct ReplicaGroup {
     var configuration = GroupConfiguration(index: 0, epoch: 0, voters: [])
     /// The members to which a foreign broker is changing the group; empty if it is not changing.
     var upcoming: [MemberID] = []
+    /// The members that this change adds, and whether Muster has asked for it.
+    var joiners: [MemberID] = []
+    var isMustersChange = false
+    /// Until when the brokers show no leader, because it has just changed.
+    var electedAt: UInt64 = 0
+    /// Whether the adapters cannot see it.
+    var isHidden = false
     /// The preferred leader, to which the broker returns the lead.
     var preferred: MemberID?
     /// Since when another member has led although the preferred one could.
@@ -73,6 +82,11 @@ struct ReplicaGroup {
     /// Whether the replica of a node is complete.
     func isCaughtUp(_ node: Int) -> Bool {
         replica(at: node)?.bytes == size
+    }
+
+    /// Whether the replica of a node is complete, and runs if its broker does.
+    func isServing(_ node: Int) -> Bool {
+        replica(at: node).map { $0.bytes == size && !$0.isStopped } ?? false
     }
 
     /// Gives a node an empty replica unless it has one.

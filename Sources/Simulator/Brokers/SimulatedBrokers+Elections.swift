@@ -47,7 +47,7 @@ extension SimulatedBrokers {
     /// Whether a node could win an election. For that it must reach a majority of voters that know how they voted and
     /// hold no more data than it does. Source: Raft's rule for granting votes.
     func mayLead(_ node: Int, _ group: ReplicaGroup, _ reach: Reach) -> Bool {
-        guard let own = group.replica(at: node), !own.isBlank, own.bytes >= group.committed,
+        guard let own = group.replica(at: node), !own.isBlank, !own.isStopped, own.bytes >= group.committed,
             processes[node].drainedSince == nil
         else { return false }
         let voters = nodes(of: group.configuration.voters)

@@ -2,32 +2,79 @@ import Cluster
 import Placement
 import SWIM
 
-/// What foreign brokers do without Muster. Brokers without votes, such as Kafka, get the complete list of new members.
-/// They copy the data, remove the members that are not on the list, and return the lead to the first one on it.
+/// What foreign brokers do by themselves. Those like Kafka and NATS get the members that a group is to have. They copy
+/// the data, and remove the other members. Those like Kafka also return the lead to the first one on the list.
 extension SimulatedBrokers {
     /// How long another member leads before the preferred one gets the lead back, in nanoseconds.
     private static let standInTime: UInt64 = 5_000_000_000
     /// How long it takes until all agents know that a broker is drained, in nanoseconds.
     private static let drainNotice: UInt64 = 5_000_000_000
 
-    /// Records the goal of a step. The group reaches it by itself.
-    mutating func takeGoal(of step: ReplicaStep, _ index: Int) {
-        guard model.voting == .none, let goal = step.goal else { return }
-        groups[index].preferred = goal.leader ?? goal.voters.first
-        if case .addLearner = step.action { groups[index].upcoming = goal.voters }
+    /// Why a drained broker gets neither a replica nor a lead; nil if it is not drained.
+    func drainRefusal(of node: Int) -> StepRefusal? {
+        processes[node].drainedSince.map { copiedUntil - $0 > Self.drainNotice ? .behind : .unreachable }
     }
 
-    /// Why foreign brokers refuse a step; nil if they accept it.
-    func ownRefusal(of step: ReplicaStep, _ group: ReplicaGroup, _ reach: Reach) -> StepRefusal? {
-        switch step.action {
-        case .addLearner(let id), .transferLeader(let id):
-            if let node = indices[id], let since = processes[node].drainedSince {
-                return copiedUntil - since > Self.drainNotice ? .behind : .unreachable
-            }
-        case .create, .promote, .demote, .removeLearner: break
+    /// Begins to change a group to other members: the new ones are added at once.
+    mutating func beginChange(of index: Int, to members: [MemberID], isMusters: Bool, _ reach: Reach) {
+        var next = groups[index].configuration
+        let joiners = members.filter { !next.voters.contains($0) }
+        groups[index].joiners += joiners
+        (groups[index].upcoming, groups[index].isMustersChange) = (members, isMusters)
+        guard !joiners.isEmpty, let leader = node(leading: index) else { return }
+        next.index += 1
+        next.voters += joiners
+        commit(next, index, by: nil, at: leader, reach)
+    }
+
+    /// Whether the change under way takes a partition from a node.
+    func isLeaving(_ partition: PartitionID, _ name: String) -> Bool {
+        guard let upcoming = group(of: partition).map({ groups[$0].upcoming }), !upcoming.isEmpty else { return false }
+        return !nodes(of: upcoming).contains { names[$0] == name }
+    }
+
+    /// Ends a group's change if its new members have caught up.
+    mutating func finishChange(of index: Int, _ reach: Reach) {
+        let group = groups[index]
+        guard !group.upcoming.isEmpty, let leader = node(leading: index),
+            nodes(of: group.joiners.filter(group.upcoming.contains)).allSatisfy({
+                reach(leader, $0) && group.isCaughtUp($0)
+            })
+        else { return }
+        endChange(of: index, with: group.upcoming, reach)
+    }
+
+    /// Stops a group's change: the group gets the members that it had before.
+    mutating func cancelChange(of index: Int, _ reach: Reach) {
+        let group = groups[index]
+        guard !group.upcoming.isEmpty else { return }
+        endChange(of: index, with: group.configuration.voters.filter { !group.joiners.contains($0) }, reach)
+        if group.preferred != nil, groups[index].upcoming.isEmpty {
+            groups[index].preferred = groups[index].configuration.leader
         }
-        let isStuck = nodes(of: group.upcoming).contains { !reach($0, $0) }
-        return group.upcoming.isEmpty || isStuck ? nil : .inFlight
+    }
+
+    /// Leaves a group with these members, if enough of them are in sync.
+    private mutating func endChange(of index: Int, with members: [MemberID], _ reach: Reach) {
+        let group = groups[index]
+        guard let leader = node(leading: index) else { return }
+        let inSync = nodes(of: members).filter { reach(leader, $0) && group.isServing($0) }
+        guard inSync.count >= model.voting.quorum(of: members.count) else { return }
+        (groups[index].upcoming, groups[index].joiners) = ([], [])
+        guard members.sorted() != group.configuration.voters.sorted() else { return }
+        let heir = inSync.contains(leader) ? leader : inSync[0]
+        var next = group.configuration
+        next.index += 1
+        (next.voters, next.leader) = (members, ids[heir])
+        commit(next, index, by: nil, at: heir, reach)
+    }
+
+    /// Whether a follower can take the lead from the present leader now.
+    func mayTakeLead(_ node: Int, of index: Int, _ reach: Reach) -> Bool {
+        let group = groups[index]
+        guard let leader = self.node(leading: index), leader != node else { return false }
+        return reach(node, leader) && group.isCaughtUp(node) && group.configuration.voters.contains(ids[node])
+            && mayLead(node, group, reach)
     }
 
     /// An operator moves a replica of each group of a topic without Muster.
@@ -39,11 +86,9 @@ extension SimulatedBrokers {
                     reach($0, $0) && !group.configuration.voters.contains(ids[$0])
                 }), let leaving = group.configuration.voters.last(where: { $0 != ids[leader] })
             else { continue }
-            var next = group.configuration
-            next.index += 1
-            next.voters.append(ids[joiner])
-            groups[index].upcoming = next.voters.filter { $0 != leaving }
-            commit(next, index, by: nil, at: leader, reach)
+            let members = group.configuration.voters.filter { $0 != leaving } + [ids[joiner]]
+            beginChange(of: index, to: members, isMusters: false, reach)
+            if group.preferred == leaving { groups[index].preferred = ids[leader] }
         }
     }
 
@@ -51,27 +96,14 @@ extension SimulatedBrokers {
     /// preferred member.
     mutating func finishChanges(of node: Int, at time: UInt64, _ reach: Reach) {
         for index in groups.indices where self.node(leading: index) == node && reach(node, node) {
-            let group = groups[index]
-            let upcoming = nodes(of: group.upcoming)
-            if !upcoming.isEmpty, upcoming.allSatisfy({ reach(node, $0) && group.isCaughtUp($0) }) {
-                var next = group.configuration
-                next.index += 1
-                next.voters = group.upcoming
-                if !upcoming.contains(node) { next.leader = group.upcoming[0] }
-                groups[index].upcoming = []
-                commit(next, index, by: nil, at: upcoming.contains(node) ? node : upcoming[0], reach)
-            }
+            finishChange(of: index, reach)
             returnLead(index, at: time, reach)
         }
     }
 
     private mutating func returnLead(_ index: Int, at time: UInt64, _ reach: Reach) {
         let group = groups[index]
-        guard let preferred = group.preferred.flatMap({ indices[$0] }), let leader = node(leading: index),
-            preferred != leader, reach(preferred, leader), group.isCaughtUp(preferred),
-            mayLead(preferred, group, reach),
-            group.configuration.voters.contains(ids[preferred])
-        else {
+        guard let preferred = group.preferred.flatMap({ indices[$0] }), mayTakeLead(preferred, of: index, reach) else {
             groups[index].standInSince = nil
             return
         }
@@ -89,10 +121,7 @@ extension SimulatedBrokers {
         processes[node].drainedSince = isDrained ? processes[node].drainedSince ?? time : nil
         guard isDrained else { return }
         for index in groups.indices where self.node(leading: index) == node {
-            let group = groups[index]
-            let heir = nodes(of: group.configuration.voters).first {
-                $0 != node && reach(node, $0) && group.isCaughtUp($0) && mayLead($0, group, reach)
-            }
+            let heir = nodes(of: groups[index].configuration.voters).first { mayTakeLead($0, of: index, reach) }
             if let heir { lead(index, by: heir, reach) }
         }
     }

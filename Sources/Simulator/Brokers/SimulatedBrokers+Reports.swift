@@ -10,7 +10,7 @@ extension SimulatedBrokers {
         copy(to: time, reach)
         elect(node, at: time, reach)
         if model.areForeign { createGroups(through: node, reach) }
-        if model.voting == .none { finishChanges(of: node, at: time, reach) }
+        if model.areForeign { finishChanges(of: node, at: time, reach) }
         for index in groups.indices {
             if groups[index].exists { propagate(index, to: node, reach) } else { forget(index, at: node, reach) }
         }
@@ -39,15 +39,14 @@ extension SimulatedBrokers {
                 partition: group.partition, group: replica.known, bytes: replica.bytes, totalBytes: group.size,
                 isCaughtUp: replica.bytes == group.size)
             report.inSync = peersInSync(of: node, in: group, reach)
-            if model.areForeign {
-                report.voting = model.voting
-                report.preferredLeader = group.preferred
-                report.upcomingVoters = group.upcoming
-                report.wantedReplicas = group.replicationFactor
-            }
             if process.lie == .progress { embellish(&report, since: process.liesSince, at: time) }
             if let claim = process.claims[index], claim.index > report.group.index { report.group = claim }
             reports.append(report)
+        }
+        for group in groups where process.lie == .rival && group.exists && group.replica(at: node) == nil {
+            let own = GroupConfiguration(index: 1, epoch: 0, voters: [ids[node]], leader: ids[node])
+            reports.append(
+                ReplicaReport(partition: group.partition, group: own, bytes: 1, totalBytes: 1, isCaughtUp: true))
         }
         if process.lie == .restored { reports.append(restoredReplica(at: node)) }
         return reports

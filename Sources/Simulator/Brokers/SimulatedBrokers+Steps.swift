@@ -18,7 +18,11 @@ extension SimulatedBrokers {
         guard reachesQuorum(of: group.exists ? group.configuration.voters : next.voters, from: node, reach),
             reachesQuorum(of: next.voters, from: node, reach)
         else { return .quorum }
-        if let refusal = ownRefusal(of: step, group, reach) { return refusal }
+        switch step.action {
+        case .addLearner(let id), .transferLeader(let id):
+            if let refusal = indices[id].flatMap(drainRefusal) { return refusal }
+        case .create, .promote, .demote, .removeLearner: break
+        }
         guard group.exists, model.contract == .all else { return nil }
         return safetyRefusal(of: step, to: next, at: node, group, reach)
     }
@@ -47,9 +51,7 @@ extension SimulatedBrokers {
             return mayLead(heir, group, reach) && (!isLed || isWhole(id)) ? nil : .behind
         case .demote(let id):
             guard next.voters.count < group.replicationFactor, isWhole(id) else { break }
-            // The replica has caught up since the coordinator last got a report. An adapter checks the broker before
-            // each change and notices that.
-            return model.areForeign ? .configuration : .replacement
+            return .replacement
         }
         return next.voters.count(where: isWhole) >= model.voting.quorum(of: next.voters.count) ? nil : .majority
     }
@@ -60,7 +62,8 @@ extension SimulatedBrokers {
         return group.isCaughtUp(node) || processes[node].lie == .progress
     }
 
-    private func reachesQuorum(of voters: [MemberID], from node: Int, _ reach: Reach) -> Bool {
+    /// Whether a node reaches enough of some voters to decide anything.
+    func reachesQuorum(of voters: [MemberID], from node: Int, _ reach: Reach) -> Bool {
         voters.count { id in indices[id].map { reach(node, $0) } ?? false } >= model.voting.quorum(of: voters.count)
     }
 
@@ -73,12 +76,6 @@ extension SimulatedBrokers {
             case .promote, .demote, .removeLearner, .transferLeader: []
             }
         guard joiners.allSatisfy({ indices[$0] != nil }) else { return nil }
-        var next = group.configuration.changed(by: step, votesAtOnce: model.areForeign)
-        if model.voting == .none, case .addLearner = step.action, let goal = step.goal {
-            // Such a broker gets the complete list of members at once.
-            let voters = next?.voters ?? []
-            next?.voters += goal.voters.filter { !voters.contains($0) && indices[$0] != nil }
-        }
-        return next
+        return group.configuration.changed(by: step)
     }
 }

@@ -22,6 +22,7 @@ struct SimulatedBrokers {
         var claims: [Int: GroupConfiguration] = [:]
         /// Since when it has been drained: it leads nothing and accepts no replicas. Nil if it is not drained.
         var drainedSince: UInt64?
+        var faults: [BrokerFault] = []
     }
 
     /// An incomplete replica.
@@ -75,6 +76,13 @@ struct SimulatedBrokers {
     /// The time up to which copying was simulated.
     var copiedUntil: UInt64 = 0
 
+    /// The groups in the order of their partitions.
+    private(set) var order: [Int] = []
+    /// When each foreign broker last reached each other one, as `node * count + other`.
+    var heardAt: [UInt64?] = []
+    /// While a foreign broker begins a change: the look that the agent decided by, and the step behind it.
+    var basis: (seen: Look.Group, step: ReplicaStep)?
+
     /// A step that a group accepted.
     struct Commit {
         var group: Int
@@ -112,8 +120,10 @@ struct SimulatedBrokers {
                 groups.append(
                     ReplicaGroup(partition: partition, replicationFactor: topic.replicationFactor, size: size))
                 groups[groups.count - 1].isWanted = !later.contains(topic.name)
+                groups[groups.count - 1].isHidden = model.hiddenTopics.contains(topic.name)
             }
         }
+        order = groups.indices.sorted { groups[$0].partition < groups[$1].partition }
     }
 
     /// Records whether a node can get replicas.
@@ -171,7 +181,7 @@ struct SimulatedBrokers {
     ) {
         guard let index = groupIndices[step.partition], reach(node, node) else { return }
         let group = groups[index]
-        guard commits(step, at: node, group, trusting: trusted, reach) else { return }
+        guard commits(step, at: node, group, reach) else { return }
         if let lie = processes[node].lie {
             if lie == .commits { claim(step, index, at: node) }
             return
@@ -185,26 +195,24 @@ struct SimulatedBrokers {
                 groups[index].hastyStep = step
                 refusal = .unreachable
             }
-            refusals[StepRefusal.allCases.firstIndex(of: refusal)!] += 1
-            return
+            return note(refusal)
         }
         guard let next = configuration(after: step, group) else { return }
-        takeGoal(of: step, index)
-        changes += 1
-        commits.append(Commit(group: index, step: step, leader: node))
+        noteCommit(of: step, index, leader: node)
         commit(next, index, by: step, at: node, reach)
     }
 
+    /// Counts a refusal.
+    mutating func note(_ refusal: StepRefusal) { refusals[StepRefusal.allCases.firstIndex(of: refusal)!] += 1 }
+
+    /// Counts a step that a group has accepted.
+    mutating func noteCommit(of step: ReplicaStep, _ index: Int, leader: Int) {
+        changes += 1
+        commits.append(Commit(group: index, step: step, leader: leader))
+    }
+
     /// Whether this node is responsible for committing the step.
-    private func commits(
-        _ step: ReplicaStep, at node: Int, _ group: ReplicaGroup, trusting trusted: [Int]? = nil, _ reach: Reach
-    ) -> Bool {
-        // If the leader's agent is missing, another agent can send the step to a foreign broker.
-        if model.areForeign, step.leader == ids[node], let trusted, let leader = group.configuration.leader,
-            let place = indices[leader], !trusted.contains(place), reach(node, place)
-        {
-            return true
-        }
+    private func commits(_ step: ReplicaStep, at node: Int, _ group: ReplicaGroup, _ reach: Reach) -> Bool {
         switch step.action {
         case .create(let voters):
             return voters.first == ids[node]
@@ -238,7 +246,7 @@ struct SimulatedBrokers {
         let before = groups[index]
         groups[index].configuration = next
         reconfigurations?.append(
-            Reconfiguration(partition: before.partition, step: step, node: node, configuration: next))
+            Reconfiguration(partition: before.partition, step: step ?? basis?.step, node: node, configuration: next))
         if before.exists {
             if before.configuration.leader != next.leader {
                 leaderChanges += 1
@@ -259,13 +267,15 @@ struct SimulatedBrokers {
         }
         let changeBegan = groups[index].learnerSince
         let permitted = permitted[before.partition.topic] ?? []
-        let rules = GroupRules(
+        var rules = GroupRules(
             areForeign: model.areForeign, voting: model.voting, indices: indices, names: names, racks: racks,
             up: names.indices.map { reach($0, $0) }, permitted: permitted,
             open: openSince.indices.map { node in
                 guard let since = openSince[node], !isPassedOver[node], permitted[node] else { return false }
                 return since == 0 || since + SimulatedBrokers.notice <= changeBegan
             })
+        (rules.seen, rules.addsBeforeItDrops) = (basis?.seen, model.kind == .nats)
+        rules.isOperators = model.areForeign && model.kind == .kafka && !groups[index].isMustersChange
         violations += rules.violations(from: before, to: groups[index], by: step)
         groups[index].committed = min(groups[index].committed, groups[index].size)
         if let step { groups[index].rateLimit = step.bytesPerSecond }
@@ -284,7 +294,13 @@ struct SimulatedBrokers {
         guard isMember || place != nil, let leader = self.node(leading: index), reach(node, leader) else { return }
         guard isMember else {
             if let place {
-                groups[index].replicas.remove(at: place)
+                let removed = groups[index].replicas.remove(at: place)
+                let needed = groups[index].committed
+                if removed.bytes >= needed, !groups[index].replicas.contains(where: { $0.bytes >= needed }) {
+                    violations.append(
+                        (.nothingLost, "\(names[node]) deletes the last complete replica of \(groups[index].partition)")
+                    )
+                }
                 areCopiesStale = true
                 changed.append(node)
             }
@@ -299,7 +315,10 @@ struct SimulatedBrokers {
         if groups[index].replicas[place].bytes > groups[index].size {
             groups[index].replicas[place].bytes = groups[index].size
         }
-        if groups[index].replicas[place].known != configuration, !groups[index].replicas[place].isUnknown {
+        // A foreign broker that has lost its disk copies its replicas again by itself.
+        let isUnknown = groups[index].replicas[place].isUnknown
+        if groups[index].replicas[place].known != configuration, !isUnknown || model.areForeign {
+            if isUnknown { areCopiesStale = true }
             groups[index].replicas[place].known = configuration
             changed.append(node)
         }
@@ -338,7 +357,7 @@ struct SimulatedBrokers {
             let leader = configuration.leader, configuration.voters.contains(leader)
         else { return false }
         return configuration.voters.allSatisfy { id in
-            indices[id].map { isUp($0) && group.isCaughtUp($0) } ?? false
+            indices[id].map { isUp($0) && group.isServing($0) } ?? false
         }
     }
 }

@@ -45,6 +45,10 @@ extension Engine {
         guard recurring, now.isMultiple(of: 1_000_000_000) else { return }
         checkConservation()
         watchSilence()
+        watchPromises()
+        if observer.wants(.blamed), let node = actingCoordinator {
+            for host in hosts where !host.wasTouched && nodes[node].avoids(host.id) { observer.evidence.add(.blamed) }
+        }
         let count = min(Engine.sampleSize, hosts.count)
         let first = Int(now / 1_000_000_000) * count
         for offset in 0..<count { compareView(of: (first + offset) % hosts.count) }
@@ -131,6 +135,9 @@ extension Engine {
 
     /// Checks the expectations about local health, and records the worst value if a measure needs it.
     private mutating func lookAtHealth() {
+        if observer.wants(.unhealthy), now >= scenario.warmup {
+            for node in hosts.indices where hosts[node].isUp && !isGreen(at: node) { observer.evidence.add(.unhealthy) }
+        }
         if observer.wants(.localHealthPeak), now >= scenario.warmup {
             for node in hosts.indices where hosts[node].isUp {
                 observer.evidence.raise(.localHealthPeak, to: UInt64(nodes[node].membership.localHealth))

@@ -54,7 +54,8 @@ extension Engine {
         }
         let wrongs = placement.objections(
             to: plan, adopted: nodes[node].adoptedMoves,
-            abandoned: abandoned, views: observer.views, processNames: names, at: now)
+            abandoned: abandoned, newsTime: newsTime, isLeaving: brokers.isLeaving, views: observer.views,
+            processNames: names, at: now)
         for wrong in wrongs {
             observer.violate(wrong.invariant, "\(hosts[node].name): \(wrong.text)", at: now)
         }
@@ -83,7 +84,8 @@ extension Engine {
                 isOpen = reach(coordinator, host) && !nodes[coordinator].isReserved(processName(of: host), at: time)
             }
             let isAvoided = coordinator.map { nodes[$0].avoids(hosts[host].id) } ?? false
-            brokers.setOpen(host, isOpen, isPassedOver: isAvoided, at: now)
+            let isRefused = brokers.processes[host].faults.contains(.refused)
+            brokers.setOpen(host, isOpen && !isRefused, isPassedOver: isAvoided, at: now)
         }
     }
 

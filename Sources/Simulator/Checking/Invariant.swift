@@ -65,8 +65,16 @@ enum Invariant: String, CaseIterable, Sendable {
     case everythingExplained = "everything-explained"
     /// No voter is added to a rack that has one while a rack with a live node has none.
     case replicasInDistinctRacks = "replicas-in-distinct-racks"
-    /// When a node stops after it was told that it can, no group loses its leader or its majority in sync.
+    /// When a node is told that it can stop, no group loses its leader or its majority in sync without it.
     case stopsUnnoticed = "stops-unnoticed"
     /// No node gets a replica that the topic's constraints forbid.
     case constraintsKept = "constraints-kept"
+    /// The last complete replica is never deleted or overwritten, and no partition is created a second time.
+    case nothingLost = "nothing-lost"
+    /// No node says "healthy" after the brokers have said otherwise for two looks.
+    case greenIsTrue = "green-is-true"
+    /// No lead and no replica goes to a broker that is known to be gone, and no change of an operator is overridden.
+    case noHarm = "no-harm"
+    /// Three minutes after the last fault every group is whole or copying, or the coordinator names the cause.
+    case itEnds = "it-ends"
 }

@@ -113,8 +113,10 @@ extension Observer {
 
     /// Records a datagram that a node sends. O(1).
     ///
-    /// - Parameter kind: The first byte of the packet.
-    mutating func sent(_ kind: UInt8, bytes: Int, from: Int, to: Int, at time: UInt64) {
+    /// - Parameters:
+    ///   - kind: The first byte of the packet.
+    ///   - backlog: How many datagrams have waited for the node until a pause ended, a moment ago. It may answer each.
+    mutating func sent(_ kind: UInt8, bytes: Int, from: Int, to: Int, backlog: Int = 0, at time: UInt64) {
         guard isEnabled else { return }
         if from == to { violate(.nothingToItself, "\(names[from]) sent a datagram to itself", at: time) }
         let toPeer = traffic[from].send(

@@ -48,7 +48,7 @@ struct PlacementWatch {
     /// Counts the disturbances: events that can change a plan.
     private(set) var period: UInt64 = 0
     /// The time of the last disturbance.
-    private var disturbedAt: UInt64 = 0
+    private(set) var disturbedAt: UInt64 = 0
     private var courses: [Course]
     /// When orders of operators expire.
     private var windowEnds: [UInt64] = []
@@ -56,6 +56,10 @@ struct PlacementWatch {
     private var downSince: [UInt64?]
     /// By node: since when only its broker has been down, if it is.
     private var brokerGoneSince: [UInt64?]
+    /// By node: when a leader began not to reach its broker, and when that ended; the last time only.
+    private var unreached: [(since: UInt64, until: UInt64?)?]
+    /// Whether an operator has cancelled moves or rolled them back.
+    private(set) var hasTakenBack = false
     /// By node: whether an operator has confirmed its loss, so that its replicas can be recovered at once.
     private var isGivenUp: [Bool]
     /// The newest plan of each node that was checked.
@@ -76,6 +80,7 @@ struct PlacementWatch {
         courses = [Course](repeating: Course(), count: groupCount)
         downSince = [UInt64?](repeating: 0, count: names.count)
         brokerGoneSince = [UInt64?](repeating: nil, count: names.count)
+        unreached = [(since: UInt64, until: UInt64?)?](repeating: nil, count: names.count)
         isGivenUp = [Bool](repeating: false, count: names.count)
         plans = [(epoch: UInt64, generation: UInt64)](repeating: (0, 0), count: names.count)
         newestMoves = [[Move]](repeating: [], count: names.count)
@@ -107,9 +112,20 @@ struct PlacementWatch {
         brokerGoneSince[node] = isUp ? nil : brokerGoneSince[node] ?? time
     }
 
+    /// Records which brokers a leader does not reach now.
+    mutating func note(unreached nodes: [Bool], at time: UInt64) {
+        for (node, isUnreached) in nodes.enumerated() {
+            let isOpen = unreached[node].map { $0.until == nil } ?? false
+            if isUnreached, !isOpen { unreached[node] = (time, nil) }
+            if !isUnreached, isOpen { unreached[node]?.until = time }
+        }
+    }
+
     /// An operator gives an order.
     mutating func ordered(_ directive: Directive, at time: UInt64) {
         if let duration = directive.duration { windowEnds.append(time + duration) }
+        if case .cancel = directive { hasTakenBack = true }
+        if directive == .rollback { hasTakenBack = true }
         guard directive == .confirm else { return }
         for node in downSince.indices where downSince[node] != nil { isGivenUp[node] = true }
         disturb(at: time)
@@ -193,9 +209,12 @@ struct PlacementWatch {
     ///   - adopted: how many of its moves are new; these are the last ones. Nil: all. The others continue earlier
     ///     plans, so the lower bound does not cover them. This is verified: a move that no earlier plan had counts as
     ///     new.
+    ///   - newsTime: how long a broker may be back before the coordinator has heard of it.
+    ///   - isLeaving: whether a broker is already taking a partition from a node by itself.
     ///   - abandoned: the nodes that an operator drains or replaces. Their replicas may move at once.
     func objections(
-        to plan: PlanView, adopted: Int? = nil, abandoned: [String] = [],
+        to plan: PlanView, adopted: Int? = nil, abandoned: [String] = [], newsTime: UInt64 = 0,
+        isLeaving: (PartitionID, String) -> Bool = { _, _ in false },
         views: ObservedViews, processNames: [String], at time: UInt64
     ) -> [(invariant: Invariant, text: String)] {
         var result: [(invariant: Invariant, text: String)] = []
@@ -221,7 +240,13 @@ struct PlacementWatch {
             let isMissing = { (name: String) in
                 abandoned.contains(name) || mayRecover(name, views, processNames, at: time)
             }
-            let isForNobody = move.add.count <= move.remove.count && !move.remove.contains(where: isMissing)
+            // A move that replaces an unfinished one repeats what that one takes away.
+            func isRepeated(_ name: String) -> Bool {
+                isLeaving(move.partition, name)
+                    || newestMoves.joined().contains { $0.partition == move.partition && $0.remove.contains(name) }
+            }
+            let isForNobody =
+                move.add.count <= move.remove.count && !move.remove.contains(where: isMissing)
             let early = move.remove.first { !isMissing($0) && isAway($0, processNames) }
             guard let name = early ?? (isForNobody ? move.remove.first : nil) else { continue }
             result.append(
@@ -241,6 +266,14 @@ struct PlacementWatch {
     private func isAway(_ name: String, _ processNames: [String]) -> Bool {
         let nodes = processNames.indices.filter { processNames[$0] == name }
         return !nodes.isEmpty && nodes.allSatisfy { downSince[$0] != nil || brokerGoneSince[$0] != nil }
+    }
+
+    /// Whether a leader has not reached a node's broker for nearly `recover_after`, until no more than `newsTime` ago.
+    private func wasUnreached(_ name: String, _ processNames: [String], newsTime: UInt64, at time: UInt64) -> Bool {
+        processNames.indices.contains { node in
+            guard processNames[node] == name, let (since, until) = unreached[node] else { return false }
+            return since + recoverAfter / 10 * 9 <= time + 1_000_000_000 && time - (until ?? time) <= newsTime
+        }
     }
 
     /// Whether a node has left, or has been down, or was seen as dead by some node, for nearly `recover_after`.

@@ -5,18 +5,29 @@ import SWIM
 extension Engine {
     /// Tells whether the brokers of two nodes both run, are not paused and reach each other at this moment.
     var brokerReach: SimulatedBrokers.Reach {
-        let (hosts, network, now) = (hosts, network, now)
+        let (network, now, processes) = (network, now, brokers.processes)
+        // 0: it does not run; 1: it runs, and reaches no other one; 2: it reaches those that the network lets it.
+        let states = hosts.indices.map { node -> UInt8 in
+            let faults = processes[node].faults
+            guard hosts[node].isBrokerUp, hosts[node].pausedUntil <= now else { return 0 }
+            return faults.isEmpty ? 2 : faults.contains(.hung) ? 0 : faults.contains(.cutOff) ? 1 : 2
+        }
+        guard !network.isQuiet else { return { $0 == $1 ? states[$0] > 0 : states[$0] & states[$1] == 2 } }
         return { lhs, rhs in
-            hosts[lhs].isBrokerUp && hosts[rhs].isBrokerUp && hosts[lhs].pausedUntil <= now
-                && hosts[rhs].pausedUntil <= now
-                && (lhs == rhs || (network.passes(from: lhs, to: rhs) && network.passes(from: rhs, to: lhs)))
+            guard lhs != rhs else { return states[lhs] > 0 }
+            return states[lhs] & states[rhs] == 2 && network.passes(from: lhs, to: rhs)
+                && network.passes(from: rhs, to: lhs)
         }
     }
 
     /// Simulates all copying up to now. Call before anything changes that copying depends on.
-    mutating func settleBrokers() {
+    ///
+    /// - Parameter isChanging: whether brokers may stop reaching each other now.
+    mutating func settleBrokers(isChanging: Bool = false) {
         guard !brokers.groups.isEmpty else { return }
-        brokers.copy(to: now, brokerReach)
+        let reach = brokerReach
+        brokers.copy(to: now, reach)
+        if isChanging, !adapters.isEmpty { brokers.noteContacts(at: now, reach) }
     }
 
     /// How long a broker is silent before its agent reports it missing, in nanoseconds. This is the default of real
@@ -38,7 +49,7 @@ extension Engine {
     /// Stops a node's broker.
     mutating func stopBroker(_ node: Int) {
         guard hosts[node].isBrokerUp else { return }
-        settleBrokers()
+        settleBrokers(isChanging: true)
         hosts[node].isBrokerUp = false
         placement.brokerChanged(at: node, isUp: false, at: now)
         hosts[node].brokerNumber &+= 1
@@ -56,24 +67,27 @@ extension Engine {
         for violation in brokers.takeViolations() { observer.violate(violation.invariant, violation.text, at: now) }
     }
 
-    /// A broker copies, reads the state of its groups and reports it. Then it schedules the next time.
+    /// A broker copies, reads the state of its groups and reports it. Then it schedules the next time. A foreign broker
+    /// reports nothing: its adapter looks at it.
     ///
     /// A broker that is down reports nothing. Its agent repeats the last report and, after ``reportExpiry``, reports
     /// the broker missing.
     mutating func tickBroker(_ node: Int, number: UInt32) {
         guard number == hosts[node].brokerNumber else { return }
         guard hosts[node].isBrokerUp else {
-            if hosts[node].isUp { command(.brokerAbsent, node: node) }
+            if hosts[node].isUp, adapters.isEmpty { command(.brokerAbsent, node: node) }
             return
         }
         guard hosts[node].pausedUntil <= now else { return scheduleBroker(node, at: hosts[node].pausedUntil) }
         let isCopying = brokers.advance(node, to: now, reach: brokerReach)
-        scheduleBroker(node, at: now + (isCopying ? 200_000_000 : scenario.brokers.reportInterval))
+        let pause = adapters.isEmpty ? scenario.brokers.reportInterval : 1_000_000_000
+        scheduleBroker(node, at: now + (isCopying ? 200_000_000 : pause))
         let others = brokers.takeChanged().filter { $0 != node }
         for other in others where hosts[other].isBrokerUp { scheduleBroker(other, at: now) }
         noteCopies()
         afterBrokers()
-        if hosts[node].isUp { command(.report(brokers.reports(of: node, at: now, reach: brokerReach)), node: node) }
+        guard hosts[node].isUp, adapters.isEmpty else { return }
+        command(.report(brokers.reports(of: node, at: now, reach: brokerReach)), node: node)
     }
 
     /// Begins a line of the timeline about brokers.
@@ -97,6 +111,13 @@ extension Engine {
             picks[index] = touch(selector, &stream, index)
             for node in picks[index] { brokers.setLie(lie, of: node, at: now, brokerReach) }
             afterBrokers()
+        case .brokerFault(let selector, let fault):
+            picks[index] = touch(selector, &stream, index)
+            for node in picks[index] { brokers.set(fault, true, at: node) }
+        case .answersOnly(let selector):
+            picks[index] = touch(selector, &stream, index)
+            if askedAt.isEmpty { askedAt = [UInt64?](repeating: nil, count: hosts.count * hosts.count) }
+            for node in picks[index] { hosts[node].isDeaf = true }
         case .append(let topic, let bytes):
             brokers.append(bytes, to: topic, at: now, brokerReach)
             afterBrokers()
@@ -129,6 +150,10 @@ extension Engine {
         case .brokerLie:
             for node in picks[index] { brokers.setLie(nil, of: node, at: now, brokerReach) }
             afterBrokers()
+        case .brokerFault(_, let fault):
+            for node in picks[index] { brokers.set(fault, false, at: node) }
+        case .answersOnly:
+            for node in picks[index] { hosts[node].isDeaf = false }
         case .brokerDrain:
             for node in picks[index] { setDrained(false, node) }
         default:
@@ -140,7 +165,7 @@ extension Engine {
     private mutating func setDrained(_ isDrained: Bool, _ node: Int) {
         brokers.setDrained(isDrained, node, at: now, brokerReach)
         afterBrokers()
-        guard hosts[node].isUp else { return }
+        guard hosts[node].isUp, adapters.isEmpty else { return }
         nodes[node].announce(
             brokerName: hosts[node].name, isDrained: isDrained, at: hosts[node].clock(at: now), into: &effects)
         drain(node)

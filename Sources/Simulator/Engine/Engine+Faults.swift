@@ -57,7 +57,7 @@ extension Engine {
         case .remove(let selector):
             for node in pick(selector, &stream) { remove(node) }
         case .brokerCrash, .brokerRestart, .brokerSlow, .brokerLie, .append, .createGroups, .deleteGroups,
-            .reassign, .brokerDrain:
+            .reassign, .brokerDrain, .brokerFault, .answersOnly:
             beginOnBrokers(fault.action, index, &stream)
         case .restart(let selector, let keepsState):
             for node in pick(selector, &stream, index) { start(node, keepsState: keepsState) }
@@ -123,7 +123,8 @@ extension Engine {
         network.end(fault: index)
         releaseJam(of: index)
         switch scenario.timeline[index].action {
-        case .brokerCrash, .brokerSlow, .brokerLie, .brokerDrain: endOnBrokers(scenario.timeline[index].action, index)
+        case .brokerCrash, .brokerSlow, .brokerLie, .brokerDrain, .brokerFault, .answersOnly:
+            endOnBrokers(scenario.timeline[index].action, index)
         case .crash, .agentCrash, .agentStop:
             for node in picks[index] where !hosts[node].isUp { start(node, keepsState: true) }
         case .slow: for node in picks[index] { setSlowness(1_000, of: node) }

@@ -6,6 +6,7 @@ extension Engine {
     /// Carries out an action.
     mutating func perform(_ action: Action) {
         placement.disturb(at: now)
+        if !adapters.isEmpty { settleBrokers(isChanging: true) }
         switch action {
         case .start(let node): start(node, keepsState: true)
         case .begin(let fault): begin(fault)
@@ -24,12 +25,14 @@ extension Engine {
             hosts[node].remembered = []
             let voters = scenario.configuration.voters
             let blank = hosts.count { voters.contains($0.name) && $0.persisted.promisedEpoch == 0 }
+            if voters.contains(hosts[node].name) { promises.hasVoterForgotten = true }
             if blank > voters.count / 2 { placement.forgetEpochs() }
             // If the broker has kept running, its data is not lost.
             if hosts[node].startsBroker { brokers.loseData(of: node, at: now, brokerReach) }
         }
         boot(node, keepsState: keepsState)
         joinThroughContacts(node)
+        if !adapters.isEmpty { startAdapter(node, keepsState: keepsState) }
         if hosts[node].startsBroker {
             startBroker(node)
         } else {
@@ -63,6 +66,7 @@ extension Engine {
         let wasAway = hosts[node].boots > 0 && !hosts[node].startsBroker ? now - hosts[node].persistedAt : 0
         nodes[node] = makeNode(node, restored: hosts[node].persisted.aged(by: wasAway))
         hosts[node].boots += 1
+        hosts[node].startedAt = now
         hosts[node].state = .up
         hosts[node].keepsBroker = false
         hosts[node].pausedUntil = 0

@@ -16,7 +16,11 @@ extension Engine {
             if let fault = network.jam(from: from, to: to) { return jammed.append((fault, handle)) }
         }
         guard !header.isCorrupted else { return drop(handle, .corrupted) }
-        guard hosts[to].pausedUntil <= time, !hosts[to].usesInbox else { return putIntoInbox(handle, of: to) }
+        guard hosts[to].pausedUntil <= time, !hosts[to].usesInbox else {
+            let (until, backlog) = (hosts[to].pausedUntil, hosts[to].backlog)
+            if until > time { hosts[to].backlog = (backlog.until > time ? backlog.count + 1 : 1, until) }
+            return putIntoInbox(handle, of: to)
+        }
         receive(handle, time)
     }
 
@@ -103,7 +107,9 @@ extension Engine {
             watchPlan(of: node)
             logHolds(of: node)
         }
-        if !effects.steps.isEmpty {
+        if !adapters.isEmpty {
+            if effects.desiredChanged { wantLook(node) }
+        } else if !effects.steps.isEmpty {
             for step in effects.steps { perform(step, at: node) }
         }
         let hasLeft = effects.leaveCompleted
@@ -126,7 +132,10 @@ extension Engine {
         else { return counters.drop(.nobody) }
         let to = addresses[address]
         if recording.isEnabled { record(datagram, from: from, to: to) }
-        observer.sent(effects.network.arena[datagram.offset], bytes: datagram.count, from: from, to: to, at: now)
+        let backlog = now < hosts[from].backlog.until + 1_000_000_000 ? hosts[from].backlog.count : 0
+        observer.sent(
+            effects.network.arena[datagram.offset], bytes: datagram.count, from: from, to: to, backlog: backlog, at: now
+        )
         let plaintext = UnsafeRawBufferPointer(
             rebasing: effects.network.arena[datagram.offset..<datagram.offset + datagram.count])
         if observer.log?.messages != nil {
@@ -142,13 +151,16 @@ extension Engine {
             let header = PacketPool.Header(
                 from: UInt32(from), to: UInt32(to), count: UInt32(bytes.count), isBound: datagram.receiver != nil,
                 receiver: datagram.receiver ?? MemberID(high: 0, low: 0), incarnation: incarnation)
-            transmit(bytes, header)
+            transmit(bytes, header, kind: plaintext.first)
         }
     }
 
     /// Hands a datagram to the network.
-    mutating func transmit(_ bytes: UnsafeRawBufferPointer, _ header: PacketPool.Header) {
+    ///
+    /// - Parameter kind: the first byte of the packet before it was sealed, if an agent has made it.
+    mutating func transmit(_ bytes: UnsafeRawBufferPointer, _ header: PacketPool.Header, kind: UInt8? = nil) {
         let (from, to) = (Int(header.from), Int(header.to))
+        guard askedAt.isEmpty || isAnswer(kind, from: from, to: to) else { return counters.drop(.cut) }
         let fate = network.fate(from: from, to: to, at: now, bytes: bytes.count)
         if case .dropped(let reason) = fate {
             observer.log?.messages?.sent(header, at: now, handle: nil, failure: reason)
@@ -174,6 +186,15 @@ extension Engine {
         case .dropped:
             break
         }
+    }
+
+    /// Whether a datagram gets past the firewall of a deaf node: it is no probe, and that node has just sent one the
+    /// other way.
+    private mutating func isAnswer(_ kind: UInt8?, from: Int, to: Int) -> Bool {
+        askedAt[from * hosts.count + to] = now
+        guard hosts[to].isDeaf else { return true }
+        guard kind != MessageKind.ping.rawValue, kind != MessageKind.pingRequest.rawValue else { return false }
+        return askedAt[to * hosts.count + from].map { now - $0 < 50_000_000 } ?? false
     }
 
     /// Takes a slot of the pool for a datagram that a node sends.

@@ -8,34 +8,65 @@ extension Engine {
     /// How long a broker takes to start after its agent, in nanoseconds.
     static let brokerStartTime: UInt64 = 5_000_000_000
 
-    /// Asks a node whether it can stop. If it can, its broker stops, and then the agent leaves the cluster.
+    /// An operator asks a node whether it can stop.
     mutating func askToStop(_ node: Int, of fault: Int) {
-        guard hosts[node].isUp, case .stopWhenSafe(_, let down) = scenario.timeline[fault].action else { return }
-        let answer = nodes[node].prepareStop(at: hosts[node].clock(at: now), into: &effects)
+        guard hosts[node].isUp else { return }
+        guard hosts[node].pausedUntil <= now else {
+            return act(.step(fault: fault, .askToStop(node: node)), at: hosts[node].pausedUntil)
+        }
+        settleBrokers()
+        var objection: String?
+        if scenario.brokers.areForeign, let look = brokers.look(from: node, at: now, brokerReach) {
+            objection = stopObjection(to: node, by: look, askedThrough: node)
+        }
+        answerStop(node, of: fault, askedAt: now, objection: objection)
+    }
+
+    /// The node answers, or waits for a look. If it can stop, its broker stops, and then the agent leaves the cluster.
+    ///
+    /// - Parameter objection: why the node could not stop at the time of the question, as far as foreign brokers knew.
+    mutating func answerStop(_ node: Int, of fault: Int, askedAt: UInt64, objection: String?) {
+        guard case .stopWhenSafe(_, let down) = scenario.timeline[fault].action else { return }
+        let answer = nodes[node].prepareStop(
+            askedAt: hosts[node].clock(at: askedAt), at: hosts[node].clock(at: now), into: &effects)
         drain(node)
+        if answer?.needsLook == true {
+            adapters[node].question = (fault, askedAt, objection)
+            return wantLook(node)
+        }
         guard let answer, answer.isYes else {
             return act(.step(fault: fault, .askToStop(node: node)), at: now + Engine.askingInterval)
         }
+        placement.disturb(at: now)
         settleBrokers()
-        if !answer.isShutdown { checkStop(of: node) }
+        // No program can know more than the brokers knew when the question came.
+        let isKnown = !scenario.brokers.areForeign || objection != nil
+        if !answer.isShutdown, isKnown, let loss = loss(without: node) {
+            observer.violate(.stopsUnnoticed, "\(hosts[node].name) stops, and \(loss)", at: now)
+        }
         stopBroker(node)
         nodes[node].stop(at: hosts[node].clock(at: now), into: &effects)
         drain(node)
         if let down { act(.step(fault: fault, .startAgent(node: node)), at: now + down) }
     }
 
-    /// Checks the groups themselves: whether any of them needs the node that stops.
-    private mutating func checkStop(of node: Int) {
+    /// Checks the groups themselves: what the first one loses that needs a node; nil if none does.
+    func loss(without node: Int) -> String? {
+        let reach = brokerReach
+        // A broker that is down or hangs contributes nothing.
+        guard reach(node, node) || !scenario.brokers.areForeign else { return nil }
         for group in brokers.groups where group.exists {
             let voters = brokers.nodes(of: group.configuration.voters)
             let needed = scenario.brokers.voting.neededBeside(oneOf: voters.count)
-            guard voters.contains(node), (1..<voters.count).contains(needed) else { continue }
+            guard voters.contains(node), (1..<voters.count).contains(needed) || group.isHidden else { continue }
             let leads = group.configuration.leader.map { brokers.nodes(of: [$0]) } == [node]
-            let staying = voters.count { $0 != node && hosts[$0].isBrokerUp && group.isCaughtUp($0) }
+            let staying = voters.count { voter in
+                let isThere = scenario.brokers.areForeign ? reach(node, voter) : hosts[voter].isBrokerUp
+                return voter != node && isThere && group.isServing(voter)
+            }
             guard leads || staying < needed else { continue }
-            let loss = leads ? "its leader" : "its majority in sync"
-            observer.violate(
-                .stopsUnnoticed, "\(hosts[node].name) stops, and \(group.partition) loses \(loss)", at: now)
+            return "\(group.partition) loses \(leads ? "its leader" : "its majority in sync")"
         }
+        return nil
     }
 }

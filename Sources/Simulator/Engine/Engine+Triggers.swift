@@ -39,6 +39,7 @@ extension Engine {
     /// A node's broker applies a step, if it runs.
     mutating func apply(_ step: ReplicaStep, at node: Int) {
         noteOpenNodes()
+        watchLoss(by: step, at: node)
         let trusted = brokers.voters(of: step.partition).filter {
             nodes[node].membership.standing(of: hosts[$0].id)?.state == .alive
         }
@@ -70,7 +71,8 @@ extension Engine {
             guard case .copied(let share) = trigger.moment else { return false }
             reached = engine.brokers.copies.first { copy in
                 let group = engine.brokers.groups[copy.group]
-                guard group.configuration.learners.contains(engine.hosts[copy.node].id),
+                let isJoiner = engine.scenario.brokers.areForeign && group.configuration.index > 1
+                guard isJoiner || group.configuration.learners.contains(engine.hosts[copy.node].id),
                     let bytes = group.replica(at: copy.node)?.bytes
                 else { return false }
                 return bytes >= share.part(of: group.size)
@@ -83,7 +85,8 @@ extension Engine {
         }
     }
 
-    private mutating func trigger(before step: ReplicaStep, at node: Int) -> Bool {
+    /// Begins the lines that wait for a step. Returns whether there was any.
+    mutating func trigger(before step: ReplicaStep, at node: Int) -> Bool {
         trigger { engine, wait, trigger in
             guard case .before(let which) = trigger.moment else { return false }
             return which.matches(step, number: wait.accepted + 1, seed: engine.seed)

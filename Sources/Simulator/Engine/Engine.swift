@@ -55,6 +55,11 @@ struct Engine: ~Copyable {
     var brokers: SimulatedBrokers
     var observer: Observer
     var placement: PlacementWatch
+    var promises: PromiseWatch
+    /// By node, if the brokers are foreign; else empty.
+    var adapters: [SimulatedAdapter]
+    /// When each deaf node last sent to each other one, as `from * count + to`. Empty while no node has been deaf.
+    var askedAt: [UInt64?] = []
     var trace: TraceHash
     /// The hash at the end of each finished simulated second.
     private(set) var secondHashes: [UInt64] = []
@@ -137,6 +142,9 @@ struct Engine: ~Copyable {
         brokers = SimulatedBrokers(scenario, ids: hosts.map(\.id))
         if isLogging { brokers.reconfigurations = [] }
         placement = PlacementWatch(scenario, groupCount: brokers.groups.count)
+        promises = PromiseWatch(groups: brokers.groups.count, nodes: hosts.count)
+        adapters = [SimulatedAdapter](
+            repeating: SimulatedAdapter(), count: scenario.brokers.areForeign ? hosts.count : 0)
         observer = Observer(scenario, ids: hosts.map(\.id), isLogging: isLogging)
         trace = TraceHash(seed: seed)
         nodes = UniqueArray(minimumCapacity: hosts.count)
@@ -164,6 +172,7 @@ struct Engine: ~Copyable {
             case .service: serve(node, number: event.payload)
             case .timer: fire(node)
             case .broker: tickBroker(node, number: event.payload)
+            case .adapter: tickAdapter(node, number: event.payload)
             case .action:
                 logAction(actions[Int(event.payload)])
                 perform(actions[Int(event.payload)])
@@ -230,6 +239,7 @@ struct Engine: ~Copyable {
             let isContact = scenario.joinThrough.contains(index)
             act(.start(node: index), at: isContact ? 0 : stream.below(scenario.joinOver + 1))
         }
+        for node in scenario.brokers.agentless { act(.step(fault: 0, .startBroker(node: node)), at: 0) }
         for (index, fault) in scenario.timeline.enumerated() {
             guard fault.trigger == nil else {
                 waiting.append(Waiting(fault: index))

@@ -18,6 +18,8 @@ struct Event: Hashable {
         case timer = 4
         /// The expectations that depend on time are checked.
         case check = 5
+        /// A look or a change of a node's adapter begins or ends. The payload is a running number.
+        case adapter = 6
     }
 
     /// Nanoseconds of virtual time.

@@ -27,6 +27,8 @@ struct SimulatedHost {
     var issued = Incarnation(rawValue: 0)
     /// Until when the process is paused.
     var pausedUntil: UInt64 = 0
+    /// How many datagrams have arrived during a pause, and when that pause ends.
+    var backlog: (count: Int, until: UInt64) = (0, 0)
     /// Until when datagrams wait in both directions while the process runs on.
     var heldUntil: UInt64 = 0
     /// When the timer is due. It may fire later.
@@ -59,6 +61,10 @@ struct SimulatedHost {
     var wasTouched = false
     /// Whether a cut has named this node. `*` does not count.
     var wasCutOff = false
+    /// When the process was started last.
+    var startedAt: UInt64 = 0
+    /// Whether only answers to its own datagrams reach it.
+    var isDeaf = false
     /// How often the process was started.
     var boots: UInt64 = 0
     /// The boot epoch of the last start.

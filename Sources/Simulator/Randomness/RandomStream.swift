@@ -23,6 +23,8 @@ struct RandomStream: Hashable {
         case seal = 7
         /// The courses that an exploration picks.
         case exploration = 8
+        /// A whole scenario.
+        case scenario = 9
     }
 
     private let key: UInt64

@@ -67,6 +67,10 @@ struct Fault: Hashable, Sendable {
         case brokerSlow(Selector, factor: UInt64)
         /// The broker accepts every step without carrying it out. The lie determines what it reports.
         case brokerLie(Selector, BrokerLie)
+        /// Something is wrong with a foreign broker while it and its agent run.
+        case brokerFault(Selector, BrokerFault)
+        /// Only answers to its own datagrams reach the agent, as behind a firewall or a stale NAT entry.
+        case answersOnly(Selector)
         /// The leader of each partition of the topic receives this number of bytes of new data.
         case append(topic: String, bytes: UInt64)
         /// An application creates the groups of a topic.

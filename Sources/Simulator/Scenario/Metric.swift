@@ -18,6 +18,10 @@ enum Metric: String, CaseIterable, Sendable {
     case learnersPeak = "learners_peak"
     /// Changes of a partition's leader.
     case leaderChanges = "leader_changes"
+    /// Times that a node said "not healthy". Each node is asked every tenth of a second.
+    case unhealthy
+    /// Times that the coordinator avoided a healthy node because of a failed copy, counted each second.
+    case blamed
     /// Times that an observer began to suspect a member.
     case suspicions
     /// The same for members that were up.

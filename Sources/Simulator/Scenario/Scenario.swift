@@ -153,8 +153,26 @@ public struct Scenario: Sendable {
         package var areForeign = false
         /// How the groups of foreign brokers decide about their members.
         package var voting = ReplicaReport.Voting.atOnce
+        /// The broker that foreign ones behave like, if the file names one.
+        var likeness: Kind?
+        /// Whether the adapters can stop a change that the broker is making, where the broker can.
+        var cancels = true
+        /// The nodes whose brokers run from the start without an agent.
+        var agentless: [Int] = []
+        /// The topics that the adapters cannot see.
+        var hiddenTopics: [String] = []
         /// The size of one replica of each topic, in bytes, in the order of the declarations.
         package var topicBytes: [UInt64] = []
+
+        /// The broker that foreign ones behave like.
+        var kind: Kind { likeness ?? (voting == .none ? .kafka : .rabbitmq) }
+        /// How long a foreign broker takes to notice that it does not reach another one, in nanoseconds.
+        var notice: UInt64 { election ?? 2_000_000_000 }
+
+        /// The real brokers that simulated ones are modelled on.
+        enum Kind: String, CaseIterable, Hashable, Sendable {
+            case kafka, rabbitmq, nats
+        }
 
         /// Which parts of the broker contract are enforced.
         package enum Contract: String, CaseIterable, Hashable, Sendable {

@@ -22,6 +22,17 @@ extension ScenarioParser {
             _ = try inner.required("how")
             let lies = BrokerLie.allCases.map(\.rawValue).joined(separator: ", ")
             return .brokerLie(nodes, try inner.value("how", "one of \(lies)", BrokerLie.init(rawValue:)) ?? .idle)
+        case "broker-fault":
+            guard scenario.brokers.areForeign else {
+                throw error(
+                    at: value, "broker-fault needs 'brokers: {foreign: true}': it is about adapters and their brokers")
+            }
+            let inner = try MappingReader(value, name: verb, allowed: ["nodes", "how"], file: file)
+            let nodes = try selector(try inner.required("nodes"), name: verb, allowing: [.picked])
+            _ = try inner.required("how")
+            let faults = BrokerFault.allCases.map(\.rawValue).joined(separator: ", ")
+            return .brokerFault(nodes, try inner.value("how", "one of \(faults)", BrokerFault.init(rawValue:)) ?? .hung)
+        case "answers-only": return .answersOnly(try selector(value, name: verb, allowing: [.picked]))
         case "append":
             let inner = try MappingReader(value, name: verb, allowed: ["topic", "bytes"], file: file)
             let topic = try topic(try inner.required("topic"))

@@ -150,8 +150,9 @@ extension ScenarioParser {
     mutating func readBrokers(_ node: ScenarioNode?) throws(ScenarioError) {
         guard let node else { return }
         let reader = try MappingReader(
-            node, name: "brokers", allowed: ["bandwidth", "report", "election", "contract", "foreign", "votes"],
-            file: file)
+            node, name: "brokers",
+            allowed: ["bandwidth", "report", "election", "contract", "foreign", "votes"] + Self.foreignKeys, file: file)
+        try readLikeness(reader)
         if let value = try reader.value("bandwidth", "a rate, for example 100MB/s", Quantity.rate) {
             guard value > 0 else { throw error(at: reader["bandwidth"]!, "bandwidth must not be zero") }
             scenario.brokers.bandwidth = value
@@ -167,7 +168,8 @@ extension ScenarioParser {
         {
             scenario.brokers.contract = value
         }
-        scenario.brokers.areForeign = try reader.flag("foreign") ?? false
+        scenario.brokers.areForeign = try reader.flag("foreign") ?? scenario.brokers.areForeign
+        try readAdapters(reader)
         if let votes = reader["votes"], !scenario.brokers.areForeign {
             throw error(at: votes, "votes needs 'foreign: true': it describes the groups of foreign brokers")
         }

@@ -6,13 +6,13 @@ extension ScenarioParser {
         "inject", "stale-joiner", "replay", "rotate-key", "stranger", "agent-crash", "agent-stop", "broker-crash",
         "broker-restart",
         "broker-slow", "broker-lie", "append", "set-weight", "set-voters", "flap", "direct", "remove", "declare",
-        "withdraw", "create", "delete", "reassign", "broker-drain",
+        "withdraw", "create", "delete", "reassign", "broker-drain", "broker-fault", "answers-only",
     ]
     /// The verbs that accept `for`.
     private static let lasting = [
         "crash", "pause", "cut", "split", "loss", "latency", "duplicate", "reorder", "corrupt", "bandwidth", "mtu",
         "partial", "slow", "clock", "replay", "agent-crash", "agent-stop", "broker-crash", "broker-slow", "broker-lie",
-        "flap", "broker-drain",
+        "flap", "broker-drain", "broker-fault", "answers-only",
     ]
 
     /// Reads one line of the timeline.
@@ -74,7 +74,7 @@ extension ScenarioParser {
         case "crash": return .crash(try selector(value, name: verb, allowing: [.picked]))
         case "direct": return try directive(value)
         case "agent-crash", "agent-stop", "broker-crash", "broker-restart", "broker-slow", "broker-lie", "append",
-            "create", "delete", "reassign", "broker-drain", "set-weight", "set-voters":
+            "create", "delete", "reassign", "broker-drain", "broker-fault", "answers-only", "set-weight", "set-voters":
             return try brokerAction(verb, value)
         case "declare": return try declaration(value)
         case "withdraw": return .withdraw(topic: try topic(value))
@@ -255,6 +255,7 @@ extension ScenarioParser {
     }
 
     private func mayBeDown(_ member: Int, at time: UInt64) -> Bool {
+        if scenario.brokers.agentless.contains(member) { return true }
         if scenario.generators.contains(where: { $0.kinds.contains(.crash) }) { return true }
         return scenario.timeline.contains { fault in
             guard fault.at < time else { return false }

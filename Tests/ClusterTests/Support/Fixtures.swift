@@ -69,7 +69,7 @@ enum Entries {
             case .observationPages(let observations): observations.reduce([]) { $0 + $1.bytes }
             case .holds(let holds): holds.reduce([]) { $0 + $1.encoded(at: Hold.publication) }
             case .existence(let index): index.encoded()
-            case .existencePages(let ranges): ranges.reduce([]) { $0 + $1.bytes }
+            case .existencePages(let ranges, _): ranges.reduce([]) { $0 + $1.bytes }
             case .agentless(let index): index.encoded()
             case .agentlessPages(let brokers): brokers.reduce([]) { $0 + $1.bytes }
             }

@@ -133,4 +133,31 @@ import Testing
         let problem = #expect(throws: Problem.self) { try live(after: .seconds(12)) }
         #expect(problem?.status == 503 && problem?.detail?.contains("12 s") == true)
     }
+
+    @Test func aBrokerOrMemberAtFaultIsNamed() {
+        var view = FakeSource.twoMembers
+        view.members[1].member.state = .alive
+        view.partitions = []
+        view.coordination.holds = []
+        func rules(_ change: (inout MemberView) -> Void) -> [String] {
+            var view = view
+            view.members[1].attributes = NodeAttributes()
+            change(&view.members[1])
+            let status = queries(view: view).status()
+            let faults = status.brokerFaults
+            #expect(faults.allSatisfy { $0.text.contains("n2") && status.healthy == false })
+            return faults.map(\.rule)
+        }
+        #expect(rules { _ in } == [])
+        #expect(rules { $0.isBrokerAbsent = true } == ["broker-silent"])
+        #expect(rules { $0.attributes?.troubles.isDeaf = true } == ["member-deaf"])
+        #expect(rules { $0.attributes?.troubles.unreported = 3 } == ["groups-unreported"])
+    }
+
+    @Test func aNodeWithGroupsThatMusterCannotJudgeCannotStop() {
+        var answer = StopAnswer()
+        answer.unreported = 3
+        let record = StopRecord(answer, of: "n1", names: \.description, isCoordinated: true)
+        #expect(!record.safe && record.reason?.hasPrefix("Muster cannot judge 3 groups of its broker") == true)
+    }
 }

@@ -1,4 +1,3 @@
-import Cluster
 import Foundation
 import Glibc
 import Muster
@@ -9,6 +8,7 @@ import Synchronization
 import SystemCalls
 import Testing
 
+@testable import Cluster
 @testable import Sidecar
 
 /// The driver with a real program: `config/examples/adapter.py`, whose broker is a file.
@@ -20,29 +20,48 @@ import Testing
 
     init() { signal(SIGPIPE, SIG_IGN) }
 
-    /// A node whose members n1 to n3 have the brokers r1 to r3.
+    /// A node whose members n1 to n3 have the brokers r1 to r3. It has the real ledger, and steps that the test sets.
     private final class Node: Sendable {
         static let ids = (1...3).map { MemberID(high: 0, low: $0) }
-        let reports = Mutex<[ReplicaReport]>([])
-        let announced = Mutex<[String]>([])
-        let desired = DesiredSteps()
+        private let ledger = Mutex<ForeignBroker?>(nil)
+        let steps: [ReplicaStep]
+        let failures = Atomic(0)
+
+        init(steps: [ReplicaStep] = []) { self.steps = steps }
+
+        var reports: [ReplicaReport] { ledger.withLock { $0?.reports ?? [] } }
 
         var context: BrokerContext {
-            let endpoint = Endpoint(ipv4: 0x7F00_0001, port: 1)
-            var view = ClusterView()
-            view.members = Self.ids.enumerated().map { index, id in
-                var attributes = NodeAttributes()
-                attributes.brokerName = index == 0 ? nil : "r\(index + 1)"
-                let member = Member(
-                    id: id, name: "n\(index + 1)", endpoint: endpoint, incarnation: Incarnation(bootEpoch: 1))
-                return MemberView(member: member, stateAge: 0, attributes: attributes, replicas: 0, leaders: 0)
+            BrokerContext(
+                member: LocalMember(id: Self.ids[0], name: "n1", endpoint: Endpoint(ipv4: 1, port: 1), bootEpoch: 7),
+                steps: ReplicaSteps(), desired: DesiredSteps(), report: { _ in }, reportAbsence: {}, name: { _ in nil },
+                foreign: { input in self.ledger.withLock { self.take(input, &$0) } })
+        }
+
+        private func take(_ input: ForeignInput, _ ledger: inout ForeignBroker?) -> ForeignOutput {
+            let members = Self.ids.map { id in
+                BrokerNames.Candidate(
+                    member: Member(
+                        id: id, name: "n\(id.low)", endpoint: Endpoint(ipv4: 1, port: 1),
+                        incarnation: Incarnation(bootEpoch: 1)), broker: "r\(id.low)")
             }
-            let shown = view
-            return BrokerContext(
-                member: LocalMember(id: Self.ids[0], name: "n1", endpoint: endpoint, bootEpoch: 7),
-                steps: ReplicaSteps(), desired: desired,
-                report: { reports in self.reports.withLock { $0 = reports } }, reportAbsence: {}, name: { _ in nil },
-                announce: { name, _ in self.announced.withLock { $0.append(name) } }, view: { shown })
+            let cluster = ForeignBroker.Surroundings(
+                members: members, evidence: MemberSigns(Self.ids.map { ($0, BrokerSigns(state: .alive)) }),
+                table: ReplicaTable(topics: []), nodeCount: 3)
+            var output = ForeignOutput()
+            switch input {
+            case .attach(let memory, let timeout):
+                ledger = ForeignBroker(local: Self.ids[0], memory: memory, changeTimeout: timeout)
+            case .look(let look?, let beganAt, let clock):
+                _ = ledger?.take(look, beganAt: beganAt, clock: clock, in: cluster, at: .now())
+                output.reports = ledger?.reports
+            case .look: failures.add(1, ordering: .relaxed)
+            case .ready: output.turns = ledger?.turns(for: steps, in: cluster, at: .now()) ?? []
+            case .answers(let steps, let answers):
+                for (step, answer) in zip(steps, answers) { ledger?.end(step, answer, at: .now()) }
+            }
+            output.memory = ledger?.memory
+            return output
         }
     }
 
@@ -57,7 +76,7 @@ import Testing
         let logger = ContractFixture.logger
         return AdapterDriver(
             exchange: BrokerExchange(driver: "adapter", cluster: "c", settings: BrokerSettings(), logger: logger),
-            looks: command, changes: command, interval: .milliseconds(50), patience: .seconds(10), brokerName: name,
+            looks: command, changes: command, interval: .milliseconds(50), brokerName: name,
             file: AdapterMemoryFile(path: directory.path + "/adapter.json"), logger: logger)
     }
 
@@ -66,7 +85,9 @@ import Testing
         _ driver: AdapterDriver, _ node: Node, until condition: @Sendable (BrokerRecord) -> Bool
     ) async throws -> BrokerRecord {
         try await withThrowingTaskGroup(of: Void.self) { tasks in
-            tasks.addTask { try await driver.run(node.context) }
+            let context = node.context
+            tasks.addTask { try await driver.run(context) }
+            driver.exchange.desire(node.steps)
             var record = driver.exchange.record(isDetailed: true)
             while !condition(record) {
                 try await Task.sleep(for: .milliseconds(10))
@@ -85,20 +106,17 @@ import Testing
         let node = Node()
         let driver = driver(["/usr/bin/env", "python3", Self.script, file, "r1"], in: directory)
         _ = try await running(driver, node) { $0.replicas == 1 }
-        let before = try #require(node.reports.withLock { $0.first })
+        let before = try #require(node.reports.first)
         #expect(before.group.voters == Array(Node.ids[..<2]) && before.isCaughtUp && before.wantedReplicas == 2)
-        #expect(node.announced.withLock { $0.first } == "r1")
         // After a restart, the agent continues with the same number.
-        let later = Node()
         var step = ReplicaStep(
             partition: before.partition, epoch: 3, generation: 1, action: .addLearner(Node.ids[2]),
             expectedIndex: before.group.index, expectedVoters: before.group.voters, leader: Node.ids[0])
         step.goal = ReplicaStep.Goal(voters: Node.ids)
-        later.desired.replace(with: [step])
+        let later = Node(steps: [step])
         let again = self.driver(["/usr/bin/env", "python3", Self.script, file, "r1"], in: directory)
-        let record = try await running(again, later) { _ in later.reports.withLock { $0.first?.group.voters.count == 3 }
-        }
-        let after = try #require(later.reports.withLock { $0.first })
+        let record = try await running(again, later) { _ in later.reports.first?.group.voters.count == 3 }
+        let after = try #require(later.reports.first)
         #expect(after.group.index > before.group.index && after.group.epoch == 3 && after.group.voters == Node.ids)
         #expect(record.words?.first?.op == .addLearner && record.lastProblem == nil)
     }
@@ -119,7 +137,40 @@ import Testing
         let driver = driver(["/bin/sh", "-c", script], in: try DirectoryBrokerTests.Directory(), name: "r1")
         let record = try await running(driver, node) { $0.counters[counter] ?? 0 >= 2 }
         #expect(record.lastProblem?.hasPrefix(problem) == true, "\(record.lastProblem ?? "")")
-        #expect(record.state == .waiting && node.reports.withLock { $0 } == [])
+        #expect(record.state == .waiting && node.reports == [])
+        // The node hears of each failure at once, and not only when the last look has expired.
+        #expect(node.failures.load(ordering: .relaxed) >= 2)
+    }
+
+    /// A question waits for a look that begins after it, and the adapter is told to use nothing that it has kept.
+    @Test func aQuestionGetsAFreshLook() async throws {
+        let script = #"""
+            while read -r x; do
+                case $x in *'"fresh":true'*) sleep 0.2; key=fresh;; *) key=${key:-kept};; esac
+                echo '{"node":"r1","groups":[{"key":["'$key'"],"wants":1,"leader":"r1","members":{"r1":0}}]}'
+            done
+            """#
+        let (node, directory) = (Node(), try DirectoryBrokerTests.Directory())
+        let driver = driver(["/bin/sh", "-c", script], in: directory)
+        try await withThrowingTaskGroup(of: Void.self) { tasks in
+            tasks.addTask { try await driver.run(node.context) }
+            while node.reports.isEmpty { try await Task.sleep(for: .milliseconds(10)) }
+            #expect(node.reports.first?.partition.topic == "kept")
+            await driver.exchange.freshLooks.wait()
+            #expect(node.reports.first?.partition.topic == "fresh")
+            tasks.cancelAll()
+        }
+    }
+
+    /// 0.1.0 saved the groups by topic.
+    @Test func theMemoryOfEarlierReleasesIsRead() throws {
+        let text =
+            #"{"configurations":{"shop/orders":{"epoch":3,"index":7,"members":["r1"]}},"epoch":4,"identities":{}}"#
+        let memory = try JSONDecoder().decode(AdapterMemory.self, from: Data(text.utf8)).restored
+        let partition = PartitionID(topic: "shop/orders", index: 0)
+        #expect(memory.epoch == 4 && memory.configurations == [.init(partition, index: 7, epoch: 3, members: ["r1"])])
+        let kept = try JSONDecoder().decode(AdapterMemory.self, from: JSONEncoder().encode(AdapterMemory(memory)))
+        #expect(kept.restored == memory)
     }
 
     /// A slow change does not delay reading the broker's state, and its reason for a refusal is passed on.
@@ -132,13 +183,12 @@ import Testing
         let node = Node()
         let driver = driver(["/bin/sh", "-c", script], in: directory)
         _ = try await running(driver, node) { $0.replicas == 1 }
-        let group = try #require(node.reports.withLock { $0.first?.group })
-        let later = Node()
+        let group = try #require(node.reports.first?.group)
         var step = ReplicaStep(
             partition: PartitionID(topic: "a", index: 0), epoch: 3, generation: 1, action: .addLearner(Node.ids[1]),
             expectedIndex: group.index, expectedVoters: group.voters, leader: Node.ids[0])
         step.goal = ReplicaStep.Goal(voters: Array(Node.ids[..<2]))
-        later.desired.replace(with: [step])
+        let later = Node(steps: [step])
         let again = self.driver(["/bin/sh", "-c", script], in: directory)
         let record = try await running(again, later) { $0.words?.isEmpty == false }
         #expect(record.words?.first?.reason == ReasonRecord(rule: "broker-refused", text: "not today"))

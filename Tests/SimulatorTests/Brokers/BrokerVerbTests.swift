@@ -71,7 +71,7 @@ import Testing
         engine.run(until: 59 * second)
         let before = engine.brokers.groups.count { $0.exists }
         #expect(before == 0)
-        engine.run(until: 70 * second)
+        engine.run(until: 61 * second)
         let created = engine.brokers.groups.count { $0.exists && $0.configuration.voters.count == 3 }
         #expect(created == 4)
         engine.run(until: 149 * second)
@@ -209,7 +209,7 @@ import Testing
     @Test(arguments: [
         (
             "{at: 40s, broker-lie: {nodes: n2, how: often}}",
-            "how must be one of idle, progress, commits, empty, restored, not 'often'"
+            "how must be one of idle, progress, commits, empty, restored, rival, not 'often'"
         ),
         ("{at: 40s, append: {topic: u, bytes: 1MB}}", "no topic 'u'"),
         ("{at: 40s, crash: target}", "'target' needs 'when' in the same line"),

@@ -49,7 +49,8 @@ extension PlanCommand {
         static let configuration = CommandConfiguration(
             abstract: "Give up the move of one partition, or all moves.",
             discussion: """
-                New replicas that do not vote yet are removed; those that vote stay.
+                Copies stop in the broker, and their new replicas are removed. Complete ones that vote stay. An adapter of an earlier \
+                release cannot stop a copy: then the copy ends by itself, and 'muster plan show' says so.
 
                 Muster then leaves the partition alone until a member joins or is lost, or until 'muster plan resume'. Later commands for \
                 its nodes, such as 'muster drain', still move it. The exit status is 4 if the command is refused.
@@ -75,7 +76,8 @@ extension PlanCommand {
         func run() async throws {
             try await PlanCommand.direct(
                 DirectiveRequest(.cancel, partition: partition?.description), options,
-                next: "\(partition.map { "the move of \($0) is" } ?? "all moves are") given up")
+                next: "\(partition.map { "the move of \($0) is" } ?? "all moves are") given up; "
+                    + "'muster plan show' names each copy that the broker has not stopped")
         }
     }
 
@@ -84,7 +86,7 @@ extension PlanCommand {
         static let configuration = CommandConfiguration(
             abstract: "Undo the finished moves of the present plan in reverse order, then pause.",
             discussion: """
-                Unfinished moves are given up. Afterwards, 'muster plan resume' lets Muster plan again.
+                Unfinished moves are given up, as by 'muster plan cancel'. Afterwards, 'muster plan resume' lets Muster plan again.
 
                 EXIT STATUS
                   0 accepted; with --wait: done

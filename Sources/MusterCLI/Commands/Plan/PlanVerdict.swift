@@ -14,7 +14,7 @@ enum PlanVerdict: Int32 {
     case stale = 5
 
     /// Holds that delay no move: they are only remarks about a node.
-    private static let remarks = ["flapping", "drain-late"]
+    private static let remarks = ["flapping", "drain-late", "target-refused"]
 
     init(_ status: Status) {
         let holds = status.coordination.holds.filter { !PlanVerdict.remarks.contains($0.rule) }
@@ -35,7 +35,9 @@ enum PlanVerdict: Int32 {
                 .movesToMake
             } else if !status.refused.isEmpty {
                 .infeasible
-            } else if status.partitions.underReplicated > 0 || status.partitions.leaderless > 0 || isAsked {
+            } else if status.partitions.underReplicated > 0 || status.partitions.leaderless > 0 || isAsked
+                || !status.brokerFaults.isEmpty
+            {
                 .movesToMake
             } else {
                 .nothingToDo

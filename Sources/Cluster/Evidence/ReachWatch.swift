@@ -5,13 +5,14 @@ import SWIM
 /// Behind a firewall that only lets answers in, or with a wrong `node.advertise`, all probes of this node are answered,
 /// and its member list looks good. But almost no probe of the others arrives. They suspect this node again and again,
 /// and it can only refute.
-struct ReachWatch {
-    /// How many answers are needed for a verdict. Members are asked as often as they ask.
+struct ReachWatch: Codable {
+    /// How many answers and refutations are needed for a verdict. Members are asked as often as they ask. A node that
+    /// has to refute probes less often, so answers alone would take a minute.
     static let leastAnswers: UInt64 = 10
     /// The node counts as unreached if there was at least one refutation per this many answers.
     static let answersPerRefutation: UInt64 = 6
 
-    private struct Counts {
+    private struct Counts: Codable {
         var questions: UInt64 = 0
         var answers: UInt64 = 0
         var refutations: UInt64 = 0
@@ -43,22 +44,28 @@ struct ReachWatch {
             return
         }
         let answers = counts.answers &- start.answers
-        guard answers >= ReachWatch.leastAnswers else { return }
         let (questions, refutations) = (counts.questions &- start.questions, counts.refutations &- start.refutations)
-        isUnreached = questions <= answers / 2 && refutations >= answers / ReachWatch.answersPerRefutation
-        if answers >= 2 * ReachWatch.leastAnswers { start = counts }
+        guard answers &+ refutations >= ReachWatch.leastAnswers else { return }
+        // Suspicions come at irregular times, so only probes that arrive end the verdict.
+        isUnreached =
+            questions <= answers / 2 && (isUnreached || refutations >= answers / ReachWatch.answersPerRefutation)
+        if answers >= 2 * ReachWatch.leastAnswers || questions > answers / 2 { start = counts }
     }
 
-    /// The fault to report; nil if there is none.
-    ///
-    /// - Parameter advertised: the address that others send to.
-    func fault(advertised: Endpoint) -> AddressFault? {
-        guard isUnreached else { return nil }
-        return AddressFault(
-            rule: "unreached",
-            text:
-                "other members answer this node but cannot reach it: almost none of their own probes arrive at \(advertised); allow "
-                + "incoming UDP there, or set 'node.advertise' to an address that they can reach",
-            isFatal: true, cutsOff: true)
+    /// Whether ``note(_:isAlone:)`` may change the verdict. A node that is not suspected is reached.
+    func isDue(_ statistics: MembershipStatistics) -> Bool {
+        isUnreached || statistics.refutations != start.refutations
+    }
+}
+
+extension ClusterNode {
+    /// Whether this node hears only the answers to its own packets.
+    package var isDeaf: Bool { reach.isUnreached }
+
+    /// Tells the other members whether this node is deaf. They cannot tell: it refutes every suspicion.
+    mutating func watchReach(at now: Instant) {
+        reach.note(membership.statistics, isAlone: membership.presentCount <= 1)
+        let isDeaf = reach.isUnreached
+        describeTroubles(at: now) { $0.isDeaf = isDeaf }
     }
 }

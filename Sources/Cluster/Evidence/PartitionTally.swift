@@ -1,33 +1,36 @@
-import Cluster
-import SWIM
+package import SWIM
 
 /// Counts partitions by condition.
 ///
 /// This creates no record for each partition, because there may be a hundred thousand, and other requests would have to
 /// wait.
-struct PartitionTally {
+package struct PartitionTally {
     /// All declared or reported partitions.
-    let total: Int
+    package let total: Int
     /// Partitions with fewer replicas in sync than they should have.
-    private(set) var underReplicated = 0
+    package private(set) var underReplicated = 0
     /// Partitions without a present leader.
-    private(set) var leaderless = 0
+    package private(set) var leaderless = 0
     /// Leaderless partitions whose leader's agent is missing. The broker may still lead them.
-    private(set) var leaderUnknown = 0
+    package private(set) var leaderUnknown = 0
     /// Partitions with some present voters, but no majority.
-    private(set) var withoutMajority = 0
+    package private(set) var withoutMajority = 0
     /// Partitions that have voters, but no present one.
-    private(set) var withoutReplica = 0
+    package private(set) var withoutReplica = 0
     /// Partitions that accept no writes, because they lack a leader or a majority.
-    private(set) var unavailable = 0
+    package private(set) var unavailable = 0
     /// Partitions whose broker wants more replicas than there are nodes.
-    private(set) var excessive = 0
+    package private(set) var excessive = 0
     /// Members that are voters of partitions and whose agents are missing.
-    private(set) var away: Set<MemberID> = []
+    package private(set) var away: Set<MemberID> = []
+    /// Members with a replica that its broker or its leader does not reach.
+    private(set) var unreached: Set<MemberID> = []
 
     /// - Complexity: O(replicas)
-    init(_ view: ClusterView) {
-        let absent = Set(view.members.lazy.filter { $0.member.state != .alive }.map(\.member.id))
+    package init(_ view: ClusterView) {
+        // A voter may be missing from the member list, too. Brokers that never had an agent are named elsewhere.
+        let alive = view.members.lazy.filter { $0.member.state == .alive }.map(\.member.id)
+        let accounted = Set(alive).union(view.strangers.map(\.member))
         let partitions = view.partitions
         total = partitions.count
         // By index, because copying each partition would be slow.
@@ -38,13 +41,15 @@ struct PartitionTally {
             for replica in partitions[index].replicas where replica.isVoter || replica.member == leader {
                 voters += 1
                 if replica.isVoter { votes += 1 }
+                let isAway = replica.isVoter && !accounted.contains(replica.member)
+                if isAway { away.insert(replica.member) }
+                if replica.isUnreached { unreached.insert(replica.member) }
                 if replica.state != .missing {
                     present += 1
                     if replica.isVoter, replica.state == .inSync { inSync += 1 }
                     if replica.member == leader { isLed = true }
-                } else if replica.isVoter, absent.contains(replica.member) {
-                    away.insert(replica.member)
-                    if replica.member == leader { isLeaderAway = true }
+                } else if isAway, replica.member == leader, !replica.isUnreached {
+                    isLeaderAway = true
                 }
             }
             let factor = partitions[index].replicationFactor

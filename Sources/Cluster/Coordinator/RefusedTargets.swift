@@ -1,0 +1,105 @@
+import Placement
+import SWIM
+
+/// Replicas and leads that a broker refuses to give to a member. The next plan uses another member for that partition.
+///
+/// The member is not blamed: the broker may have a rule for this one group. So it still gets other replicas, and this
+/// one, too, if there is no other place.
+struct RefusedTargets: Codable {
+    struct Item: Codable {
+        var partition: PartitionID
+        var member: MemberID
+        /// Whether it was to lead, rather than to get a replica.
+        var isLead: Bool
+        /// The broker's reason.
+        var text: String
+        fileprivate var generation: UInt64
+        fileprivate var since: Instant
+        /// Whether the refusal has lasted. Many end by themselves, because the step was made from an old report.
+        fileprivate var isFirm = false
+        /// When it is forgotten, so that the broker is asked again.
+        var until: Instant
+    }
+
+    /// In the order of the partitions.
+    private var items: [Item] = []
+
+    /// The refusals that plans heed.
+    var firm: [Item] { items.filter(\.isFirm) }
+
+    /// Whether plans heed a refusal to let a member lead a partition.
+    func refusesLead(of partition: PartitionID, to member: MemberID) -> Bool {
+        place(of: partition, member, isLead: true).map { items[$0].isFirm } ?? false
+    }
+
+    private func place(of partition: PartitionID, _ member: MemberID, isLead: Bool) -> Int? {
+        let first = items.partitioningIndex { $0.partition >= partition }
+        return items[first...].prefix { $0.partition == partition }
+            .firstIndex { $0.member == member && $0.isLead == isLead }
+    }
+
+    /// Notes what the broker says to a step. Returns whether plans heed its refusal from now on.
+    mutating func note(
+        _ step: ReplicaStep, refusal: String?, _ configuration: ClusterConfiguration, at now: Instant
+    ) -> Bool {
+        guard let (member, isLead) = step.target, !Mutant.insistsOnRefused.isActive else { return false }
+        let place = place(of: step.partition, member, isLead: isLead)
+        if let place, items[place].isFirm { return false }
+        if let place, refusal != nil, items[place].generation == step.generation {
+            items[place].isFirm = now - items[place].since >= configuration.stabilize
+            return items[place].isFirm
+        }
+        if let place { items.remove(at: place) }
+        guard let refusal else { return false }
+        items.insert(
+            Item(
+                partition: step.partition, member: member, isLead: isLead, text: refusal, generation: step.generation,
+                since: now, until: now + configuration.stabilize + configuration.stallAfter),
+            at: items.partitioningIndex { $0.partition > step.partition })
+        return false
+    }
+
+    /// Forgets old refusals. Returns whether plans heeded any of them.
+    mutating func advance(to now: Instant) -> Bool {
+        defer { items.removeAll { $0.until <= now } }
+        return items.contains { $0.until <= now && $0.isFirm }
+    }
+}
+
+extension ReplicaStep {
+    /// The member that is to get a replica or the lead; nil if the step gives nothing.
+    fileprivate var target: (member: MemberID, isLead: Bool)? {
+        switch action {
+        case .addLearner(let id): (id, false)
+        case .transferLeader(let id): (id, true)
+        // Some brokers replace a member in one change, and begin it at the first step.
+        case .demote: goal?.voters.first { !expectedVoters.contains($0) }.map { ($0, false) }
+        case .create, .promote, .removeLearner: nil
+        }
+    }
+}
+
+extension Situation {
+    /// The rules that keep a plan from repeating what brokers have refused.
+    ///
+    /// - Parameter partitions: the planner's input, in order. A member that has the replica or the lead keeps it.
+    func refusedRules(among partitions: [Partition]) -> [PlacementRule] {
+        refusedTargets.firm.compactMap { item in
+            let (name, place) = (roster.name(of: item.member), partitions.partitioningIndex { $0.id >= item.partition })
+            guard place < partitions.count, partitions[place].id == item.partition else { return nil }
+            let replicas = partitions[place].replicas
+            guard item.isLead ? replicas.first != name : !replicas.contains(name) else { return nil }
+            return PlacementRule(
+                topic: item.partition.topic, index: item.partition.index,
+                item.isLead ? .excludeLeader([.node(name)]) : .exclude([.node(name)]))
+        }
+    }
+
+    /// One hold for each member that a broker refuses.
+    var refusals: [Hold] {
+        var named: Set<MemberID> = []
+        return refusedTargets.firm.filter { named.insert($0.member).inserted }.map {
+            .refused(name: roster.name(of: $0.member), $0.partition, $0.text, until: $0.until)
+        }
+    }
+}

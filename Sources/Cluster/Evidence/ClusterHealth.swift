@@ -1,0 +1,48 @@
+package import Placement
+import SWIM
+
+/// Whether members, brokers and partitions are well, as one node sees them. `muster health` says yes only if they are.
+package struct ClusterHealth {
+    package let partitions: PartitionTally
+    /// What is wrong with brokers and their agents, by name. A dead or suspect member is not listed here.
+    package private(set) var faults: [Reason] = []
+    /// Whether nothing is wrong, and nothing is unknown.
+    package private(set) var isGreen: Bool
+
+    /// - Complexity: O(members + replicas)
+    package init(_ view: ClusterView) {
+        partitions = PartitionTally(view)
+        isGreen = false
+        let present = view.members.filter { $0.member.state.isPresent }
+        func names(_ isFaulty: (MemberView) -> Bool) -> NameList {
+            NameList(present.filter(isFaulty).map(\.member.name))
+        }
+        note("broker-silent", names(\.isBrokerAbsent)) {
+            "the broker of \($0) does not answer its agent: start it, or run 'muster status' there"
+        }
+        let unreached = partitions.unreached
+        note("broker-unreached", names { !$0.isBrokerAbsent && unreached.contains($0.member.id) }) {
+            "leaders do not reach their replicas on \($0): check the broker there and its network"
+        }
+        note("member-deaf", names { $0.attributes?.troubles.isDeaf ?? false }) {
+            "only answers reach \($0), so no new replicas go there: allow incoming UDP, or correct 'node.advertise'"
+        }
+        if !Mutant.takesSilenceForHealth.isActive {
+            note("no-agent", NameList(view.strangers.map(\.name))) {
+                "no agent runs beside \($0): start one there; until then Muster leaves the groups of such brokers alone"
+            }
+            // Usually the brokers without an agent are the reason, and they are named.
+            let isExplained = !view.strangers.isEmpty
+            note("groups-unreported", names { !isExplained && $0.attributes?.troubles.unreported ?? 0 > 0 }) {
+                "the broker of \($0) has groups that its agent cannot see or cannot report: run 'muster status' there"
+            }
+        }
+        isGreen =
+            faults.isEmpty && !view.isCatchingUp && partitions.underReplicated == 0 && partitions.leaderless == 0
+            && partitions.away.isEmpty && !view.members.contains { $0.member.state == .suspect }
+    }
+
+    private mutating func note(_ rule: String, _ names: NameList, _ text: (String) -> String) {
+        if names.count > 0 { faults.append(Reason(rule: rule, text: text(names.text))) }
+    }
+}

@@ -1,0 +1,181 @@
+import Placement
+import SWIM
+
+/// The check before each change. The coordinator made the step from reports that are seconds old, and the broker
+/// compares nothing. So the step is held against the newest look.
+struct ChangeCheck {
+    /// Why a step is refused.
+    struct Objection: Error {
+        var reason: Reason
+
+        init(_ rule: String, _ text: String) { reason = Reason(rule: rule, text: text) }
+    }
+
+    let step: ReplicaStep
+    let group: Look.Group
+    let heading: Look.Heading
+    /// The number of the group's configuration, if this broker leads it.
+    let index: UInt64?
+    let names: BrokerNames
+    let cluster: ForeignBroker.Surroundings
+
+    /// The change that the step demands; nil if the group is already in that state.
+    func change() throws(Objection) -> ForeignChange? {
+        var next = try next()
+        if next.isDone(in: group) { return nil }
+        guard let goal = step.goal else {
+            throw Objection("goal-unknown", "the group's planned members are not known yet")
+        }
+        try checkConfiguration(for: next)
+        if let becomes = group.becomes, try cancels(becomes, for: next) { return try change(.cancel, goal) }
+        // The coordinator may take a member for lost whose broker is healthy. Then the new member is added first.
+        if case .drop(let name) = next, isInSync(name), !Mutant.dropsTheAgentless.isActive,
+            let joiner = goal.voters.first(where: { !step.expectedVoters.contains($0) })
+        {
+            next = .add(try self.name(of: joiner))
+        }
+        switch next {
+        case .add(let name): try checkAdding(name)
+        case .drop(let name): try checkDropping(name)
+        case .lead(let name): try checkLeading(name)
+        case .cancel: break
+        }
+        return try change(next, goal)
+    }
+
+    private func next() throws(Objection) -> ForeignChange.Next {
+        switch step.action {
+        case .addLearner(let member): return .add(try name(of: member))
+        case .demote(let member), .removeLearner(let member): return .drop(try name(of: member))
+        case .transferLeader(let member): return .lead(try name(of: member))
+        case .create: throw Objection("exists", "only applications create groups of this broker")
+        case .promote: throw Objection("wrong-role", "members of this broker's groups vote as soon as they are added")
+        }
+    }
+
+    private func name(of id: MemberID) throws(Objection) -> String {
+        guard let name = names.name(of: id) else {
+            throw Objection("unknown-broker", "the name of the broker of \(id) is not known yet")
+        }
+        return name
+    }
+
+    // MARK: - Evidence
+
+    private func signs(of name: String) -> BrokerSigns { names[name].map(cluster.evidence.signs) ?? BrokerSigns() }
+
+    /// Whether the look says that a member is in sync, and the cluster has no worse news of its broker.
+    private func isInSync(_ name: String) -> Bool { group.isInSync(name) && !signs(of: name).isBrokerGone }
+
+    private func countInSync(without dropped: String? = nil) -> Int {
+        group.members.count { $0.name != dropped && isInSync($0.name) }
+    }
+
+    // MARK: - Rules
+
+    /// Only one agent acts for a group, and only on the members that the coordinator saw.
+    private func checkConfiguration(for next: ForeignChange.Next) throws(Objection) {
+        let isSame =
+            group.members.count == step.expectedVoters.count
+            && group.members.allSatisfy { names[$0.name].map(step.expectedVoters.contains) ?? false }
+        guard isSame && (index ?? step.expectedIndex) == step.expectedIndex || Mutant.comparesNoMembers.isActive else {
+            throw Objection("other-configuration", "the group has changed since")
+        }
+        guard group.leader != heading.node, !Mutant.actsForOtherLeaders.isActive else { return }
+        // If the leader's agent is missing, the coordinator chooses another agent for the group.
+        let isUnspoken = group.leader.map { !signs(of: $0).isPresent } ?? false
+        guard next == .lead(heading.node) || isUnspoken else {
+            throw Objection("not-leader", "the broker beside this agent does not lead the group")
+        }
+    }
+
+    /// Whether the broker's own change has to be stopped first. It stands unless the coordinator takes it back, or
+    /// unless it waits for a member that the broker does not reach.
+    private func cancels(_ becomes: [String], for next: ForeignChange.Next) throws(Objection) -> Bool {
+        let isTakenBack = if case .drop(let name) = next { becomes.contains(name) } else { false }
+        let isStuck = becomes.contains { name in
+            group.member(name)?.lag == nil && !(Mutant.waitsForPresentAgents.isActive && signs(of: name).isPresent)
+        }
+        let members = becomes.joined(separator: ", ")
+        guard isTakenBack || isStuck || Mutant.overridesBrokersChanges.isActive else {
+            throw Objection("change-in-flight", "the broker itself is changing the group to \(members)")
+        }
+        // Other adapters replace a change that cannot end by the next one.
+        guard heading.cancels || isStuck || Mutant.hidesLackOfCancel.isActive else {
+            throw Objection("cannot-cancel", "its adapter cannot stop the change to \(members), so the copy goes on")
+        }
+        return heading.cancels
+    }
+
+    private func checkAdding(_ name: String) throws(Objection) {
+        guard signs(of: name).canTake || Mutant.addsTheUnfit.isActive else {
+            throw Objection("target-unfit", "\(name) cannot take a replica now")
+        }
+        // A new member counts for the majority before it has any data.
+        let (count, inSync) = (group.members.count, countInSync())
+        guard inSync == count || inSync >= group.voting.quorum(of: count + 1) || Mutant.addsBesideLaggards.isActive
+        else { throw Objection("no-quorum", "too few members have caught up for a majority beside \(name)") }
+    }
+
+    private func checkDropping(_ name: String) throws(Objection) {
+        guard name != group.leader else { throw Objection("leader-keeps-its-vote", "another member has to lead first") }
+        let staying = countInSync(without: name)
+        guard staying >= group.voting.quorum(of: group.members.count - 1) || Mutant.dropsTheMajority.isActive else {
+            throw Objection("no-quorum", "too few of the other members have caught up")
+        }
+        let wanted = cluster.table.row(of: group.partition)?.replicationFactor(among: cluster.nodeCount) ?? 0
+        guard !isInSync(name) || staying >= wanted || Mutant.dropsTheComplete.isActive else {
+            throw Objection("not-caught-up", "\(name) holds everything, and no other member has replaced it yet")
+        }
+    }
+
+    private func checkLeading(_ name: String) throws(Objection) {
+        guard isInSync(name) && !signs(of: name).isAbsent || Mutant.leadsToTheUnheard.isActive else {
+            throw Objection("not-caught-up", "\(name) is not in sync")
+        }
+        // The leader's agent is missing or restarting, but its broker is healthy. Otherwise the group would elect.
+        if let leader = group.leader, leader != heading.node, isInSync(leader), !Mutant.unseatsTheAgentless.isActive,
+            names[leader].map({ step.goal?.voters.contains($0) ?? true }) ?? true
+        {
+            throw Objection("leader-present", "\(leader) leads the group and is healthy")
+        }
+    }
+
+    /// A change with everything that a broker may need. A broker that is told only a part of the goal would keep that
+    /// part.
+    private func change(_ next: ForeignChange.Next, _ goal: ReplicaStep.Goal) throws(Objection) -> ForeignChange {
+        let now = group.members.map(\.name)
+        var goals: [String] = []
+        for id in goal.voters { goals.append(try name(of: id)) }
+        var replicas = now.filter(goals.contains) + goals.filter { !now.contains($0) }
+        let planned = goal.leader.flatMap { names.name(of: $0) } ?? group.leader
+        let leader = if case .lead(let name) = next { name } else { planned }
+        if let leader, let index = replicas.firstIndex(of: leader) {
+            replicas.insert(replicas.remove(at: index), at: 0)
+        }
+        var change = ForeignChange(group, next: next, replicas: replicas)
+        let (leaving, coming) = (now.filter { !replicas.contains($0) }, replicas.first { !now.contains($0) })
+        let isDead = { (name: String) in group.member(name)?.lag == nil }
+        switch (next, coming) {
+        case (.add, let coming?):
+            change.replaces = leaving.first(where: isDead) ?? mostCrowded(of: leaving, among: now + [coming])
+        // A broker that replaces a member in one change begins it here.
+        case (.drop(let name), .some): change.replaces = name
+        default: break
+        }
+        change.isReplacedDead = change.replaces.map(isDead) ?? false
+        return change
+    }
+
+    /// The first of some members that shares the most failure domains with the others. A broker that replaces one member
+    /// at a time then keeps the group spread between two changes.
+    private func mostCrowded(of candidates: [String], among members: [String]) -> String? {
+        guard candidates.count > 1, !Mutant.crowdsAmidChanges.isActive else { return candidates.first }
+        let domains = members.map { name in cluster.members.first { $0.member.id == names[name] }?.domain ?? [] }
+        func crowd(_ name: String) -> Int {
+            let own = members.firstIndex(of: name).map { domains[$0] } ?? []
+            return domains.reduce(0) { $0 + own.sharedDomains(with: $1) }
+        }
+        return candidates.max { crowd($0) < crowd($1) }
+    }
+}

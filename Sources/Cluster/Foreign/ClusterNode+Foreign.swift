@@ -1,0 +1,163 @@
+package import Placement
+package import SWIM
+
+/// What the driver of a broker that does not know Muster tells its node.
+package enum ForeignInput: Codable, Sendable {
+    /// The driver begins, with what an earlier run saved.
+    case attach(ForeignMemory, changeTimeout: Nanoseconds)
+    /// A look has ended; nil: it has failed. The clock is in milliseconds since 1970.
+    case look(Look?, beganAt: Instant, clock: UInt64)
+    /// The adapter is free to begin changes.
+    case ready
+    /// The adapter has answered the changes for these steps.
+    case answers([ReplicaStep], [ChangeAnswer])
+}
+
+/// What the driver has to do and to show after an input.
+package struct ForeignOutput: Sendable {
+    /// What to save; nil if it has not changed. Its epoch must be on disk before a change begins.
+    package var memory: ForeignMemory?
+    /// What has become of the next steps, after ``ForeignInput/ready``.
+    package var turns: [Turn] = []
+    /// After a look: the broker's replicas; nil if it is not known yet whether these are all.
+    package var reports: [ReplicaReport]?
+    /// After a look: the broker's groups that cannot be reported, each with the name of an unknown member.
+    package var unreported: [(partition: PartitionID, stranger: String)] = []
+    /// After a look: the member that has this broker's name already.
+    package var rival: Member?
+
+    package init() {}
+}
+
+extension ClusterNode {
+    /// Handles an input of the driver of a broker that does not know Muster.
+    @discardableResult
+    package mutating func take(
+        _ input: ForeignInput, at now: Instant, into effects: inout ClusterEffects
+    ) -> ForeignOutput {
+        if isRecorded { record(NodeInput(input, after: foreign?.look), at: now) }
+        defer { if isRecorded { record(effects) } }
+        firstEvent = effects.network.events.count
+        anchorDirectives(at: now)
+        var output = ForeignOutput()
+        switch input {
+        case .attach(let memory, let changeTimeout):
+            foreign = ForeignBroker(local: local, memory: memory, changeTimeout: changeTimeout)
+        case .look(let look, let beganAt, let clock):
+            take(look, beganAt: beganAt, clock: clock, at: now, &output)
+        case .ready:
+            output.turns = takeTurns(at: now)
+            effects.note(output.turns)
+        case .answers(let steps, let answers):
+            let before = foreign?.refusals(of: steps)
+            for (step, answer) in zip(steps, answers) { foreign?.end(step, answer, at: now) }
+            if foreign?.refusals(of: steps) != before { reportForeign(at: now) }
+        }
+        if foreign?.isUnsaved == true {
+            foreign?.isUnsaved = false
+            output.memory = foreign?.memory
+        }
+        settle(at: now, into: &effects)
+        updateDeadline()
+        return output
+    }
+
+    private mutating func take(
+        _ look: Look?, beganAt: Instant, clock: UInt64, at now: Instant, _ output: inout ForeignOutput
+    ) {
+        if let look {
+            let cluster = surroundings
+            output.rival = foreign?.take(look, beganAt: beganAt, clock: clock, in: cluster, at: now)
+        } else {
+            foreign?.fail(lookBeganAt: beganAt)
+        }
+        guard foreign?.isAnswering == true else { return noteBrokerAbsent(at: now) }
+        guard let look, let groups = foreign?.groupsWithStrangers else { return }
+        for group in groups where group.member(look.heading.node) != nil {
+            output.unreported.append((group.partition, foreign?.stranger(in: group) ?? ""))
+        }
+        let unreported = output.unreported.count + look.heading.hidden
+        describeTroubles(at: now) { $0.unreported = unreported }
+        if !isSilent {
+            describeItself(at: now) { attributes in
+                attributes.brokerName = look.heading.node
+                attributes.isBrokerDrained = look.heading.isDrained
+            }
+        }
+        if groups != shownStrangers {
+            shownStrangers = groups
+            replication.noteChange(.progress)
+        }
+        output.reports = reportForeign(at: now)
+    }
+
+    /// Publishes the broker's replicas, if they are known.
+    @discardableResult
+    private mutating func reportForeign(at now: Instant) -> [ReplicaReport]? {
+        let steps = inbox.steps
+        foreign?.keepRefusals(of: steps)
+        guard let reports = foreign?.reports else { return nil }
+        takeReport(reports, at: now)
+        return reports
+    }
+
+    private mutating func takeTurns(at now: Instant) -> [Turn] {
+        var steps = inbox.steps.filter { $0.leader == local }
+        guard !steps.isEmpty, foreign?.isPassOver == false else {
+            foreign?.isPassOver = true
+            return []
+        }
+        if steps.contains(where: { $0.goal == nil }) { addGoals(to: &steps, at: now) }
+        let before = foreign?.refusals(of: steps)
+        let turns: [Turn]
+        do {
+            var cluster = surroundings
+            cluster.evidence = cluster.evidence.withContacts(of: cluster.members.map(\.member.id), in: cluster.table)
+            turns = foreign?.turns(for: steps, in: cluster, at: now) ?? []
+        }
+        if foreign?.refusals(of: steps) != before { reportForeign(at: now) }
+        return turns
+    }
+
+    /// Coordinators of earlier releases publish the plan separately from the steps, and either may arrive first.
+    private func addGoals(to steps: inout [ReplicaStep], at now: Instant) {
+        let (roster, epoch) = (roster, highestTenure(hasPlan: true)?.tenure.epoch)
+        var planned: [PartitionID: Move] = [:]
+        for open in publishedMoves ?? [] where !open.state.isOver { planned[open.partition] = open.move }
+        for index in steps.indices where steps[index].goal == nil {
+            let step = steps[index]
+            steps[index].goal = step.goal(by: step.epoch == epoch ? planned[step.partition] : nil, roster)
+        }
+    }
+
+    private var surroundings: ForeignBroker.Surroundings {
+        let (state, observations) = (replication.state, witness.voterObservations)
+        var members: [BrokerNames.Candidate] = []
+        for slot in 0..<membership.slotCount {
+            guard let member = membership.member(at: slot) else { continue }
+            let attributes = state.attributes(of: member.id) ?? observations.attributes(of: member.id)
+            members.append(
+                BrokerNames.Candidate(member: member, broker: attributes?.brokerName, domain: attributes?.domain ?? []))
+        }
+        return ForeignBroker.Surroundings(
+            members: members,
+            agentless: observations.agentless.named.map { BrokerIdentity(name: $0.name, member: $0.member) },
+            evidence: memberSigns, table: state.partitions, nodeCount: nodesForReplicas)
+    }
+}
+
+extension ReplicaStep {
+    /// The goal that follows from the move of the plan; nil if the move or one of its nodes is unknown.
+    func goal(by move: Move?, _ roster: Roster) -> Goal? {
+        guard let move else {
+            guard case .transferLeader(let heir) = action else { return nil }
+            return Goal(voters: expectedVoters, leader: heir)
+        }
+        let (added, removed) = (move.add.compactMap(roster.id(named:)), move.remove.compactMap(roster.id(named:)))
+        guard added.count == move.add.count, removed.count == move.remove.count else { return nil }
+        let staying = expectedVoters.filter { !removed.contains($0) }
+        return Goal(
+            voters: staying + added.filter { !staying.contains($0) },
+            leader: move.leaderAfter.flatMap(roster.id(named:)))
+    }
+}

@@ -1,0 +1,103 @@
+import Placement
+import SWIM
+
+/// Steps become changes, if the last look allows them.
+extension ForeignBroker {
+    /// Considers the steps that were not considered since the last look, until the adapter has as many changes as it
+    /// takes at once. Empty if there are no more.
+    ///
+    /// A returned change counts as begun. Call ``end(_:_:at:)`` when the adapter has answered.
+    ///
+    /// - Parameter steps: in the order of their partitions.
+    mutating func turns(for steps: [ReplicaStep], in cluster: Surroundings, at now: Instant) -> [Turn] {
+        guard let look, isAnswering, !isPassOver else { return [] }
+        var turns: [Turn] = []
+        var room = look.heading.batch
+        for step in steps where step.leader == local && cursor.map({ $0 < step.partition }) ?? true {
+            guard room > 0 else { return turns }
+            let place = look.place(of: step.partition)
+            guard place.flatMap({ entries[$0].underWay }) == nil || Mutant.repeatsChanges.isActive else { continue }
+            cursor = step.partition
+            let outcome = consider(step, place, of: look, in: cluster, at: now)
+            if case .change = outcome { room -= 1 }
+            turns.append(Turn(step: step, outcome: outcome))
+        }
+        isPassOver = true
+        return turns
+    }
+
+    private mutating func consider(
+        _ step: ReplicaStep, _ place: Int?, of look: Look, in cluster: Surroundings, at now: Instant
+    ) -> Turn.Outcome {
+        guard let place else {
+            return .refused(
+                Reason(rule: "no-group", text: "the broker has no such group, and only applications create groups"))
+        }
+        do throws(ChangeCheck.Objection) {
+            guard step.epoch >= epoch || Mutant.obeysFormerCoordinators.isActive else {
+                // The next report tells the coordinator the higher epoch.
+                noteEpoch(at: place)
+                throw ChangeCheck.Objection("lower-epoch", "epoch \(step.epoch) is below \(epoch)")
+            }
+            let check = ChangeCheck(
+                step: step, group: look.groups[place], heading: look.heading,
+                index: entries[place].configuration?.index, names: names, cluster: cluster)
+            guard let change = try check.change() else {
+                entries[place].refusal = nil
+                return .done
+            }
+            if step.epoch > epoch { (epoch, isUnsaved) = (step.epoch, true) }
+            noteEpoch(at: place)
+            entries[place].underWay = UnderWay(
+                next: change.next, until: now + changeTimeout.multipliedSaturating(by: 2))
+            return .change(change)
+        } catch {
+            entries[place].refusal = Refused(step: step, text: error.reason.text)
+            return .refused(error.reason)
+        }
+    }
+
+    private mutating func noteEpoch(at place: Int) {
+        guard let former = entries[place].configuration?.epoch, former != epoch else { return }
+        entries[place].configuration?.epoch = epoch
+        entries[place].isStale = true
+        isUnsaved = true
+    }
+
+    /// Handles the adapter's answer to the change for a step.
+    mutating func end(_ step: ReplicaStep, _ answer: ChangeAnswer, at now: Instant) {
+        guard let place = look?.place(of: step.partition) else { return }
+        switch answer {
+        case .begun:
+            entries[place].underWay?.until = now + changeTimeout
+            entries[place].refusal = nil
+        case .refused(let reason):
+            entries[place].underWay = nil
+            entries[place].refusal = Refused(step: step, text: reason.text)
+        case .unasked:
+            entries[place].underWay = nil
+        }
+    }
+
+    /// The refusals of some steps' groups.
+    func refusals(of steps: [ReplicaStep]) -> [String?] {
+        steps.map { step in look?.place(of: step.partition).flatMap { entries[$0].refusal?.text } }
+    }
+
+    /// Forgets the refusals of steps that are not desired any more.
+    ///
+    /// - Parameter steps: in the order of their partitions.
+    mutating func keepRefusals(of steps: [ReplicaStep]) {
+        for place in entries.indices {
+            guard let refused = entries[place].refusal?.step else { continue }
+            let index = steps.partitioningIndex { $0.partition >= refused.partition }
+            if index == steps.count || !refused.isRepeated(by: steps[index]) { entries[place].refusal = nil }
+        }
+    }
+}
+
+extension ReplicaStep {
+    fileprivate func isRepeated(by other: ReplicaStep) -> Bool {
+        epoch == other.epoch && generation == other.generation
+    }
+}

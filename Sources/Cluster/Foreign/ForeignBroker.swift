@@ -1,0 +1,285 @@
+import Placement
+import SWIM
+
+/// The ledger of a broker that does not know Muster: it turns the broker's looks into reports, and the coordinator's
+/// steps into changes.
+///
+/// Such a broker has neither learners nor epochs. It does not number its groups' configurations, and cannot compare a
+/// configuration before it changes one. This type does all that, as far as it is possible from outside.
+struct ForeignBroker: Codable {
+    /// What is noted of one group of the last look.
+    struct Entry: Codable {
+        /// The report on this broker's replica; nil if it has none, or if the group cannot be reported.
+        var report: ReplicaReport?
+        /// The numbered configuration, if this broker leads.
+        var configuration: ForeignMemory.Configuration?
+        /// Whether the group has a member that no agent reports as its broker.
+        var hasStranger = false
+        /// Since when ``report`` has been kept from an earlier look.
+        var keptSince: Instant?
+        /// Whether the report has to be made again, even if the next look shows the same.
+        var isStale = true
+        /// The largest lag of the replica since it was last complete.
+        var farthest: UInt64 = 0
+        var underWay: UnderWay?
+        var refusal: Refused?
+    }
+
+    /// A change that was begun and whose effect is not visible yet.
+    struct UnderWay: Codable {
+        var next: ForeignChange.Next
+        /// After this time the change counts as lost.
+        var until: Instant
+    }
+
+    /// Why a step was refused.
+    struct Refused: Equatable, Codable {
+        var step: ReplicaStep
+        var text: String
+    }
+
+    /// How long a group keeps its last report while a member's name is unknown. An agent's update about its broker
+    /// arrives within about a second.
+    static let namePatience: Nanoseconds = .seconds(5)
+    /// How long a group keeps its last report while its leader changes, which takes a moment.
+    static let electionPatience: Nanoseconds = .milliseconds(1_500)
+
+    let local: MemberID
+    /// How long to wait for the effect of a change before it may be tried again.
+    let changeTimeout: Nanoseconds
+    /// The last look that succeeded; nil before the first one.
+    private(set) var look: Look?
+    /// One for each group of ``look``.
+    var entries: [Entry] = []
+    private(set) var names = BrokerNames()
+    /// When the last look began, whether it succeeded or not.
+    private(set) var lookedAt: Instant?
+    /// Whether the last look succeeded, and has not expired.
+    var isAnswering = false
+    /// The highest epoch from which any step was carried out.
+    var epoch: UInt64
+    /// Whether ``memory`` may differ from what was last handed out for saving.
+    var isUnsaved = false
+    /// The partition whose step was considered last in this pass over all steps. A pass may take several looks, so that
+    /// a step that is refused again and again does not delay the others.
+    var cursor: PartitionID?
+    var isPassOver = true
+
+    /// What was saved by an earlier run, until the first look.
+    private var restored: ForeignMemory
+    /// The members whose agents could ask their brokers at the last look.
+    private var speaking: [MemberID] = []
+    private var hasReported = false
+
+    init(local: MemberID, memory: ForeignMemory, changeTimeout: Nanoseconds) {
+        self.local = local
+        self.changeTimeout = changeTimeout
+        restored = memory
+        epoch = memory.epoch
+    }
+
+    /// What has to survive a restart.
+    var memory: ForeignMemory {
+        var memory = restored
+        memory.epoch = epoch
+        guard look != nil else { return memory }
+        memory.configurations = entries.compactMap(\.configuration)
+        memory.identities = names.known
+        return memory
+    }
+
+    /// All replicas of the broker, in order, with the reasons why steps are refused. Nil while the broker does not
+    /// answer, or while too little is known to say whether these are all.
+    var reports: [ReplicaReport]? {
+        guard hasReported, isAnswering else { return nil }
+        return entries.compactMap { entry in
+            var report = entry.report
+            report?.refusal = entry.refusal?.text
+            return report
+        }
+    }
+
+    /// The groups with a member that no agent reports as its broker, in order.
+    var groupsWithStrangers: [Look.Group] {
+        zip(look?.groups ?? [], entries).lazy.filter(\.1.hasStranger).map(\.0)
+    }
+
+    /// The first member of a group that no agent reports as its broker.
+    func stranger(in group: Look.Group) -> String? {
+        group.members.first { names[$0.name] == nil }?.name ?? group.becomes?.first { names[$0] == nil }
+    }
+
+    /// What the last look says of a group; nil if it has failed, or does not tell.
+    func news(of partition: PartitionID) -> (leader: MemberID?, inSync: [MemberID])? {
+        guard isAnswering, let look, let group = look.place(of: partition).map({ look.groups[$0] }),
+            look.knowsMembers(of: group)
+        else { return nil }
+        return (group.leader.flatMap { names[$0] }, group.members.filter { $0.lag == 0 }.compactMap { names[$0.name] })
+    }
+
+    /// How many groups the last look shows on a member's broker that have a member without an agent, or that the cluster
+    /// does not know on that broker yet.
+    ///
+    /// - Complexity: O(groups)
+    func unjudged(on id: MemberID, isKnown: (PartitionID) -> Bool) -> Int {
+        guard isAnswering, let look, let name = names.name(of: id) else { return 0 }
+        let count = zip(look.groups, entries).count { group, entry in
+            group.member(name) != nil && (entry.hasStranger || !isKnown(group.partition))
+        }
+        return count + (id == local ? look.heading.hidden : 0)
+    }
+
+    // MARK: - Looks
+
+    /// A look has failed. Nothing that the broker said before counts any more.
+    mutating func fail(lookBeganAt: Instant) {
+        lookedAt = lookBeganAt
+        if !Mutant.outlivesFailedLooks.isActive { isAnswering = false }
+    }
+
+    /// Handles a look. Returns the member that has this broker's name already, if one does: then the look has failed.
+    ///
+    /// - Parameter clock: milliseconds since 1970. They number the configurations, so that the next leader has a higher
+    ///   number.
+    /// - Complexity: O(groups)
+    mutating func take(
+        _ look: Look, beganAt: Instant, clock: UInt64, in cluster: Surroundings, at now: Instant
+    ) -> Member? {
+        var members = cluster.members
+        for index in members.indices where members[index].member.id == local {
+            members[index].broker = look.heading.node
+        }
+        // A member that joined later never heard of a lost member, but the voters remember it.
+        let names = BrokerNames(
+            members, remembered: cluster.agentless + (self.look == nil ? restored.identities : self.names.known))
+        if let owner = names[look.heading.node], owner != local {
+            fail(lookBeganAt: beganAt)
+            return members.first { $0.member.id == owner }?.member
+        }
+        let speaking = members.map(\.member.id).filter { cluster.evidence.signs(of: $0).isSpeaking }
+        let isAllStale = names != self.names || speaking != self.speaking || look.heading != self.look?.heading
+        if names != self.names { isUnsaved = true }
+        entries = entries(for: look)
+        (self.look, self.names, self.speaking, lookedAt, isAnswering) = (look, names, speaking, beganAt, true)
+        restored = ForeignMemory()
+        if isPassOver { (cursor, isPassOver) = (nil, false) }
+
+        var isWaiting = false
+        for place in entries.indices {
+            let group = look.groups[place]
+            if let change = entries[place].underWay, change.until <= now || change.next.isDone(in: group) {
+                entries[place].underWay = nil
+            }
+            // Another broker may have led meanwhile. Then its configuration has the higher number.
+            let heard = group.leader == look.heading.node ? cluster.group(of: group.partition)?.0.index ?? 0 : 0
+            guard isAllStale || entries[place].isStale || heard > entries[place].configuration?.index ?? 0 else {
+                continue
+            }
+            read(place, of: look, heard: heard, clock: clock, at: now)
+            if entries[place].hasStranger, entries[place].isStale { isWaiting = true }
+        }
+        // The first report must be complete, because other members would treat missing replicas as lost.
+        if !isWaiting { hasReported = true }
+        return nil
+    }
+
+    /// The entries for the groups of a new look: those of the last look, marked if their groups have changed.
+    private mutating func entries(for look: Look) -> [Entry] {
+        let former = self.look?.groups ?? []
+        guard former != look.groups else { return entries }
+        var (place, saved) = (0, restored.configurations[...])
+        return look.groups.map { group in
+            while place < former.count, former[place].partition < group.partition { place += 1 }
+            while let first = saved.first, first.partition < group.partition { saved.removeFirst() }
+            guard place < former.count, former[place].partition == group.partition else {
+                return Entry(configuration: saved.first?.partition == group.partition ? saved.first : nil)
+            }
+            var entry = entries[place]
+            if former[place] != group { entry.isStale = true }
+            return entry
+        }
+    }
+
+    /// Makes the report on one group.
+    ///
+    /// - Parameter heard: the highest number of the group that the cluster knows.
+    private mutating func read(_ place: Int, of look: Look, heard: UInt64, clock: UInt64, at now: Instant) {
+        let (group, former) = (look.groups[place], entries[place])
+        var entry = former
+        defer {
+            entries[place] = entry
+            if entry.configuration != former.configuration { isUnsaved = true }
+        }
+        (entry.hasStranger, entry.isStale) = (stranger(in: group) != nil, false)
+        let own = group.member(look.heading.node)
+        // A leader that has left its group speaks for it until the agent of the next leader has looked, too.
+        let isChangingLeader =
+            own == nil ? former.configuration != nil : group.leader == nil && former.report?.group.leader != nil
+        if entry.hasStranger && own != nil || isChangingLeader && !Mutant.alarmsAtHandOvers.isActive {
+            let since = former.keptSince ?? now
+            entry.keptSince = since
+            entry.isStale = now - since < (entry.hasStranger ? Self.namePatience : Self.electionPatience)
+            if entry.isStale { return }
+            if entry.hasStranger { return (entry.report, entry.configuration) = (nil, nil) }
+        }
+        guard let own else {
+            entry = Entry(hasStranger: entry.hasStranger, isStale: false, underWay: former.underWay)
+            return
+        }
+        entry.keptSince = nil
+        entry.configuration =
+            group.leader == own.name
+            ? Self.configuration(of: group, after: former.configuration, heard: heard, clock: clock) : nil
+        // Only the lag tells how much of a copy is complete.
+        entry.farthest = own.lag == 0 ? 0 : max(entry.farthest, own.lag ?? 0)
+        entry.report = report(on: group, own, entry, of: look)
+    }
+
+    /// The numbered configuration of a group that this broker leads. Only the leader's agent numbers it; all others
+    /// report number 1.
+    private static func configuration(
+        of group: Look.Group, after former: ForeignMemory.Configuration?, heard: UInt64, clock: UInt64
+    ) -> ForeignMemory.Configuration {
+        let members = group.members.map(\.name)
+        if let former, former.members == members, former.index >= heard { return former }
+        // The clock of the former leader's agent may be ahead.
+        let known = max(former?.index ?? 0, heard)
+        return ForeignMemory.Configuration(
+            group.partition, index: max(clock, known < .max ? known + 1 : known), epoch: former?.epoch ?? 0,
+            members: members)
+    }
+
+    private func report(on group: Look.Group, _ own: Look.Member, _ entry: Entry, of look: Look) -> ReplicaReport {
+        let voters = group.members.compactMap { names[$0.name] }
+        let leader = group.leader.flatMap { group.member($0) }.flatMap { names[$0.name] }
+        let copied = own.lag.map { lag in
+            lag == 0
+                ? group.bytes
+                : entry.farthest.dividingFullWidth(group.bytes.multipliedFullWidth(by: entry.farthest - lag)).quotient
+        }
+        var report = ReplicaReport(
+            partition: group.partition,
+            group: GroupConfiguration(
+                index: entry.configuration?.index ?? 1, epoch: entry.configuration?.epoch ?? 0, voters: voters,
+                leader: leader), bytes: copied ?? 0, totalBytes: group.bytes, isCaughtUp: own.lag == 0)
+        report.wantedReplicas = group.wants
+        report.voting = group.voting
+        report.preferredLeader = group.prefers.flatMap { names[$0] }
+        report.upcomingVoters = group.becomes?.compactMap { names[$0] } ?? []
+        var peers = ReplicaReport.Peers()
+        for (other, id) in zip(group.members, voters) where id != local {
+            switch other.lag {
+            case 0: report.inSync.append(id)
+            // Earlier adapters may mean that they do not know how far a member is.
+            case nil: if look.heading.relays { peers.unreached.append(id) } else { peers.omitted.append(id) }
+            default: peers.behind.append(id)
+            }
+        }
+        // One report of good news is enough, because each costs gossip.
+        if let leader, leader == local || look.heading.relays && !(speaking.contains(leader) && peers.unreached.isEmpty)
+        {
+            report.peers = peers
+        }
+        return report
+    }
+}

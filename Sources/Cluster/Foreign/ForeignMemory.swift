@@ -1,0 +1,31 @@
+package import Placement
+
+/// What an agent saves for a broker that stores nothing for Muster.
+package struct ForeignMemory: Hashable, Codable, Sendable {
+    /// A configuration of a group that the broker beside this agent leads.
+    package struct Configuration: Hashable, Codable, Sendable {
+        package var partition: PartitionID
+        /// The configuration's number. It rises with every configuration of the group.
+        package var index: UInt64
+        /// The highest epoch from which a step for this group was carried out.
+        package var epoch: UInt64
+        /// The members, by the broker's own names.
+        package var members: [String]
+
+        package init(_ partition: PartitionID, index: UInt64, epoch: UInt64, members: [String]) {
+            self.partition = partition
+            self.index = index
+            self.epoch = epoch
+            self.members = members
+        }
+    }
+
+    /// The highest epoch from which any step was carried out. Steps of lower epochs are refused.
+    package var epoch: UInt64 = 0
+    /// In the order of their partitions.
+    package var configurations: [Configuration] = []
+    /// The members, in the order of the names of their brokers.
+    package var identities: [BrokerIdentity] = []
+
+    package init() {}
+}

@@ -1,0 +1,87 @@
+package import Placement
+
+/// The state of a broker that does not know Muster, in the broker's own names.
+package struct Look: Hashable, Codable, Sendable {
+    /// One replication group.
+    package struct Group: Hashable, Codable, Sendable {
+        /// Muster's name for it.
+        package var partition: PartitionID
+        /// The broker's name for it, which a change repeats.
+        package var key: [String] = []
+        /// Whether the key names only the topic, so that a change also needs the partition's number.
+        package var isNumbered = false
+        /// How many replicas it should have.
+        package var wants: Int
+        /// The leader; nil if there is none.
+        package var leader: String?
+        /// The size of one replica in bytes.
+        package var bytes: UInt64 = 0
+        /// The member that the broker makes the leader again by itself.
+        package var prefers: String?
+        /// The members after the change that the broker is making now; nil if it changes nothing.
+        package var becomes: [String]?
+        package var voting = ReplicaReport.Voting.atOnce
+        /// The members, sorted by name.
+        package var members: [Member]
+
+        package init(_ partition: PartitionID, wants: Int, leader: String?, members: [Member]) {
+            self.partition = partition
+            self.wants = wants
+            self.leader = leader
+            self.members = members
+        }
+
+        func member(_ name: String) -> Member? { members.first { $0.name == name } }
+
+        /// Whether a member holds everything, as far as this look tells.
+        func isInSync(_ name: String) -> Bool { member(name)?.lag == 0 }
+    }
+
+    /// One member of a group.
+    package struct Member: Hashable, Codable, Sendable {
+        package var name: String
+        /// How far it is behind; nil: the broker does not reach it, or does not know.
+        package var lag: UInt64?
+
+        package init(name: String, lag: UInt64?) {
+            self.name = name
+            self.lag = lag
+        }
+    }
+
+    /// What a look says about the broker as a whole.
+    package struct Heading: Hashable, Codable, Sendable {
+        /// The broker's own name.
+        package var node: String
+        /// Whether the broker leads nothing and takes no replicas now.
+        package var isDrained = false
+        /// How many replicas the broker holds that the look does not show.
+        package var hidden = 0
+        /// How many changes the adapter takes at once.
+        package var batch = 1
+        /// Whether the adapter can stop a change that the broker is making.
+        package var cancels = false
+        /// Whether each group is shown as its leader sees it, even if this broker does not lead it.
+        package var relays = false
+
+        package init(node: String) { self.node = node }
+    }
+
+    package var heading: Heading
+    /// In the order of their partitions, one for each.
+    package var groups: [Group]
+
+    package init(_ heading: Heading, groups: [Group]) {
+        self.heading = heading
+        self.groups = groups
+    }
+
+    /// The place of a partition's group. O(log *n*).
+    func place(of partition: PartitionID) -> Int? {
+        let place = groups.partitioningIndex { $0.partition >= partition }
+        return place < groups.count && groups[place].partition == partition ? place : nil
+    }
+
+    /// Whether the look tells how the other members of a group are.
+    func knowsMembers(of group: Group) -> Bool { heading.relays || group.leader == heading.node }
+}

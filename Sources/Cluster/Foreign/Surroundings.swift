@@ -1,0 +1,21 @@
+import Placement
+import SWIM
+
+extension ForeignBroker {
+    /// What the node knows of its cluster, as far as the ledger needs it.
+    struct Surroundings {
+        var members: [BrokerNames.Candidate]
+        /// The brokers of missing members, as the voters remember them.
+        var agentless: [BrokerIdentity] = []
+        var evidence: MemberSigns
+        var table: ReplicaTable
+        /// How many nodes may hold replicas.
+        var nodeCount: Int
+
+        /// A partition's group as the cluster knows it.
+        func group(of partition: PartitionID) -> (GroupConfiguration, ReplicaTable.Row)? {
+            guard let row = table.row(of: partition) else { return nil }
+            return row.group { evidence.signs(of: $0).isPresent }.map { ($0, row) }
+        }
+    }
+}

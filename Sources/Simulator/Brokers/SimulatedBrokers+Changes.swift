@@ -1,0 +1,155 @@
+import Cluster
+import Placement
+import SWIM
+
+/// What foreign brokers and their adapters do with a change. They know no epoch and no index, and they check only what
+/// the real ones check.
+extension SimulatedBrokers {
+    private struct Declined: Error {
+        var refusal: StepRefusal
+        var text: String
+
+        init(_ refusal: StepRefusal, _ text: String) { (self.refusal, self.text) = (refusal, text) }
+    }
+
+    /// How long a NATS stream has no leader while the lead changes, in nanoseconds.
+    private static let stepDownTime: UInt64 = 400_000_000
+
+    /// The adapter beside a node's broker begins a change.
+    ///
+    /// - Parameter step: the step behind it. Only the checks of the run read it.
+    mutating func begin(
+        _ change: ForeignChange, for step: ReplicaStep, at node: Int, time: UInt64, _ reach: Reach
+    ) -> ChangeAnswer {
+        // An adapter that gets no answer cannot tell whether the change has begun.
+        guard reach(node, node), processes[node].lie == nil, !processes[node].faults.contains(.adapterFails) else {
+            return .begun
+        }
+        copy(to: time, reach)
+        do throws(Declined) {
+            guard let index = group(of: change.group.partition), groups[index].exists else {
+                throw Declined(.configuration, "there is no such group")
+            }
+            guard let leader = self.node(leading: index), reach(node, leader),
+                reachesQuorum(of: groups[index].configuration.voters, from: leader, reach)
+            else { throw Declined(.unreachable, "no leader answers") }
+            let before = groups[index].configuration.index
+            basis = (change.group, step)
+            defer { basis = nil }
+            switch model.kind {
+            case .kafka: try beginLikeKafka(change, index, leader: leader, at: time, reach)
+            case .rabbitmq: try beginLikeRabbitMQ(change, index, leader: leader, at: time, reach)
+            case .nats: try beginLikeNATS(change, index, leader: leader, at: time, reach)
+            }
+            if groups[index].configuration.index != before { noteCommit(of: step, index, leader: leader) }
+            return .begun
+        } catch {
+            note(error.refusal)
+            return .refused(Reason(rule: "broker-refused", text: error.text))
+        }
+    }
+
+    // MARK: - The three kinds
+
+    /// Gets the whole list of replicas, copies and drops by itself, and prefers the first one as leader. It takes a
+    /// broker whose death it has not noticed yet, and then waits for ever.
+    private mutating func beginLikeKafka(
+        _ change: ForeignChange, _ index: Int, leader: Int, at time: UInt64, _ reach: Reach
+    ) throws(Declined) {
+        guard change.next != .cancel else { return cancelChange(of: index, reach) }
+        let (group, list) = (groups[index], members(named: change.replicas))
+        guard list.sorted() != group.upcoming.sorted() else { return }
+        guard
+            nodes(of: group.upcoming).contains(where: { !hears(leader, $0, at: time, reach) }) || group.upcoming.isEmpty
+        else { throw Declined(.configuration, "it is being reassigned already") }
+        try compare(change, index)
+        guard list.count == group.replicationFactor else {
+            throw Declined(.senseless, "it would have \(list.count) replicas")
+        }
+        for joiner in nodes(of: list.filter { !group.configuration.voters.contains($0) }) {
+            try admit(joiner, isReached: hears(leader, joiner, at: time, reach))
+        }
+        beginChange(of: index, to: list, isMusters: true, reach)
+        groups[index].preferred = list.first
+        finishChange(of: index, reach)
+        if let first = nodes(of: list).first, mayTakeLead(first, of: index, reach) { lead(index, by: first, reach) }
+    }
+
+    /// Adds and drops single members, which vote at once. Its adapter asks the target before it begins.
+    private mutating func beginLikeRabbitMQ(
+        _ change: ForeignChange, _ index: Int, leader: Int, at time: UInt64, _ reach: Reach
+    ) throws(Declined) {
+        try compare(change, index)
+        var next = groups[index].configuration
+        next.index += 1
+        switch change.next {
+        case .add(let name):
+            guard let joiner = names.firstIndex(of: name) else { return }
+            try admit(joiner, isReached: reach(leader, joiner))
+            next.voters.append(ids[joiner])
+        case .drop(let name):
+            guard name != names[leader] else { throw Declined(.configuration, "it leads") }
+            next.voters.removeAll(where: members(named: [name]).contains)
+        case .lead(let name):
+            guard let heir = names.firstIndex(of: name) else { return }
+            try admit(heir, isReached: reach(leader, heir), asLeader: true)
+            // If two nodes do not reach each other, neither keeps the lead.
+            guard nodes(of: next.voters).allSatisfy({ reach(heir, $0) || !reach(leader, $0) }) else {
+                throw Declined(.unreachable, "a member does not answer \(name)")
+            }
+            if mayTakeLead(heir, of: index, reach) { lead(index, by: heir, reach) }
+            return
+        case .cancel: throw Declined(.senseless, "there is no change to cancel")
+        }
+        commit(next, index, by: nil, at: leader, reach)
+    }
+
+    /// Replaces one member by another in one change, and compares nothing. A leader steps down whether or not the
+    /// wanted one can take over.
+    private mutating func beginLikeNATS(
+        _ change: ForeignChange, _ index: Int, leader: Int, at time: UInt64, _ reach: Reach
+    ) throws(Declined) {
+        let voters = groups[index].configuration.voters
+        if case .lead(let name) = change.next {
+            guard let wanted = names.firstIndex(of: name), wanted != leader else { return }
+            let heir = ([wanted] + nodes(of: voters)).first { mayTakeLead($0, of: index, reach) }
+            groups[index].electedAt = time + Self.stepDownTime
+            if let heir { lead(index, by: heir, reach) }
+            return
+        }
+        let now = change.group.members.map(\.name)
+        guard change.next != .cancel, change.group.becomes?.allSatisfy(change.replicas.contains) ?? true else {
+            return cancelChange(of: index, reach)
+        }
+        // The end of a move comes by itself.
+        guard let going = change.replaces ?? now.first(where: { !change.replicas.contains($0) }) else {
+            throw Declined(.senseless, "a stream has as many replicas as it was created with")
+        }
+        guard let joiner = change.replicas.first(where: { !now.contains($0) }).flatMap(names.firstIndex) else { return }
+        let leaving = members(named: [going])
+        guard groups[index].upcoming.isEmpty, voters.contains(leaving[0]), !voters.contains(ids[joiner]) else {
+            throw Declined(.configuration, "the stream is being moved, or has other servers")
+        }
+        try admit(joiner, isReached: hears(leader, joiner, at: time, reach))
+        beginChange(of: index, to: voters.filter { !leaving.contains($0) } + [ids[joiner]], isMusters: true, reach)
+    }
+
+    // MARK: - Their checks
+
+    private func members(named wanted: [String]) -> [MemberID] {
+        wanted.compactMap { names.firstIndex(of: $0).map { ids[$0] } }
+    }
+
+    private func compare(_ change: ForeignChange, _ index: Int) throws(Declined) {
+        guard members(named: change.group.members.map(\.name)).sorted() == groups[index].configuration.voters.sorted()
+        else { throw Declined(.configuration, "its members are others now") }
+    }
+
+    private func admit(_ node: Int, isReached: Bool, asLeader: Bool = false) throws(Declined) {
+        guard isReached else { throw Declined(.unreachable, "\(names[node]) does not answer") }
+        if let refusal = drainRefusal(of: node) { throw Declined(refusal, "\(names[node]) is drained") }
+        guard asLeader || !processes[node].faults.contains(.refused) else {
+            throw Declined(.unreachable, "\(names[node]) lacks a tag")
+        }
+    }
+}

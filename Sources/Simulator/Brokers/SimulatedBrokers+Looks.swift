@@ -1,0 +1,69 @@
+import Cluster
+import Placement
+import SWIM
+
+/// What foreign brokers say of themselves. They notice a death only after a while, and tell no more than real ones.
+extension SimulatedBrokers {
+    /// Notes which brokers reach each other. Call before anything changes that.
+    mutating func noteContacts(at time: UInt64, _ reach: Reach) {
+        if heardAt.isEmpty { heardAt = [UInt64?](repeating: nil, count: ids.count * ids.count) }
+        for node in ids.indices {
+            for other in ids.indices where reach(node, other) { heardAt[node * ids.count + other] = time }
+        }
+    }
+
+    /// Whether a broker believes that it reaches another one: it does, or has not noticed yet that it does not.
+    func hears(_ node: Int, _ other: Int, at time: UInt64, _ reach: Reach) -> Bool {
+        guard !reach(node, other) else { return true }
+        return !heardAt.isEmpty && heardAt[node * ids.count + other].map { time - $0 < model.notice } ?? false
+    }
+
+    /// A group as its leader sees it, and as far as the broker of `node` hears that leader.
+    func account(of index: Int, from node: Int?, at time: UInt64, _ reach: Reach) -> Look.Group {
+        let group = groups[index]
+        let voters = nodes(of: group.configuration.voters).sorted { names[$0] < names[$1] }
+        let leader = self.node(leading: index).flatMap { leader -> Int? in
+            let heard = voters.count { hears(leader, $0, at: time, reach) }
+            let isLeading = time >= group.electedAt && heard >= model.voting.quorum(of: voters.count)
+            return isLeading && hears(node ?? leader, leader, at: time, reach) ? leader : nil
+        }
+        let members = voters.map { voter in
+            let replica = group.replica(at: voter)
+            let isHeard = leader.map { hears($0, voter, at: time, reach) && replica?.isStopped != true } ?? false
+            return Look.Member(
+                name: names[voter], lag: isHeard ? group.size - min(group.size, replica?.bytes ?? 0) : nil)
+        }
+        var account = Look.Group(
+            group.partition, wants: group.replicationFactor, leader: leader.map { names[$0] }, members: members)
+        (account.bytes, account.voting) = (group.size, model.voting)
+        account.prefers = group.preferred.flatMap { indices[$0] }.map { names[$0] }
+        if !group.upcoming.isEmpty { account.becomes = nodes(of: group.upcoming).map { names[$0] } }
+        return account
+    }
+
+    /// What the adapter beside a running broker reads now; nil if that fails.
+    func look(from node: Int, at time: UInt64, _ reach: Reach) -> Look? {
+        guard !processes[node].faults.contains(.adapterFails) else { return nil }
+        var heading = Look.Heading(node: names[node])
+        heading.isDrained = processes[node].drainedSince != nil
+        heading.batch = model.kind == .kafka ? 1_000 : 1
+        heading.cancels = model.cancels && model.kind != .rabbitmq
+        heading.relays = true
+        heading.hidden = groups.count { $0.isHidden && $0.replica(at: node) != nil }
+        let shown = order.filter { groups[$0].exists && !groups[$0].isHidden && processes[node].lie != .empty }
+        return Look(heading, groups: shown.map { account(of: $0, from: node, at: time, reach) })
+    }
+
+    /// Begins or ends a fault of a node's broker.
+    mutating func set(_ fault: BrokerFault, _ isOn: Bool, at node: Int) {
+        processes[node].faults.removeAll { $0 == fault }
+        if isOn { processes[node].faults.append(fault) }
+        guard fault == .replicaStops else { return }
+        var isStopping = isOn
+        for index in groups.indices {
+            guard let place = groups[index].replicas.firstIndex(where: { $0.node == node }) else { continue }
+            groups[index].replicas[place].isStopped = isStopping && self.node(leading: index) != node
+            if groups[index].replicas[place].isStopped { isStopping = false }
+        }
+    }
+}

@@ -1,0 +1,171 @@
+import BasicContainers
+import Cluster
+import Placement
+import SWIM
+
+/// Holds what an operator is told against the truth: `health`, `ok-to-stop`, and the causes that `status` names.
+extension Engine {
+    /// How long an update may take to reach all members, in nanoseconds: on a good network, and while packets are lost
+    /// or hosts pause. Then a member may hear nothing until it suspects another one.
+    private static let spreadTime: (usual: UInt64, hindered: UInt64) = (1_500_000_000, 10_000_000_000)
+    /// How long after the last fault everything must be whole, moving, or explained, in nanoseconds.
+    private static let endingTime: UInt64 = 180_000_000_000
+
+    /// How long ago the brokers must have said something for every agent to know it: two looks, and the way.
+    var newsTime: UInt64 {
+        let looks = 2 * (scenario.brokers.reportInterval + Engine.adapterTime)
+        let isHindered = promises.hinderedAt.map { now - $0 < looks + Engine.spreadTime.hindered } ?? false
+        return looks + (isHindered ? Engine.spreadTime.hindered : Engine.spreadTime.usual)
+    }
+
+    /// The checks of each second.
+    mutating func watchPromises() {
+        guard !brokers.groups.isEmpty else { return }
+        if !network.isQuiet || hosts.contains(where: { $0.isHindered(at: now) }) { promises.hinderedAt = now }
+        if scenario.brokers.areForeign { noteUnreached() }
+        watchGreen()
+        watchEnding()
+    }
+
+    /// Whether a node says that the cluster is healthy.
+    func isGreen(at node: Int) -> Bool { ClusterHealth(nodes[node].view(at: hosts[node].clock(at: now))).isGreen }
+
+    // MARK: - Green is true
+
+    private mutating func watchGreen() {
+        let (reach, count) = (brokerReach, brokers.groups.count)
+        var oldest: (since: UInt64, place: Int)?
+        for place in promises.complaints.indices {
+            let index = place < count ? brokers.groups[place].configuration.index : 0
+            let isComplaining = place < count ? isShort(place, reach) : isUnanswered(place - count)
+            let former = promises.complaints[place].flatMap { $0.index == index ? $0 : nil }
+            promises.complaints[place] = isComplaining ? former ?? .init(since: now, index: index) : nil
+            if let since = promises.complaints[place]?.since, since < oldest?.since ?? .max { oldest = (since, place) }
+        }
+        // One node each second, in turn. A node that is alone or has just started says that it is not ready.
+        let node = Int(now / 1_000_000_000) % hosts.count
+        guard let (since, place) = oldest, hosts[node].isUp, hosts[node].pausedUntil <= now,
+            now - max(since, hosts[node].startedAt) > newsTime, nodes[node].membership.presentCount > 1,
+            isGreen(at: node)
+        else { return }
+        let complaint =
+            place < count
+            ? "\(brokers.groups[place].partition) has not been whole"
+            : "the broker of \(hosts[place - count].name) has not answered"
+        observer.violate(
+            .greenIsTrue, "\(hosts[node].name) says healthy, but \(complaint) since \(Quantity.seconds(since))", at: now
+        )
+    }
+
+    /// Whether a broker refuses the connections of its adapter.
+    private func isUnanswered(_ node: Int) -> Bool {
+        scenario.brokers.areForeign && hosts[node].isUp && hosts[node].pausedUntil <= now && !hosts[node].isBrokerUp
+    }
+
+    /// Whether the brokers say that a group lacks its leader or a replica in sync.
+    private func isShort(_ index: Int, _ reach: SimulatedBrokers.Reach) -> Bool {
+        let group = brokers.groups[index]
+        let voters = brokers.nodes(of: group.configuration.voters)
+        guard group.exists, voters.allSatisfy({ brokers.processes[$0].lie == nil }) else { return false }
+        let wanted = min(group.replicationFactor, voters.count)
+        guard scenario.brokers.areForeign else {
+            // A leader that names no follower cannot be told from one that does not know.
+            guard let leader = brokers.node(leading: index), reach(leader, leader) else { return false }
+            return (1..<max(1, wanted - 1)).contains(
+                voters.count { $0 != leader && reach(leader, $0) && group.isCaughtUp($0) })
+        }
+        if group.isHidden { return voters.contains { hosts[$0].isUp } }
+        guard !voters.allSatisfy({ reach(voters[0], $0) && group.isServing($0) }) else { return false }
+        return brokers.account(of: index, from: nil, at: now, reach).members.count { $0.lag == 0 } < wanted
+    }
+
+    /// Records which brokers a leader does not reach. Their replicas may be placed elsewhere after `recover_after`.
+    private mutating func noteUnreached() {
+        let reach = brokerReach
+        var isUnreached = [Bool](repeating: false, count: hosts.count)
+        for (index, group) in brokers.groups.enumerated() {
+            guard let leader = brokers.node(leading: index) else { continue }
+            for voter in brokers.nodes(of: group.configuration.voters)
+            where !reach(leader, voter) || group.replica(at: voter)?.isStopped == true {
+                isUnreached[voter] = true
+            }
+        }
+        placement.note(unreached: isUnreached, at: now)
+    }
+
+    // MARK: - "Can stop" is true
+
+    /// Asks a node whether the others can stop, as if the question had come just before its look began.
+    mutating func watchStopAnswers(after look: Look, askedAt: UInt64, at node: Int) {
+        guard observer.isEnabled else { return }
+        // Only a node that leads nothing can get a yes.
+        for other in hosts.indices
+        where hosts[other].isUp && !look.groups.contains(where: { $0.leader == hosts[other].name }) {
+            guard let objection = stopObjection(to: other, by: look, askedThrough: node), loss(without: other) != nil
+            else { continue }
+            let answer = nodes[node].stopAnswer(
+                for: hosts[other].id, askedAt: hosts[node].clock(at: askedAt), at: hosts[node].clock(at: now))
+            guard answer.isYes else { continue }
+            observer.violate(
+                .stopsUnnoticed, "\(hosts[node].name) says that \(hosts[other].name) can stop, but \(objection)",
+                at: now)
+        }
+    }
+
+    /// Why a node cannot stop, by what a look shows and by the hosts that the asked agent knows to be dead.
+    func stopObjection(to node: Int, by look: Look, askedThrough asked: Int) -> String? {
+        let name = hosts[node].name
+        guard look.heading.hidden == 0 || node != asked else { return "it has hidden groups" }
+        let dead = hosts.indices.filter { other in
+            !hosts[other].isBrokerUp && hosts[other].startsBroker
+                && nodes[asked].membership.standing(of: hosts[other].id)?.state == .dead
+        }.map { hosts[$0].name }
+        for group in look.groups where group.members.contains(where: { $0.name == name }) {
+            // A replica that its leader does not reach contributes nothing.
+            if group.leader != nil, group.members.contains(where: { $0.name == name && $0.lag == nil }) { continue }
+            let needed = group.voting.neededBeside(oneOf: min(group.members.count, group.wants))
+            guard (1..<min(group.members.count, group.wants)).contains(needed) else { continue }
+            let staying = group.members.count { $0.name != name && $0.lag == 0 && !dead.contains($0.name) }
+            if group.leader == name || staying < needed {
+                return "\(group.partition) needs it: \(staying) others are in sync"
+            }
+        }
+        return nil
+    }
+
+    // MARK: - It ends
+
+    private mutating func watchEnding() {
+        let changes = brokers.changes + brokers.leaderChanges
+        if (changes, brokers.copiedBytes) != (promises.progress.changes, promises.progress.bytes) {
+            promises.progress = (now, changes, brokers.copiedBytes)
+        }
+        let isFaulty = brokers.processes.contains { $0.lie != nil || $0.slowness > 1_000 }
+        let since = max(placement.disturbedAt, promises.progress.at, promises.hinderedAt ?? 0)
+        guard now - since > Engine.endingTime, !isFaulty, let node = actingCoordinator,
+            let open = brokers.groups.first(where: { group in
+                !group.upcoming.isEmpty || !brokers.isReplicated(group) { hosts[$0].isBrokerUp }
+            })
+        else { return }
+        promises.progress.at = now
+        let view = nodes[node].view(at: hosts[node].clock(at: now))
+        let health = ClusterHealth(view)
+        let isNamed =
+            !view.coordination.holds.isEmpty || !health.faults.isEmpty || health.partitions.excessive > 0
+            || view.plan.map { !$0.refused.isEmpty || $0.moves.contains { !$0.state.isOver && $0.wait != nil } }
+                ?? false
+        guard !isNamed else { return }
+        observer.violate(
+            .itEnds,
+            "\(open.partition) is not whole, nothing has moved since \(Quantity.seconds(since)), and "
+                + "\(hosts[node].name) names no cause", at: now)
+    }
+}
+
+extension SimulatedHost {
+    /// Whether the host delays or loses what it is sent.
+    fileprivate func isHindered(at now: UInt64) -> Bool {
+        max(pausedUntil, heldUntil) + 1_000_000_000 > now && max(pausedUntil, heldUntil) > 0 || slowness > 1_000
+            || isDeaf
+    }
+}

@@ -1,0 +1,22 @@
+/// What the checks of the promises to operators remember from one second to the next.
+struct PromiseWatch {
+    /// Something that the brokers have said for a while, and that rules out "healthy".
+    struct Complaint {
+        var since: UInt64
+        /// The group's index then. After a change the group may have been whole for a moment.
+        var index: UInt64
+    }
+
+    /// By group, and then by node for brokers that do not answer their agents.
+    var complaints: [Complaint?]
+    /// When the network or a host last kept updates from spreading.
+    var hinderedAt: UInt64?
+    /// When a group last changed or copied, and the counters then.
+    var progress: (at: UInt64, changes: UInt64, bytes: UInt64) = (0, 0, 0)
+    /// Whether a voter has lost its state directory, and with it what it remembered.
+    var hasVoterForgotten = false
+
+    init(groups: Int, nodes: Int) {
+        complaints = [Complaint?](repeating: nil, count: groups == 0 ? 0 : groups + nodes)
+    }
+}

@@ -1,0 +1,113 @@
+import BasicContainers
+import Cluster
+import SWIM
+
+/// Agents beside foreign brokers. Like the real driver, this only carries looks to the node and changes to the broker.
+extension Engine {
+    /// The defaults of real agents, in nanoseconds: how long a look and a change may take, and how long after a change
+    /// the broker is looked at again.
+    private static let lookTimeout: UInt64 = 10_000_000_000
+    private static let changeTimeout: UInt64 = 30_000_000_000
+    private static let lookPause: UInt64 = 200_000_000
+    /// The longest time that a look or a change takes if the broker answers, in nanoseconds.
+    static let adapterTime: UInt64 = 150_000_000
+
+    /// Starts the driver of an agent that has just started.
+    mutating func startAdapter(_ node: Int, keepsState: Bool) {
+        let former = adapters[node]
+        adapters[node] = SimulatedAdapter(lookAt: now, number: former.number)
+        if keepsState { (adapters[node].memory, adapters[node].epoch) = (former.memory, former.epoch) }
+        tell(.attach(adapters[node].memory, changeTimeout: Engine.changeTimeout), node)
+        scheduleAdapter(node)
+    }
+
+    /// Makes an agent look at its broker soon, or after the look that is under way.
+    mutating func wantLook(_ node: Int, after pause: UInt64 = 0) {
+        guard now + pause < adapters[node].lookAt else { return }
+        adapters[node].lookAt = now + pause
+        scheduleAdapter(node)
+    }
+
+    private mutating func scheduleAdapter(_ node: Int) {
+        adapters[node].number &+= 1
+        let time = max(now, hosts[node].pausedUntil, adapters[node].deadline)
+        queue.push(at: time, .adapter, node: node, payload: adapters[node].number)
+    }
+
+    /// Does what is due in a node's driver.
+    mutating func tickAdapter(_ node: Int, number: UInt32) {
+        guard number == adapters[node].number, hosts[node].isUp else { return }
+        defer { scheduleAdapter(node) }
+        guard hosts[node].pausedUntil <= now else { return }
+        if let changing = adapters[node].changing, changing.at <= now { return begin(changing.turns, at: node) }
+        if let looking = adapters[node].looking {
+            guard looking.endsAt <= now else { return }
+            adapters[node].looking = nil
+            // A look that a pause of the whole host has interrupted has timed out.
+            if hosts[node].pausedUntil > looking.beganAt { adapters[node].lookAt = now } else { end(looking, at: node) }
+        } else if adapters[node].lookAt <= now {
+            beginLook(at: node)
+        }
+    }
+
+    private func adapterDelay(of node: Int) -> UInt64 {
+        let word = RandomStream.word(key: RandomStream.key(seed: seed, .timer, UInt64(node), .max), at: now)
+        return 1 + word % Engine.adapterTime
+    }
+
+    private mutating func beginLook(at node: Int) {
+        settleBrokers()
+        let isHung = hosts[node].isBrokerUp && brokers.processes[node].faults.contains(.hung)
+        adapters[node].looking = SimulatedAdapter.Looking(
+            look: hosts[node].isBrokerUp && !isHung ? brokers.look(from: node, at: now, brokerReach) : nil,
+            beganAt: now,
+            endsAt: now + (isHung ? Engine.lookTimeout : adapterDelay(of: node)))
+        adapters[node].lookAt = now + scenario.brokers.reportInterval
+    }
+
+    private mutating func end(_ looking: SimulatedAdapter.Looking, at node: Int) {
+        let clock = UInt64(max(1, (1_700_000_000 + hosts[node].wallOffset) * 1_000 + Int(now / 1_000_000)))
+        tell(.look(looking.look, beganAt: hosts[node].clock(at: looking.beganAt), clock: clock), node)
+        if let look = looking.look { watchStopAnswers(after: look, askedAt: looking.beganAt, at: node) }
+        if let question = adapters[node].question, question.askedAt <= looking.beganAt {
+            adapters[node].question = nil
+            answerStop(node, of: question.fault, askedAt: question.askedAt, objection: question.objection)
+        }
+        if looking.look != nil, hosts[node].isUp { takeTurns(at: node) }
+    }
+
+    /// Asks the node for changes, unless the adapter is busy.
+    private mutating func takeTurns(at node: Int) {
+        guard adapters[node].changing == nil else { return }
+        let turns = tell(.ready, node).turns.filter { if case .change = $0.outcome { true } else { false } }
+        guard !turns.isEmpty else { return }
+        for turn in turns { watch(turn, at: node) }
+        adapters[node].changing = (turns, now + adapterDelay(of: node))
+    }
+
+    private mutating func begin(_ turns: [Turn], at node: Int) {
+        // A line of the timeline that waits for one of these steps comes first.
+        if !waiting.isEmpty, turns.contains(where: { trigger(before: $0.step, at: node) }) { return }
+        adapters[node].changing = nil
+        noteOpenNodes()
+        var answers: [ChangeAnswer] = []
+        for turn in turns {
+            guard case .change(let change) = turn.outcome else { continue }
+            trace.absorb(now)
+            turn.step.absorb(into: &trace)
+            answers.append(brokers.begin(change, for: turn.step, at: node, time: now, brokerReach))
+        }
+        afterBrokers()
+        tell(.answers(turns.map(\.step), answers), node)
+        if answers.contains(.begun) { wantLook(node, after: Engine.lookPause) }
+        takeTurns(at: node)
+    }
+
+    @discardableResult
+    private mutating func tell(_ input: ForeignInput, _ node: Int) -> ForeignOutput {
+        let output = nodes[node].take(input, at: hosts[node].clock(at: now), into: &effects)
+        if let memory = output.memory { adapters[node].memory = memory }
+        drain(node)
+        return output
+    }
+}

@@ -1,0 +1,28 @@
+import Cluster
+import SWIM
+
+/// The adapter driver of one agent: its look and its changes under way, and what it has saved.
+struct SimulatedAdapter {
+    /// A look that has begun. It shows the broker as it was then.
+    struct Looking {
+        var look: Look?
+        var beganAt: UInt64
+        var endsAt: UInt64
+    }
+
+    /// When the next look begins.
+    var lookAt: UInt64 = 0
+    var looking: Looking?
+    /// The changes that the adapter has been given, and when the broker gets them.
+    var changing: (turns: [Turn], at: UInt64)?
+    /// A question whether the node can stop that waits for a look, and the brokers' own objection at that time.
+    var question: (fault: Int, askedAt: UInt64, objection: String?)?
+    var memory = ForeignMemory()
+    /// The highest epoch from which a change was begun.
+    var epoch: UInt64 = 0
+    /// The number of the valid event.
+    var number: UInt32 = 0
+
+    /// When something is due next.
+    var deadline: UInt64 { min(looking?.endsAt ?? lookAt, changing?.at ?? .max) }
+}

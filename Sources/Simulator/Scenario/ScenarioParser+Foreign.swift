@@ -1,0 +1,41 @@
+import Cluster
+
+/// The keys of `brokers` that describe foreign brokers and their adapters.
+extension ScenarioParser {
+    static let foreignKeys = ["like", "cancels", "agentless", "hidden"]
+
+    /// Reads `like`, which also sets the times of that broker and of its adapter.
+    mutating func readLikeness(_ reader: MappingReader) throws(ScenarioError) {
+        let kinds = Scenario.BrokerModel.Kind.allCases.map(\.rawValue).joined(separator: ", ")
+        guard let kind = try reader.value("like", "one of \(kinds)", Scenario.BrokerModel.Kind.init(rawValue:)) else {
+            return
+        }
+        if let votes = reader["votes"] {
+            throw error(at: votes, "like already says how the groups vote: leave votes out")
+        }
+        (scenario.brokers.likeness, scenario.brokers.areForeign) = (kind, true)
+        guard kind == .kafka else { return }
+        scenario.brokers.voting = .none
+        (scenario.brokers.reportInterval, scenario.brokers.election) = (5_000_000_000, 9_000_000_000)
+    }
+
+    /// Reads what the adapters cannot do, and which brokers have none.
+    mutating func readAdapters(_ reader: MappingReader) throws(ScenarioError) {
+        for key in Self.foreignKeys where !scenario.brokers.areForeign {
+            if let node = reader[key] {
+                throw error(at: node, "\(key) needs 'foreign: true': it describes foreign brokers")
+            }
+        }
+        scenario.brokers.cancels = try reader.flag("cancels") ?? true
+        for node in try entries(reader["hidden"], name: "hidden") {
+            scenario.brokers.hiddenTopics.append(try topic(node))
+        }
+        guard let node = reader["agentless"] else { return }
+        scenario.brokers.agentless = try selector(node, name: "agentless", allowing: .fixed).fixedNodes ?? []
+        for index in scenario.brokers.agentless { scenario.nodes[index].isInitial = false }
+        scenario.joinThrough.removeAll(where: scenario.brokers.agentless.contains)
+        guard !scenario.joinThrough.isEmpty else {
+            throw error(at: node, "one of the nodes through which the others join needs an agent")
+        }
+    }
+}
