@@ -65,7 +65,7 @@ struct GroupRules {
         }
         // A group of one has no other way to grow, and some brokers have no other way to replace a member.
         let isForced = areForeign && removed.isEmpty && (old.voters.count == 1 || addsBeforeItDrops)
-        if healthy(after) < quorum(after), healthy(before) >= quorum(before) {
+        if healthy(after, orSeen: true) < quorum(after), healthy(before) >= quorum(before), !isForced {
             result.append(
                 (
                     .quorumKept,
@@ -101,7 +101,7 @@ struct GroupRules {
         }
         let kept = after.configuration
         if removed.count > added.count, kept.voters.count < before.replicationFactor,
-            let whole = removed.first(where: { isWhole($0) && (!areForeign || isUp($0)) })
+            let whole = removed.first(where: { isWhole($0) && (!areForeign || isUp($0) && wasSeenInSync($0) != false) })
         {
             return "\(list([whole])) loses its vote before another replica has it"
         }
