@@ -239,6 +239,7 @@ struct PlacementWatch {
             // away only recently.
             let isMissing = { (name: String) in
                 abandoned.contains(name) || mayRecover(name, views, processNames, at: time)
+                    || wasUnreached(name, processNames, newsTime: newsTime, at: time)
             }
             // A move that replaces an unfinished one repeats what that one takes away.
             func isRepeated(_ name: String) -> Bool {
@@ -247,7 +248,8 @@ struct PlacementWatch {
             }
             let isForNobody =
                 move.add.count <= move.remove.count && !move.remove.contains(where: isMissing)
-            let early = move.remove.first { !isMissing($0) && isAway($0, processNames) }
+                && !move.remove.allSatisfy(isRepeated)
+            let early = move.remove.first { !isMissing($0) && isAway($0, processNames) && !isRepeated($0) }
             guard let name = early ?? (isForNobody ? move.remove.first : nil) else { continue }
             result.append(
                 (
