@@ -306,7 +306,7 @@ struct PlacementWatch {
             return "a hold has no reason"
         }
         var open: [Silence] = []
-        if view.coordination.holds.isEmpty {
+        if view.coordination.holds.isEmpty, ClusterHealth(view).faults.isEmpty {
             for partition in view.partitions where partition.isLackingReplicas && !view.explains(partition.id) {
                 let since = silences.first { $0.partition == partition.id }?.since ?? time
                 open.append(Silence(partition: partition.id, since: since))
