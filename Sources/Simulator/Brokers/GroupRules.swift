@@ -77,7 +77,7 @@ struct GroupRules {
             result.append((.replacementFirst, "\(change): \(hasty)"))
         }
         let settled = old.voters.count > before.replicationFactor ? new.voters : added
-        if let clash = rackClash(after, added: settled, isUrgent: removed.contains { !isUp($0) }) {
+        if !isOperators, let clash = rackClash(after, added: settled, isUrgent: removed.contains { !isUp($0) }) {
             result.append(
                 (.replicasInDistinctRacks, "\(change): \(clash), voters \(list(old.voters)) become \(list(new.voters))")
             )
