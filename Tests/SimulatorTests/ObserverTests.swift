@@ -181,6 +181,15 @@ import Testing
         #expect(Array(observer.violations.keys) == [.nothingToItself])
     }
 
+    @Test(arguments: [(60, false), (10, true)])
+    func aNodeMayAnswerWhatWaitedDuringItsPause(backlog: Int, isFlood: Bool) throws {
+        var observer = try observer([])
+        for time in 0..<60 as Range<UInt64> {
+            observer.sent(MessageKind.ack.rawValue, bytes: 30, from: 0, to: 1, backlog: backlog, at: time)
+        }
+        #expect(observer.violations.keys.contains(.trafficBounded) == isFlood)
+    }
+
     @Test func seesTwoNodesAnswerEachOtherForEver() throws {
         var observer = try observer([])
         for round in 0..<200 as Range<UInt64> {

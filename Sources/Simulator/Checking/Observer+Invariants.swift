@@ -121,7 +121,7 @@ extension Observer {
         if from == to { violate(.nothingToItself, "\(names[from]) sent a datagram to itself", at: time) }
         let toPeer = traffic[from].send(
             MessageKind(rawValue: kind), bytes: bytes, to: to, at: time, isWarm: time >= warmup)
-        if toPeer > limits.perPeer {
+        if toPeer > limits.perPeer + UInt64(backlog) {
             violate(.trafficBounded, "\(names[from]) sent \(names[to]) \(toPeer) datagrams in a second", at: time)
         }
         if let allowed = traffic[from].exceededLimit(limits) {
