@@ -86,4 +86,16 @@ import Testing
         }
         #expect((3...17).contains(turned))
     }
+
+    @Test func drawnScenariosAreValidAndOfEveryKind() throws {
+        let texts = (1...300 as ClosedRange<UInt64>).map(ScenarioDraw.text)
+        for text in texts { _ = try Scenario(parsing: text, file: "drawn") }
+        #expect(Set(texts).count == texts.count && ScenarioDraw.text(seed: 7) == texts[6])
+        let words = [
+            "like: kafka", "like: rabbitmq", "like: nats", "racks:", "broker-crash", "agent-crash", "cut:", "rollback",
+        ]
+        for word in words + BrokerFault.allCases.map(\.rawValue) {
+            #expect(texts.contains { $0.contains(word) }, "\(word)")
+        }
+    }
 }

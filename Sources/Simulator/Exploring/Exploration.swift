@@ -75,7 +75,7 @@ extension Exploration {
         }
 
         /// Whether the same expectation fails and the same kinds of faults are needed.
-        func isSame(as other: Failure) -> Bool {
+        package func isSame(as other: Failure) -> Bool {
             shape.isAbout(other.shape) && causes == other.causes
         }
     }

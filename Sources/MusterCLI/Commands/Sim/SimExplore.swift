@@ -8,15 +8,18 @@ import Synchronization
 struct SimExplore: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "explore",
-        abstract: "Search for new failures of a scenario.",
+        abstract: "Search for new failures, of a scenario or in scenarios that are drawn at random.",
         discussion: """
             Runs the scenario with new seeds. If its timeline picks faults at random ('pick'), the search also mixes faults in new ways: it \
             returns to moments at which something new happened, and continues differently.
+
+            Without a scenario, each seed draws a whole one: size, racks, kind of broker, replication factors, faults and orders.
 
             Each kind of failure is reported once, with the faults that cause it. It is also written as a scenario file that always fails \
             in this way. Expectations about all runs together ('sometimes', 'detect_p99') are not checked.
 
             EXAMPLES
+              muster sim explore --seed 1 --runs 300
               muster sim explore Simulations/fault-swarm.yaml --for 10m
               muster sim explore Simulations/fault-swarm.yaml --for 10m --corpus explored
               muster sim explore Simulations/fault-swarm.yaml --for 1h --json | jq .failure
@@ -27,7 +30,10 @@ struct SimExplore: AsyncParsableCommand {
             """)
 
     @Argument(help: ArgumentHelp(ScenarioSearch.help), completion: .file(extensions: ["yaml"]))
-    var file: String
+    var file: String?
+
+    @Option(help: "Stop after this many runs.", transform: PlainNumber.read)
+    var runs: Int?
 
     @Option(
         name: .customLong("for"),
@@ -54,21 +60,11 @@ struct SimExplore: AsyncParsableCommand {
 
     func validate() throws {
         if let jobs, jobs < 1 { throw ValidationError("--jobs must be 1 or more") }
+        if let runs, runs < 1 { throw ValidationError("--runs must be 1 or more") }
     }
 
     func run() async throws {
-        let file = try ScenarioSearch().file(file)
-        let text = try ScenarioFile.text(of: file)
-        _ = try ScenarioFile.parseToRun(text, file)
-        let exploration = try Exploration(text, file: file, isSealed: sealed)
-        let name = exploration.scenario.name
-        let store = try ExplorationStore(directory: corpus, scenario: name)
         let seed = seed ?? .random(in: 1..<1_000_000_000)
-        var explorer = Explorer(exploration.scenario, seed: seed, earlier: try store.read())
-        if !exploration.scenario.drawsFaults {
-            Terminal.say("\(file) draws no faults: only new seeds are tried (see 'pick' in the scenario language)")
-        }
-
         let clock = ContinuousClock()
         let start = clock.now
         let isInterrupted = Mutex(false)
@@ -83,8 +79,43 @@ struct SimExplore: AsyncParsableCommand {
             }
         }
         defer { interrupt.cancel() }
-        let isWatched = Terminal.isTerminal(2)
+        var end =
+            if let file {
+                try await explore(file, from: seed, isOver: isOver)
+            } else {
+                try await exploreDrawn(from: seed, isOver: isOver)
+            }
+        end.seconds = (clock.now - start) / .seconds(1)
+        if json {
+            Terminal.print(try OutputFormat.json(end, isPretty: false))
+        } else {
+            Terminal.say("\(end.summary): \(end.counts), in \(Units.duration(end.seconds)) from seed \(seed) on")
+        }
+        if end.failures > 0 { throw ExitCode(Exit.failure) }
+    }
+
+    /// Explores the scenario of a file.
+    private func explore(_ file: String, from seed: UInt64, isOver: @escaping @Sendable () -> Bool) async throws -> End
+    {
+        let file = try ScenarioSearch().file(file)
+        let text = try ScenarioFile.text(of: file)
+        _ = try ScenarioFile.parseToRun(text, file)
+        let exploration = try Exploration(text, file: file, isSealed: sealed)
+        let name = exploration.scenario.name
+        let store = try ExplorationStore(directory: corpus, scenario: name)
+        var explorer = Explorer(exploration.scenario, seed: seed, earlier: try store.read())
+        if !exploration.scenario.drawsFaults {
+            Terminal.say("\(file) draws no faults: only new seeds are tried (see 'pick' in the scenario language)")
+        }
+
+        let (clock, isWatched, limit) = (ContinuousClock(), Terminal.isTerminal(2), runs ?? .max)
+        let start = clock.now
         var shown = start
+        func end(_ explorer: Explorer) -> End {
+            End(
+                summary: name, firstSeed: seed, runs: explorer.runs, situations: explorer.situations,
+                failures: explorer.failures.count)
+        }
 
         try await withThrowingTaskGroup(of: (Int, Exploration.Outcome?).self) { tasks in
             var (begun, learnt) = (0, 0)
@@ -94,7 +125,7 @@ struct SimExplore: AsyncParsableCommand {
                 tasks.addTask { (number, exploration.run(course, isCancelled: isOver)) }
                 begun += 1
             }
-            for _ in 0..<(jobs ?? ProcessInfo.processInfo.activeProcessorCount) { begin() }
+            for _ in 0..<min(limit, jobs ?? ProcessInfo.processInfo.activeProcessorCount) { begin() }
             while let (number, outcome) = try await tasks.next() {
                 outcomes[number] = outcome
                 // Outcomes are used in the order in which the runs began, so that the same seed finds the same failures.
@@ -108,26 +139,17 @@ struct SimExplore: AsyncParsableCommand {
                         try report(failure, path: store.write(failure))
                         try explorer.corpus.map(store.write)
                     }
-                    if !isOver() { begin() }
+                    if !isOver(), begun < limit { begin() }
                 }
                 guard isWatched, clock.now - shown > .milliseconds(200) else { continue }
                 shown = clock.now
                 let time = Units.duration((shown - start) / .seconds(1))
-                Terminal.write("\r\u{1B}[K\(time)  \(explorer.text)", to: 2, isEssential: false)
+                Terminal.write("\r\u{1B}[K\(time)  \(end(explorer).counts)", to: 2, isEssential: false)
             }
         }
         if isWatched { Terminal.write("\r\u{1B}[K", to: 2, isEssential: false) }
         try explorer.corpus.map(store.write)
-        let seconds = (clock.now - start) / .seconds(1)
-        if json {
-            let end = End(
-                summary: name, firstSeed: seed, runs: explorer.runs, situations: explorer.situations,
-                failures: explorer.failures.count, seconds: seconds)
-            Terminal.print(try OutputFormat.json(end, isPretty: false))
-        } else {
-            Terminal.say("\(name): \(explorer.text), in \(Units.duration(seconds)) from seed \(seed) on")
-        }
-        if !explorer.failures.isEmpty { throw ExitCode(Exit.failure) }
+        return end(explorer)
     }
 
     /// A failure, for programs.
@@ -139,14 +161,24 @@ struct SimExplore: AsyncParsableCommand {
         var file: String
     }
 
-    /// The end, for programs.
-    private struct End: Encodable {
+    /// How far an exploration has come.
+    struct End: Encodable {
         var summary: String
         var firstSeed: UInt64
         var runs: Int
-        var situations: Int
+        /// Nil: the scenarios were drawn, and have no situations in common.
+        var situations: Int?
         var failures: Int
-        var seconds: Double
+        var seconds = 0.0
+
+        /// The progress, for people.
+        var counts: String {
+            [
+                Units.count(runs, "run"), situations.map { Units.count($0, "situation") },
+                Units.count(failures, "failure"),
+            ]
+            .compactMap(\.self).joined(separator: ", ")
+        }
 
         private enum CodingKeys: String, CodingKey {
             case summary, runs, situations, failures, seconds
@@ -154,7 +186,8 @@ struct SimExplore: AsyncParsableCommand {
         }
     }
 
-    private func report(_ failure: Exploration.Failure, path: String) throws {
+    /// Prints a failure that was written to `path`.
+    func report(_ failure: Exploration.Failure, path: String) throws {
         guard !json else {
             let finding = Finding(
                 failure: failure.name, detail: failure.detail, takes: failure.causes, seed: failure.seed, file: path)
@@ -168,13 +201,5 @@ struct SimExplore: AsyncParsableCommand {
                 muster sim replay \(ShellWord.quoted(path))
                 muster sim shrink \(ShellWord.quoted(path))
             """)
-    }
-}
-
-extension Explorer {
-    /// The progress.
-    fileprivate var text: String {
-        [Units.count(runs, "run"), Units.count(situations, "situation"), Units.count(failures.count, "failure")]
-            .joined(separator: ", ")
     }
 }

@@ -1,0 +1,113 @@
+/// A whole scenario that a seed draws: the cluster, its kind of broker, its topics, its faults and its orders.
+///
+/// The scenarios in files hold the faults that somebody has thought of. These hold the others. Every fault ends, except
+/// one death that the cluster can bear, and then every group must become whole.
+package struct ScenarioDraw {
+    /// Faults begin before this second, and have ended by the next one. Then the cluster has until the last.
+    private static let seconds = (faults: 90, quiet: 135, end: 300)
+
+    private var stream: RandomStream
+    private let seed: UInt64
+    private var nodeCount = 0
+    /// Nil: the brokers were written for Muster.
+    private var kind: Scenario.BrokerModel.Kind?
+    private var topics: [(name: String, replicas: Int)] = []
+
+    private init(seed: UInt64) {
+        self.seed = seed
+        stream = RandomStream(seed: seed, .scenario)
+    }
+
+    /// The scenario of a seed, as a file.
+    package static func text(seed: UInt64) -> String {
+        var draw = ScenarioDraw(seed: seed)
+        return draw.lines().joined(separator: "\n") + "\n"
+    }
+
+    private mutating func number(_ range: ClosedRange<Int>) -> Int {
+        range.lowerBound + Int(stream.below(UInt64(range.count)))
+    }
+
+    private mutating func pick<Value>(_ values: [Value]) -> Value { values[number(0...values.count - 1)] }
+
+    private mutating func lines() -> [String] {
+        nodeCount = pick([3, 3, 4, 4, 4, 5, 5, 5, 6, 6, 7, 9])
+        kind = pick([nil, .kafka, .rabbitmq, .nats])
+        let racks = pick([0, 0, 2, 3, 3, nodeCount])
+        let (times, patience) = (ScenarioDraw.seconds, ScenarioDraw.seconds.end - ScenarioDraw.seconds.quiet)
+        var lines = [
+            "format: 1", "name: drawn", "seeds: [\(seed)]", "run: {until: \(times.end)s, quiet: \(patience)s}",
+            "nodes:",
+            "  count: \(nodeCount)",
+        ]
+        if racks > 0 { lines.append("  racks: \(racks)") }
+        lines += [
+            "  config: {recover_after: \(pick([10, 20, 30, 60]))s, stall_after: 40s, flap_window: 60s, flap_quiet: 30s}",
+            "voters: [n1, n2, n3]", "topics:",
+        ]
+        for name in ["orders", "logs"].prefix(number(1...2)) {
+            let factors = kind == .kafka ? [1, 2, 2, 3, 3] : nodeCount > 5 ? [3, 3, 3, 5] : [3, 3, 3, 3, 1, 2]
+            topics.append((name, pick(factors)))
+            lines.append(
+                "  - {name: \(name), partitions: \(number(1...6)), replicas: \(topics[topics.count - 1].replicas), "
+                    + "size: \(pick([1, 10, 100, 400]))MB}")
+        }
+        if let kind { lines.append("brokers: {like: \(kind.rawValue), cancels: \(number(0...4) > 0)}") }
+        lines += ["links:", "  default: {latency: {uniform: {min: 1ms, max: 10ms}}}", "timeline:"]
+        lines += timeline().map { "  - {at: \($0.at)ms, \($0.text)}" }
+        return lines + [
+            "expect:", "  eventually:", "    - {partitions: replicated, within: \(patience)s, after: quiet}",
+            "    - {views: agree, within: 60s, after: quiet}",
+        ]
+    }
+
+    // MARK: - The timeline
+
+    private typealias Line = (at: Int, text: String)
+
+    private mutating func timeline() -> [Line] {
+        var lines: [Line] = []
+        for _ in 0..<number(1...6) {
+            let (at, length) = (number(2_000...ScenarioDraw.seconds.faults * 1_000), number(1_000...44_000))
+            let node = "n\(number(1...nodeCount))"
+            lines += number(0...2) == 0 ? order(node, at: at, for: length) : [(at, fault(node, for: length))]
+        }
+        // The last node is no voter, and every group can do without it.
+        let least = kind == .kafka ? 2 : 3
+        if nodeCount > 3, topics.allSatisfy({ (least..<nodeCount).contains($0.replicas) }), number(0...3) == 0 {
+            lines.append((number(30_000...ScenarioDraw.seconds.faults * 1_000), "crash: n\(nodeCount)"))
+        }
+        return lines.enumerated().sorted { ($0.1.at, $0.0) < ($1.1.at, $1.0) }.map(\.1)
+    }
+
+    private mutating func fault(_ node: String, for length: Int) -> String {
+        let other = "n\(number(1...nodeCount))"
+        var faults = [
+            "crash: \(node)", "crash: \(node)", "agent-crash: \(node)", "agent-stop: \(node)", "broker-crash: \(node)",
+            "broker-crash: \(node)", "pause: \(node)", "cut: \"\(node) <-> *\"", "loss: \(number(5...30))%",
+            "broker-slow: {nodes: \(node), factor: 10x}",
+        ]
+        if other != node { faults += ["cut: \"\(node) <-> \(other)\"", "cut: \"\(node) -> \(other)\""] }
+        if kind != nil {
+            faults += BrokerFault.allCases.map { "broker-fault: {nodes: \(node), how: \($0.rawValue)}" }
+            faults.append("broker-drain: \(node)")
+        }
+        return "for: \(length)ms, \(pick(faults))"
+    }
+
+    /// An order of an operator, and the one that takes it back.
+    private mutating func order(_ node: String, at: Int, for length: Int) -> [Line] {
+        let topic = pick(topics).name
+        var orders: [(String, end: String?)] = [
+            ("direct: {drain: \(node)}", "direct: {uncordon: \(node)}"),
+            ("direct: {drain: \(node)}", "direct: {uncordon: \(node)}"),
+            ("direct: {cordon: \(node)}", "direct: {uncordon: \(node)}"),
+            ("direct: {maintenance: \(node), lasts: \(length)ms}", nil), ("direct: pause", "direct: resume"),
+            ("direct: cancel", "direct: resume"), ("direct: rollback", "direct: resume"),
+            ("stop-when-safe: {nodes: \(node), down: 5s}", nil), ("append: {topic: \(topic), bytes: 20MB}", nil),
+        ]
+        if kind == .kafka { orders.append(("reassign: \(topic)", nil)) }
+        let (begin, end) = pick(orders)
+        return [(at, begin)] + (end.map { [(at + length, $0)] } ?? [])
+    }
+}
