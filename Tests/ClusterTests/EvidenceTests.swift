@@ -75,16 +75,6 @@ import Testing
         #expect(group.third == .unreached)
     }
 
-    /// The former leader's host has died, and its last report still has the highest number.
-    @Test func badNewsOfANewLeaderCountsAtOnce() {
-        var group = group { $0.reports[1]?.group.index += 1 }
-        group.reports[2]?.group.leader = .fixture(2)
-        group.reports[2]?.peers = ReplicaReport.Peers()
-        #expect(group.third == .inSync)
-        group.reports[2]?.peers?.unreached = [.fixture(3)]
-        #expect(group.third == .unreached)
-    }
-
     @Test func aBrokerIsGoneOnlyIfNoOtherReachesIt() {
         #expect(Group().thirdSigns.canTake && !Group().thirdSigns.isBrokerGone)
         let unasked = group { $0.signs[3].isAbsent = true }.thirdSigns

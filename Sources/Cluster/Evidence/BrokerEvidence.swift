@@ -59,13 +59,10 @@ extension BrokerEvidence {
         for place in row.holders.indices where row.holders[place].report.peers != nil {
             let holder = row.holders[place]
             guard let peers = holder.report.peers, isHeard(holder) else { continue }
-            let word = holder.owner == id ? nil : peers.condition(of: id)
-            guard holder.report.group.leader == group.leader else {
-                // The group may have a new leader whose agent has not been heard yet.
-                if word == .unreached, !Mutant.trustsFormerLeaders.isActive { return word }
+            guard holder.report.group.leader == group.leader, holder.report.group.voters == group.voters else {
                 continue
             }
-            guard holder.report.group.voters == group.voters else { continue }
+            let word = holder.owner == id ? nil : peers.condition(of: id)
             if holder.owner == group.leader { own = .some(word) }
             if let word { relayed = max(relayed ?? word, word) }
         }
