@@ -64,6 +64,7 @@ extension Membership {
         let isCurrent = update.incarnation >= own || Mutant.refutesStaleAccusations.isActive
         let isAccusation = update.state != .alive && isCurrent
         guard isAccusation || update.incarnation > own else { return }
+        if update.state == .dead { wasAwayAt = clock }
         // This member may be faulty or overloaded: an ack of it was lost, or never sent. Each accusation counts once,
         // however often it is repeated while the refutation waits.
         if pendingRefutation.map({ $0.incarnation < update.incarnation }) ?? true { health.worsen() }

@@ -63,7 +63,9 @@ extension Membership {
             lastPeerDigest = (slot, header.stateDigest)
             observe(viewDigest: header.viewDigest, of: slot, into: &effects)
         }
-        if header.flags & Header.isUnknown != 0 { introduceSelf(to: sender, into: &effects) }
+        if header.flags & Header.isUnknown != 0, mayIntroduceSelf(to: slot) {
+            introduceSelf(to: sender, into: &effects)
+        }
         if header.kind != .ping, let slot, table.records[slot].incarnation < sender.incarnation {
             // A ping needs no inquiry: its ack asks the same.
             askForNewEntry(of: sender, slot: slot, into: &effects)
@@ -191,6 +193,12 @@ extension Membership {
     private mutating func askForNewEntry(of sender: Sender, slot: Int, into effects: inout Effects) {
         guard limits.inquiries.allow(slot, at: clock, period: configuration.probeInterval) else { return }
         inquire(of: slot, at: sender.endpoint, into: &effects)
+    }
+
+    /// A member that was paused asks in its answer to every packet that has waited for it.
+    private mutating func mayIntroduceSelf(to slot: Int?) -> Bool {
+        guard let slot, !Mutant.answersEveryInquiry.isActive else { return true }
+        return limits.introductions.allow(slot, at: clock, period: configuration.probeInterval / 8)
     }
 
     mutating func introduceSelf(to sender: Sender, into effects: inout Effects) {

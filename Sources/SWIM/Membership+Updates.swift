@@ -155,6 +155,10 @@ extension Membership {
         into effects: inout Effects
     ) {
         let before = table.records[slot].state
+        // Others miss this member, too. So a probe of it has not failed through this member's own fault.
+        if state == .dead, table.accuserCount(of: slot) > 1, !Mutant.deathsStayOwnFaults.isActive {
+            health.improve(by: 2)
+        }
         table.update(slot, state: state, incarnation: incarnation, at: clock)
         queue.enqueue(slot)
         setTimer(.retention, for: slot, after: configuration.retention)

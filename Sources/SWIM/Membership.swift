@@ -78,6 +78,8 @@ public struct Membership: ~Copyable {
     var asked: [Int] = []
     /// No suspicion expires before this time, because this member was paused.
     var patienceUntil = Instant(nanoseconds: 0)
+    /// When this member last noticed that it had been away: it was declared dead, or paused for long enough.
+    package internal(set) var wasAwayAt: Instant?
     var limits = Limits()
 
     /// Creates the view of a member that knows only itself.
@@ -281,6 +283,7 @@ public struct Membership: ~Copyable {
         else { return }
         let isPause = clock - awaited >= configuration.probeInterval
         health.worsen(by: isPause ? 2 : 1)
+        if isPause, clock - awaited >= suspicionTimeout(confirmations: .max) { wasAwayAt = clock }
         guard isPause, configuration.features.contains(.stormControl) else { return }
         patienceUntil = clock + 2 * configuration.probeInterval
         probing.current = nil

@@ -45,12 +45,16 @@ package enum Mutant: String, CaseIterable, Sendable {
     case confirmsByChance = "confirms-by-chance"
     /// Several deaths at once slow down the search for further ones.
     case deathsSlowProbing = "deaths-slow-probing"
+    /// A member goes on probing slowly although others have confirmed the deaths that made its probes fail.
+    case deathsStayOwnFaults = "deaths-stay-own-faults"
     /// A member confirms a suspicion although enough others have, and spreads each confirmation like a new suspicion.
     case confirmsTooMuch = "confirms-too-much"
     /// A member that hears of a suspicion late lets it last as long as the others do.
     case countsAnew = "counts-anew"
     /// The first ping to an unknown member is sent three times, like a packet that is never repeated.
     case triplesPings = "triples-pings"
+    /// A member introduces itself as often as it is asked to.
+    case answersEveryInquiry = "answers-every-inquiry"
     /// Packets from a member's former process are accepted.
     case staleEpochAccepted = "stale-epoch-accepted"
     /// A member that leaves is considered dead.
@@ -263,6 +267,22 @@ package enum Mutant: String, CaseIterable, Sendable {
     case cancelsOnPaper = "cancels-on-paper"
     /// A member is blamed for a stalled move although it was never asked to copy.
     case blamesBystanders = "blames-bystanders"
+    /// A target is avoided although the broker has refused it only because the group had no majority.
+    case blamesRefusedTargets = "blames-refused-targets"
+    /// A replica moves to another rack because of a dead member that is about to be replaced.
+    case spreadsBesideTheDead = "spreads-beside-the-dead"
+    /// A change is given up at once because a member is gone that stays and holds everything.
+    case abandonsTheComplete = "abandons-the-complete"
+    /// No hold names a broker that has not reported since its agent restarted.
+    case hidesLateBrokers = "hides-late-brokers"
+    /// A member that is back is replaced because another member of its group is missing.
+    case replacesTheReturned = "replaces-the-returned"
+    /// A change that waits for a dead broker is replaced by one to all members that hold everything, which the broker refuses.
+    case fallsBackToTooMany = "falls-back-to-too-many"
+    /// A rollback cancels its own change if it takes more than one to reach the former members.
+    case cancelsItsWayBack = "cancels-its-way-back"
+    /// Replicas of a dead member are placed elsewhere before the coordinator has looked for further deaths.
+    case plansWhileProbesFail = "plans-while-probes-fail"
 
     // In the rule for evidence.
 
@@ -270,8 +290,12 @@ package enum Mutant: String, CaseIterable, Sendable {
     case outlivesFailedLooks = "outlives-failed-looks"
     /// What a leader says of its followers does not count.
     case ignoresLeaders = "ignores-leaders"
-    /// What a group's new leader says of a member does not count before its own agent has reported.
-    case trustsFormerLeaders = "trusts-former-leaders"
+    /// The cluster counts as healthy as soon as a member is back, before it and the others have compared what they know.
+    case trustsTheReturned = "trusts-the-returned"
+    /// A group counts as led while the look at its leader hangs, although other brokers show no leader.
+    case missesHungLeaders = "misses-hung-leaders"
+    /// The last report of a leader whose looks fail outweighs what other brokers say of its group.
+    case keepsSilentLeaders = "keeps-silent-leaders"
     /// A broker gets replicas and leaders as long as its agent is present.
     case takesAgentsForBrokers = "takes-agents-for-brokers"
     /// A broker counts as gone if its looks fail, even if other brokers reach it.
@@ -286,6 +310,10 @@ package enum Mutant: String, CaseIterable, Sendable {
     case alarmsAtHandOvers = "alarms-at-hand-overs"
     /// A node can stop by looks that began before the question.
     case stopsByOldLooks = "stops-by-old-looks"
+    /// A voter that has left without a report does not count for the majority that a stop must keep.
+    case overlooksAbsentVoters = "overlooks-absent-voters"
+    /// A node can stop because its agent has said that its broker is gone, although the look shows that it is back.
+    case stopsReturnedBrokers = "stops-returned-brokers"
     /// A node can stop because other brokers have not noticed yet that a host has died.
     case countsOnTheJustDead = "counts-on-the-just-dead"
 
@@ -319,6 +347,22 @@ package enum Mutant: String, CaseIterable, Sendable {
     case leadsToTheUnheard = "leads-to-the-unheard"
     /// A healthy leader loses the lead because its agent is missing.
     case unseatsTheAgentless = "unseats-the-agentless"
+    /// A step that was made while a broker was gone stops the change that waited for it, although it is back.
+    case cancelsForTheReturned = "cancels-for-the-returned"
+    /// Of several new members the planned leader is added first, whichever rack it is in.
+    case addsLeadersFirst = "adds-leaders-first"
+    /// A step for a group that the broker does not have counts as done.
+    case claimsMissingGroups = "claims-missing-groups"
+    /// A creation counts as done if the broker has a group of that name.
+    case claimsCreations = "claims-creations"
+    /// A promotion counts as done, although such a broker has no learners.
+    case promotesVoters = "promotes-voters"
+    /// A member whose broker has no known name is named by its identity.
+    case guessesNames = "guesses-names"
+    /// A step without its goal is carried out as if the members stayed the same.
+    case guessesGoals = "guesses-goals"
+    /// The leader is dropped while it leads.
+    case dropsTheLeader = "drops-the-leader"
 
     // In the brokers.
 

@@ -31,6 +31,7 @@ extension Membership {
         try parts.exchange(&reconciliation)
         try parts.exchange(&statistics)
         try parts.exchange(&patienceUntil)
+        try parts.exchange(&wasAwayAt)
         try parts.exchange(&limits)
         if parts.isRestoring { updateDeadline() }
     }

@@ -22,6 +22,8 @@ struct Limits: Codable {
     var conversions = RateLimiter(burst: 64)
     /// Inquiries to a member that has a higher incarnation than in the list.
     var inquiries = RateLimiter(burst: 1)
+    /// Answers to a member that asks for this member's own entry.
+    var introductions = RateLimiter(burst: 8)
     /// Suspects that are asked right before they are declared dead, for all together.
     var lastCalls = RateLimiter(burst: 16)
     /// Packets that tell a member that its claim about another one is outdated.

@@ -21,9 +21,9 @@ struct LocalHealth: Codable {
         score = min(limit, score + points)
     }
 
-    /// A probe was answered.
-    mutating func improve() {
+    /// A probe was answered, or its failure is explained.
+    mutating func improve(by points: Int = 1) {
         guard !Mutant.neverRecovers.isActive else { return }
-        score = max(0, score - 1)
+        score = max(0, score - points)
     }
 }
