@@ -97,7 +97,8 @@ import Testing
     @Test func votersRememberWhereTheMissingWere() throws {
         let harness = try nine(504) { $0.recoverAfter = .seconds(600) }
         for index in [6, 7, 8] { harness.crash(index) }
-        harness.run(for: .seconds(10))
+        // Until every member knows of the deaths, one of them may pass on what the dead have published.
+        harness.run(for: .seconds(30))
         // Not the coordinator: the others would tell it more together with its plan.
         let started = try #require((0..<3).last { $0 != harness.coordinator })
         harness.crash(started)

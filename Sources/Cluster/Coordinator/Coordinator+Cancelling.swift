@@ -28,9 +28,11 @@ extension Coordinator {
     func needlessness(of goal: Goal, group: GroupConfiguration, health: GroupHealth) -> Goal.Ending? {
         guard isReversible(goal, in: group) else { return nil }
         let replaced = group.voters.filter { !goal.change.target.contains($0) }
+        // A copy that has begun goes on while any voter is missing, because the group may need it.
+        let isCopying = goal.receivers.contains(where: group.learners.contains) || Mutant.replacesTheReturned.isActive
         let areBack =
             goal.lane == .recovery && !replaced.isEmpty && group.voters.count >= goal.change.target.count
-            && group.voters.allSatisfy { health[$0] == .caughtUp }
+            && (isCopying ? group.voters : replaced).allSatisfy { health[$0] == .caughtUp }
         if areBack {
             let names = replaced.map(situation.roster.name).joined(separator: ", ")
             return .needless("\(names) \(replaced.count == 1 ? "is" : "are") back")

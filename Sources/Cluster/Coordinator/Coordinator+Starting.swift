@@ -73,6 +73,12 @@ extension Coordinator {
         isRecovering: Bool
     ) -> MoveWait? {
         if isRecovering, goal.move.isBalance { return .recoveryFirst }
+        // The member that shares its rack may be the one that is about to be replaced.
+        if isRecovering, goal.move.cause == .crowding, !goal.change.target.allSatisfy(situation.roster.isPresent),
+            !Mutant.spreadsBesideTheDead.isActive
+        {
+            return .recoveryFirst
+        }
         if leaderless.contains(goal.partition) { return .leaderless }
         let receivers = goal.change.isCreation ? goal.change.target : goal.receivers
         if let away = receivers.first(where: situation.isAwaited) { return .away(away) }

@@ -168,12 +168,14 @@ struct Coordinator: Codable {
         let changes = pending
         pending = []
         situation.now = now
+        situation.search.note(membership)
         var hasLooked = !changes.isDisjoint(with: .surveyed)
         if hasLooked {
             situation.update(from: state, membership, voterObservations, flapHistory)
             let asked = target.goals.lazy.filter(\.isActive).map(\.partition) + leaderSteps.map(\.partition)
             situation.noteElections(in: state.partitions, asked: Set(asked))
         }
+        situation.excuseTargets(in: state.partitions)
         // A coordinator without its majority must not act on directives.
         if hasQuorum { followDirectives(directives, in: state.partitions) }
         if situation.advance(to: now) {

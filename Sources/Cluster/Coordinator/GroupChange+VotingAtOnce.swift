@@ -13,7 +13,9 @@ extension GroupChange {
         _ group: GroupConfiguration, _ health: GroupHealth, joiner: MemberID? = nil
     ) -> Next {
         // To drop a member that the broker is adding stops the broker's change.
-        if health.isTakenBack, let undone = health.upcomingVoters.first(where: { !target.contains($0) }) {
+        if health.isTakenBack, !isOnTheWay(group, health),
+            let undone = health.upcomingVoters.first(where: { !target.contains($0) && $0 != group.leader })
+        {
             return .step(.demote(undone), .removing)
         }
         // The broker is changing the group by itself, perhaps on an operator's request.
@@ -52,5 +54,13 @@ extension GroupChange {
             return .done
         }
         return .step(.transferLeader(to: heir), .transferring)
+    }
+
+    /// Whether the broker's change is a part of this one: it only removes members that are to go, and can end.
+    private func isOnTheWay(_ group: GroupConfiguration, _ health: GroupHealth) -> Bool {
+        let leaving = group.voters.filter { !health.upcomingVoters.contains($0) }
+        return !leaving.isEmpty && !leaving.contains(where: target.contains) && !health.isUpcomingLost
+            && health.upcomingVoters.allSatisfy { target.contains($0) || health[$0] == .caughtUp }
+            && !Mutant.cancelsItsWayBack.isActive
     }
 }

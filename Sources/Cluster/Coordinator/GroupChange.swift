@@ -137,7 +137,9 @@ struct GroupChange: Hashable, Codable {
         let joiners = target.filter { !group.voters.contains($0) }
         guard joiners.count > 1 else { return joiners.first }
         return joiners.enumerated().map { offset, id in
-            let replaced = demotable(group, health, for: id)
+            // Where members vote at once, a group that is short first gets its number back.
+            let isShort = health.isForeign && group.voters.count < target.count
+            let replaced = isShort ? nil : demotable(group, health, for: id)
             let closeness = health.closeness(of: id, to: group.voters.filter { $0 != replaced })
             return (rank: (closeness, replaced.map(health.presence(of:)) ?? 0, offset), id: id)
         }.min { $0.rank < $1.rank }?.id

@@ -32,8 +32,8 @@ struct GroupHealth {
     var preferredLeader: MemberID?
     /// The voters after the change that the broker is making by itself; empty if it makes none.
     var upcomingVoters: [MemberID] = []
-    /// The voters that hold everything, if the group is whole with them and its change waits for a copy to a broker that
-    /// is gone; else empty.
+    /// If the broker's change waits for a copy to a broker that is gone: as many voters that hold everything as the group
+    /// needs. Empty if it does not wait, or if there are too few.
     var fallbackVoters: [MemberID] = []
     /// Whether one of the upcoming voters was given up, so that the broker would wait for ever.
     var isUpcomingLost = false

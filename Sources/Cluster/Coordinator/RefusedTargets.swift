@@ -59,6 +59,11 @@ struct RefusedTargets: Codable {
         return false
     }
 
+    /// The partitions with any refusal, in order.
+    var partitions: [PartitionID] { items.map(\.partition) }
+
+    mutating func forget(_ partition: PartitionID) { items.removeAll { $0.partition == partition } }
+
     /// Forgets old refusals. Returns whether plans heeded any of them.
     mutating func advance(to now: Instant) -> Bool {
         defer { items.removeAll { $0.until <= now } }
@@ -80,6 +85,16 @@ extension ReplicaStep {
 }
 
 extension Situation {
+    /// Forgets the refusals for groups that cannot decide anything: their brokers would refuse every target.
+    mutating func excuseTargets(in table: ReplicaTable) {
+        for partition in refusedTargets.partitions where !Mutant.blamesRefusedTargets.isActive {
+            guard let row = table.row(of: partition), let group = group(of: row) else { continue }
+            let health = health(of: group.voters, in: group, row: row)
+            let isLed = group.leader.map { !health.isAway($0) } ?? false
+            if !isLed || !health.isMajorityReporting(group.voters) { refusedTargets.forget(partition) }
+        }
+    }
+
     /// The rules that keep a plan from repeating what brokers have refused.
     ///
     /// - Parameter partitions: the planner's input, in order. A member that has the replica or the lead keeps it.

@@ -19,6 +19,8 @@ struct Roster {
         var isSelfDescribed = true
         /// Whether its broker has reported all that it holds.
         var hasReported: Bool
+        /// Whether that report is from an earlier run of its agent.
+        var isReportFormer = false
         /// Whether its agent reports that the broker is gone.
         var isBrokerAbsent = false
         /// Whether its agent is missing, but other brokers see that its broker is healthy.

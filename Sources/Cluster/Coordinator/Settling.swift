@@ -46,7 +46,7 @@ struct Settling: Codable {
     /// Whether plans wait for the outcome of a suspicion: it may be the first of many, or nothing. If suspicions never
     /// end, as on a bad network, the wait is limited.
     private mutating func isSuspicionOpen(in situation: Situation) -> Bool {
-        guard Settling.isAnybodySuspect(in: situation) else {
+        guard Settling.isAnybodySuspect(in: situation) || situation.mayMissDeaths else {
             suspectedSince = nil
             return false
         }

@@ -99,7 +99,10 @@ extension Situation {
 
     /// Brokers that do not report, and replicas that brokers do not name.
     var absences: [Hold] {
-        roster.entries.filter { $0.isPresent && isNamed($0.id) && absent.isBrokerGone($0.id) }
+        func isLate(_ entry: Roster.Entry) -> Bool {
+            entry.isReportFormer && now - entry.since >= configuration.stabilize && !Mutant.hidesLateBrokers.isActive
+        }
+        return roster.entries.filter { $0.isPresent && isNamed($0.id) && (absent.isBrokerGone($0.id) || isLate($0)) }
             .map { .brokerSilent(name: $0.name) }
             + absent.awaited.map { .unreported(name: roster.name(of: $0.member), replicas: $0.count, until: $0.until) }
     }

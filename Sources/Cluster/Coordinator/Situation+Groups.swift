@@ -22,9 +22,18 @@ extension Situation {
     func health(of members: [MemberID], in group: GroupConfiguration, row: ReplicaTable.Row) -> GroupHealth {
         var health = GroupHealth(
             of: members, in: group, row: row, roster: roster, absent: absent, hasLivingBroker: hasLivingBroker)
-        if health.upcomingVoters.contains(where: isLostAsTarget), !Mutant.waitsForDeadTargets.isActive {
-            let whole = group.voters.filter { health[$0] == .caughtUp }
-            if whole.count >= health.upcomingVoters.count { health.fallbackVoters = whole }
+        // A member that held everything has the usual time to return.
+        func isCopyLost(_ id: MemberID) -> Bool {
+            let wasWhole =
+                row.holder(id).map { $0.report.bytes >= $0.report.totalBytes && $0.report.bytes > 0 } ?? false
+            return isLostAsTarget(id) && (!wasWhole || Mutant.abandonsTheComplete.isActive)
+        }
+        if health.upcomingVoters.contains(where: isCopyLost), !Mutant.waitsForDeadTargets.isActive {
+            // The members that are to leave come first: they were there before the change.
+            let (upcoming, whole) = (health.upcomingVoters, group.voters.filter { health[$0] == .caughtUp })
+            let former = whole.filter { !upcoming.contains($0) } + whole.filter(upcoming.contains)
+            let count = Mutant.fallsBackToTooMany.isActive ? whole.count : upcoming.count
+            if whole.count >= upcoming.count { health.fallbackVoters = Array(former.prefix(count)) }
         }
         health.isUpcomingLost =
             !Mutant.waitsInVain.isActive

@@ -35,6 +35,8 @@ struct Situation: Codable {
     var refusedTargets = RefusedTargets()
     /// The members that any voter remembers as creators of partitions.
     var creators: [MemberID] = []
+    /// How far this node's own search for dead members is.
+    var search = DeathSearch()
     /// Whether enough members have been seen to conclude that a partition without reports does not exist.
     private(set) var isComplete = false
 
@@ -84,6 +86,12 @@ struct Situation: Codable {
         }
     }
 
+    /// Whether members are dead, and this node has not made sure yet that no more of them are.
+    var mayMissDeaths: Bool {
+        search.isOpen && !Mutant.plansWhileProbesFail.isActive
+            && roster.entries.contains { $0.state == .dead && replaceable.contains($0.id) }
+    }
+
     /// Whether plans still wait for members that have not said what they hold.
     var mayWaitForReports: Bool { now - beganAt < configuration.reportPatience }
 
@@ -113,6 +121,7 @@ struct Situation: Codable {
             entry.isSelfDescribed = state.attributes(of: member.id) != nil
             entry.isBrokerAbsent = state.isBrokerAbsent(member.id)
             entry.firstVersion = ReplicatedState.firstVersion(bootEpoch: member.incarnation.bootEpoch)
+            entry.isReportFormer = state.inventoryVersion(of: member.id).map { $0 < entry.firstVersion } ?? false
             entry.probation = voterObservations.probation(of: member.id)
             entry.failure = flapHistory.failure(of: member.id)
             if entry.isPresent, !state.hasFullExistence(of: member.id) { isExistenceOpen = true }

@@ -155,6 +155,9 @@ struct ReplicatedState: Codable {
         return pages.last.map { Int($0.key.page) == inventory.pages - 1 && $0.version >= inventory.floor } ?? true
     }
 
+    /// The version with which a node has announced the pages of its report; nil if it has not.
+    func inventoryVersion(of id: MemberID) -> UInt64? { owner(id)?.entry(StateKey(.inventory))?.version }
+
     /// Whether a node has published that its broker is gone: it announces one page more than there is, see
     /// ``HostedReplicas/noteBrokerAbsent(at:)``. While a long report is still arriving, other pages are missing, too.
     func isBrokerAbsent(_ id: MemberID) -> Bool {
