@@ -47,6 +47,7 @@ extension ClusterNode {
     /// Handles the changes that this call has made in the member list.
     private mutating func noteEvents(_ events: [MembershipEvent], at now: Instant) -> StateChanges {
         for event in events[firstEvent...] {
+            noteReturn(event, at: now)
             replication.note(event, membership)
             election.note(event, membership)
             witness.note(event, at: now)

@@ -15,6 +15,7 @@ extension ClusterNode {
         view.members = memberViews(view.places.parts, at: now)
         showStrangers(in: &view)
         view.isCatchingUp = isCatchingUp(at: now)
+        view.comparingFor = comparingFor(at: now)
         let unplaced = view.members.filter { $0.attributes == nil }.map { PlacementRule.Selector.node($0.member.name) }
         view.constraints = configuration.topics.flatMap { $0.rules(unplaced: unplaced) }
         let agreed = Set(orders.directives.topics.map(\.name))

@@ -27,7 +27,7 @@ public struct ClusterNode: ~Copyable {
     public private(set) var nextDeadline: Instant?
     /// The same without the deadlines of the member list.
     private var stateDeadline: Instant?
-    var isLeaving = false
+    package internal(set) var isLeaving = false
     var hasReportedLeave = false
     /// Whether there was a call since the start: the first one brings the current time.
     var isAnchored = false
@@ -36,6 +36,8 @@ public struct ClusterNode: ~Copyable {
     /// How many of the events in the effects have been handled.
     var firstEvent = 0
     var reach = ReachWatch()
+    /// When a member last came back without a restart.
+    var returnedAt: Instant?
     /// The member list.
     public internal(set) var membership: Membership
 

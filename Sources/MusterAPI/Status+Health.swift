@@ -11,7 +11,9 @@ extension Status {
 
     /// What is wrong with brokers and their agents, by name.
     package var brokerFaults: [ReasonRecord] {
-        let rules = ["broker-silent", "broker-unreached", "member-deaf", "no-agent", "groups-unreported"]
+        let rules = [
+            "broker-silent", "broker-unreached", "leaders-missed", "member-deaf", "no-agent", "groups-unreported",
+        ]
         return warnings.filter { rules.contains($0.rule) }
     }
 

@@ -24,7 +24,11 @@ package struct ClusterHealth {
         note("broker-unreached", names { !$0.isBrokerAbsent && unreached.contains($0.member.id) }) {
             "leaders do not reach their replicas on \($0): check the broker there and its network"
         }
-        note("member-deaf", names { $0.attributes?.troubles.isDeaf ?? false }) {
+        let isLeaderless = partitions.leaderless > 0
+        note("leaders-missed", names { !isLeaderless && !$0.isBrokerAbsent && $0.troubles.missesLeaders }) {
+            "the broker of \($0) shows groups without a leader: look for a broker that hangs or is cut off"
+        }
+        note("member-deaf", names(\.troubles.isDeaf)) {
             "only answers reach \($0), so no new replicas go there: allow incoming UDP, or correct 'node.advertise'"
         }
         if !Mutant.takesSilenceForHealth.isActive {
@@ -33,16 +37,30 @@ package struct ClusterHealth {
             }
             // Usually the brokers without an agent are the reason, and they are named.
             let isExplained = !view.strangers.isEmpty
-            note("groups-unreported", names { !isExplained && $0.attributes?.troubles.unreported ?? 0 > 0 }) {
+            note("groups-unreported", names { !isExplained && $0.troubles.unreported > 0 }) {
                 "the broker of \($0) has groups that its agent cannot see or cannot report: run 'muster status' there"
             }
         }
+        let alive = Set(present.map(\.member.name))
+        // A dead member is not missed if its host was installed again.
+        let isMissing = view.members.contains {
+            $0.member.state == .suspect || $0.member.state == .dead && !alive.contains($0.member.name)
+        }
+        if view.comparingFor > 0, !isMissing {
+            let text = "a member was out of reach and has just returned; the agents are comparing what they know"
+            faults.append(Reason(rule: "member-returned", text: text))
+        }
         isGreen =
             faults.isEmpty && !view.isCatchingUp && partitions.underReplicated == 0 && partitions.leaderless == 0
-            && partitions.away.isEmpty && !view.members.contains { $0.member.state == .suspect }
+            && partitions.away.isEmpty && !isMissing && view.members.first?.member.state != .left
     }
 
     private mutating func note(_ rule: String, _ names: NameList, _ text: (String) -> String) {
         if names.count > 0 { faults.append(Reason(rule: rule, text: text(names.text))) }
     }
+}
+
+extension MemberView {
+    /// What it says is wrong with it.
+    var troubles: NodeAttributes.Troubles { attributes?.troubles ?? NodeAttributes.Troubles() }
 }

@@ -23,13 +23,14 @@ struct ChangeCheck {
     func change() throws(Objection) -> ForeignChange? {
         var next = try next()
         if next.isDone(in: group) { return nil }
-        guard let goal = step.goal else {
+        let guess = Mutant.guessesGoals.isActive ? ReplicaStep.Goal(voters: step.expectedVoters) : nil
+        guard let goal = step.goal ?? guess else {
             throw Objection("goal-unknown", "the group's planned members are not known yet")
         }
         try checkConfiguration(for: next)
         if let becomes = group.becomes, try cancels(becomes, for: next) { return try change(.cancel, goal) }
         // The coordinator may take a member for lost whose broker is healthy. Then the new member is added first.
-        if case .drop(let name) = next, isInSync(name), !Mutant.dropsTheAgentless.isActive,
+        if case .drop(let name) = next, group.isInSync(name), !Mutant.dropsTheAgentless.isActive,
             let joiner = goal.voters.first(where: { !step.expectedVoters.contains($0) })
         {
             next = .add(try self.name(of: joiner))
@@ -48,13 +49,15 @@ struct ChangeCheck {
         case .addLearner(let member): return .add(try name(of: member))
         case .demote(let member), .removeLearner(let member): return .drop(try name(of: member))
         case .transferLeader(let member): return .lead(try name(of: member))
+        case .create where Mutant.claimsCreations.isActive: return .drop("")
+        case .promote(let member, _) where Mutant.promotesVoters.isActive: return .add(try name(of: member))
         case .create: throw Objection("exists", "only applications create groups of this broker")
         case .promote: throw Objection("wrong-role", "members of this broker's groups vote as soon as they are added")
         }
     }
 
     private func name(of id: MemberID) throws(Objection) -> String {
-        guard let name = names.name(of: id) else {
+        guard let name = names.name(of: id) ?? (Mutant.guessesNames.isActive ? id.description : nil) else {
             throw Objection("unknown-broker", "the name of the broker of \(id) is not known yet")
         }
         return name
@@ -118,13 +121,15 @@ struct ChangeCheck {
     }
 
     private func checkDropping(_ name: String) throws(Objection) {
-        guard name != group.leader else { throw Objection("leader-keeps-its-vote", "another member has to lead first") }
+        guard name != group.leader || Mutant.dropsTheLeader.isActive else {
+            throw Objection("leader-keeps-its-vote", "another member has to lead first")
+        }
         let staying = countInSync(without: name)
         guard staying >= group.voting.quorum(of: group.members.count - 1) || Mutant.dropsTheMajority.isActive else {
             throw Objection("no-quorum", "too few of the other members have caught up")
         }
         let wanted = cluster.table.row(of: group.partition)?.replicationFactor(among: cluster.nodeCount) ?? 0
-        guard !isInSync(name) || staying >= wanted || Mutant.dropsTheComplete.isActive else {
+        guard !group.isInSync(name) || staying >= wanted || Mutant.dropsTheComplete.isActive else {
             throw Objection("not-caught-up", "\(name) holds everything, and no other member has replaced it yet")
         }
     }
@@ -147,10 +152,14 @@ struct ChangeCheck {
         let now = group.members.map(\.name)
         var goals: [String] = []
         for id in goal.voters { goals.append(try name(of: id)) }
-        var replicas = now.filter(goals.contains) + goals.filter { !now.contains($0) }
+        let joiners = ordered(goals.filter { !now.contains($0) }, for: next)
+        var replicas = now.filter(goals.contains) + joiners
         let planned = goal.leader.flatMap { names.name(of: $0) } ?? group.leader
         let leader = if case .lead(let name) = next { name } else { planned }
-        if let leader, let index = replicas.firstIndex(of: leader) {
+        // A broker with votes adds one member at a time: the first new one.
+        if let leader, let index = replicas.firstIndex(of: leader),
+            group.voting == .none || !joiners.dropFirst().contains(leader) || Mutant.addsLeadersFirst.isActive
+        {
             replicas.insert(replicas.remove(at: index), at: 0)
         }
         var change = ForeignChange(group, next: next, replicas: replicas)
@@ -167,15 +176,30 @@ struct ChangeCheck {
         return change
     }
 
-    /// The first of some members that shares the most failure domains with the others. A broker that replaces one member
-    /// at a time then keeps the group spread between two changes.
-    private func mostCrowded(of candidates: [String], among members: [String]) -> String? {
-        guard candidates.count > 1, !Mutant.crowdsAmidChanges.isActive else { return candidates.first }
-        let domains = members.map { name in cluster.members.first { $0.member.id == names[name] }?.domain ?? [] }
-        func crowd(_ name: String) -> Int {
-            let own = members.firstIndex(of: name).map { domains[$0] } ?? []
-            return domains.reduce(0) { $0 + own.sharedDomains(with: $1) }
+    // MARK: - Failure domains
+
+    /// New members, beginning with the one that this change adds. A broker that replaces one member at a time then keeps
+    /// the group spread between two changes.
+    private func ordered(_ joiners: [String], for next: ForeignChange.Next) -> [String] {
+        var first: String?
+        if case .add(let name) = next { first = name }
+        if case .drop(let name) = next, joiners.count > 1 {
+            let staying = group.members.map(\.name).filter { $0 != name }
+            first = joiners.min { crowd(of: $0, among: staying) < crowd(of: $1, among: staying) }
         }
-        return candidates.max { crowd($0) < crowd($1) }
+        return joiners.filter { $0 == first } + joiners.filter { $0 != first }
+    }
+
+    /// The first of some members that shares the most failure domains with the others.
+    private func mostCrowded(of candidates: [String], among members: [String]) -> String? {
+        candidates.max { crowd(of: $0, among: members) < crowd(of: $1, among: members) }
+    }
+
+    /// How many failure domains a member shares with some others, all together.
+    private func crowd(of name: String, among members: [String]) -> Int {
+        guard !Mutant.crowdsAmidChanges.isActive else { return 0 }
+        func domain(_ name: String) -> [String] { cluster.members.first { $0.member.id == names[name] }?.domain ?? [] }
+        let own = domain(name)
+        return members.reduce(0) { $0 + ($1 == name ? 0 : own.sharedDomains(with: domain($1))) }
     }
 }

@@ -77,7 +77,8 @@ extension ClusterNode {
             output.unreported.append((group.partition, foreign?.stranger(in: group) ?? ""))
         }
         let unreported = output.unreported.count + look.heading.hidden
-        describeTroubles(at: now) { $0.unreported = unreported }
+        let missesLeaders = foreign?.missesLeaders ?? false
+        describeTroubles(at: now) { ($0.unreported, $0.missesLeaders) = (unreported, missesLeaders) }
         if !isSilent {
             describeItself(at: now) { attributes in
                 attributes.brokerName = look.heading.node
@@ -111,12 +112,20 @@ extension ClusterNode {
         let before = foreign?.refusals(of: steps)
         let turns: [Turn]
         do {
-            var cluster = surroundings
-            cluster.evidence = cluster.evidence.withContacts(of: cluster.members.map(\.member.id), in: cluster.table)
+            let cluster = surroundings.withContacts
             turns = foreign?.turns(for: steps, in: cluster, at: now) ?? []
         }
         if foreign?.refusals(of: steps) != before { reportForeign(at: now) }
         return turns
+    }
+
+    /// What would become of each of some steps if its turn came now. Nothing changes. Empty while the broker does not
+    /// answer.
+    package func turns(for steps: [ReplicaStep], at now: Instant) -> [Turn] {
+        let cluster = surroundings.withContacts
+        return steps.compactMap { step in
+            foreign?.outcome(of: step, in: cluster, at: now).map { Turn(step: step, outcome: $0) }
+        }
     }
 
     /// Coordinators of earlier releases publish the plan separately from the steps, and either may arrive first.

@@ -26,10 +26,18 @@ extension ForeignBroker {
         return turns
     }
 
+    /// What would become of a step if its turn came now; nil while the broker does not answer.
+    func outcome(of step: ReplicaStep, in cluster: Surroundings, at now: Instant) -> Turn.Outcome? {
+        guard let look, isAnswering else { return nil }
+        var ledger = self
+        return ledger.consider(step, look.place(of: step.partition), of: look, in: cluster, at: now)
+    }
+
     private mutating func consider(
         _ step: ReplicaStep, _ place: Int?, of look: Look, in cluster: Surroundings, at now: Instant
     ) -> Turn.Outcome {
         guard let place else {
+            if Mutant.claimsMissingGroups.isActive { return .done }
             return .refused(
                 Reason(rule: "no-group", text: "the broker has no such group, and only applications create groups"))
         }

@@ -17,6 +17,8 @@ struct ForeignBroker: Codable {
         var hasStranger = false
         /// Since when ``report`` has been kept from an earlier look.
         var keptSince: Instant?
+        /// Since when the looks have shown the group without a leader.
+        var leaderlessSince: Instant?
         /// Whether the report has to be made again, even if the next look shows the same.
         var isStale = true
         /// The largest lag of the replica since it was last complete.
@@ -117,6 +119,27 @@ struct ForeignBroker: Codable {
         return (group.leader.flatMap { names[$0] }, group.members.filter { $0.lag == 0 }.compactMap { names[$0.name] })
     }
 
+    /// Whether the last look shows a group that has been without a leader for longer than a change of leaders takes.
+    var missesLeaders: Bool {
+        guard isAnswering, look?.heading.relays == true, let lookedAt, !Mutant.missesHungLeaders.isActive else {
+            return false
+        }
+        return entries.contains { $0.leaderlessSince.map { $0 + Self.electionPatience <= lookedAt } ?? false }
+    }
+
+    /// Whether the last look allows that a member's broker is gone: each of its groups has a leader that does not reach it.
+    ///
+    /// - Complexity: O(groups)
+    func allowsAbsence(of id: MemberID) -> Bool {
+        guard isAnswering, let look, let name = names.name(of: id), !Mutant.stopsReturnedBrokers.isActive else {
+            return true
+        }
+        return look.groups.allSatisfy { group in
+            guard look.knowsMembers(of: group), let member = group.member(name) else { return true }
+            return group.leader != nil && member.lag == nil
+        }
+    }
+
     /// How many groups the last look shows on a member's broker that have a member without an agent, or that the cluster
     /// does not know on that broker yet.
     ///
@@ -170,6 +193,8 @@ struct ForeignBroker: Codable {
             if let change = entries[place].underWay, change.until <= now || change.next.isDone(in: group) {
                 entries[place].underWay = nil
             }
+            let leaderlessSince = group.leader == nil ? entries[place].leaderlessSince ?? beganAt : nil
+            defer { entries[place].leaderlessSince = leaderlessSince }
             // Another broker may have led meanwhile. Then its configuration has the higher number.
             let heard = group.leader == look.heading.node ? cluster.group(of: group.partition)?.0.index ?? 0 : 0
             guard isAllStale || entries[place].isStale || heard > entries[place].configuration?.index ?? 0 else {
@@ -227,9 +252,15 @@ struct ForeignBroker: Codable {
             return
         }
         entry.keptSince = nil
+        // A change that waited for a member can end now, so steps that were made to replace it are void.
+        let isResumed = group.becomes?.contains { name in
+            group.member(name)?.lag != nil && names[name].map { former.report?.peers?.unreached.contains($0) } == true
+        }
+        let isVoid = isResumed ?? false && !Mutant.cancelsForTheReturned.isActive
         entry.configuration =
             group.leader == own.name
-            ? Self.configuration(of: group, after: former.configuration, heard: heard, clock: clock) : nil
+            ? Self.configuration(of: group, after: former.configuration, isVoid: isVoid, heard: heard, clock: clock)
+            : nil
         // Only the lag tells how much of a copy is complete.
         entry.farthest = own.lag == 0 ? 0 : max(entry.farthest, own.lag ?? 0)
         entry.report = report(on: group, own, entry, of: look)
@@ -237,11 +268,13 @@ struct ForeignBroker: Codable {
 
     /// The numbered configuration of a group that this broker leads. Only the leader's agent numbers it; all others
     /// report number 1.
+    ///
+    /// - Parameter isVoid: whether it gets a new number although its members are the same.
     private static func configuration(
-        of group: Look.Group, after former: ForeignMemory.Configuration?, heard: UInt64, clock: UInt64
+        of group: Look.Group, after former: ForeignMemory.Configuration?, isVoid: Bool, heard: UInt64, clock: UInt64
     ) -> ForeignMemory.Configuration {
         let members = group.members.map(\.name)
-        if let former, former.members == members, former.index >= heard { return former }
+        if let former, !isVoid, former.members == members, former.index >= heard { return former }
         // The clock of the former leader's agent may be ahead.
         let known = max(former?.index ?? 0, heard)
         return ForeignMemory.Configuration(

@@ -12,6 +12,13 @@ extension ForeignBroker {
         /// How many nodes may hold replicas.
         var nodeCount: Int
 
+        /// The same with what brokers say of each other. O(replicas).
+        var withContacts: Surroundings {
+            var cluster = self
+            cluster.evidence = evidence.withContacts(of: members.map(\.member.id), in: table)
+            return cluster
+        }
+
         /// A partition's group as the cluster knows it.
         func group(of partition: PartitionID) -> (GroupConfiguration, ReplicaTable.Row)? {
             guard let row = table.row(of: partition) else { return nil }

@@ -25,6 +25,8 @@ public struct ClusterView: Sendable {
     public var stateDigest: UInt64 = 0
     /// Whether this node was started so recently that it may not know yet what others hold.
     package var isCatchingUp = false
+    /// How long it may still take until this node has heard what a member missed or published while it was out of reach.
+    package var comparingFor: Nanoseconds = 0
     /// The names of brokers that groups count on and whose agents are missing.
     package var agentlessBrokers: [AgentlessBroker] = []
     /// Brokers that never had an agent, as far as the local broker shows them, with the identities that stand for them

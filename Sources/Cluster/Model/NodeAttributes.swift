@@ -40,6 +40,8 @@ public struct NodeAttributes: Hashable, Codable, Sendable {
         package var unreported = 0
         /// Whether it hears only the answers to its own packets.
         package var isDeaf = false
+        /// Whether its broker shows groups without a leader. The agents of their members may not know that yet.
+        package var missesLeaders = false
     }
 
     /// A label.

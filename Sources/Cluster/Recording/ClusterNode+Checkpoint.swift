@@ -51,6 +51,7 @@ extension ClusterNode {
         try parts.exchange(&statistics)
         try parts.exchange(&stopRequest)
         try parts.exchange(&reach)
+        try parts.exchange(&returnedAt)
         try parts.exchange(&foreign)
         try parts.exchange(&shownStrangers)
         guard foreign?.entries.count ?? 0 == foreign?.look?.groups.count ?? 0 else {

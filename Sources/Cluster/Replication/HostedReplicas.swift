@@ -41,7 +41,11 @@ struct HostedReplicas: Codable {
         guard !isBrokerAbsent else { return }
         isBrokerAbsent = true
         var reports = pager.pages.flatMap(\.elements)
-        for index in reports.indices { reports[index].isCaughtUp = false }
+        for index in reports.indices {
+            reports[index].isCaughtUp = false
+            // Such a group goes on changing, and only its leader's agent numbers the changes. Any other report is newer.
+            if reports[index].votesAtOnce, !Mutant.keepsSilentLeaders.isActive { reports[index].group.index = 0 }
+        }
         take(reports, at: now)
     }
 

@@ -16,6 +16,7 @@ extension NodeAttributes {
     private static let stoppingKey = "muster.stopping"
     private static let unreportedKey = "muster.unreported"
     private static let deafKey = "muster.deaf"
+    private static let leaderlessKey = "muster.leaderless"
     private static let votersKey = "muster.voters"
     private static let topicsKey = "muster.topics"
     private static let releaseKey = "muster.version"
@@ -41,6 +42,8 @@ extension NodeAttributes {
                 troubles.unreported = Int(Int32(tag.value).map { max(0, $0) } ?? .max)
             } else if tag.key == NodeAttributes.deafKey {
                 troubles.isDeaf = true
+            } else if tag.key == NodeAttributes.leaderlessKey {
+                troubles.missesLeaders = true
             } else if tag.key == NodeAttributes.votersKey {
                 shared.voters = SharedSettings.voters(in: tag.value)
             } else if tag.key == NodeAttributes.topicsKey {
@@ -102,6 +105,7 @@ extension NodeAttributes {
             labels.append(Tag(key: NodeAttributes.unreportedKey, value: "\(troubles.unreported)"))
         }
         if troubles.isDeaf { labels.append(Tag(key: NodeAttributes.deafKey, value: "1")) }
+        if troubles.missesLeaders { labels.append(Tag(key: NodeAttributes.leaderlessKey, value: "1")) }
         if !shared.voters.isEmpty { labels.append(Tag(key: NodeAttributes.votersKey, value: shared.votersText)) }
         if let topics = shared.topics {
             labels.append(Tag(key: NodeAttributes.topicsKey, value: String(topics, radix: 16)))

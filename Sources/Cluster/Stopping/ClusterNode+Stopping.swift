@@ -55,7 +55,10 @@ extension ClusterNode {
         let earlier = members(stoppingBefore: request.map { StopTurn($0.stage, of: id) }, besides: id)
         let (nodes, table) = (nodesForReplicas, replication.state.partitions)
         let evidence = memberSigns.withContacts(of: [id], in: table)
-        let isBrokerGone = evidence.signs(of: id).isAbsent && evidence.signs(of: id).isBrokerGone
+        // The broker may be back: only the look can tell.
+        let isBrokerGone =
+            evidence.signs(of: id).isAbsent && evidence.signs(of: id).isBrokerGone
+            && foreign?.allowsAbsence(of: id) ?? true
         var judged: Set<PartitionID> = []
         for row in table.rows {
             guard let group = row.group(isPresent: { evidence.signs(of: $0).isPresent }), group.voters.contains(id)
@@ -64,7 +67,8 @@ extension ClusterNode {
             let view = partitionView(row, nodes: nodes, evidence)
             // A group that is being repaired has fewer voters than it should have.
             let unheard = group.voters.count { evidence.signs(of: $0).state == nil }
-            let count = min(max(group.voters.count, view.demand(voters: group.voters.count)), nodes + unheard)
+            let voters = Mutant.overlooksAbsentVoters.isActive ? 0 : group.voters.count
+            let count = max(voters, min(view.demand(voters: group.voters.count), nodes + unheard))
             let needed = view.voting.neededBeside(oneOf: count)
             guard (1..<count).contains(needed) else {
                 answer.unprotected.append(row.id)
@@ -76,9 +80,8 @@ extension ClusterNode {
                     && seen?.inSync.contains(replica.member) ?? true && isCountedOn(replica.member, evidence, at: now)
             }
             // Without its broker the node contributes nothing, and stopping costs the partition nothing. Other replicas
-            // take over its leaders where they can. But another node's broker may be back: only the look can tell.
-            let isLeftOut = id == local || seen.map { $0.leader != nil && !$0.inSync.contains(id) } ?? true
-            guard !(isBrokerGone && isLeftOut) || staying >= needed else { continue }
+            // take over its leaders where they can.
+            guard !isBrokerGone || staying >= needed else { continue }
             if group.leader == id || seen?.leader == id { answer.led.append(row.id) }
             guard staying < needed, !Mutant.stopsWithoutMajority.isActive else { continue }
             answer.endangered.append(row.id)
@@ -92,7 +95,7 @@ extension ClusterNode {
             answer.isEarly = !isHeard
             answer.isShutdown = isShutdown(since: request.askedAt, at: now)
         }
-        if isCatchingUp(at: now) { answer.isEarly = true }
+        if isCatchingUp(at: now) || comparingFor(at: now) > 0 { answer.isEarly = true }
         if !isBrokerGone, !Mutant.takesSilenceForHealth.isActive {
             answer.unreported = max(
                 replication.state.attributes(of: id)?.troubles.unreported ?? 0,

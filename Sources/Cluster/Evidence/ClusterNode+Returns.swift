@@ -1,0 +1,28 @@
+import SWIM
+
+/// A member that was cut off or paused is alive again at once. But what it has published meanwhile, and what it has missed,
+/// is no longer gossiped: it arrives only when members compare their states. Until then good news may be old.
+extension ClusterNode {
+    /// How many protocol periods these comparisons take.
+    private static let comparingPeriods: UInt64 = 8
+
+    /// Notes whether a member is back without a restart. After a restart it sends everything again by itself.
+    mutating func noteReturn(_ event: MembershipEvent, at now: Instant) {
+        let firstVersion = ReplicatedState.firstVersion(bootEpoch: event.member.incarnation.bootEpoch)
+        guard event.kind == .joined,
+            event.member.incarnation > Incarnation(bootEpoch: event.member.incarnation.bootEpoch),
+            replication.state.inventoryVersion(of: event.member.id) ?? 0 >= firstVersion
+        else { return }
+        returnedAt = now
+    }
+
+    /// For how much longer this node may not know what others know, because it or another member has just returned.
+    func comparingFor(at now: Instant) -> Nanoseconds {
+        let last = [returnedAt, membership.wasAwayAt].compactMap(\.self).max()
+        guard let last, !replication.state.partitions.order.isEmpty, !Mutant.trustsTheReturned.isActive else {
+            return 0
+        }
+        let end = last + configuration.membership.probeInterval.multipliedSaturating(by: Self.comparingPeriods)
+        return end > now ? end - now : 0
+    }
+}
