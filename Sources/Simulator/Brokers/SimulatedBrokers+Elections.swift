@@ -41,14 +41,22 @@ extension SimulatedBrokers {
         guard let leader = self.node(leading: index) else { return 0 }
         // A leader that has lost its disk could not win an election, and its followers have more data.
         guard groups[index].isCaughtUp(leader) else { return 0 }
-        return reach(node, leader) ? nil : model.election ?? .max
+        let isLost = model.voting == .none ? !isRegistered(leader, reach) : !reach(node, leader)
+        return isLost ? model.election ?? .max : nil
+    }
+
+    /// Whether a broker like Kafka reaches its controller, which is taken to be where most running brokers are. Only the
+    /// controller names leaders.
+    private func isRegistered(_ node: Int, _ reach: Reach) -> Bool {
+        reach(node, node) && !processes[node].faults.contains(.cutOff)
+            && 2 * ids.indices.count { reach(node, $0) } >= ids.indices.count { reach($0, $0) }
     }
 
     /// Whether a node could win an election. For that it must reach a majority of voters that know how they voted and
     /// hold no more data than it does. Source: Raft's rule for granting votes.
     func mayLead(_ node: Int, _ group: ReplicaGroup, _ reach: Reach) -> Bool {
         guard let own = group.replica(at: node), !own.isBlank, !own.isStopped, own.bytes >= group.committed,
-            processes[node].drainedSince == nil
+            processes[node].drainedSince == nil, model.voting != .none || isRegistered(node, reach)
         else { return false }
         let voters = nodes(of: group.configuration.voters)
         let granted = voters.count { voter in
