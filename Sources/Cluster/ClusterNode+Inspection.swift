@@ -40,14 +40,15 @@ extension ClusterNode {
     /// Whether a rollback applies, as far as this node knows.
     package var isRollingBack: Bool { orders.directives.active(.flow)?.directive == .rollback }
 
-    /// Whether another node gets no new replicas: an operator has ordered that, it is kept free to replace another
-    /// node, or this node, as coordinator, has seen it come and go too often.
+    /// Whether another node gets no new replicas: an operator has ordered that, it steps aside, it is kept free to
+    /// replace another node, or this node, as coordinator, has seen it come and go too often.
     package func isReserved(_ name: String, at now: Instant) -> Bool {
         if orders.directives.order(for: name, at: now) != nil { return true }
         guard let situation = coordinator?.situation, let id = situation.roster.id(named: name),
             let entry = situation.roster[id]
         else { return false }
         return situation.isSuccessor(entry) || situation.isOnProbation(entry) || !entry.signs.canTake
+            || entry.isSteppingAside
     }
 
     /// Whether this node, as coordinator, avoids a member as a target, because that one has failed to copy a replica.

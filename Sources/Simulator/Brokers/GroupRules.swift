@@ -76,7 +76,7 @@ struct GroupRules {
         if let hasty = hastyRemoval(before, after, added: added, removed: removed) {
             result.append((.replacementFirst, "\(change): \(hasty)"))
         }
-        let settled = old.voters.count > before.replicationFactor ? new.voters : added
+        let settled = old.voters.count > before.replicationFactor && !after.isRestoring ? new.voters : added
         if !isOperators, let clash = rackClash(after, added: settled, isUrgent: removed.contains { !isUp($0) }) {
             result.append(
                 (.replicasInDistinctRacks, "\(change): \(clash), voters \(list(old.voters)) become \(list(new.voters))")

@@ -49,6 +49,8 @@ struct ReplicaGroup {
     /// The members that this change adds, and whether Muster has asked for it.
     var joiners: [MemberID] = []
     var isMustersChange = false
+    /// Whether that change is being stopped now, so that the group gets its former members back.
+    var isRestoring = false
     /// Until when the brokers show no leader, because it has just changed.
     var electedAt: UInt64 = 0
     /// Whether the adapters cannot see it.

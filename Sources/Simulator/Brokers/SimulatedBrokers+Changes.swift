@@ -145,8 +145,12 @@ extension SimulatedBrokers {
         else { throw Declined(.configuration, "its members are others now") }
     }
 
-    private func admit(_ node: Int, isReached: Bool, asLeader: Bool = false) throws(Declined) {
-        guard isReached else { throw Declined(.unreachable, "\(names[node]) does not answer") }
+    private mutating func admit(_ node: Int, isReached: Bool, asLeader: Bool = false) throws(Declined) {
+        guard isReached else {
+            // The coordinator may reach this node, but has to choose another one.
+            setOpen(node, false, isPassedOver: true, at: copiedUntil)
+            throw Declined(.unreachable, "\(names[node]) does not answer")
+        }
         if let refusal = drainRefusal(of: node) { throw Declined(refusal, "\(names[node]) is drained") }
         guard asLeader || !processes[node].faults.contains(.refused) else {
             throw Declined(.unreachable, "\(names[node]) lacks a tag")

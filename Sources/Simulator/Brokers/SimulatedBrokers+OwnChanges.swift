@@ -27,10 +27,11 @@ extension SimulatedBrokers {
         commit(next, index, by: nil, at: leader, reach)
     }
 
-    /// Whether the change under way takes a partition from a node.
+    /// Whether a node does not count for a partition anyway: it is only a learner, or the change under way removes it.
     func isLeaving(_ partition: PartitionID, _ name: String) -> Bool {
-        guard let upcoming = group(of: partition).map({ groups[$0].upcoming }), !upcoming.isEmpty else { return false }
-        return !nodes(of: upcoming).contains { names[$0] == name }
+        guard let group = group(of: partition).map({ groups[$0] }) else { return false }
+        func has(_ members: [MemberID]) -> Bool { nodes(of: members).contains { names[$0] == name } }
+        return has(group.configuration.learners) || !group.upcoming.isEmpty && !has(group.upcoming)
     }
 
     /// Ends a group's change if its new members have caught up.
@@ -48,6 +49,8 @@ extension SimulatedBrokers {
     mutating func cancelChange(of index: Int, _ reach: Reach) {
         let group = groups[index]
         guard !group.upcoming.isEmpty else { return }
+        groups[index].isRestoring = true
+        defer { groups[index].isRestoring = false }
         endChange(of: index, with: group.configuration.voters.filter { !group.joiners.contains($0) }, reach)
         if group.preferred != nil, groups[index].upcoming.isEmpty {
             groups[index].preferred = groups[index].configuration.leader

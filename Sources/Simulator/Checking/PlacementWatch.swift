@@ -15,6 +15,8 @@ struct PlacementWatch {
         var steps = 0
         /// The replicas that were added.
         var added: [MemberID] = []
+        /// How many earlier learners have got a vote, and have not taken another member's yet.
+        var inherited = 0
         /// The replicas that lost their vote.
         var demoted: [MemberID] = []
         /// Those of them that were removed.
@@ -147,6 +149,9 @@ struct PlacementWatch {
         switch step.action {
         case .promote(let id, let demoted):
             if let demoted, course.added.contains(id) { courses[index].demoted.append(demoted) }
+            if demoted == nil, !course.added.contains(id) { courses[index].inherited += 1 }
+        // The member that an earlier copy replaces: it has led, so it gives up its vote in a step of its own.
+        case .demote where course.inherited > 0: courses[index].inherited -= 1
         case .demote(let id): if !isLate { courses[index].demoted.append(id) }
         case .removeLearner(let id): if course.demoted.contains(id) { courses[index].removed.append(id) }
         case .addLearner(let id):
@@ -210,7 +215,7 @@ struct PlacementWatch {
     ///     plans, so the lower bound does not cover them. This is verified: a move that no earlier plan had counts as
     ///     new.
     ///   - newsTime: how long a broker may be back before the coordinator has heard of it.
-    ///   - isLeaving: whether a broker is already taking a partition from a node by itself.
+    ///   - isLeaving: whether a node has no vote for a partition, or a broker is already taking it away by itself.
     ///   - abandoned: the nodes that an operator drains or replaces. Their replicas may move at once.
     func objections(
         to plan: PlanView, adopted: Int? = nil, abandoned: [String] = [], newsTime: UInt64 = 0,

@@ -39,7 +39,7 @@ extension Engine {
         guard !brokers.groups.isEmpty else { return }
         if !keepsDisk { brokers.loseData(of: node, at: now, brokerReach) }
         settleBrokers()
-        hosts[node].isBrokerUp = true
+        (hosts[node].isBrokerUp, hosts[node].brokerCrashedAt) = (true, nil)
         placement.brokerChanged(at: node, isUp: true, at: now)
         hosts[node].startsBroker = false
         scheduleBroker(node, at: now)
@@ -97,6 +97,7 @@ extension Engine {
             picks[index] = touch(selector, &stream, index).filter { hosts[$0].isBrokerUp }
             for node in picks[index] {
                 stopBroker(node)
+                hosts[node].brokerCrashedAt = now
                 scheduleBroker(node, at: now + Engine.reportExpiry)
             }
         case .brokerRestart(let selector, let keepsDisk):

@@ -12,7 +12,10 @@ extension Engine {
         switch fault.action {
         case .crash(let selector):
             picks[index] = touch(selector, &stream, index).filter { hosts[$0].isUp }
-            for node in picks[index] { stop(node, as: .crashed) }
+            for node in picks[index] {
+                if hosts[node].isBrokerUp { hosts[node].brokerCrashedAt = now }
+                stop(node, as: .crashed)
+            }
         case .agentCrash(let selector):
             picks[index] = touch(selector, &stream, index).filter { hosts[$0].isUp }
             for node in picks[index] { stop(node, as: .crashed, keepsBroker: true) }
@@ -162,12 +165,16 @@ extension Engine {
             if case .rotateKey(let rotation) = scenario.timeline[index].action { rotate(node, rotation) }
         case .askToStop(let node):
             askToStop(node, of: index)
+        case .startAgent(let node) where hosts[node].isUp && nodes[node].isLeaving:
+            // A pause has delayed the end of the former process.
+            act(.step(fault: index, step), at: now + 1_000_000_000)
         case .startAgent(let node):
             hosts[node].startsBroker = false
             start(node, keepsState: true)
             act(.step(fault: index, .startBroker(node: node)), at: now + Engine.brokerStartTime)
         case .startBroker(let node):
-            startBroker(node)
+            // A host that has crashed meanwhile starts its broker when it returns.
+            if hosts[node].state != .crashed || !hosts[node].startsBroker { startBroker(node) }
         case .begin(let condition):
             if !isQuiet { network.begin(condition, fault: index) }
         case .end(let condition):

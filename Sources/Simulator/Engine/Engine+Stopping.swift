@@ -50,6 +50,12 @@ extension Engine {
         if let down { act(.step(fault: fault, .startAgent(node: node)), at: now + down) }
     }
 
+    /// Whether a broker that was written for Muster runs, or has crashed so lately that no other one can have said so.
+    private func seemsUp(_ node: Int) -> Bool {
+        hosts[node].isBrokerUp
+            || hosts[node].brokerCrashedAt.map { now - $0 < scenario.brokers.notice + newsTime } ?? false
+    }
+
     /// Checks the groups themselves: what the first one loses that needs a node; nil if none does.
     func loss(without node: Int) -> String? {
         let reach = brokerReach
@@ -61,7 +67,7 @@ extension Engine {
             guard voters.contains(node), (1..<voters.count).contains(needed) || group.isHidden else { continue }
             let leads = group.configuration.leader.map { brokers.nodes(of: [$0]) } == [node]
             let staying = voters.count { voter in
-                let isThere = scenario.brokers.areForeign ? reach(node, voter) : hosts[voter].isBrokerUp
+                let isThere = scenario.brokers.areForeign ? reach(node, voter) : seemsUp(voter)
                 return voter != node && isThere && group.isServing(voter)
             }
             guard leads || staying < needed else { continue }

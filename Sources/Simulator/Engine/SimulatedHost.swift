@@ -29,6 +29,8 @@ struct SimulatedHost {
     var pausedUntil: UInt64 = 0
     /// How many datagrams have arrived during a pause, and when that pause ends.
     var backlog: (count: Int, until: UInt64) = (0, 0)
+    /// When its broker crashed, alone or with the host; nil if it runs, or has ended in another way.
+    var brokerCrashedAt: UInt64?
     /// Until when datagrams wait in both directions while the process runs on.
     var heldUntil: UInt64 = 0
     /// When the timer is due. It may fire later.
