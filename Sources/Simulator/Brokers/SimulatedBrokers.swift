@@ -348,6 +348,19 @@ struct SimulatedBrokers {
         return commits
     }
 
+    /// Whether every group could be repaired if a node were lost for good.
+    func canSpare(_ node: Int) -> Bool {
+        groups.allSatisfy { group in
+            // Partitions are not created before all expected members were seen.
+            guard group.exists else { return !group.isWanted }
+            let others = nodes(of: group.configuration.voters).filter { $0 != node }
+            let count = group.configuration.voters.count
+            return others.count == count
+                || others.count >= model.voting.quorum(of: count)
+                    && others.contains { group.replica(at: $0)?.bytes ?? 0 >= group.committed }
+        }
+    }
+
     /// Whether a group has all its replicas, caught up on nodes that are up, a live leader and no change under way.
     /// True for groups that should not exist.
     func isReplicated(_ group: ReplicaGroup, isUp: (Int) -> Bool) -> Bool {

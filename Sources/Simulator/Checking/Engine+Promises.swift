@@ -32,7 +32,10 @@ extension Engine {
 
     // MARK: - Green is true
 
-    private mutating func watchGreen() {
+    /// Notes what the brokers complain of now, and returns the oldest complaint. Call before each fault, too: a group may
+    /// be whole for less than a second.
+    @discardableResult
+    mutating func noteComplaints() -> (since: UInt64, place: Int)? {
         let (reach, count) = (brokerReach, brokers.groups.count)
         var oldest: (since: UInt64, place: Int)?
         for place in promises.complaints.indices {
@@ -42,9 +45,13 @@ extension Engine {
             promises.complaints[place] = isComplaining ? former ?? .init(since: now, index: index) : nil
             if let since = promises.complaints[place]?.since, since < oldest?.since ?? .max { oldest = (since, place) }
         }
+        return oldest
+    }
+
+    private mutating func watchGreen() {
         // One node each second, in turn. A node that is alone or has just started says that it is not ready.
-        let node = Int(now / 1_000_000_000) % hosts.count
-        guard let (since, place) = oldest, hosts[node].isUp, hosts[node].pausedUntil <= now,
+        let (node, count) = (Int(now / 1_000_000_000) % hosts.count, brokers.groups.count)
+        guard let (since, place) = noteComplaints(), hosts[node].isUp, hosts[node].pausedUntil <= now,
             now - max(since, hosts[node].startedAt) > newsTime, nodes[node].membership.presentCount > 1,
             isGreen(at: node)
         else { return }
@@ -89,6 +96,10 @@ extension Engine {
             where !reach(leader, voter) || group.replica(at: voter)?.isStopped == true {
                 isUnreached[voter] = true
             }
+        }
+        for node in hosts.indices
+        where isUnreached[node] || !reach(node, node) || !brokers.processes[node].faults.isEmpty {
+            promises.wasBrokerHit[node] = true
         }
         placement.note(unreached: isUnreached, at: now)
     }

@@ -13,10 +13,13 @@ struct PromiseWatch {
     var hinderedAt: UInt64?
     /// When a group last changed or copied, and the counters then.
     var progress: (at: UInt64, changes: UInt64, bytes: UInt64) = (0, 0, 0)
+    /// By node: whether its broker was ever down, faulty or out of reach.
+    var wasBrokerHit: [Bool]
     /// Whether a voter has lost its state directory, and with it what it remembered.
     var hasVoterForgotten = false
 
     init(groups: Int, nodes: Int) {
         complaints = [Complaint?](repeating: nil, count: groups == 0 ? 0 : groups + nodes)
+        wasBrokerHit = [Bool](repeating: false, count: nodes)
     }
 }

@@ -7,6 +7,7 @@ extension Engine {
     mutating func perform(_ action: Action) {
         placement.disturb(at: now)
         if !adapters.isEmpty { settleBrokers(isChanging: true) }
+        if !brokers.groups.isEmpty { noteComplaints() }
         switch action {
         case .start(let node): start(node, keepsState: true)
         case .begin(let fault): begin(fault)
@@ -127,6 +128,7 @@ extension Engine {
             case .crashed: result += hosts.indices.filter { hosts[$0].state == .crashed }
             case .healthy: result += hosts.indices.filter { hosts[$0].isUp && !hosts[$0].wasTouched }
             case .cutOff: result += hosts.indices.filter { hosts[$0].wasCutOff }
+            case .spare(let node): if brokers.canSpare(node) { result.append(node) }
             case .coordinator: if let node = actingCoordinator { result.append(node) }
             case .target: if let node = index.flatMap({ moments[$0]?.target }) { result.append(node) }
             case .leader: if let node = index.flatMap({ moments[$0]?.leader }) { result.append(node) }

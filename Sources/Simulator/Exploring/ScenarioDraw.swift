@@ -72,10 +72,10 @@ package struct ScenarioDraw {
             let node = "n\(number(1...nodeCount))"
             lines += number(0...2) == 0 ? order(node, at: at, for: length) : [(at, fault(node, for: length))]
         }
-        // The last node is no voter, and every group can do without it.
+        // The last node is no voter, and the groups can do without it, unless faults have left one with too few.
         let least = kind == .kafka ? 2 : 3
         if nodeCount > 3, topics.allSatisfy({ (least..<nodeCount).contains($0.replicas) }), number(0...3) == 0 {
-            lines.append((number(30_000...ScenarioDraw.seconds.faults * 1_000), "crash: n\(nodeCount)"))
+            lines.append((number(30_000...ScenarioDraw.seconds.faults * 1_000), "crash: spare(n\(nodeCount))"))
         }
         return lines.enumerated().sorted { ($0.1.at, $0.0) < ($1.1.at, $1.0) }.map(\.1)
     }

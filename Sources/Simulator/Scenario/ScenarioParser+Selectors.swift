@@ -4,7 +4,7 @@ extension ScenarioParser {
         let rawValue: Int
         /// Names, ranges, racks and `all`; always allowed.
         static let fixed: Vocabulary = []
-        /// `random(3)`, `5%`, `coordinator`, `target` and `leader`. Only the timeline can use them.
+        /// `random(3)`, `5%`, `spare(n4)`, `coordinator`, `target` and `leader`. Only the timeline can use them.
         static let picked = Vocabulary(rawValue: 1)
         /// `crashed`, `cut-off` and `healthy`. They change during the run.
         static let dynamic = Vocabulary(rawValue: 2)
@@ -63,6 +63,11 @@ extension ScenarioParser {
             let count = Int(text.dropFirst(7).dropLast()), (1...scenario.nodes.count).contains(count)
         {
             return .random(count)
+        }
+        if vocabulary.contains(.picked), text.hasPrefix("spare("), text.hasSuffix(")"),
+            let index = indices[String(text.dropFirst(6).dropLast())]
+        {
+            return .spare(index)
         }
         if vocabulary.contains(.picked), let share = ScenarioParser.share(text) { return .share(share) }
         let zone = scenario.nodes.indices.filter { scenario.nodes[$0].zone == text }

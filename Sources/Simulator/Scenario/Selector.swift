@@ -10,6 +10,8 @@ struct Selector: Hashable, Sendable {
         case random(Int)
         /// A random share of the nodes that are up, rounded up. The line's own random stream picks them.
         case share(Probability)
+        /// This node, if every group could be repaired without it at that time.
+        case spare(Int)
         /// The coordinator at that time.
         case coordinator
         /// The node that is added, promoted, demoted, removed or made leader by the step that the line waited for.
