@@ -5,8 +5,22 @@ import SWIM
 
 /// Checks what an agent asks of its broker, whether or not the broker would refuse it.
 extension Engine {
-    /// Checks a change for a foreign broker.
+    /// Checks a change that an agent gives to its foreign broker.
     mutating func watch(_ turn: Turn, at node: Int) {
+        guard case .change(let change) = turn.outcome else { return }
+        judge(turn, at: node, isTakenBack: placement.hasTakenBack)
+        adapters[node].epoch = max(adapters[node].epoch, turn.step.epoch)
+        if adapters[node].unseen.contains(where: { $0.change == change }) {
+            observer.violate(
+                .noHarm, "\(hosts[node].name) repeats a change of \(turn.step.partition) before a look can show it",
+                at: now)
+        }
+    }
+
+    /// Checks a change for a foreign broker.
+    ///
+    /// - Parameter isTakenBack: whether the broker's own change may be stopped.
+    mutating func judge(_ turn: Turn, at node: Int, isTakenBack: Bool) {
         guard case .change(let change) = turn.outcome, let index = brokers.group(of: turn.step.partition) else {
             return
         }
@@ -16,7 +30,6 @@ extension Engine {
             observer.violate(
                 .epochNeverDecreases, "\(label) for epoch \(step.epoch), after epoch \(adapters[node].epoch)", at: now)
         }
-        adapters[node].epoch = max(adapters[node].epoch, step.epoch)
         let expected = brokers.nodes(of: step.expectedVoters).map { hosts[$0].name }
         if expected.sorted() != seen.members.map(\.name).sorted() {
             observer.violate(.comparedAndSet, "\(label), but the step was made for \(expected)", at: now)
@@ -27,32 +40,62 @@ extension Engine {
         {
             observer.violate(.comparedAndSet, "\(label), which the agent of \(hosts[leader].name) changes", at: now)
         }
-        if let harm = harm(of: change, index, at: node) { observer.violate(.noHarm, "\(label): \(harm)", at: now) }
+        if let harm = harm(of: change, index, at: node, isTakenBack: isTakenBack) {
+            observer.violate(.noHarm, "\(label): \(harm)", at: now)
+        }
     }
 
-    private func harm(of change: ForeignChange, _ index: Int, at node: Int) -> String? {
+    private func harm(of change: ForeignChange, _ index: Int, at node: Int, isTakenBack: Bool) -> String? {
         let (group, seen) = (brokers.groups[index], change.group)
         if let becomes = seen.becomes, !group.upcoming.isEmpty, !group.isMustersChange,
-            seen.members.allSatisfy({ $0.lag != nil || !becomes.contains($0.name) }), !placement.hasTakenBack
+            seen.members.allSatisfy({ $0.lag != nil || !becomes.contains($0.name) }), !isTakenBack
         {
             return "it overrides the change that an operator gave the broker"
+        }
+        if let unknown = change.replicas.first(where: { !brokers.names.contains($0) }) {
+            return "there is no broker \(unknown)"
         }
         switch change.next {
         case .lead(let name):
             guard seen.members.contains(where: { $0.name == name && $0.lag == 0 }) else {
                 return "the lead goes to \(name), which the broker does not count as in sync"
             }
-            return silence(of: name)
-        case .add(let name): return silence(of: name)
-        case .drop, .cancel: return nil
+            if let leader = seen.leader, leader != hosts[node].name, change.replicas.contains(leader),
+                seen.members.contains(where: { $0.name == leader && $0.lag == 0 }), isWell(leader)
+            {
+                return "it takes the lead from \(leader), which is healthy"
+            }
+            return silence(of: name, at: node)
+        case .add(let name):
+            return change.replicas.contains(name) ? silence(of: name, at: node) : "the list of replicas lacks \(name)"
+        case .drop(let name): return harm(ofDropping: name, from: seen)
+        case .cancel: return nil
         }
     }
 
-    /// That a broker has not answered its agent for so long that every agent knows; nil if it has.
-    private func silence(of name: String) -> String? {
+    private func harm(ofDropping name: String, from seen: Look.Group) -> String? {
+        guard name != seen.leader else { return "it drops the leader" }
+        let others = seen.members.filter { $0.name != name }
+        switch seen.members.first(where: { $0.name == name })?.lag {
+        case nil: return nil
+        case 0 where others.count { $0.lag == 0 } < min(seen.wants, hosts.count { $0.isUp }):
+            return "it drops \(name), which holds everything, before another member has replaced it"
+        default:
+            let isLeftShort = others.count { $0.lag != nil } < seen.voting.quorum(of: others.count)
+            return isLeftShort ? "the leader reaches no majority without \(name)" : nil
+        }
+    }
+
+    /// Whether no fault has touched a broker.
+    private func isWell(_ name: String) -> Bool {
+        brokers.names.firstIndex(of: name).map { !promises.wasBrokerHit[$0] } ?? false
+    }
+
+    /// That a broker has not answered its agent for so long that the acting agent knows; nil if it has.
+    private func silence(of name: String, at actor: Int) -> String? {
         guard let node = brokers.names.firstIndex(of: name),
             let since = promises.complaints[brokers.groups.count + node]?.since, !hosts[node].isBrokerUp,
-            now - since > newsTime
+            now - max(since, observer.views.since(of: node, at: actor)) > newsTime
         else { return nil }
         return "it goes to \(name), whose broker has not answered since \(Quantity.seconds(since))"
     }

@@ -68,7 +68,11 @@ extension Engine {
     private mutating func end(_ looking: SimulatedAdapter.Looking, at node: Int) {
         let clock = UInt64(max(1, (1_700_000_000 + hosts[node].wallOffset) * 1_000 + Int(now / 1_000_000)))
         tell(.look(looking.look, beganAt: hosts[node].clock(at: looking.beganAt), clock: clock), node)
-        if let look = looking.look { watchStopAnswers(after: look, askedAt: looking.beganAt, at: node) }
+        adapters[node].unseen.removeAll { $0.at <= looking.beganAt }
+        if let look = looking.look {
+            watchStopAnswers(after: look, askedAt: looking.beganAt, at: node)
+            if scenario.brokers.getsStraySteps { watchStraySteps(after: look, at: node) }
+        }
         if let question = adapters[node].question, question.askedAt <= looking.beganAt {
             adapters[node].question = nil
             answerStop(node, of: question.fault, askedAt: question.askedAt, objection: question.objection)
@@ -96,6 +100,7 @@ extension Engine {
             trace.absorb(now)
             turn.step.absorb(into: &trace)
             answers.append(brokers.begin(change, for: turn.step, at: node, time: now, brokerReach))
+            if answers.last == .begun { adapters[node].unseen.append((change, now)) }
         }
         afterBrokers()
         tell(.answers(turns.map(\.step), answers), node)

@@ -25,6 +25,8 @@ struct RandomStream: Hashable {
         case exploration = 8
         /// A whole scenario.
         case scenario = 9
+        /// Steps that no coordinator has made.
+        case strayStep = 10
     }
 
     private let key: UInt64

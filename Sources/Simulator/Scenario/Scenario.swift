@@ -161,6 +161,8 @@ public struct Scenario: Sendable {
         var agentless: [Int] = []
         /// The topics that the adapters cannot see.
         var hiddenTopics: [String] = []
+        /// Whether each look is followed by the question what the agent would make of random steps.
+        var getsStraySteps = false
         /// The size of one replica of each topic, in bytes, in the order of the declarations.
         package var topicBytes: [UInt64] = []
 

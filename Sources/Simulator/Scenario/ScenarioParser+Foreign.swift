@@ -2,7 +2,7 @@ import Cluster
 
 /// The keys of `brokers` that describe foreign brokers and their adapters.
 extension ScenarioParser {
-    static let foreignKeys = ["like", "cancels", "agentless", "hidden"]
+    static let foreignKeys = ["like", "cancels", "agentless", "hidden", "stray_steps"]
 
     /// Reads `like`, which also sets the times of that broker and of its adapter.
     mutating func readLikeness(_ reader: MappingReader) throws(ScenarioError) {
@@ -27,6 +27,7 @@ extension ScenarioParser {
             }
         }
         scenario.brokers.cancels = try reader.flag("cancels") ?? true
+        scenario.brokers.getsStraySteps = try reader.flag("stray_steps") ?? false
         for node in try entries(reader["hidden"], name: "hidden") {
             scenario.brokers.hiddenTopics.append(try topic(node))
         }
