@@ -146,7 +146,8 @@ import Testing
                 }
             }
             let look = Look(bench.heading, groups: groups)
-            #expect(LookChanges(from: former, to: look).applied(to: former) == look)
+            let before = Look(bench.heading, groups: former)
+            #expect(LookChanges(from: before, to: look).applied(to: before) == look)
             var anew = LedgerBench(memory: bench.ledger.memory)
             // For a moment a group whose leader changes keeps its last report.
             bench.look(groups, clock: 100 + round, second: 10 * round)

@@ -46,7 +46,7 @@ import Testing
         let script = """
             read -r x; [ "$x" = '{"do":"describe"}' ] && [ -z "$SECRET" ] || exit 3
             echo '{"broker":"RabbitMQ 4.2","node":"r1","hosts":["h1","h2"],"rack":"a"}'
-            read -r x; [ "$x" = '{"contract":2,"do":"look"}' ] || exit 4
+            read -r x; [ "$x" = '{"contract":3,"do":"look"}' ] || exit 4
             echo '{"node":"r1","groups":\(Self.groups)}'
             """
         #expect(try await look(script) == "RabbitMQ 4.2 r1 1")
@@ -58,7 +58,7 @@ import Testing
     /// Custom adapters know only the request for the broker's state.
     @Test func othersAreOnlyAskedWhatTheyKnow() async throws {
         let script = """
-            read -r x; [ "$x" = '{"contract":2,"do":"look"}' ] || exit 4
+            read -r x; [ "$x" = '{"contract":3,"do":"look"}' ] || exit 4
             echo '{"node":"r1","groups":\(Self.groups)}'
             """
         #expect(try await look(script, kind: "adapter") == "? r1 1")

@@ -23,6 +23,12 @@ package struct Look: Hashable, Codable, Sendable {
         package var voting = ReplicaReport.Voting.atOnce
         /// The members, sorted by name.
         package var members: [Member]
+        /// How many replicas must be in sync for writes; nil: ``voting`` decides. It may be more than the group has.
+        package var needs: Int?
+        /// The tags that a node must have to hold it, sorted.
+        package var requires: [String] = []
+        /// The members whose replicas lie on failed disks, sorted. Their lag is nil.
+        package var failed: [String] = []
 
         package init(_ partition: PartitionID, wants: Int, leader: String?, members: [Member]) {
             self.partition = partition
@@ -49,7 +55,7 @@ package struct Look: Hashable, Codable, Sendable {
         }
     }
 
-    /// What a look says about the broker as a whole.
+    /// What a look says about the broker as a whole, and seldom changes. After a change every report is made again.
     package struct Heading: Hashable, Codable, Sendable {
         /// The broker's own name.
         package var node: String
@@ -70,10 +76,16 @@ package struct Look: Hashable, Codable, Sendable {
     package var heading: Heading
     /// In the order of their partitions, one for each.
     package var groups: [Group]
+    package var rules: BrokerRules
+    /// In the order of their IDs, one for each.
+    package var watched: [WatchedGroup]
 
-    package init(_ heading: Heading, groups: [Group]) {
+    package init(_ heading: Heading, groups: [Group], rules: BrokerRules = BrokerRules(), watched: [WatchedGroup] = [])
+    {
         self.heading = heading
         self.groups = groups
+        self.rules = rules
+        self.watched = watched
     }
 
     /// The place of a partition's group. O(log *n*).

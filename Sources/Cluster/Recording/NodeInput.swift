@@ -23,7 +23,7 @@ package enum NodeInput: Codable, Sendable {
 
     init(_ input: ForeignInput, after former: Look?) {
         if case .look(let look?, let beganAt, let clock) = input {
-            self = .look(LookChanges(from: former?.groups ?? [], to: look), beganAt: beganAt, clock: clock)
+            self = .look(LookChanges(from: former, to: look), beganAt: beganAt, clock: clock)
         } else {
             self = .foreign(input)
         }
@@ -77,7 +77,7 @@ extension ClusterNode {
         case .peersToRemember: _ = peersToRemember(at: now)
         case .foreign(let input): take(input, at: now, into: &effects)
         case .look(let changes, let beganAt, let clock):
-            let look = changes.applied(to: foreign?.look?.groups ?? [])
+            let look = changes.applied(to: foreign?.look)
             take(ForeignInput.look(look, beganAt: beganAt, clock: clock), at: now, into: &effects)
         case .saved: noteSaved(at: now, into: &effects)
         }

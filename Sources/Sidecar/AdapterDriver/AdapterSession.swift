@@ -33,6 +33,17 @@ final class AdapterSession: Sendable {
         var errors: [UInt8] = []
     }
 
+    /// The result of a hand-over. It has begun if there is neither a refusal nor a failure.
+    struct HandOver: Sendable {
+        var group: WatchedGroup.ID
+        /// Why the broker has not begun it.
+        var refusal: String?
+        /// Why the result is unknown.
+        var failure: BrokerCommandFailure?
+        /// The beginning of the program's standard error.
+        var errors: [UInt8] = []
+    }
+
     /// The program that looks at the broker, and the readers of its answers.
     private struct Looker: ~Copyable {
         var program: AdapterProgram
@@ -162,29 +173,55 @@ final class AdapterSession: Sendable {
         let changes = wishes.map { BrokerChange($0.change) }
         let isBatch = changes.count > 1 || takesBatches.load(ordering: .relaxed)
         let request: AdapterRequest = isBatch ? .changes(changes) : .change(changes[0])
-        return changer.withLock { program in
+        let (result, errors) = ask(request, count: wishes.count, isCancelled)
+        switch result {
+        case .success(let answers): return zip(wishes, answers).map { Self.outcome(of: $0.step, $1) }
+        case .failure(let failure):
+            // A program that was started may have begun the change before it failed.
+            let answer: ChangeAnswer = if case .notStarted = failure { .unasked } else { .begun }
+            return wishes.map { Change(step: $0.step, answer: answer, failure: failure, errors: errors) }
+        }
+    }
+
+    /// Asks the program that begins changes. Returns its `count` answers, and the beginning of its standard error.
+    private func ask(
+        _ request: AdapterRequest, count: Int, _ isCancelled: () -> Bool
+    ) -> (Result<[BrokerChangeAnswer], BrokerCommandFailure>, [UInt8]) {
+        changer.withLock { program in
             let run = program.ask(request.line, isCancelled: isCancelled)
-            do throws(BrokerCommandFailure) {
-                let output = Data(try run.output.get())
+            let answers = run.output.flatMap { output -> Result<[BrokerChangeAnswer], BrokerCommandFailure> in
                 do throws(ContractViolation) {
-                    let answers =
-                        isBatch
-                        ? try ContractMessage.read(BrokerChangeAnswers.self, from: output).answers
-                        : [try ContractMessage.read(BrokerChangeAnswer.self, from: output)]
-                    guard answers.count == wishes.count else {
-                        throw ContractViolation(
-                            "answers", "expected \(wishes.count) answers, but there are \(answers.count)")
-                    }
-                    return zip(wishes, answers).map { Self.outcome(of: $0.step, $1) }
+                    return .success(try request.answers(in: Data(output), count: count))
                 } catch {
                     program.stop()
-                    throw .badOutput(error.description)
+                    return .failure(.badOutput(error.description))
                 }
-            } catch {
-                // A program that was started may have begun the change before it failed.
-                let answer: ChangeAnswer = if case .notStarted = error { .unasked } else { .begun }
-                return wishes.map { Change(step: $0.step, answer: answer, failure: error, errors: run.errors) }
             }
+            return (answers, run.errors)
+        }
+    }
+
+    /// Makes the broker give up the lead of watched groups. Returns the result for each, in the same order.
+    func handOver(_ groups: [WatchedGroup.ID]) async -> [HandOver] {
+        await changeQueue.waiting { isCancelled in
+            var results: [HandOver] = []
+            while results.count < groups.count {
+                let batch = groups[results.count...].prefix(AdapterRequest.largestHandOver)
+                let request = AdapterRequest.handOver(batch.map { .init(kind: $0.kind, key: $0.key) })
+                let (result, errors) = self.ask(request, count: batch.count, isCancelled)
+                switch result {
+                case .success(let answers):
+                    results += zip(batch, answers).map { group, answer in
+                        HandOver(
+                            group: group, refusal: answer.refused.map(Self.printable),
+                            failure: answer.failure.map { .reported($0) })
+                    }
+                case .failure(let failure):
+                    // Each further request might take as long to fail.
+                    results += groups[results.count...].map { HandOver(group: $0, failure: failure, errors: errors) }
+                }
+            }
+            return results
         }
     }
 

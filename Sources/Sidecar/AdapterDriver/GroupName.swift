@@ -20,7 +20,8 @@ enum GroupName {
         PartitionID(topic: topic(of: key), index: Int(number ?? 0))
     }
 
-    private static func topic(of key: [String]) -> String {
+    /// The name without a partition's number.
+    static func topic(of key: [String]) -> String {
         let parts = key.count > 1 && key[0] == "/" ? key[1...] : key[...]
         if parts.count <= 3, parts.allSatisfy(isPlain) { return parts.joined(separator: "/") }
         let pieces = pieces(of: parts, isASCII: false)

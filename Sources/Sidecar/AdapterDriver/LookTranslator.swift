@@ -6,37 +6,67 @@ import SidecarConfiguration
 ///
 /// A broker may have a hundred thousand groups, and usually few of them change. Only those are translated again.
 struct LookTranslator {
-    private var groups: [Look.Group] = []
-    /// By group of the answer: its place in ``groups``.
-    private var places: [Int] = []
+    /// Groups in Muster's order.
+    private struct Sorted<Element> {
+        private(set) var elements: [Element] = []
+        /// By index in the answer: the place in ``elements``.
+        private var places: [Int] = []
 
-    /// - Parameter changed: the indices of the groups that differ from the last answer; nil: there may be other groups
-    ///   than before.
-    mutating func translate(_ answer: BrokerLook, changed: [Int]?) throws(ContractViolation) -> Look {
-        if let changed {
-            try answer.check(changed)
-            for index in changed {
-                groups[places[index]] = Look.Group(answer.groups[index], of: groups[places[index]].partition)
+        init() {}
+
+        init(_ answered: [Element], of list: String, by id: (Element) -> some Comparable) throws(ContractViolation) {
+            let ids = answered.map(id)
+            let order = ids.indices.sorted { ids[$0] < ids[$1] }
+            for (first, second) in zip(order, order.dropFirst()) where ids[first] == ids[second] {
+                throw ContractViolation("\(list)[\(max(first, second))].key", "the group is named twice")
             }
+            elements = order.map { answered[$0] }
+            places = order
+            for (place, index) in order.enumerated() { places[index] = place }
+        }
+
+        /// The group with this index in the answer.
+        subscript(index: Int) -> Element {
+            get { elements[places[index]] }
+            set { elements[places[index]] = newValue }
+        }
+    }
+
+    private var groups = Sorted<Look.Group>()
+    private var watched = Sorted<WatchedGroup>()
+
+    /// - Parameter changed: what differs from the last answer.
+    mutating func translate(_ answer: BrokerLook, changed: LookReader.Changes) throws(ContractViolation) -> Look {
+        try answer.checkHeading()
+        if let changed = changed.groups {
+            try answer.check(changed)
+            for index in changed { groups[index] = Look.Group(answer.groups[index], of: groups[index].partition) }
         } else {
-            try answer.check()
-            try replace(with: answer.groups)
+            try answer.check(answer.groups.indices)
+            let all = answer.groups.map { Look.Group($0, of: GroupName.partition(of: $0.key, number: $0.partition)) }
+            groups = try Sorted(all, of: "groups", by: \.partition)
+        }
+        if let changed = changed.watched {
+            try answer.check(watched: changed)
+            for index in changed { watched[index] = WatchedGroup(answer.watched[index]) }
+        } else {
+            try answer.check(watched: answer.watched.indices)
+            watched = try Sorted(answer.watched.map { WatchedGroup($0) }, of: "watched", by: \.id)
         }
         var heading = Look.Heading(node: answer.node)
         (heading.isDrained, heading.hidden, heading.batch) = (answer.isDrained, answer.hidden, answer.batch)
         (heading.cancels, heading.relays) = (answer.cancels, answer.relays)
-        return Look(heading, groups: groups)
+        return Look(heading, groups: groups.elements, rules: answer.rules, watched: watched.elements)
     }
+}
 
-    private mutating func replace(with answered: [BrokerLook.Group]) throws(ContractViolation) {
-        let partitions = answered.map { GroupName.partition(of: $0.key, number: $0.partition) }
-        let order = partitions.indices.sorted { partitions[$0] < partitions[$1] }
-        for (first, second) in zip(order, order.dropFirst()) where partitions[first] == partitions[second] {
-            throw ContractViolation("groups[\(max(first, second))].key", "the group is named twice")
-        }
-        groups = order.map { Look.Group(answered[$0], of: partitions[$0]) }
-        places = order
-        for (place, index) in order.enumerated() { places[index] = place }
+extension WatchedGroup {
+    /// - Parameter group: has been checked.
+    fileprivate init(_ group: BrokerLook.Watched) {
+        self.init(
+            ID(kind: group.kind, key: group.key, name: GroupName.topic(of: group.key)), leader: group.leader,
+            members: group.members.map { Look.Member(name: $0.name, lag: $0.lag) })
+        (isRelayed, needs, handsOver) = (group.isRelayed, group.needs.map { Int($0) }, group.handsOver)
     }
 }
 
@@ -45,10 +75,15 @@ extension Look.Group {
     fileprivate init(_ group: BrokerLook.Group, of partition: PartitionID) {
         self.init(
             partition, wants: Int(group.wants ?? 1), leader: group.leader,
-            members: group.members.map { Look.Member(name: $0.name, lag: $0.lag) })
+            members: group.members.map {
+                Look.Member(name: $0.name, lag: group.failed.contains($0.name) ? nil : $0.lag)
+            })
         (key, isNumbered, bytes) = (group.key, group.partition != nil, group.bytes ?? 0)
         (prefers, becomes) = (group.prefers, group.becomes)
         voting = group.votes == BrokerLook.Group.Votes.none ? .none : .atOnce
+        // A broker may ask for more replicas in sync than any group has.
+        needs = group.needs.map { Int(min($0, BrokerLook.largestFactor)) }
+        (requires, failed) = (group.requires, group.failed)
     }
 }
 

@@ -1,4 +1,4 @@
-import Foundation
+package import Foundation
 import MusterAPI
 
 /// A request to an adapter.
@@ -14,13 +14,32 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
     case change(BrokerChange)
     /// To start several changes.
     case changes([BrokerChange])
+    /// To make the node give up the lead of watched groups.
+    case handOver([WatchedName])
+    /// To try everything that a move will need, without changing anything. Only commands ask, and only after a look
+    /// with ``BrokerLook/checks``.
+    case check
+
+    /// The broker's name for a watched group.
+    package struct WatchedName: Hashable, Encodable, Sendable {
+        package var kind: String
+        package var key: [String]
+
+        package init(kind: String, key: [String]) {
+            self.kind = kind
+            self.key = key
+        }
+    }
+
+    /// The most groups in one ``handOver(_:)``.
+    package static let largestHandOver = 100
 
     private enum CodingKeys: String, CodingKey {
-        case `do`, contract, fresh, changes
+        case `do`, contract, fresh, changes, groups
     }
 
     /// The version of the adapters' contract that this agent reads. Agents refuse keys that they do not know.
-    private static let contract = 2
+    package static let contract = 3
 
     /// Encodes a request as one object, with its word under `do`.
     package func encode(to encoder: any Encoder) throws {
@@ -37,6 +56,12 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
         case .changes(let changes):
             try container.encode("changes", forKey: .do)
             try container.encode(changes, forKey: .changes)
+        case .handOver(let groups):
+            try container.encode("hand-over", forKey: .do)
+            try container.encode(groups, forKey: .groups)
+        case .check:
+            try container.encode("check", forKey: .do)
+            try container.encode(Self.contract, forKey: .contract)
         }
     }
 
@@ -46,6 +71,16 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         guard let bytes = try? encoder.encode(self) else { preconditionFailure("a request is always encodable") }
         return Array(bytes) + [UInt8(ascii: "\n")]
+    }
+
+    /// Reads the answer to a change, to `count` changes, or to a hand-over of `count` groups.
+    package func answers(in output: Data, count: Int) throws(ContractViolation) -> [BrokerChangeAnswer] {
+        if case .change = self { return [try ContractMessage.read(BrokerChangeAnswer.self, from: output)] }
+        let answers = try ContractMessage.read(BrokerChangeAnswers.self, from: output).answers
+        guard answers.count == count else {
+            throw ContractViolation("answers", "expected \(count) answers, but there are \(answers.count)")
+        }
+        return answers
     }
 }
 

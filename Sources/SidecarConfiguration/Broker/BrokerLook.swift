@@ -1,3 +1,4 @@
+package import Cluster
 import MusterAPI
 import SWIM
 
@@ -23,6 +24,12 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         package var votes: Votes?
         /// The members, sorted by name, and how far each is behind: 0: not at all; nil: unknown.
         package var members: [Member]
+        /// How many replicas must be in sync for writes; nil: ``votes`` decides.
+        package var needs: UInt64?
+        /// The tags that a node must have to hold it, sorted.
+        package var requires: [String] = []
+        /// The members whose replicas lie on failed disks, sorted.
+        package var failed: [String] = []
 
         /// How a group decides on its members.
         package enum Votes: String, Decodable, Hashable, Sendable, CaseIterable {
@@ -52,7 +59,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         }
 
         private enum CodingKeys: String, CodingKey, CaseIterable {
-            case key, partition, wants, leader, prefers, bytes, becomes, votes, members
+            case key, partition, wants, leader, prefers, bytes, becomes, votes, members, needs, requires, failed
         }
 
         /// Decodes a group; keys that it does not have are refused.
@@ -67,12 +74,10 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
             prefers = try container.decodeIfPresent(String.self, forKey: .prefers)
             becomes = try container.decodeIfPresent([String].self, forKey: .becomes)
             votes = try container.decodeWordIfPresent(forKey: .votes)
-            let lags = try container.nestedContainer(keyedBy: AnyKey.self, forKey: .members)
-            members = []
-            for key in lags.allKeys {
-                members.append(Member(name: key.stringValue, lag: try lags.decodeNumberIfPresent(forKey: key)))
-            }
-            members.sort { $0.name.utf8.lexicographicallyPrecedes($1.name.utf8) }
+            members = try container.decodeMembers(forKey: .members)
+            needs = try container.decodeNumberIfPresent(forKey: .needs)
+            requires = try container.decodeSetIfPresent(forKey: .requires) ?? []
+            failed = try container.decodeSetIfPresent(forKey: .failed) ?? []
         }
     }
 
@@ -89,6 +94,10 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
     package var cancels = false
     /// Whether each group is shown as its leader sees it.
     package var relays = false
+    /// Whether the adapter understands ``AdapterRequest/check``.
+    package var checks = false
+    package var rules = BrokerRules()
+    package var watched: [Watched] = []
     /// Why the adapter could not read the broker's state; nil if it could.
     package var failure: String?
 
@@ -99,6 +108,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
 
     private enum CodingKeys: String, CodingKey, CaseIterable {
         case node, groups, drained, batch, hidden, cancels, relays, failed
+        case checks, watched, cluster, nodes, forget, rack, tags, room, alarms, failedDisks, unseen
     }
 
     /// Decodes a look; keys that it does not have are refused.
@@ -116,6 +126,17 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         hidden = Int(Int32(clamping: try container.decodeNumberIfPresent(forKey: .hidden) ?? 0))
         cancels = try container.decodeIfPresent(Bool.self, forKey: .cancels) ?? false
         relays = try container.decodeIfPresent(Bool.self, forKey: .relays) ?? false
+        checks = try container.decodeIfPresent(Bool.self, forKey: .checks) ?? false
+        watched = try container.decodeIfPresent([Watched].self, forKey: .watched) ?? []
+        rules.cluster = try container.decodeIfPresent(String.self, forKey: .cluster)
+        rules.nodes = try container.decodeSetIfPresent(forKey: .nodes) ?? []
+        rules.forget = try container.decodeIfPresent(String.self, forKey: .forget)
+        rules.rack = try container.decodeIfPresent(String.self, forKey: .rack)
+        rules.tags = try container.decodeSetIfPresent(forKey: .tags)
+        rules.room = try container.decodeIfPresent(Room.self, forKey: .room)?.room
+        rules.alarms = try container.decodeSetIfPresent(forKey: .alarms) ?? []
+        rules.failedDisks = try container.decodeSetIfPresent(forKey: .failedDisks) ?? []
+        rules.unseen = try container.decodeSetIfPresent(forKey: .unseen) ?? []
         let batch = try container.decodeNumberIfPresent(forKey: .batch) ?? 1
         guard (1...BrokerLook.largestBatch).contains(batch) else {
             throw DecodingError.dataCorruptedError(
@@ -138,8 +159,9 @@ extension BrokerLook {
 
     /// Refuses impossible values. One mistake makes the whole report invalid.
     package func check() throws(ContractViolation) {
-        try BrokerLook.check(name: node, at: "node")
+        try checkHeading()
         try check(groups.indices)
+        try check(watched: watched.indices)
     }
 
     /// Refuses impossible groups among those with these indices.
@@ -163,7 +185,7 @@ extension BrokerLook {
     }
 
     /// Checks the name that a broker uses for one of its nodes.
-    fileprivate static func check(name: String, at place: String) throws(ContractViolation) {
+    static func check(name: String, at place: String) throws(ContractViolation) {
         guard (1...255).contains(name.utf8.count), name.isPrintable else {
             throw ContractViolation(place, "expected a node's name: 1 to 255 bytes of printable text")
         }
@@ -192,6 +214,11 @@ extension BrokerLook.Group {
         for member in members { try BrokerLook.check(name: member.name, at: "members") }
         if let leader { try BrokerLook.check(name: leader, at: "leader") }
         if let prefers { try BrokerLook.check(name: prefers, at: "prefers") }
+        guard needs != 0 else { throw ContractViolation("needs", "expected a number from 1") }
+        try BrokerLook.check(texts: requires, most: BrokerLook.mostLabels, longest: 255, at: "requires")
+        guard failed.allSatisfy({ name in members.contains { $0.name == name } }) else {
+            throw ContractViolation("failed", "expected only members of the group")
+        }
         guard let becomes else { return }
         guard (1...BrokerContract.largestGroup).contains(becomes.count), Set(becomes).count == becomes.count else {
             throw ContractViolation("becomes", "expected 1 to \(BrokerContract.largestGroup) members, each once")

@@ -162,6 +162,28 @@ import Testing
         }
     }
 
+    @Test func watchedGroupsAreHandedOverAHundredAtATime() async throws {
+        let script = """
+            import json, sys
+            for line in sys.stdin:
+                request = json.loads(line)
+                names = [group["key"][0] for group in request["groups"] if group["kind"] == "consumer"]
+                assert request["do"] == "hand-over" and len(names) <= 100
+                answers = [{"7": {"refused": "not\\nnow"}, "120": {"failed": "no answer"}}.get(name, {}) for name in names]
+                print(json.dumps({"answers": [] if "200" in names else answers}), flush=True)
+            """
+        let driver = driver(["/usr/bin/env", "python3", "-c", script], in: try DirectoryBrokerTests.Directory())
+        let session = AdapterSession(
+            node: { _ in nil }, expectedName: nil, looks: driver.looks, changes: driver.changes,
+            memory: AdapterMemoryKeeper(file: driver.file, epoch: 0))
+        let groups = (0..<350).map { WatchedGroup.ID(kind: "consumer", key: ["\($0)"], name: "\($0)") }
+        let results = await session.handOver(groups)
+        await session.stop()
+        try #require(results.map(\.group) == groups)
+        #expect(results.compactMap(\.refusal) == ["not now"] && results[7].refusal != nil)
+        #expect(results.indices.filter { results[$0].failure != nil } == [120] + Array(200..<350))
+    }
+
     /// 0.1.0 saved the groups by topic.
     @Test func theMemoryOfEarlierReleasesIsRead() throws {
         let text =

@@ -33,8 +33,8 @@ import Testing
             (group(#""key":["a"],"members":{"r1":0}"#), "groups[0].wants: expected a number from 1 to 64"),
             (
                 group(#""key":["a"],"members":{"r1":0},"want":3"#),
-                "groups[0]: unknown key \"want\"; expected only becomes, bytes, key, leader, members, partition, prefers, votes, "
-                    + "wants"
+                "groups[0]: unknown key \"want\"; expected only becomes, bytes, failed, key, leader, members, needs, "
+                    + "partition, prefers, requires, votes, wants"
             ),
         ]
         for (text, expected) in cases { #expect(problem(text) == expected) }
@@ -77,7 +77,7 @@ import Testing
     /// The examples of the article are real messages: the agent writes these requests, and reads these answers.
     @Test func theArticleIsRight() throws {
         let examples = try PageExamples.read("Adapters.md")
-        #expect(examples.count == 7)
+        #expect(examples.count == 10)
         var change = BrokerChange(
             key: ["/", "orders"], now: ["r1@localhost", "r2@localhost", "r3@localhost"],
             replicas: ["r1@localhost", "r2@localhost", "r5@localhost"], leader: "r1@localhost",
@@ -99,5 +99,7 @@ import Testing
         #expect(answers.map(\.refused) == [nil, "the queue is being deleted"])
         let several = try ContractMessage.read(BrokerChangeAnswers.self, from: Data(examples[6].utf8))
         #expect(several.answers.count == 1)
+        let handOver = AdapterRequest.handOver([.init(kind: "consumer", key: ["shop", "orders", "billing"])])
+        #expect(try [handOver, .check].map { try PageExamples.line(APIRouter.encode($0)) } == Array(examples[7...8]))
     }
 }

@@ -23,15 +23,15 @@ import Testing
             (Self.answer([Self.group("a", bytes: 20), b, Self.group("c", bytes: 3)]), [0, 2]),
             (Self.answer([a, b]), nil), (Self.answer([a, b, c, Self.group("d")]), nil), (Self.answer([]), nil),
             (Self.answer([Self.group("d"), b, c]), nil), (Self.answer([c, b, a]), nil),
-            (Self.answer([a, b, c], node: "r2"), nil), (#"{"groups":[],"node":"r1"}"#, nil),
+            (Self.answer([a, b, c], node: "r2"), []), (#"{"groups":[],"node":"r1"}"#, nil),
         ]
         for (answer, changed) in cases {
             var reader = LookReader()
-            #expect(try reader.read(Array(first.utf8)) == nil)
-            #expect(try reader.read(Array(answer.utf8)) == changed, "\(answer)")
+            #expect(try reader.read(Array(first.utf8)).groups == nil)
+            #expect(try reader.read(Array(answer.utf8)).groups == changed, "\(answer)")
             #expect(try reader.look == ContractMessage.read(BrokerLook.self, from: Data(answer.utf8)))
             // The same in the other direction.
-            #expect(try reader.read(Array(first.utf8)) == changed)
+            #expect(try reader.read(Array(first.utf8)).groups == changed)
             #expect(try reader.look == ContractMessage.read(BrokerLook.self, from: Data(first.utf8)))
         }
     }

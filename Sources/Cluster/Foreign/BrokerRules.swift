@@ -1,0 +1,38 @@
+/// What a look says about the broker's cluster and about the node that was asked. Nil or empty: it does not tell.
+///
+/// Every list is sorted and has no entry twice. Every text is printable.
+package struct BrokerRules: Hashable, Codable, Sendable {
+    /// The space for the node's replicas, in bytes. No number is above 2^53 - 1.
+    package struct Room: Hashable, Codable, Sendable {
+        /// May be 0.
+        package var capacity: UInt64
+        /// What is really free, at most ``capacity``. Data that Muster does not manage counts as used.
+        package var free: UInt64
+        /// The free space at which the broker's own limit strikes.
+        package var reserve: UInt64
+
+        package init(capacity: UInt64, free: UInt64, reserve: UInt64 = 0) {
+            self.capacity = capacity
+            self.free = free
+            self.reserve = reserve
+        }
+    }
+
+    /// The identity of the broker's cluster.
+    package var cluster: String?
+    /// Every node that the broker still counts as its own, dead ones too.
+    package var nodes: [String] = []
+    /// The shell command that removes a node from ``nodes``, with `{node}` in the place of its name. It is only shown.
+    package var forget: String?
+    package var rack: String?
+    /// The node's tags, which groups can require. Nil: the look does not tell; empty: the node has none.
+    package var tags: [String]?
+    package var room: Room?
+    /// The node's alarms, as short names.
+    package var alarms: [String] = []
+    package var failedDisks: [String] = []
+    /// What the adapter knows to be there and cannot see, as noun phrases.
+    package var unseen: [String] = []
+
+    package init() {}
+}

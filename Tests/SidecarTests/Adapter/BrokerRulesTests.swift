@@ -1,0 +1,117 @@
+import Cluster
+import SidecarConfiguration
+import Testing
+
+@testable import Sidecar
+
+/// The keys of contract 3, from the adapter's text to the node's look.
+@Suite struct BrokerRulesTests {
+    private struct Reading {
+        var reader = LookReader()
+        var translator = LookTranslator()
+        var changes = LookReader.Changes()
+
+        mutating func look(_ text: String) throws(ContractViolation) -> Look {
+            changes = try reader.read(Array(text.utf8))
+            return try translator.translate(reader.look, changed: changes)
+        }
+    }
+
+    private static func answer(_ keys: String, group: String = "") -> String {
+        #"{"node":"1",\#(keys),"groups":[{"key":["a"],"wants":2,"members":{"1":0,"2":0}\#(group)}]}"#
+    }
+
+    private static func watched(_ name: String, lag: Int = 0) -> String {
+        #"{"kind":"consumer","key":["s","\#(name)"],"members":{"1":\#(lag)}}"#
+    }
+
+    @Test func everyKeyReachesTheNode() throws {
+        let keys = #"""
+            "cluster":"c1","nodes":["2","1","2"],"forget":"forget {node}","rack":"r","tags":["ssd","eu"],"checks":true,
+            "room":{"capacity":100,"free":40,"reserve":5},"alarms":["disk"],"failedDisks":["/b"],"unseen":["account B"],
+            "watched":[{"kind":"quorum","key":["meta group"],"leader":"9","members":{"9":0,"1":null},"relayed":true,"needs":2},
+            {"kind":"classic queue","key":["/","a\nb"],"members":{"1":0},"handsOver":true}]
+            """#
+        var reading = Reading()
+        let look = try reading.look(Self.answer(keys, group: #","needs":70,"requires":["ssd"],"failed":["2"]"#))
+        var rules = BrokerRules()
+        (rules.cluster, rules.nodes, rules.forget, rules.rack) = ("c1", ["1", "2"], "forget {node}", "r")
+        (rules.tags, rules.room) = (["eu", "ssd"], .init(capacity: 100, free: 40, reserve: 5))
+        (rules.alarms, rules.failedDisks, rules.unseen) = (["disk"], ["/b"], ["account B"])
+        #expect(look.rules == rules && reading.reader.look.checks)
+        var queue = WatchedGroup(
+            .init(kind: "classic queue", key: ["/", "a\nb"], name: "a~0Ab"), leader: nil,
+            members: [.init(name: "1", lag: 0)])
+        queue.handsOver = true
+        var quorum = WatchedGroup(
+            .init(kind: "quorum", key: ["meta group"], name: "meta group"), leader: "9",
+            members: [.init(name: "1", lag: nil), .init(name: "9", lag: 0)])
+        (quorum.isRelayed, quorum.needs) = (true, 2)
+        #expect(look.watched == [queue, quorum])
+        let group = look.groups[0]
+        #expect(group.needs == 64 && group.requires == ["ssd"] && group.failed == ["2"])
+        #expect(group.members.map(\.lag) == [0, nil])
+    }
+
+    @Test func hugeRoomIsCutDown() throws {
+        var reading = Reading()
+        let look = try reading.look(
+            Self.answer(#""room":{"capacity":9223372036854775807,"free":18446744073709551615}"#))
+        #expect(look.rules.room == .init(capacity: 1 << 53 - 1, free: 1 << 53 - 1))
+    }
+
+    /// The free space differs in nearly every look, and consumers come and go.
+    @Test func onlyWhatHasChangedIsDecoded() throws {
+        let (a, b, c) = (Self.watched("a"), Self.watched("b"), Self.watched("c"))
+        let steps: [(free: Int, watched: [String]?, changed: [Int]?)] = [
+            (8, [b, a], []), (7, [b, Self.watched("a", lag: 3)], [1]), (7, [b, a, c], nil), (6, [a, c], nil),
+            (6, [c, a], nil), (6, nil, nil), (5, [], []), (5, [c], nil),
+        ]
+        func text(_ free: Int, _ watched: [String]?) -> String {
+            let list = watched.map { #","watched":[\#($0.joined(separator: ","))]"# } ?? ""
+            return Self.answer(#""room":{"capacity":9,"free":\#(free)}"# + list)
+        }
+        var reading = Reading()
+        let first = try reading.look(text(9, [b, a]))
+        for step in steps {
+            var anew = Reading()
+            let look = try reading.look(text(step.free, step.watched))
+            #expect(try look == anew.look(text(step.free, step.watched)) && look.heading == first.heading)
+            #expect(reading.changes == .init(groups: [], watched: step.changed))
+        }
+    }
+
+    @Test func limitsAreNamed() throws {
+        func list(_ count: Int) -> String { "[" + (0..<count).map { "\"\($0)\"" }.joined(separator: ",") + "]" }
+        let (long, a) = (String(repeating: "x", count: 4_097), Self.watched("a"))
+        let cases = [
+            (#""rack":"a\u001b""#, "", "rack: expected 1 to 255 bytes of printable text"),
+            (#""cluster":"""#, "", "cluster: expected 1 to 255"),
+            (#""forget":"\#(long)""#, "", "forget: expected 1 to 4096"),
+            (#""unseen":\#(list(21))"#, "", "unseen: more than 20 texts"),
+            (#""tags":\#(list(257))"#, "", "tags: more than 256"),
+            (#""alarms":["\#(long)"]"#, "", "alarms: expected"), (#""failedDisks":[""]"#, "", "failedDisks: expected"),
+            (#""nodes":[""]"#, "", "nodes: expected"),
+            (#""room":{"capacity":1}"#, "", "room: the key \"free\" is missing"),
+            (#""watched":[\#(a),\#(a)]"#, "", "watched[1].key: the group is named twice"),
+            (#""watched":[\#(a.replacing("consumer", with: "Consumer"))]"#, "", "watched[0].kind: expected a noun"),
+            (#""watched":[\#(Self.watched(long))]"#, "", "watched[0].key: expected 1 to 8 texts"),
+            (#""watched":[\#(a.replacing(#""1":0"#, with: ""))]"#, "", "watched[0].members: expected 1 to 4096"),
+            (#""watched":[\#(a.dropLast()),"needs":0}]"#, "", "watched[0].needs: expected"),
+            (#""rack":"r""#, #","needs":0"#, "groups[0].needs: expected a number from 1"),
+            (#""rack":"r""#, #","requires":\#(list(257))"#, "groups[0].requires: more than 256"),
+            (#""rack":"r""#, #","failed":["3"]"#, "groups[0].failed: expected only members"),
+        ]
+        for (keys, group, expected) in cases {
+            // The same holds for the first look and for a later one.
+            for isLater in [false, true] {
+                var reading = Reading()
+                if isLater { _ = try reading.look(Self.answer(#""watched":[\#(a)]"#)) }
+                let error = #expect(throws: ContractViolation.self) {
+                    try reading.look(Self.answer(keys, group: group))
+                }
+                #expect(error?.description.hasPrefix(expected) == true, "\(error?.description ?? keys)")
+            }
+        }
+    }
+}
