@@ -54,12 +54,13 @@ enum PlacementTable {
             ($0.domain.joined(separator: "/"), $0.id) < ($1.domain.joined(separator: "/"), $1.id)
         }) {
             let (old, new) = (before[node.id] ?? Count(), after[node.id] ?? Count())
+            let bytes = new.bytes &+ result.cluster.otherBytes[node.id, default: 0]
             table.add([
                 .init(node.id), .init(node.domain.isEmpty ? "-" : node.domain.joined(separator: "/")),
                 .init(node.state.rawValue, node.state == .up ? .green : node.state == .dead ? .red : .yellow),
                 .init(Units.decimal(Double(node.weight) / 1_000, 1)), .init("\(old.replicas)"),
                 .init("\(new.replicas)", old.replicas == new.replicas ? .plain : .yellow), .init("\(new.leaders)"),
-                .init(new.bytes == 0 ? "-" : Units.bytes(new.bytes)), .init(bar(new.replicas, of: most), .dim),
+                .init(bytes == 0 ? "-" : Units.bytes(bytes)), .init(bar(new.replicas, of: most), .dim),
             ])
         }
         return table.render(isColoured: isColoured)

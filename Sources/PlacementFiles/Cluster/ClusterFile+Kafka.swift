@@ -71,7 +71,8 @@ extension ClusterFile {
         warnings = brokers?.warnings ?? []
         if let description {
             conditions = description.conditions
-            follow(description.substitutes)
+            (leastInSync, substitutes) = (description.leastInSync, description.substitutes)
+            followElections()
             bind(description.bindings)
             if brokers != nil, let warning = KafkaOddities.unlistedLeaders(description.leaders, gone: gone) {
                 warnings.append(warning)
@@ -117,11 +118,12 @@ extension ClusterFile {
         warnings += brokers.warnings
     }
 
-    /// Makes the broker that Kafka has elected the first replica, if the preferred leader is dead.
-    private mutating func follow(_ substitutes: [PartitionID: String]) {
+    /// Makes the broker that Kafka has elected the first replica, if the preferred leader is dead or has lost its replica.
+    mutating func followElections() {
         let dead = Set(nodes.lazy.filter { $0.state == .dead }.map(\.id))
         for index in partitions.indices {
-            guard let first = partitions[index].replicas.first, dead.contains(first),
+            guard let first = partitions[index].replicas.first,
+                dead.contains(first) || lostReplicas[partitions[index].id]?.contains(first) == true,
                 let leader = substitutes[partitions[index].id], !dead.contains(leader),
                 let place = partitions[index].replicas.firstIndex(of: leader)
             else { continue }

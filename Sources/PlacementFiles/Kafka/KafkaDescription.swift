@@ -9,6 +9,8 @@ package struct KafkaDescription: Hashable, Sendable {
     package var conditions: [PartitionID: PartitionCondition] = [:]
     /// The racks to which topics are bound.
     var bindings: [String: PlacementBinding] = [:]
+    /// The `min.insync.replicas` of the topics that do not have Kafka's default.
+    var leastInSync: [String: Int] = [:]
     /// The first topic that has partitions but no line of its own: only some partitions were described.
     var unannounced: String?
     /// The broker that leads a partition, if it is not the preferred leader.
@@ -44,6 +46,7 @@ package struct KafkaDescription: Hashable, Sendable {
             if fields.isTopic {
                 announced.append((topic, try integer(.partitionCount, "PartitionCount"), line))
                 bindings[topic] = fields[.configs].flatMap(PlacementBinding.init)
+                leastInSync[topic] = fields[.configs].flatMap(InSyncMinimum.number)
                 continue
             }
             guard fields.isWhole else { throw fail("has no 'Isr'; is the text cut off?") }
@@ -96,7 +99,8 @@ extension PartitionCondition {
         isBeingReassigned = changes
         isBound = [DescribedFields.Name.observers, .liveObservers].contains { !(fields.brokers($0) ?? []).isEmpty }
         // Eligible leader replicas are not in sync, but have all confirmed data.
-        let complete = (fields.brokers(.inSync) ?? []) + (fields.brokers(.eligible) ?? [])
+        eligible = fields.brokers(.eligible) ?? []
+        let complete = (fields.brokers(.inSync) ?? []) + eligible
         if !replicas.allSatisfy(complete.contains) { inSync = complete }
     }
 }

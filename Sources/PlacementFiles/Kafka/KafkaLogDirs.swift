@@ -1,17 +1,38 @@
 package import Foundation
 package import Placement
 
-/// What `kafka-log-dirs --describe` prints: the size of every replica.
+/// What `kafka-log-dirs --describe` prints: the size of every replica, and the disks that have failed.
 package struct KafkaLogDirs: Hashable, Sendable {
     /// The size of the largest replica of each partition. The others may still be copying.
     package private(set) var sizes: [PartitionID: UInt64] = [:]
+    /// In the order of their ids.
+    private(set) var brokers: [Broker] = []
+
+    struct Broker: Hashable, Sendable {
+        var id: String
+        /// The paths of its log directories that have an error.
+        var failedDisks: [String] = []
+        /// The replicas on its other disks.
+        var replicas: [Replica] = []
+    }
+
+    struct Replica: Hashable, Sendable {
+        var partition: PartitionID
+        var size: UInt64
+        /// Whether it is the unfinished copy of a replica that moves to another disk of its broker.
+        var isFuture: Bool
+    }
 
     private struct Document: Decodable {
         struct Broker: Decodable {
+            var broker: Int?
             var logDirs: [Directory]
         }
 
         struct Directory: Decodable {
+            var logDir: String?
+            /// The name of a Java class.
+            var error: String?
             var partitions: [Replica]
         }
 
@@ -19,6 +40,7 @@ package struct KafkaLogDirs: Hashable, Sendable {
             /// `orders-3` for partition 3 of `orders`.
             var partition: String
             var size: UInt64
+            var isFuture: Bool?
         }
 
         var brokers: [Broker]
@@ -27,38 +49,29 @@ package struct KafkaLogDirs: Hashable, Sendable {
     /// Reads the text. Lines in front of the JSON are ignored.
     package init(parsing data: Data, file: String) throws(ClusterFileError) {
         let document: Document = try JSONText.decode(ConsoleText.blankingLines(before: data), file: file)
-        for replica in document.brokers.lazy.flatMap(\.logDirs).flatMap(\.partitions) {
-            guard let dash = replica.partition.lastIndex(of: "-"),
-                let index = Int(replica.partition[dash...].dropFirst()), index >= 0
-            else {
-                throw ClusterFileError(
-                    file: file, message: "'\(replica.partition.prefix(60))' is not the name of a partition")
+        for listed in document.brokers.sorted(by: { $0.broker ?? 0 < $1.broker ?? 0 }) {
+            var broker = Broker(id: listed.broker.map(String.init) ?? "")
+            for directory in listed.logDirs {
+                guard directory.error == nil else {
+                    broker.failedDisks.append(directory.logDir ?? "a disk")
+                    continue
+                }
+                for replica in directory.partitions {
+                    let id = try Self.partition(named: replica.partition, file: file)
+                    sizes[id] = max(sizes[id] ?? 0, replica.size)
+                    broker.replicas.append(
+                        Replica(partition: id, size: replica.size, isFuture: replica.isFuture ?? false))
+                }
             }
-            let id = PartitionID(topic: String(replica.partition[..<dash]), index: index)
-            sizes[id] = max(sizes[id] ?? 0, replica.size)
+            broker.failedDisks.sort()
+            brokers.append(broker)
         }
     }
-}
 
-extension ClusterFile {
-    /// Sets the sizes of partitions.
-    ///
-    /// - Throws: if the list has none of this cluster's partitions.
-    package mutating func adopt(_ directories: KafkaLogDirs, file: String) throws(ClusterFileError) {
-        var missing: [PartitionID] = []
-        for index in partitions.indices {
-            if let size = directories.sizes[partitions[index].id] {
-                partitions[index].bytes = size
-            } else {
-                missing.append(partitions[index].id)
-            }
+    private static func partition(named name: String, file: String) throws(ClusterFileError) -> PartitionID {
+        guard let dash = name.lastIndex(of: "-"), let index = Int(name[dash...].dropFirst()), index >= 0 else {
+            throw ClusterFileError(file: file, message: "'\(name.prefix(60))' is not the name of a partition")
         }
-        guard let first = missing.first else { return }
-        guard missing.count < partitions.count else {
-            throw ClusterFileError(file: file, message: "has no partition of this cluster")
-        }
-        let more = missing.count > 1 ? " and \(missing.count - 1) more" : ""
-        warnings.append(
-            Reason(rule: "unknown-size", text: "the size of \(first)\(more) is not known, and counts as 0"))
+        return PartitionID(topic: String(name[..<dash]), index: index)
     }
 }

@@ -30,6 +30,7 @@ package struct KafkaWaves: Sendable {
             var (new, old): ([Partition], [Partition]) = ([], [])
             for move in moves {
                 guard let partition = before[move.partition] else { continue }
+                let dead = result.cluster.lostReplicas[move.partition].map { dead.union($0) } ?? dead
                 var planned = partition
                 planned.apply(move)
                 let kept = planned.replicas.filter(dead.contains)

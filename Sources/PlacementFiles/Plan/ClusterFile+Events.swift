@@ -58,7 +58,11 @@ extension ClusterFile {
     package mutating func carryOut(_ result: PlanResult) {
         partitions = result.assignment
         // After a copy, all remaining replicas have all the data.
-        for move in result.moves where !move.add.isEmpty { conditions[move.partition]?.inSync = nil }
+        for move in result.moves where !move.add.isEmpty {
+            conditions[move.partition]?.inSync = nil
+            conditions[move.partition]?.eligible = []
+        }
+        for move in result.moves { lostReplicas[move.partition]?.removeAll(where: move.remove.contains) }
     }
 
     /// Replaces the name of a frozen failure domain by its whole path.

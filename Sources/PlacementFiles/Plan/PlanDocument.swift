@@ -135,7 +135,7 @@ package struct PlanDocument: Encodable, Sendable {
         moves = []
         moves.reserveCapacity(result.moves.count)
         let dependencies = MoveDependencies(
-            result.waves, room: NodeRoom(result.cluster.nodes, result.cluster.partitions))
+            result.waves, room: NodeRoom(result.planned.nodes, result.planned.partitions))
         for (wave, content) in result.waves.waves.enumerated() {
             for move in content {
                 let changesLeader = move.leaderBefore != move.leaderAfter

@@ -4,9 +4,11 @@ package import Placement
 package struct PlanResult: Sendable {
     /// The cluster as it is.
     package let cluster: ClusterFile
+    /// The cluster as the planner got it: failed disks are dead nodes, and capacities are without other data.
+    package let planned: ClusterFile
     /// The rules and options of the plan, with the constraints of the cluster's file.
     package let policy: Policy
-    /// The whole plan.
+    /// The whole plan, for ``planned``.
     package let plan: Plan
     /// The score of the assignment as it is.
     package let before: Score
@@ -34,6 +36,9 @@ package struct PlanResult: Sendable {
         limits: Waves.Limits = Waves.Limits()
     ) throws(PlacementError) {
         self.cluster = cluster
+        let view = PlannedCluster(cluster, selection)
+        let cluster = view.cluster
+        planned = cluster
         var policy = policy
         let standstill = Standstill(cluster, selection, for: policy.purposes)
         policy.rules += cluster.rules + selection.rules + standstill.rules
@@ -50,25 +55,32 @@ package struct PlanResult: Sendable {
         // Frozen nodes have another state for the planner, so its score is not that of the cluster.
         let isWhole = nodes == cluster.nodes
         before = isWhole ? plan.before : try planner.score(nodes: cluster.nodes, partitions: cluster.partitions)
-        let selected = selection.moves(of: plan, nodes: cluster.nodes, partitions: cluster.partitions)
+        let minimum = InSyncMinimum(cluster)
+        var ordered = plan
+        ordered.moves = minimum.urgentFirst(plan.moves)
+        let selected = selection.moves(of: ordered, nodes: cluster.nodes, partitions: cluster.partitions)
         // A move that the limits allow only in part is not in the plan.
         let whole = Set(plan.moves)
         leftOut = plan.moves.count - selected.moves.count(where: whole.contains)
-        moves =
+        let moves =
             leftOut == 0
             ? selected.moves
             : try selected.moves
                 + Self.successions(policy, nodes, Self.apply(selected.moves, to: cluster.partitions))
-        waves = Waves(moves, limits: limits, nodes: cluster.nodes, partitions: cluster.partitions)
+        self.moves = view.real(moves)
+        waves = Waves(self.moves, limits: limits, nodes: cluster.nodes, partitions: cluster.partitions)
         let scarcity = NodeScarcity(plan.refused, in: cluster)
         refused =
             standstill.refused.isEmpty
             ? scarcity.others : (scarcity.others + standstill.refused).sorted { $0.partition < $1.partition }
-        assignment = leftOut == 0 ? plan.assignment : Self.apply(moves, to: cluster.partitions)
+        let assignment = leftOut == 0 ? plan.assignment : Self.apply(moves, to: cluster.partitions)
+        self.assignment = view.real(assignment)
         let remarks = PlanRemarks.remarks(on: assignment, of: cluster, policy, isWhole: leftOut == 0)
         warnings =
-            cluster.warnings + standstill.warnings + remarks + plan.warnings + scarcity.warnings + selected.warnings
-            + waves.warnings
+            [
+                cluster.warnings, minimum.warnings, standstill.warnings, remarks, plan.warnings, scarcity.warnings,
+                selected.warnings, waves.warnings,
+            ].flatMap(\.self)
         after =
             isWhole && leftOut == 0
             ? plan.after : try planner.score(nodes: cluster.nodes, partitions: assignment)

@@ -60,14 +60,14 @@ extension ExplanationRecord {
     fileprivate init?(_ id: PartitionID, in result: PlanResult) {
         guard
             let assignment = try? Assignment(
-                nodes: result.cluster.nodes, partitions: result.cluster.partitions, policy: result.policy),
+                nodes: result.planned.nodes, partitions: result.planned.partitions, policy: result.policy),
             let explanation = assignment.explain(id)
         else { return nil }
         // Some partitions are refused before planning.
         let planned = result.plan.refused.filter { $0.partition == id }
         let others = result.refused.filter { $0.partition == id && !planned.contains($0) }
         self.init(
-            explanation, nodes: result.cluster.nodes,
+            explanation, nodes: result.planned.nodes,
             desired: result.assignment.first { $0.id == id }?.replicas ?? [],
             move: result.moves.first { $0.partition == id }, refusals: planned + others
         )

@@ -15,7 +15,7 @@ struct PlanInput: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "With Kafka's formats: a file with the partitions' sizes, from kafka-log-dirs --describe.",
+            "With Kafka's formats: a file with the replicas' sizes and the failed disks, from kafka-log-dirs --describe.",
             valueName: "file"))
     var logDirs: String?
 
