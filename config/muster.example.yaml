@@ -132,6 +132,7 @@ driver:
 # adapter:
 #   command: [/usr/bin/python3, /etc/muster/adapter.py]     # started once; each request and each answer is a line
 #   environment: [PATH]
+#   environment_file: adapter.env   # more variables, a line NAME=value each, without quotes; they override the agent's
 #   interval: 2s                    # how often it is asked for the broker's state
 #   look_timeout: 10s               # it is killed if it takes longer to report that state …
 #   change_timeout: 30s             # … or to start a change

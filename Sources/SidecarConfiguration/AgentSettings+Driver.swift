@@ -43,17 +43,17 @@ extension AgentSettings {
             guard !command.isEmpty else {
                 throw settings.missing("driver.adapter.command", since: "driver.kind", is: kind)
             }
-            return .adapter(try adapter(settings, command: command))
+            return .adapter(try adapter(settings, command: command, path: path))
         default:
             guard let broker = settings.broker else { return nil }
-            var adapter = try adapter(settings, command: broker.profile.arguments(settings, path))
+            var adapter = try adapter(settings, command: broker.profile.arguments(settings, path), path: path)
             adapter.broker = broker
             return .adapter(adapter)
         }
     }
 
     private static func adapter(
-        _ settings: ConfigurationSettings, command: [String]
+        _ settings: ConfigurationSettings, command: [String], path: (String) throws(ConfigurationError) -> String?
     ) throws(ConfigurationError) -> Adapter {
         let adapter = Adapter(
             command: command, environment: try settings.list("driver.adapter.environment"),
@@ -61,7 +61,10 @@ extension AgentSettings {
             lookTimeout: try settings.number("driver.adapter.look_timeout"),
             changeTimeout: try settings.number("driver.adapter.change_timeout"),
             outputLimit: Int(clamping: try settings.number("driver.adapter.output_limit")),
-            expireAfter: try settings.number("driver.adapter.expire_after"))
+            expireAfter: try settings.number("driver.adapter.expire_after"),
+            environmentFile: try path("driver.adapter.environment_file").map {
+                NamedFile(path: $0, origin: settings.origin("driver.adapter.environment_file"))
+            })
         try require(settings, "driver.adapter.interval", below: "driver.adapter.expire_after", orEqual: false)
         try require(settings, "driver.adapter.look_timeout", below: "driver.adapter.expire_after", orEqual: false)
         try checkOutputLimit(adapter.outputLimit, "driver.adapter.output_limit", settings)

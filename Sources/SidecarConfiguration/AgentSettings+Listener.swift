@@ -17,6 +17,6 @@ extension AgentSettings {
             return nil
         }
         return Listener(
-            address: address, tokenFile: tokenFile.map { Listener.TokenFile(path: $0, origin: tokenOrigin) })
+            address: address, tokenFile: tokenFile.map { NamedFile(path: $0, origin: tokenOrigin) })
     }
 }

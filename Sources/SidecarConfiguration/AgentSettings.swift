@@ -59,6 +59,8 @@ package struct AgentSettings: Sendable {
         package var outputLimit: Int
         /// How long the last reported state is valid.
         package var expireAfter: Nanoseconds
+        /// The file with more variables for it.
+        package var environmentFile: NamedFile?
     }
 
     /// The way to reach the broker.
@@ -78,13 +80,13 @@ package struct AgentSettings: Sendable {
         /// The TCP address. Port 0 chooses a free port.
         package var address: Endpoint
         /// The file with the token for the whole API.
-        package var tokenFile: TokenFile?
+        package var tokenFile: NamedFile?
+    }
 
-        /// The token's file, and the place in the configuration that names it.
-        package struct TokenFile: Hashable, Sendable {
-            package var path: String
-            package var origin: ConfigurationOrigin
-        }
+    /// A file, and the place in the configuration that names it.
+    package struct NamedFile: Hashable, Sendable {
+        package var path: String
+        package var origin: ConfigurationOrigin
     }
 
     /// The settings for members with identities.

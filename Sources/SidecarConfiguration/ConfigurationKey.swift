@@ -237,6 +237,9 @@ extension ConfigurationKey {
         .init(
             "driver.adapter.environment", .names, "the environment variables that the adapter gets", fallback: "PATH"),
         .init(
+            "driver.adapter.environment_file", .path,
+            "a file with more variables for the adapter, a line NAME=value each; they override the agent's"),
+        .init(
             "driver.adapter.interval", .duration, "how often the adapter is asked for the broker's state",
             fallback: "2s"),
         .init(

@@ -80,10 +80,13 @@ import Testing
             "k1.example:9093", true
         ),
         ("listeners=PLAINTEXT://[::]:9092", "localhost:9092", false),
+        ("listeners: \\\n  PLAINTEXT\\://k1\\:19092", "k1:19092", false),
         ("listeners=nonsense", "localhost:9092", false),
     ])
     func theListenerToAsk(properties: String, address: String, isGuarded: Bool) {
-        #expect(KafkaProperties(properties).listener == .init(address: address, isGuarded: isGuarded))
+        let found = kafka(properties)
+        #expect(settings(found) == (address == "localhost:9092" ? [] : ["driver.kafka.bootstrap=" + address]))
+        #expect(found.map { $0.demand != nil } == [isGuarded])
     }
 
     @Test func whoIsMeantHasToBeClear() throws {
@@ -93,7 +96,7 @@ import Testing
         ]) { _ in nil }
         func kind(_ arguments: String...) throws -> BrokerKind? {
             var draft = try ConfigurationDraft(arguments: arguments)
-            return try InitCommand.addBroker(to: &draft, on: host)
+            return try InitCommand.addBroker(to: &draft, on: host)?.kind
         }
         #expect(throws: CommandFailure.self) { try kind() }
         #expect(try kind("--driver-kind", "nats") == .nats)
@@ -108,7 +111,7 @@ import Testing
         let failure = #expect(throws: CommandFailure.self) { try InitCommand.addBroker(to: &draft, on: host) }
         #expect(failure?.message.hasSuffix("--driver-kafka-command-config FILE") == true)
         draft = try ConfigurationDraft(arguments: ["--driver-kafka-command-config", "/c"])
-        #expect(try InitCommand.addBroker(to: &draft, on: host) == .kafka)
+        #expect(try InitCommand.addBroker(to: &draft, on: host)?.kind == .kafka)
     }
 
     /// A node that does not run yet may have another cookie.
@@ -236,7 +239,7 @@ import Testing
         #expect(
             advice.text.contains(
                 "\non mq2, mq3, each with Muster installed:\n  ssh root@mq1 cat /etc/muster/keyring.json |"))
-        advice.prepare(for: nil, files: ["/a b"], ofOthers: nil)
+        advice.prepare(for: ServiceUser(), files: ["/a b"], shared: [])
         #expect(advice.text.contains("\n  chown muster '/a b'\n  systemctl enable --now muster\n"))
         advice.others = []
         #expect(advice.text.contains("No other host is known yet"))

@@ -8,7 +8,7 @@ import Testing
 @Suite(.serialized) struct BrokerInquiryTests {
     /// Asks a script that replaces the adapter for RabbitMQ, or a custom adapter.
     private func ask<Answer: Sendable>(
-        _ script: String?, kind: String = "rabbitmq", node: String = "",
+        _ script: String?, kind: String = "rabbitmq", node: String = "", variables: String? = nil,
         _ question: (BrokerInquiry) async -> Answer
     ) async throws -> Answer {
         let folder = FileManager.default.temporaryDirectory.appending(path: "inquiry-\(UUID().uuidString)")
@@ -19,7 +19,11 @@ import Testing
             try Data("#!/bin/sh\n\(script)\n".utf8).write(to: program)
             try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: program.path)
         }
-        let adapter = kind == "adapter" ? ", adapter: {command: [\(program.path)]}" : ""
+        var adapter = kind == "adapter" ? ", adapter: {command: [\(program.path)]}" : ""
+        if let variables {
+            try Data(variables.utf8).write(to: folder.appending(path: "env"))
+            adapter = ", adapter: {environment_file: \(folder.path)/env}"
+        }
         let environment = ["MUSTER_ADAPTERS": folder.path, "PATH": "/usr/bin:/bin", "SECRET": "x"]
         let configuration = try AgentConfiguration(
             parsing: """
@@ -83,6 +87,37 @@ import Testing
     ])
     func whatIsWrongIsSaid(script: String, message: String) async throws {
         #expect(try await look(script) == message)
+    }
+
+    private func sight(_ keys: String, check: String) async throws -> BrokerInquiry.Sight {
+        let script = """
+            read -r x; echo '{"broker":"R","node":"r1","hosts":["a"]}'; read -r x; echo '{"node":"r1","groups":[]\(keys)}'
+            read -r x; [ "$x" = '{"contract":3,"do":"check"}' ] || exit 4
+            \(check)
+            """
+        return try await ask(script, variables: "OPTS=-Dkey.password=hunter2") { await $0.look() }.get().sight
+    }
+
+    @Test(arguments: [
+        (#"echo '{"problems":[]}'"#, []), (#"echo '{"problems":["No tag.","No right."]}'"#, ["No tag.", "No right."]),
+        (#"echo '{"failed":"busy"}'"#, ["the check has failed: busy"]),
+        (#"echo '{"problems":["Bad option '$OPTS'."]}'"#, ["Bad option -Dkey.password=***."]),
+        ("echo refused $OPTS >&2; exit 1", ["the check has failed: refused -Dkey.password=***"]),
+    ])
+    func whatAMoveNeedsIsTried(check: String, problems: [String]) async throws {
+        #expect(try await sight(#","checks":true"#, check: check).problems == problems)
+    }
+
+    @Test func whatTheLookSaysIsWarnedOf() async throws {
+        let sight = try await sight(
+            #","hidden":2,"unseen":["account B"],"alarms":["disk"],"failedDisks":["/b"]"#, check: "")
+        #expect(sight.problems == nil)
+        #expect(
+            sight.warnings == [
+                "Muster cannot see 2 replicas on this node", "Muster cannot see account B",
+                "this node has the alarm 'disk'",
+                "the disk /b has failed",
+            ])
     }
 
     @Test func aLookThatFailed() async throws {

@@ -27,7 +27,8 @@ struct AgentCommand: AsyncParsableCommand {
 
             EXIT STATUS
               2 the configuration is wrong
-              5 with --check: it is right, but \(BrokerKind.titles) does not answer
+              5 with --check: it is right, but \(BrokerKind.titles) does not answer,
+                or a move would fail
               6 another process has taken over the agent's identity: find that process
                 before you start this agent again
 
@@ -42,7 +43,10 @@ struct AgentCommand: AsyncParsableCommand {
         completion: .file(extensions: ["yaml", "yml"]))
     var config: String
 
-    @Flag(help: "Check the configuration, the seeds' names, the keyring and the broker's answer, then exit.")
+    @Flag(
+        help:
+            "Check the configuration, the seeds' names, the keyring and all that a move needs from the broker, then exit."
+    )
     var check = false
 
     @Flag(help: .hidden)
@@ -115,8 +119,8 @@ struct AgentCommand: AsyncParsableCommand {
         guard isReached else { throw ExitCode(Exit.unhealthy) }
     }
 
-    /// Prints which broker answers its adapter, or what is wrong. Returns false only if an adapter that comes with Muster gets no answer:
-    /// former releases did not run other adapters for a check.
+    /// Prints which broker answers its adapter, or what is wrong. Returns false if the adapter finds a problem, or if one that comes
+    /// with Muster gets no answer: former releases did not run other adapters for a check.
     private static func checkBroker(_ configuration: AgentConfiguration) async -> Bool {
         guard let inquiry = BrokerInquiry(configuration, environment: ProcessInfo.processInfo.environment) else {
             return true
@@ -127,7 +131,12 @@ struct AgentCommand: AsyncParsableCommand {
             Terminal.say(
                 "\(answer.description?.broker ?? "the broker") answers: node \(answer.sight.node), \(groups)"
                     + (answer.sight.isDrained ? "; it is drained, and gets no new replicas" : ""))
-            return true
+            let title = configuration.broker?.title ?? "the broker"
+            for warning in answer.sight.warnings { Terminal.say("warning: \(title): \(warning)") }
+            guard let problems = answer.sight.problems else { return true }
+            for problem in problems { Terminal.say("error: \(title): \(problem)") }
+            if problems.isEmpty { Terminal.say("the adapter has all that a move needs") }
+            return problems.isEmpty
         case .failure(let failure):
             // A missing program has its own warning already.
             if !failure.isMissingProgram {

@@ -25,7 +25,7 @@ extension Agent {
             let command = { (timeout: Duration, limit: Int) in
                 BrokerCommand(
                     path: adapter.command[0], arguments: Array(adapter.command.dropFirst()),
-                    environment: environment.filter { adapter.environment.contains($0.key) }, timeout: timeout,
+                    environment: adapter.variables(inheriting: environment), timeout: timeout,
                     outputLimit: min(limit, adapter.outputLimit))
             }
             let driver = AdapterDriver(

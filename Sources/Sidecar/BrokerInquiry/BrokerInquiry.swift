@@ -4,6 +4,7 @@ import Foundation
 import Glibc
 import InputDiagnostics
 import Muster
+import MusterAPI
 package import SidecarConfiguration
 import SystemCalls
 
@@ -24,6 +25,10 @@ package struct BrokerInquiry: Sendable {
         package var groups: Int
         /// Whether the broker takes no replicas now.
         package var isDrained: Bool
+        /// What the adapter cannot see, and what is wrong with the broker itself.
+        package var warnings: [String] = []
+        /// What would make a move fail, and what to do; nil if the adapter cannot tell.
+        package var problems: [String]?
     }
 
     /// The shortest timeout. The adapter has to start first.
@@ -33,6 +38,7 @@ package struct BrokerInquiry: Sendable {
     private let broker: BrokerKind?
     /// The expected name of the broker; nil if `node.broker` is not set.
     private let expectedName: String?
+    private let secrets: Secrets
 
     /// Nil if the agent's broker has no adapter.
     ///
@@ -41,14 +47,16 @@ package struct BrokerInquiry: Sendable {
         guard let adapter = configuration.adapter, let path = adapter.command.first else { return nil }
         command = BrokerCommand(
             path: path, arguments: Array(adapter.command.dropFirst()),
-            environment: environment.filter { adapter.environment.contains($0.key) },
+            environment: adapter.variables(inheriting: environment),
             timeout: max(adapter.lookTimeout, Self.patience),
             outputLimit: adapter.outputLimit)
         broker = configuration.broker
+        secrets = Secrets(of: command, broker: broker)
         expectedName = configuration.node.cluster.attributes.brokerName
     }
 
-    /// Asks for the broker's description, if the adapter comes with Muster, and then for the broker's state.
+    /// Asks for the broker's description, if the adapter comes with Muster, and then for the broker's state. If the adapter can, it then
+    /// tries everything that a move will need.
     package func look() async -> Result<(description: BrokerDescription?, sight: Sight), Failure> {
         await ask { program throws(Failure) in
             let description = broker == nil ? nil : try describe(&program)
@@ -103,7 +111,15 @@ package struct BrokerInquiry: Sendable {
         if let expectedName, look.node != expectedName {
             throw failure("the broker's name is \"\(look.node)\", but \"node.broker\" is \"\(expectedName)\"")
         }
-        return Sight(node: look.node, groups: look.groups.count, isDrained: look.isDrained)
+        var sight = Sight(node: look.node, groups: look.groups.count, isDrained: look.isDrained)
+        sight.warnings = Self.warnings(about: look).map(shown)
+        guard look.checks else { return sight }
+        do throws(Failure) {
+            sight.problems = try ask(&program, .check, as: BrokerCheckAnswer.self).problems.map(shown)
+        } catch {
+            sight.problems = ["the check has failed: \(error)"]
+        }
+        return sight
     }
 
     private func ask<Answer: Decodable>(
@@ -112,7 +128,7 @@ package struct BrokerInquiry: Sendable {
         let run = program.ask(request.line, isCancelled: { false })
         switch run.output {
         case .failure(let reason):
-            var error = failure(text(reason, run.errors))
+            var error = failure(text(reason, secrets.hidden(in: run.errors)))
             if case .notStarted = reason { error.isMissingProgram = true }
             throw error
         case .success(let bytes):
@@ -126,7 +142,16 @@ package struct BrokerInquiry: Sendable {
 
     // MARK: - Words
 
-    private func failure(_ text: String) -> Failure { Failure(description: text.legible) }
+    private static func warnings(about look: BrokerLook) -> [String] {
+        let hidden = look.hidden > 0 ? ["\(Units.count(look.hidden, "replica")) on this node"] : []
+        return (hidden + look.rules.unseen).map { "Muster cannot see \($0)" }
+            + look.rules.alarms.map { "this node has the alarm '\($0)'" }
+            + look.rules.failedDisks.map { "the disk \($0) has failed" }
+    }
+
+    private func shown(_ text: String) -> String { secrets.hidden(in: text).legible }
+
+    private func failure(_ text: String) -> Failure { Failure(description: shown(text)) }
 
     /// What went wrong with the adapter, and what to do if that is known.
     private func text(_ failure: BrokerCommandFailure, _ errors: [UInt8]) -> String {

@@ -15,6 +15,8 @@ public struct AdapterConfiguration: Hashable, Sendable {
     public var outputLimit: Int
     /// How long the last reported state is valid.
     public var expireAfter: Duration
+    /// More variables for the program. They override those of the agent.
+    package var variables: [String: String] = [:]
 
     /// Creates a configuration. The command must contain at least a path.
     public init(
@@ -29,5 +31,10 @@ public struct AdapterConfiguration: Hashable, Sendable {
         self.changeTimeout = changeTimeout
         self.outputLimit = outputLimit
         self.expireAfter = expireAfter
+    }
+
+    /// All variables of the program, given those of the agent.
+    func variables(inheriting own: [String: String]) -> [String: String] {
+        own.filter { environment.contains($0.key) }.merging(variables) { _, given in given }
     }
 }

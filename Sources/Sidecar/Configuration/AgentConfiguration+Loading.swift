@@ -37,7 +37,7 @@ extension AgentConfiguration {
             adapters: InstalledAdapters(environment: environment))
     }
 
-    /// Converts the settings, and reads the API's token if there is a file with one.
+    /// Converts the settings, and reads the files with the API's token and the adapter's variables.
     init(_ settings: AgentSettings, adapters: InstalledAdapters) throws(ConfigurationError) {
         self.settings = settings
         self.adapters = adapters
@@ -54,6 +54,10 @@ extension AgentConfiguration {
         if case .adapter(let settings)? = settings.driver {
             adapter = AdapterConfiguration(settings)
             if let broker = settings.broker { adapter?.command.insert(adapters.path(for: broker), at: 0) }
+            if let file = settings.environmentFile {
+                let text = try AgentSettings.read(file.path, for: file.origin)
+                adapter?.variables = try EnvironmentFile.variables(in: text, file: file.path)
+            }
         }
         leavesOnTermination = settings.leavesOnTermination
         logLevel = settings.logLevel

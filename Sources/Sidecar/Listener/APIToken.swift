@@ -17,7 +17,7 @@ struct APIToken: Hashable, Sendable, CustomStringConvertible, CustomReflectable 
     }
 
     /// Reads a token from a file with one line.
-    init(contentsOf file: AgentSettings.Listener.TokenFile) throws(ConfigurationError) {
+    init(contentsOf file: AgentSettings.NamedFile) throws(ConfigurationError) {
         let text = try AgentSettings.read(file.path, for: file.origin)
         let target = URL(filePath: file.path).resolvingSymlinksInPath().path(percentEncoded: false)
         let mode = (try? FileManager.default.attributesOfItem(atPath: target))?[.posixPermissions] as? Int ?? 0

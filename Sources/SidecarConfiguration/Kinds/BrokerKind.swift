@@ -42,57 +42,8 @@ private enum Kafka {
             if let home = try path("driver.kafka.home") { arguments += ["--home", home] }
             return arguments
         },
-        running: { program, host in
-            guard let file = program.value(after: "kafka.Kafka") else { return nil }
-            let path = file.hasPrefix("/") ? file : program.directory + file
-            return broker(KafkaProperties(host.read(path) ?? ""), home: home(of: program))
-        },
-        installed: { host in files.lazy.compactMap(host.read).first.flatMap { broker(KafkaProperties($0), home: nil) }
-        },
-        sharedFile: "driver.kafka.command_config")
-
-    private static let files = [
-        "/opt/kafka/config/server.properties", "/etc/kafka/server.properties",
-        "/opt/kafka/config/kraft/server.properties",
-    ]
-    /// The folders in which the adapter looks by default.
-    private static let homes = [
-        "/opt/kafka", "/usr/local/kafka", "/usr/share/kafka", "/usr/lib/kafka", "/opt/bitnami/kafka",
-    ]
-
-    /// Returns nil for a process that is only a controller.
-    private static func broker(_ properties: KafkaProperties, home: String?) -> LocalBroker? {
-        guard !properties.isController else { return nil }
-        var broker = LocalBroker(kind: .kafka)
-        let listener = properties.listener
-        if listener.isGuarded {
-            broker.demand = .init(
-                path: "driver.kafka.command_config",
-                message:
-                    "this Kafka needs a password or a certificate: name the file that its own tools get with --command-config, "
-                    + "with --driver-kafka-command-config FILE")
-        }
-        if listener.address != "localhost:9092" {
-            broker.settings.append(
-                .init(path: "driver.kafka.bootstrap", text: listener.address, comment: "this broker's listener"))
-        }
-        if let home, !homes.contains(home) {
-            broker.settings.append(
-                .init(path: "driver.kafka.home", text: home, comment: "the folder with Kafka's libraries"))
-        }
-        return broker
-    }
-
-    /// Kafka's folder, from the libraries that the process was started with.
-    private static func home(of program: HostView.Program) -> String? {
-        guard let path = program.value(after: "-cp") ?? program.value(after: "-classpath") else { return nil }
-        for entry in path.split(separator: ":") {
-            guard let libraries = entry.firstRange(of: "/libs/") else { continue }
-            let folder = String(entry[..<libraries.lowerBound])
-            return folder.hasSuffix("/bin/..") ? String(folder.dropLast("/bin/..".count)) : folder
-        }
-        return nil
-    }
+        secrets: KafkaInstallation.secrets, running: KafkaInstallation.running, installed: KafkaInstallation.installed,
+        needs: KafkaInstallation.add)
 }
 
 // MARK: - RabbitMQ
@@ -116,45 +67,12 @@ private enum RabbitMQ {
             guard let cookie = try path("driver.rabbitmq.cookie") else { return node.map { [$0] } ?? [] }
             return [node ?? "", cookie]
         },
-        running: { program, host in
-            program.name.hasPrefix("beam") && program.value(after: "-s") == "rabbit" ? broker(program, on: host) : nil
-        },
-        installed: { host in
-            [variables, "/etc/rabbitmq/rabbitmq.conf"].contains { host.read($0) != nil }
-                ? broker(HostView.Program(arguments: []), on: host) : nil
-        },
+        secrets: RabbitMQInstallation.secrets, running: RabbitMQInstallation.running,
+        installed: RabbitMQInstallation.installed, needs: RabbitMQInstallation.add,
         hostOfNode: { $0.split(separator: "@").last.map(String.init) },
         credential: .init(
             name: "erlang.cookie", title: "Erlang's cookie", setting: "driver.rabbitmq.cookie",
-            usualPath: usualHome + "/.erlang.cookie"))
-
-    /// The home of RabbitMQ's user in packages and the usual images.
-    private static let usualHome = "/var/lib/rabbitmq"
-    private static let variables = "/etc/rabbitmq/rabbitmq-env.conf"
-
-    private static func broker(_ program: HostView.Program, on host: HostView) -> LocalBroker {
-        var broker = LocalBroker(kind: .rabbitmq)
-        let file = host.read(variables) ?? ""
-        if let node = program.environment["RABBITMQ_NODENAME"] ?? variable("NODENAME", in: file), node != "rabbit" {
-            broker.settings.append(.init(path: "driver.rabbitmq.node", text: node, comment: "as rabbitmqctl names it"))
-        }
-        if let home = program.value(after: "-home"), home != usualHome {
-            broker.settings.append(
-                .init(path: "driver.rabbitmq.cookie", text: home + "/.erlang.cookie", comment: "Erlang's cookie"))
-        }
-        return broker
-    }
-
-    /// The value of a variable in a file of shell assignments, with or without RabbitMQ's prefix.
-    private static func variable(_ name: String, in file: String) -> String? {
-        for line in file.split(whereSeparator: \.isNewline) {
-            for start in ["\(name)=", "RABBITMQ_\(name)="] where line.hasPrefix(start) {
-                let value = line.dropFirst(start.count).filter { $0 != "\"" && $0 != "'" }
-                return value.isEmpty ? nil : value
-            }
-        }
-        return nil
-    }
+            usualPath: RabbitMQInstallation.usualCookie))
 }
 
 // MARK: - NATS
@@ -164,11 +82,12 @@ private enum NATS {
         title: "NATS", group: "stream", interpreter: "'python3'",
         keys: [.init("driver.nats.users", .path, "the file with the users to log in to NATS as", fallback: users)],
         arguments: { _, path throws(ConfigurationError) in [try path("driver.nats.users") ?? ""] },
+        secrets: NATSInstallation.secrets,
         running: { program, _ in program.name == "nats-server" ? broker : nil },
         installed: { host in
             ["/etc/nats-server.conf", "/etc/nats/nats-server.conf"].contains { host.read($0) != nil } ? broker : nil
         },
-        ownFiles: ["driver.nats.users"])
+        needs: NATSInstallation.add, ownFiles: ["driver.nats.users"])
 
     private static let users = "/etc/muster/nats-users"
 

@@ -28,6 +28,8 @@ package struct BrokerProfile: Sendable {
     var defaults: [String: String] = [:]
     /// The arguments that tell the adapter how to reach the broker.
     var arguments: @Sendable (ConfigurationSettings, PathReader) throws(ConfigurationError) -> [String]
+    /// The secrets with which the adapter logs in, from its command and a way to read files.
+    var secrets: @Sendable (HostView.Program, (String) -> String?) -> [String]
 
     // MARK: - muster init
 
@@ -35,12 +37,12 @@ package struct BrokerProfile: Sendable {
     var running: @Sendable (HostView.Program, HostView) -> LocalBroker?
     /// The broker whose configuration is where packages install it; nil if there is none.
     var installed: @Sendable (HostView) -> LocalBroker?
+    /// Adds what the adapter needs beside a broker.
+    var needs: @Sendable (inout AdapterNeeds, LocalBroker, HostView) -> Void
     /// The host in the name of one of the broker's nodes; nil if such names contain no host.
     package var hostOfNode: @Sendable (String) -> String? = { _ in nil }
     /// The settings that name files which only the agent reads.
     package var ownFiles: [String] = []
-    /// The setting that names a file which the broker's own tools read, too.
-    package var sharedFile: String?
     package var credential: Credential?
 }
 

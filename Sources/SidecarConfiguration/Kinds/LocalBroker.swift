@@ -18,6 +18,19 @@ package struct LocalBroker: Hashable {
     /// The settings that differ from the defaults. The first one tells several brokers of a kind apart.
     package var settings: [Setting] = []
     package var demand: Demand?
+    /// The value for `node.broker`; nil if the adapter needs none, or if it is not known.
+    package var name: String?
+    /// The folder of the Java or the Erlang that runs the broker.
+    var runtime: String?
+    /// The folders with the broker's own code, if the adapter loads it.
+    var libraries: [String] = []
+    /// The variables that the adapter must share with the broker.
+    var variables: [String: String] = [:]
+
+    package init(kind: BrokerKind, settings: [Setting] = []) {
+        self.kind = kind
+        self.settings = settings
+    }
 
     /// The brokers that run. If none runs, those whose configuration is where packages install it.
     package static func find(on host: HostView) -> [LocalBroker] {

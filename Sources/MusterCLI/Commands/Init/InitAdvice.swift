@@ -1,3 +1,5 @@
+import SystemCalls
+
 /// What `muster init` prints at its end: what it has written, and the next commands.
 struct InitAdvice {
     /// The configuration file that was written.
@@ -11,25 +13,40 @@ struct InitAdvice {
     var host: String
     /// The other hosts.
     var others: [String]
+    /// The options that give the other hosts the settings which must be the same everywhere. Their brokers may list other hosts by then.
+    var sharedOptions: [String] = []
     /// Commands to run before the service is started.
     var preparations: [String] = []
-    /// The file for systemd, if one was written, and the name of the secret that it hands over.
-    var unit: (file: String, secret: String)?
+    /// The other files that were written, and what each gives the agent.
+    var additions: [(file: String, gifts: [String])] = []
 
     /// Adds the commands that let the service's user read its files.
     ///
     /// - Parameters:
     ///   - files: files that only the agent reads.
-    ///   - other: a file that other programs read, too.
-    mutating func prepare(for user: ServiceUser?, files: [String], ofOthers other: String?) {
+    ///   - shared: files and folders that other programs read, too.
+    ///   - isBound: whether systemd puts a path within the service's reach, whatever folders are above it.
+    mutating func prepare(
+        for user: ServiceUser, files: [String], shared: [String], isBound: (String) -> Bool = { _ in false }
+    ) {
         let name = ServiceUser.name
-        guard let user else {
-            preparations.append("adduser --system --group --no-create-home \(name)")
-            preparations += files.map { "chown \(name) \(ShellWord.quoted($0))" }
-            return
+        // Red Hat's `adduser` is another program than Debian's.
+        if !user.exists {
+            preparations.append(
+                "useradd --system --user-group --no-create-home --home-dir /var/lib/muster --shell /usr/sbin/nologin \(name)"
+            )
         }
-        preparations = files.filter { !user.canRead($0) }.map { "chown \(name) \(ShellWord.quoted($0))" }
-        if let other, !user.canRead(other) { preparations.append("setfacl -m u:\(name):r \(ShellWord.quoted(other))") }
+        let paths = files + shared.filter { !files.contains($0) }
+        var folders: Set<String> = []
+        for folder in paths.filter({ !isBound($0) }).flatMap(user.closedFolders) where folders.insert(folder).inserted {
+            preparations.append("setfacl -m u:\(name):x \(ShellWord.quoted(folder))")
+        }
+        for path in paths where !user.canRead(path) {
+            let command =
+                files.contains(path)
+                ? "chown \(name)" : Files.isDirectory(path) ? "setfacl -R -m u:\(name):rX" : "setfacl -m u:\(name):r"
+            preparations.append("\(command) \(ShellWord.quoted(path))")
+        }
     }
 
     /// The lines.
@@ -37,7 +54,10 @@ struct InitAdvice {
         var lines = [
             "wrote \(configuration) for \(name), beside \(broker)", "the cluster's key \(fingerprint) is in \(keyring)",
         ]
-        if let unit { lines.append("wrote \(unit.file), which gives the agent \(unit.secret)") }
+        for (file, gifts) in additions {
+            lines.append(
+                "wrote \(file)" + (gifts.isEmpty ? "" : ", which gives the agent \(gifts.joined(separator: ", "))"))
+        }
         lines += ["", "next, on this host:"]
         lines += preparations.map { "  " + $0 }
         lines.append("  systemctl enable --now muster")
@@ -51,7 +71,8 @@ struct InitAdvice {
         }
         lines += [
             "on \(others.prefix(5).joined(separator: ", "))\(others.count > 5 ? " and \(others.count - 5) more" : ""), each with Muster installed:",
-            "  ssh root@\(host) cat \(ShellWord.quoted(keyring)) | muster init --key -",
+            "  ssh root@\(host) cat \(ShellWord.quoted(keyring)) | muster init --key -"
+                + sharedOptions.map { " " + ShellWord.quoted($0) }.joined(),
             "  systemctl enable --now muster",
             "then, on any host:", "  muster plan wait --timeout 10m",
         ]

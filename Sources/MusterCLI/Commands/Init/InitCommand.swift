@@ -13,8 +13,9 @@ struct InitCommand: AsyncParsableCommand {
         commandName: "init",
         abstract: "Set up the agent beside this host's \(BrokerKind.titles).",
         discussion: """
-            Asks the broker for its name, its rack and the other hosts, and writes /etc/muster/muster.yaml. It changes nothing in the \
-            broker, and replaces existing files only with --force.
+            Asks the broker for its name, its rack and the other hosts, and writes /etc/muster/muster.yaml. If the service \
+            needs variables or folders that only this shell has, it also writes adapter.env and a file for systemd. It changes nothing \
+            in the broker, and replaces existing files only with --force.
 
             All hosts need the same key. The first host, by name, makes the key. The second example copies it from there, here mq1.
 
@@ -48,6 +49,8 @@ struct InitCommand: AsyncParsableCommand {
         help: ArgumentHelp("Any setting of 'muster agent', as an option.", valueName: "setting"))
     var settings: [String] = []
 
+    private static let environmentFile = "driver.adapter.environment_file"
+
     private var isShown: Bool { output == "-" }
 
     func validate() throws {
@@ -60,11 +63,13 @@ struct InitCommand: AsyncParsableCommand {
         guard isShown || force || !Files.exists(output) else {
             throw CommandFailure("\(output) exists; replace it with --force, or print the new one with --output -")
         }
-        let kind = try InitCommand.addBroker(to: &draft, on: HostView.current())
-        let description = try await describe(kind, draft)
-        let profile = kind?.profile
-        let ownHost = description.flatMap { profile?.hostOfNode($0.node) }
-        let plan = InitPlan(hosts: description?.hosts ?? []) { host in
+        let host = HostView.current()
+        let broker = try InitCommand.addBroker(to: &draft, on: host)
+        let kind = broker?.kind
+        let needs = try broker.map { try addNeeds(beside: $0, to: &draft, on: host) } ?? AdapterNeeds()
+        let description = try await describe(kind, draft, variables: needs.variables)
+        let ownHost = description.flatMap { kind?.profile.hostOfNode($0.node) }
+        let plan = InitPlan(hosts: description?.hosts ?? [], name: draft.value("node.name")) { host in
             ownHost.map { $0 == host } ?? InitCommand.isHere(host)
         }
         let files = InitFiles(configuration: isShown ? AgentSockets.configuration : output, isReplacing: force)
@@ -72,8 +77,15 @@ struct InitCommand: AsyncParsableCommand {
             &draft, broker: description?.broker ?? kind?.title, rack: description?.rack, hasToken: files.hasToken,
             host: ProcessInfo.processInfo.hostName, address: HostPlace.address)
         let configuration = try parse(draft)
-        guard !isShown else { return Terminal.write(draft.text, to: STDOUT_FILENO, isEssential: true) }
+        let names = needs.variables.keys.sorted()
+        guard !isShown else {
+            if !names.isEmpty {
+                draft.suggest(Self.environmentFile, "adapter.env", "write it, with \(names.joined(separator: ", "))")
+            }
+            return Terminal.write(draft.text, to: STDOUT_FILENO, isEssential: true)
+        }
 
+        try files.checkRoom(for: needs.variables)
         let path = configuration.node.keyringPath
         let source: InitFiles.Key =
             if let key { .copy(key == "-" ? "/dev/stdin" : key) } else if newKey || plan.makesKey { .new } else {
@@ -81,7 +93,6 @@ struct InitCommand: AsyncParsableCommand {
             }
         let isNew = key != nil || newKey || !Files.exists(path)
         let keyring = try files.putKey(source, at: path, isAsked: key != nil || newKey)
-        try files.write(draft.text)
         let others = (draft.value("node.seeds") ?? "").split(separator: ",").map { seed in
             String(seed[..<(seed.lastIndex(of: ":") ?? seed.endIndex)])
         }
@@ -89,16 +100,28 @@ struct InitCommand: AsyncParsableCommand {
             configuration: output, keyring: path, fingerprint: keyring.entries.first.map { "\($0.fingerprint)" } ?? "",
             name: configuration.name, broker: description?.broker ?? kind?.title ?? "its broker",
             host: plan.own?.host ?? ProcessInfo.processInfo.hostName,
-            others: others)
+            others: others, sharedOptions: InitPlan.sharedOptions(of: draft))
         let user = ServiceUser()
-        if isNew { user?.own(path) }
-        advice.prepare(
-            for: user, files: [path] + (profile?.ownFiles ?? []).compactMap(draft.value),
-            ofOthers: profile?.sharedFile.flatMap(draft.value))
-        if let kind, let credential = kind.profile.credential {
-            let source = draft.value(credential.setting) ?? credential.usualPath
-            advice.unit = try files.handOver(credential, at: source, of: kind).map { ($0, credential.title) }
+        if isNew { user.own(path) }
+        var ownFiles = [path] + ((kind?.profile.ownFiles ?? []) + [Self.environmentFile]).compactMap(draft.value)
+        if !names.isEmpty {
+            try files.write(variables: needs.variables)
+            user.own(files.environment)
+            ownFiles.append(files.environment)
+            draft.propose(Self.environmentFile, "adapter.env", "variables that the service would not have")
+            advice.additions.append((files.environment, names))
         }
+        let shared = needs.files + needs.folders
+        if let kind, files.isForService {
+            let unit = ServiceUnit(
+                kind: kind, paths: ownFiles + shared,
+                credential: kind.profile.credential.map { ($0, draft.value($0.setting) ?? $0.usualPath) },
+                adapters: host.environment["MUSTER_ADAPTERS"].flatMap(host.resolve), resolve: host.resolve)
+            if let file = try files.write(unit, for: kind) { advice.additions.append((file, unit.gifts)) }
+        }
+        // It comes last, so that a run which has failed can be repeated.
+        try files.write(draft.text)
+        advice.prepare(for: user, files: ownFiles, shared: shared) { files.isForService && ServiceUnit.isHidden($0) }
         Terminal.say(advice.text)
     }
 
@@ -123,10 +146,24 @@ struct InitCommand: AsyncParsableCommand {
             environment: ProcessInfo.processInfo.environment.filter { $0.key == "MUSTER_ADAPTERS" })
     }
 
+    /// Reads a draft in which only the broker's settings are certain.
+    private func parse(completing draft: ConfigurationDraft) throws -> AgentConfiguration {
+        var draft = draft
+        for (path, text) in [
+            ("cluster.name", "x"), ("node.name", "x"), ("node.advertise", "127.0.0.1:7946"), ("security.keyring", "x"),
+            ("node.state_directory", "x"),
+        ] {
+            draft.propose(path, text, "")
+        }
+        return try parse(draft)
+    }
+
     // MARK: - The broker
 
     /// Adds the broker on this host to the draft, with the settings that its agent needs. Options override what is found.
-    static func addBroker(to draft: inout ConfigurationDraft, on host: HostView) throws -> BrokerKind? {
+    static func addBroker(to draft: inout ConfigurationDraft, on host: HostView) throws -> LocalBroker? {
+        var host = host
+        host.given = { [draft] in draft.value($0) }
         // A setting of one kind of broker names the kind.
         let given =
             draft.value("driver.kind") ?? BrokerKind.allCases.first { draft.hasSection("driver.\($0)") }?.rawValue
@@ -155,24 +192,40 @@ struct InitCommand: AsyncParsableCommand {
         // The broker that an option names, or the only one. Settings of other brokers do not apply.
         let named = found.first { broker in broker.settings.first.map { draft.value($0.path) == $0.text } ?? false }
         let unnamed = found.first { broker in broker.settings.first.map { !draft.has($0.path) } ?? true }
-        guard let meant = named ?? unnamed else { return kind }
-        for setting in meant.settings { draft.propose(setting.path, setting.text, setting.comment) }
+        guard let meant = named ?? unnamed else { return LocalBroker(kind: kind) }
+        // Options that name a listener may mean a broker that was not found.
+        let isChosen = meant == named || found.count == 1 && !draft.has("driver.kafka.bootstrap")
         if let demand = meant.demand, !draft.has(demand.path) { throw CommandFailure(demand.message) }
-        return kind
+        for setting in meant.settings { draft.propose(setting.path, setting.text, setting.comment) }
+        if let name = meant.name, isChosen { draft.propose("node.broker", name, "the broker's own name") }
+        return meant
+    }
+
+    /// Finds what the broker's adapter needs on this host, and adds the settings for that to the draft.
+    private func addNeeds(
+        beside broker: LocalBroker, to draft: inout ConfigurationDraft, on host: HostView
+    ) throws -> AdapterNeeds {
+        var host = host
+        host.given = { [draft] in draft.value($0) }
+        let names = try parse(completing: draft).adapter?.environment ?? []
+        var needs = AdapterNeeds(beside: broker, variables: names, on: host)
+        if draft.has(Self.environmentFile) { needs.variables = [:] }
+        for setting in needs.settings { draft.propose(setting.path, setting.text, setting.comment) }
+        for warning in needs.warnings { Terminal.say("warning: \(warning)") }
+        return needs
     }
 
     /// Asks the broker for its name, its rack and its hosts. The broker may be down if options give all of these.
-    private func describe(_ kind: BrokerKind?, _ draft: ConfigurationDraft) async throws -> BrokerDescription? {
+    ///
+    /// The adapter gets only the variables that it will have as a service.
+    private func describe(_ kind: BrokerKind?, _ draft: ConfigurationDraft, variables: [String: String]) async throws
+        -> BrokerDescription?
+    {
         guard let kind else { return nil }
         let isKnown = ["node.name", "node.seeds", "cluster.voters"].allSatisfy(draft.has)
-        var draft = draft
-        for (path, text) in [
-            ("cluster.name", "x"), ("node.name", "x"), ("node.advertise", "127.0.0.1:7946"), ("security.keyring", "x"),
-            ("node.state_directory", "x"),
-        ] {
-            draft.propose(path, text, "")
-        }
-        guard let inquiry = BrokerInquiry(try parse(draft), environment: ProcessInfo.processInfo.environment) else {
+        var configuration = try parse(completing: draft)
+        configuration.adapter?.variables.merge(variables) { given, _ in given }
+        guard let inquiry = BrokerInquiry(configuration, environment: ["PATH": HostView.servicePath]) else {
             return nil
         }
         switch await inquiry.describe() {

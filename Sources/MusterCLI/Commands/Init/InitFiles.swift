@@ -54,36 +54,49 @@ struct InitFiles {
         }
     }
 
+    /// The file with the adapter's variables.
+    var environment: String { Files.parent(of: configuration) + "/adapter.env" }
+
     /// Writes the configuration. Every user may read it, because it holds no secret.
-    func write(_ text: String) throws {
-        do throws(FileError) {
-            try makeFolder(of: configuration)
-            try Files.replace(configuration, with: Array(text.utf8), mode: 0o644)
-        } catch {
-            throw CommandFailure("\(error)")
-        }
+    func write(_ text: String) throws { try write(text, to: configuration, mode: 0o644) }
+
+    /// Writes the adapter's variables, which may hold secrets.
+    func write(variables: [String: String]) throws {
+        try write(EnvironmentFile.text(of: variables), to: environment, mode: 0o600)
     }
 
-    /// Writes a file for systemd that gives the agent a copy of a secret that only the broker's user may read. Does
-    /// nothing if the configuration is not the service's, or if systemd does not run.
-    ///
-    /// - Returns: the path of the file.
-    func handOver(_ credential: BrokerProfile.Credential, at path: String, of kind: BrokerKind) throws -> String? {
-        guard configuration == AgentSockets.configuration, Files.exists("/run/systemd/system") else { return nil }
-        let file = "/etc/systemd/system/muster.service.d/\(kind.rawValue).conf"
-        let text = """
-            # Written by 'muster init'. Only \(kind.title)'s user may read \(credential.title), so the agent gets a copy.
-            [Service]
-            LoadCredential=\(credential.name):\(path.replacing("%", with: "%%"))
+    /// Throws if the file for the adapter's variables is in the way.
+    func checkRoom(for variables: [String: String]) throws {
+        guard !variables.isEmpty, !isReplacing, Files.exists(environment) else { return }
+        throw CommandFailure(
+            "\(environment) exists; replace it with --force, or use it with --driver-adapter-environment-file")
+    }
 
-            """
+    /// Whether the configuration is that of the package's service, and systemd runs.
+    var isForService: Bool { configuration == AgentSockets.configuration && Files.exists("/run/systemd/system") }
+
+    /// Writes the file for systemd, or removes that of an earlier run if none is needed. Returns its path if there is one.
+    func write(_ unit: ServiceUnit, for kind: BrokerKind) throws -> String? {
+        let file = "/etc/systemd/system/muster.service.d/\(kind.rawValue).conf"
+        let isOwn = (try? Files.read(file))?.starts(with: ServiceUnit.mark.utf8)
+        guard let text = unit.text else {
+            if isOwn == true { try? Files.remove(file) }
+            return nil
+        }
+        guard isOwn != false || isReplacing else { throw CommandFailure("\(file) exists; replace it with --force") }
+        try write(text, to: file, mode: 0o644)
+        return file
+    }
+
+    private func write(_ text: String, to path: String, mode: mode_t) throws {
         do throws(FileError) {
-            try makeFolder(of: file)
-            try Files.replace(file, with: Array(text.utf8), mode: 0o644)
+            try makeFolder(of: path)
+            try Files.replace(path, with: Array(text.utf8), mode: mode)
+            // A strict umask of root's shell would keep the service out.
+            chmod(path, mode)
         } catch {
             throw CommandFailure("\(error)")
         }
-        return file
     }
 
     private func makeFolder(of path: String) throws(FileError) {

@@ -17,13 +17,14 @@ struct InitPlan: Equatable {
     private(set) var own: Member?
 
     /// - Parameters:
+    ///   - name: this agent's name, if an option gives it. If it is that of a listed host, that host is this one.
     ///   - isHere: whether a host's name or address leads to this host.
-    init(hosts: [String], isHere: (String) -> Bool) {
+    init(hosts: [String], name: String? = nil, isHere: (String) -> Bool) {
         let hosts = Set(hosts).sorted { $0.compare($1, options: .numeric) == .orderedAscending }
         let labels = hosts.map(Self.label)
         let areUnique = Set(labels).count == labels.count
         members = zip(hosts, labels).map { Member(host: $0, name: Self.name(areUnique ? $1 : $0)) }
-        own = members.first { isHere($0.host) }
+        own = members.first { $0.name == name } ?? members.first { isHere($0.host) }
     }
 
     /// The first part of a host's name; the whole of an address.
@@ -49,6 +50,15 @@ struct InitPlan: Equatable {
 }
 
 extension InitPlan {
+    /// The options that give another host the same cluster as a draft that has been filled.
+    static func sharedOptions(of draft: ConfigurationDraft) -> [String] {
+        let name = draft.value("cluster.name").flatMap { $0 == draft.value("driver.kind") ? nil : $0 }
+        return [
+            ("--cluster-name", name), ("--cluster-voters", draft.value("cluster.voters")),
+            ("--cluster-expected-members", draft.value("cluster.expected_members")),
+        ].flatMap { option, value in value.map { [option, $0] } ?? [] }
+    }
+
     /// The agents' default port.
     private static let port: UInt16 = 7946
 
