@@ -41,7 +41,7 @@ struct MusterCommand: AsyncParsableCommand {
             EventsCommand.self, DrainCommand.self, CordonCommand.self, UncordonCommand.self, MaintenanceCommand.self,
             OkToStopCommand.self, ReplaceCommand.self, LeaveCommand.self, RemoveCommand.self, ReloadCommand.self,
             KeysCommand.self,
-            IdentityCommand.self,
+            IdentityCommand.self, AdapterCommand.self,
             DebugCommand.self, DemoCommand.self,
             SimCommand.self,
         ])

@@ -1,0 +1,69 @@
+import ArgumentParser
+import Foundation
+import Glibc
+import Sidecar
+import SystemCalls
+
+/// `muster adapter`.
+struct AdapterCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "adapter", abstract: "Test a program that connects Muster with a broker.",
+        subcommands: [Check.self])
+
+    /// `muster adapter check`.
+    struct Check: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Hold an adapter against the contract, and say what it leaves out.",
+            discussion: """
+                Starts the program with this shell's environment, and sends it the requests of an agent. The broker is not changed: \
+                every change that is asked for concerns a group that does not exist.
+
+                EXAMPLES
+                  muster adapter check -- python3 adapter.py groups.json r1
+                  muster adapter check -- /usr/lib/muster/rabbitmq rabbit@mq1
+
+                EXIT STATUS
+                  0 nothing is wrong, although keys may be missing
+                  5 something is wrong
+                """)
+
+        @Option(help: ArgumentHelp("How long an answer may take. (default: 30s)", valueName: "duration"))
+        var timeout: Span?
+
+        @Flag(help: "Ask for no change and no hand-over.")
+        var looksOnly = false
+
+        @Option(name: [.short, .long], help: "The output format.")
+        var output: OutputFormat = .table
+
+        @Flag(help: "The same as --output json.")
+        var json = false
+
+        @Argument(parsing: .postTerminator, help: ArgumentHelp("The adapter and its arguments.", valueName: "command"))
+        var command: [String] = []
+
+        func validate() throws {
+            guard !command.isEmpty else { throw ValidationError("give the adapter's command after --") }
+        }
+
+        func run() async throws {
+            let environment = ProcessInfo.processInfo.environment
+            let trial = AdapterTrial(
+                command: [Self.path(of: command[0], in: environment["PATH"] ?? "")] + command.dropFirst(),
+                environment: environment, timeout: timeout?.duration ?? .seconds(30), asksForChanges: !looksOnly)
+            let findings = await trial.run()
+            Terminal.print(
+                json || output == .json
+                    ? try OutputFormat.json(findings)
+                    : AdapterTable.render(findings, isColoured: Terminal.hasColour(STDOUT_FILENO)))
+            if findings.contains(where: { $0.result == .wrong }) { throw ExitCode(Exit.unhealthy) }
+        }
+
+        /// Finds a program as a shell does.
+        private static func path(of program: String, in folders: String) -> String {
+            guard !program.contains("/") else { return program }
+            let paths = folders.split(separator: ":").map { "\($0)/\(program)" }
+            return paths.first { access($0, X_OK) == 0 && !Files.isDirectory($0) } ?? program
+        }
+    }
+}

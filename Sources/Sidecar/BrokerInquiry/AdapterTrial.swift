@@ -1,0 +1,258 @@
+import Cluster
+import Dispatch
+import Foundation
+import Glibc
+import InputDiagnostics
+import MusterAPI
+import SidecarConfiguration
+import SystemCalls
+
+/// Holds an adapter against the contract in the article <doc:Adapters>, without changing its broker.
+///
+/// Every change that it asks for concerns a group that does not exist.
+package struct AdapterTrial: Sendable {
+    private let command: BrokerCommand
+    private let asksForChanges: Bool
+    private let secrets: Secrets
+
+    /// The agent's defaults.
+    private static let defaults = AdapterConfiguration(command: [])
+
+    /// - Parameters:
+    ///   - command: the program's path and its arguments.
+    ///   - timeout: how long an answer may take.
+    ///   - asksForChanges: false: it only looks and checks.
+    package init(command: [String], environment: [String: String], timeout: Duration, asksForChanges: Bool) {
+        self.command = BrokerCommand(
+            path: command[0], arguments: Array(command.dropFirst()), environment: environment, timeout: timeout,
+            outputLimit: Self.defaults.outputLimit)
+        self.asksForChanges = asksForChanges
+        let name = command[0].split(separator: "/").last.map(String.init)
+        secrets = Secrets(of: self.command, broker: name.flatMap(BrokerKind.init))
+    }
+
+    /// Runs the trial. It ends after the first finding if the program does not answer a look.
+    package func run() async -> [AdapterFinding] {
+        signal(SIGPIPE, SIG_IGN)
+        let findings = await DispatchQueue(label: "muster.trial").waiting { _ in
+            // An agent runs two instances side by side.
+            var looker = AdapterProgram(command: command)
+            var changer = AdapterProgram(command: command)
+            defer {
+                looker.stop()
+                changer.stop()
+            }
+            return run(&looker, &changer)
+        }
+        return findings.map { finding in
+            var finding = finding
+            finding.text = secrets.hidden(in: finding.text).legible
+            return finding
+        }
+    }
+
+    private struct Fault: Error {
+        var text: String
+
+        init(_ text: String) { self.text = text }
+    }
+
+    private func run(_ looker: inout AdapterProgram, _ changer: inout AdapterProgram) -> [AdapterFinding] {
+        var findings: [AdapterFinding] = []
+        func trying(_ subject: String, _ body: () throws(Fault) -> String) {
+            do throws(Fault) {
+                findings.append(AdapterFinding(.ok, subject, try body()))
+            } catch {
+                findings.append(AdapterFinding(.wrong, subject, error.text))
+            }
+        }
+        var first: BrokerLook?
+        trying("look") { () throws(Fault) in
+            let look = try look(&looker, AdapterRequest.look.line)
+            first = look
+            return "node \(look.node), \(Units.count(look.groups.count, "group")), \(look.watched.count) watched"
+        }
+        guard let first else { return findings }
+        trying("fresh-look") { () throws(Fault) in try lookAgain(&looker, after: first) }
+        trying("unknown-key") { () throws(Fault) in
+            _ = try look(&looker, Self.line(#"{"contract":\#(AdapterRequest.contract),"do":"look","later":{"a":[1]}}"#))
+            return "a key of a later release in a request is ignored"
+        }
+        trying("earlier-agents") { () throws(Fault) in try lookAsEarlierAgents(&looker) }
+        trying("names") { () throws(Fault) in try Self.checkNames(in: first) }
+        trying("second-instance") { () throws(Fault) in
+            _ = try look(&changer, AdapterRequest.look.line)
+            _ = try look(&looker, AdapterRequest.look.line)
+            return "two instances answer side by side"
+        }
+        if first.checks { trying("check") { () throws(Fault) in try check(&looker) } }
+
+        // A key must have as many texts as the broker's keys have.
+        let name = "muster-check-" + String(UInt64.random(in: 0...UInt64.max), radix: 36)
+        if !asksForChanges {
+            findings.append(AdapterFinding(.skipped, "change", "only looks were asked for"))
+        } else if let group = first.groups.first {
+            trying("change") { () throws(Fault) in try change(&changer, name, like: group, in: first) }
+        } else {
+            findings.append(AdapterFinding(.skipped, "change", "the broker has no group; create one, and try again"))
+        }
+        // A program need not read the key of the quorum, since there is only one.
+        if asksForChanges, let group = first.watched.first(where: { $0.handsOver && $0.kind != WatchedGroup.quorum }) {
+            trying("hand-over") { () throws(Fault) in
+                let request = AdapterRequest.handOver([.init(kind: group.kind, key: group.key.dropLast() + [name])])
+                _ = try answers(&changer, to: request, count: 1)
+                return "a hand-over of a \(group.kind) that does not exist is answered"
+            }
+        }
+        return findings + AdapterFinding.gaps(in: first)
+    }
+
+    // MARK: - Looks
+
+    private func lookAgain(_ program: inout AdapterProgram, after first: BrokerLook) throws(Fault) -> String {
+        let start = ContinuousClock.now
+        let later = try look(&program, AdapterRequest.freshLook.line)
+        let milliseconds = Int(start.duration(to: .now) / .milliseconds(1))
+        guard later.node == first.node else { throw Fault("\"node\" was \(first.node), and is \(later.node) now") }
+        if let before = first.rules.cluster, let now = later.rules.cluster, before != now {
+            throw Fault("\"cluster\" was \(before), and is \(now) now; it must not change")
+        }
+        return "answered in \(milliseconds) ms"
+    }
+
+    /// The keys of a look and of its groups.
+    private struct Keys: Decodable {
+        var names: Set<String>
+
+        init(from decoder: any Decoder) throws {
+            let container = try decoder.container(keyedBy: AnyKey.self)
+            names = Set(container.allKeys.map(\.stringValue))
+            for key in container.allKeys where key.stringValue == "groups" {
+                for group in try container.decode([Keys].self, forKey: key) { names.formUnion(group.names) }
+            }
+        }
+    }
+
+    private func lookAsEarlierAgents(_ program: inout AdapterProgram) throws(Fault) -> String {
+        let first: Set = [
+            "node", "groups", "drained", "batch", "key", "partition", "wants", "leader", "prefers", "bytes", "becomes",
+            "votes", "members",
+        ]
+        let requests = [
+            (#"{"do":"look"}"#, "without \"contract\"", first),
+            (#"{"contract":2,"do":"look"}"#, "with \"contract\": 2", first.union(["relays", "cancels", "hidden"])),
+        ]
+        for (request, title, known) in requests {
+            let answer = try ask(&program, Self.line(request))
+            _ = try Self.look(in: answer)
+            let unknown = try Self.read(Keys.self, from: answer).names.subtracting(known).sorted()
+            guard unknown.isEmpty else {
+                throw Fault(
+                    "a look \(title) has keys that such an agent refuses: \(unknown.joined(separator: ", ")); leave them out"
+                )
+            }
+        }
+        return "each gets only the keys that it knows"
+    }
+
+    private static func checkNames(in look: BrokerLook) throws(Fault) -> String {
+        if !look.rules.nodes.isEmpty, !look.rules.nodes.contains(look.node) {
+            throw Fault("\"nodes\" lacks \(look.node); name the nodes as \"node\" and the groups do")
+        }
+        if let command = look.rules.forget, !command.contains("{node}") {
+            throw Fault("\"forget\" has no {node}, for which the agent puts the node's name")
+        }
+        let strays = look.groups.filter { group in
+            group.leader.map { leader in !group.members.contains { $0.name == leader } } ?? false
+        }
+        // A single leader may just be leaving its group.
+        if let stray = strays.first, strays.count == look.groups.count(where: { $0.leader != nil }) {
+            throw Fault("no leader is among the members of its group, such as \(stray.leader ?? ""); name both alike")
+        }
+        return "nodes, leaders and members are named alike"
+    }
+
+    private func check(_ program: inout AdapterProgram) throws(Fault) -> String {
+        let problems = try Self.read(BrokerCheckAnswer.self, from: ask(&program, AdapterRequest.check.line)).problems
+        guard problems.isEmpty else { throw Fault(problems.joined(separator: " ")) }
+        return "the program has all that a move needs"
+    }
+
+    // MARK: - Changes
+
+    private func change(
+        _ program: inout AdapterProgram, _ name: String, like group: BrokerLook.Group, in look: BrokerLook
+    ) throws(Fault) -> String {
+        var change = BrokerChange(
+            key: group.key.dropLast() + [name], now: [look.node], replicas: [look.node], leader: look.node,
+            next: .lead(look.node))
+        (change.partition, change.wants) = (group.partition.map { _ in 0 }, 1)
+        var other = change
+        other.key = group.key.dropLast() + [name + "-2"]
+        // An agent sends only `changes` to a program with `batch`.
+        let (request, count): (AdapterRequest, Int) =
+            look.batch > 1 ? (.changes([change, other]), 2) : (.change(change), 1)
+        for answer in try answers(&program, to: request, count: count) where answer.refused == nil {
+            throw Fault(
+                answer.failure.map { "a change of a group that does not exist has failed: \($0); expected \"refused\"" }
+                    ?? "a change of a group that does not exist counts as begun; refuse a change unless the group has the "
+                    + "members in \"now\"")
+        }
+        if look.cancels {
+            (change.next, change.becomes) = (.cancellation, change.now)
+            _ = try answers(&program, to: look.batch > 1 ? .changes([change]) : .change(change), count: 1)
+        }
+        return "a change of a group that does not exist is refused"
+    }
+
+    // MARK: - One request
+
+    private func answers(
+        _ program: inout AdapterProgram, to request: AdapterRequest, count: Int
+    ) throws(Fault) -> [BrokerChangeAnswer] {
+        let output = try ask(&program, request.line)
+        guard output.count <= AdapterDriver.longestRefusal else {
+            throw Fault("the answer has more than \(AdapterDriver.longestRefusal >> 10) KiB")
+        }
+        do throws(ContractViolation) {
+            return try request.answers(in: Data(output), count: count)
+        } catch {
+            throw Fault(error.description)
+        }
+    }
+
+    private func look(_ program: inout AdapterProgram, _ request: [UInt8]) throws(Fault) -> BrokerLook {
+        try Self.look(in: ask(&program, request))
+    }
+
+    /// Reads a look as strictly as an agent does.
+    private static func look(in answer: [UInt8]) throws(Fault) -> BrokerLook {
+        let look = try read(BrokerLook.self, from: answer)
+        if let reason = look.failure { throw Fault("the look has failed: \(reason)") }
+        var translator = LookTranslator()
+        do throws(ContractViolation) {
+            _ = try translator.translate(look, changed: LookReader.Changes())
+        } catch {
+            throw Fault(error.description)
+        }
+        return look
+    }
+
+    private func ask(_ program: inout AdapterProgram, _ request: [UInt8]) throws(Fault) -> [UInt8] {
+        let run = program.ask(request, isCancelled: { false })
+        switch run.output {
+        case .success(let answer): return answer
+        case .failure(let failure): throw Fault(failure.description(with: secrets.hidden(in: run.errors)))
+        }
+    }
+
+    private static func read<Answer: Decodable>(_ type: Answer.Type, from answer: [UInt8]) throws(Fault) -> Answer {
+        do throws(ContractViolation) {
+            return try ContractMessage.read(type, from: Data(answer))
+        } catch {
+            throw Fault(error.description)
+        }
+    }
+
+    private static func line(_ text: String) -> [UInt8] { Array((text + "\n").utf8) }
+}
