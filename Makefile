@@ -9,12 +9,12 @@ BUILD_OPTIONS ?=
 # The build for tests and scenarios. Only the modules that compute much are optimised, with assertions on. See MUSTER_EXTRAS in
 # Package.swift.
 TESTED := MUSTER_EXTRAS=tests $(SWIFT) build --scratch-path .build/tested -debug-info-format none $(BUILD_OPTIONS)
-# The build for installation. It is optimised and contains Swift's libraries, so that it runs on hosts without Swift. libsodium is linked
-# dynamically, so that the system can update it.
+# The build for installation. It is optimised and contains Swift's libraries, so that it runs on hosts without Swift. libsodium and OpenSSL are
+# linked dynamically, so that the system can update them.
 RELEASED := $(SWIFT) build $(BUILD_OPTIONS) -c release -debug-info-format none --static-swift-stdlib
-# System packages: libsodium for encrypted packets, the headers that Swift builds with, and the tools with which the system tests simulate a
-# lossy network and run the example broker.
-PACKAGES := libsodium-dev pkg-config libc6-dev libstdc++-12-dev iproute2 nftables python3
+# System packages: libsodium for encrypted packets, OpenSSL for NATS's adapter, the headers that Swift builds with, and the tools with which
+# the system tests simulate a lossy network and run the example broker.
+PACKAGES := libsodium-dev libssl-dev pkg-config libc6-dev libstdc++-12-dev iproute2 nftables python3
 # What `make lint` needs for shell, Python and Java.
 LINT_PACKAGES = shellcheck python3 python3-venv $(if $(shell command -v javac),,default-jdk-headless)
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
@@ -55,6 +55,7 @@ build: setup
 
 # The files that users install: a Debian package, an archive and the program itself, in .build/dist.
 dist: build
+	$(RELEASED) --product muster-nats
 	@Sources/Packaging/build .build/release/muster
 
 # The agent's image, as an archive in .build/dist. Needs Docker or buildah, but no registry.
@@ -63,6 +64,7 @@ image: dist
 
 demo: setup
 	$(SWIFT) build $(BUILD_OPTIONS) --product muster
+	$(if $(filter nats,$(BROKER)),$(SWIFT) build $(BUILD_OPTIONS) --product muster-nats)
 	@$(if $(BROKER),/usr/bin/python3 -B Sources/Adapters/demo $(BROKER) --muster .build/debug/muster,.build/debug/muster demo) \
 		$(if $(JSON),--json)
 
@@ -70,6 +72,7 @@ ifdef ONLY
 # One module's tests, built like the demonstration. They run slower, but only changed files are compiled.
 test: setup
 	$(if $(filter $(ONLY),SimulatorTests SystemTests),$(SWIFT) build $(BUILD_OPTIONS) --product muster)
+	$(if $(filter $(ONLY),SystemTests),$(SWIFT) build $(BUILD_OPTIONS) --product muster-nats)
 	MUSTER_TESTS=$(ONLY) $(SWIFT) build $(BUILD_OPTIONS) --product musterPackageTests
 	@Tests/Tools/run .build/debug '^$(ONLY)\.'
 else
@@ -142,6 +145,7 @@ check-kafka:
 # newest selects one.
 check-nats: setup
 	$(TESTED) --product muster
+	$(TESTED) --product muster-nats
 	@Tests/Integration/check-nats .build/tested/debug/muster $(VERSION)
 
 # Checks that `make lint` rejects bad Python, shell and Java, and additions to its exemptions.

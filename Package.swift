@@ -14,9 +14,9 @@ let swiftSettings: [SwiftSetting] = [
     .enableExperimentalFeature("Lifetimes"),
 ]
 
-/// The modules in which the simulator and the planner spend their time. The Makefile optimises them, with assertions
-/// on, even in debug builds. So one build serves the tests and the scenarios. SwiftPM refuses such flags in a package
-/// that others depend on, so without the Makefile they are off.
+/// The modules in which the simulator, the planner and NATS's adapter spend their time. The Makefile optimises them, with
+/// assertions on, even in debug builds. So one build serves the tests and the scenarios. SwiftPM refuses such flags in a
+/// package that others depend on, so without the Makefile they are off.
 let coreSettings =
     swiftSettings
     + (extras.contains("tests")
@@ -67,6 +67,7 @@ let package = Package(
         .library(name: "Placement", targets: ["Placement"]),
         .library(name: "Simulator", targets: ["Simulator"]),
         .executable(name: "muster", targets: ["MusterCLI"]),
+        .executable(name: "muster-nats", targets: ["NATSAdapterProgram"]),
     ],
     traits: [
         .trait(
@@ -85,6 +86,8 @@ let package = Package(
     targets: [
         .systemLibrary(
             name: "CSodium", pkgConfig: "libsodium", providers: [.apt(["libsodium-dev"]), .brew(["libsodium"])]),
+        // Only the adapter for NATS uses it. The system's library takes no time to build, and the system updates it.
+        .systemLibrary(name: "COpenSSL", providers: [.apt(["libssl-dev"])]),
         // Functions of glibc that Swift does not offer.
         .systemLibrary(name: "CProcess"),
         // Fetches memory into the processor's cache ahead of its use.
@@ -142,6 +145,11 @@ let package = Package(
             ]),
         // Makes the released program 34 MB smaller. Only for this program: other programs may need what it leaves out.
         .target(name: "CLocaleData"),
+        // The adapter for NATS is a program of its own, without Foundation. `muster` does not depend on it.
+        .target(
+            name: "NATSAdapter", dependencies: ["COpenSSL", "CSodium", "SystemCalls"],
+            path: "Sources/Adapters/nats/Adapter", swiftSettings: coreSettings),
+        executable("NATSAdapterProgram", ["NATSAdapter"], path: "Sources/Adapters/nats/Program"),
 
         test("SWIMTests", ["SWIM"]),
         test("PlacementTests", ["Placement"]),
@@ -170,6 +178,7 @@ let package = Package(
                 "Simulator",
             ]),
         test("InputDiagnosticsTests", ["InputDiagnostics"]),
+        test("NATSAdapterTests", ["NATSAdapter"]),
         test("PurityTests", []),
         // Programs written against 0.1.0, with a user's settings. Never change them. If a change breaks one of them,
         // restore the interface that it uses.
@@ -196,7 +205,7 @@ let package = Package(
             name: "FuzzTargets",
             dependencies: [
                 "MusterAPI", "Cluster", "SWIM", "Placement", "PlacementFiles", "PacketSecurity", "CSodium", "Simulator",
-                "SidecarConfiguration",
+                "SidecarConfiguration", "NATSAdapter",
             ],
             path: "Tests/Fuzz/Targets", swiftSettings: swiftSettings),
         test("FuzzTests", ["FuzzTargets"]),

@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any
 
 ROOT = Path(__file__).resolve().parents[2]
-sys.path[:0] = [str(ROOT / "Sources/Adapters/demo"), str(ROOT / "Sources/Adapters/nats")]
+sys.path[:0] = [str(ROOT / "Sources/Adapters/demo")]
 
 from broker import Broker  # noqa: E402
 from children import Failure, stop  # noqa: E402

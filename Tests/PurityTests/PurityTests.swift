@@ -38,10 +38,10 @@ import Testing
         }
     }
 
-    /// A new kind of broker is added in one file. Kafka is not searched for, because `muster plan` also reads its files.
+    /// A new kind of broker is added in one file, beside its adapter. Kafka is not searched for, because `muster plan` also reads its files.
     /// The simulator's models of brokers are optional: a new kind can be simulated as the one that it resembles.
     @Test func oneFileKnowsTheKindsOfBrokers() throws {
-        let models = try PurityTests.sources(of: "Simulator").map(\.text)
+        let models = try ["Simulator", "Adapters"].flatMap(PurityTests.sources).map(\.text)
         let knowing = try PurityTests.sources(of: "").filter { !models.contains($0.text) }.filter { file in
             file.text.split(separator: "\n").contains { line in
                 !line.contains("// ") && (line.contains("NATS") || line.lowercased().contains("rabbitmq"))

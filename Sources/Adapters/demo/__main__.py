@@ -36,11 +36,11 @@ class Story:
         print(f"{time.monotonic() - self.began:5.1f}s  {text}", file=self.output, flush=True)
 
 
-def make(name: str, directory: Path) -> Broker:
+def make(name: str, directory: Path, program: Path) -> Broker:
     """The broker with a name, without any node yet. Only its own module needs what is installed for it."""
     if name == "nats":
         from nats import NATS
-        return NATS(directory, NODES)
+        return NATS(directory, NODES, program)
     if name == "kafka":
         from kafka import Kafka
         return Kafka(directory, NODES)
@@ -51,7 +51,7 @@ def make(name: str, directory: Path) -> Broker:
 def run(name: str, program: Path, directory: Path, is_short: bool, story: Story) -> dict[str, object]:
     """The whole story. Returns its figures."""
     tell, first = story.tell, [node for node in NODES if node != LATE]
-    broker = make(name, directory)
+    broker = make(name, directory, program)
     agents = Agents(program, directory, broker, len(first))
     traffic = Traffic(broker, 1_000 if is_short else 20_000)
     try:

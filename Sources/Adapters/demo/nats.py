@@ -3,16 +3,13 @@ import base64
 import json
 import secrets
 import socket
-import sys
 import time
 from collections.abc import Iterator
 from pathlib import Path
 
-from broker import ADAPTERS, Broker, Key, Publisher
+from broker import Broker, Key, Publisher
 from children import Child, Failure, free_ports, wait_for_port
-
-sys.path.append(str(ADAPTERS / "nats"))
-from adapter import Message, Server  # noqa: E402  the program speaks NATS's protocol already
+from nats_client import Message, Server
 
 
 class NATS(Broker):
@@ -24,8 +21,12 @@ class NATS(Broker):
         ("AUDIT", name) for name in ("orders", "y2026", "Aufträge")]
     later = [("SHOP", "refunds")]
 
-    def __init__(self, directory: Path, names: list[str]) -> None:
+    def __init__(self, directory: Path, names: list[str], muster: Path) -> None:
+        """The adapter is the program `muster-nats` beside the program `muster`."""
         super().__init__(directory, names)
+        self.program = muster.with_name("muster-nats")
+        if not self.program.exists():
+            raise Failure(f"{self.program} is missing: swift build --product muster-nats")
         ports = free_ports(socket.SOCK_STREAM, 2 * len(names))
         self.ports = dict(zip(names, ports))
         self.routes = dict(zip(names, ports[len(names):]))
@@ -75,7 +76,7 @@ system_account: SYS
         raise Failure(f"JetStream on {name} finds no leader")
 
     def adapter(self, name: str) -> list[str]:
-        return ["/usr/bin/python3", "-B", str(ADAPTERS / "nats" / "adapter.py"), str(self.directory / f"{name}.users")]
+        return [str(self.program), str(self.directory / f"{name}.users")]
 
     def connect(self, account: str, first: int = 0) -> Server:
         """A connection to the first server that answers, from some server on."""

@@ -163,7 +163,7 @@ package struct BrokerInquiry: Sendable {
         case .exited(status: 1) where broker != nil:
             // The adapters that come with Muster print the reason.
             return BrokerCommandFailure.lastLine(of: errors) ?? "\(failure)"
-        case .exited(status: 127) where broker != nil:
+        case .exited(status: 127) where broker?.profile.interpreter != nil:
             let interpreter = broker?.profile.interpreter ?? ""
             return "\(failure.description(with: errors)); \(interpreter) has to be in PATH"
         default:

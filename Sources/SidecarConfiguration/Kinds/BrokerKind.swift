@@ -79,7 +79,7 @@ private enum RabbitMQ {
 
 private enum NATS {
     static let profile = BrokerProfile(
-        title: "NATS", group: "stream", interpreter: "'python3'",
+        title: "NATS", group: "stream",
         keys: [.init("driver.nats.users", .path, "the file with the users to log in to NATS as", fallback: users)],
         arguments: { _, path throws(ConfigurationError) in [try path("driver.nats.users") ?? ""] },
         secrets: NATSInstallation.secrets,

@@ -19,8 +19,8 @@ package struct BrokerProfile: Sendable {
     package var title: String
     /// The broker's own word for a replication group.
     package var group: String
-    /// The program that the adapter needs in `PATH`, for messages.
-    package var interpreter: String
+    /// The program that the adapter needs in `PATH`, for messages; nil if it needs none.
+    package var interpreter: String?
 
     /// The settings of the section `driver.KIND`.
     var keys: [ConfigurationKey]

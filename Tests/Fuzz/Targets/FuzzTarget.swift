@@ -22,6 +22,8 @@ package enum FuzzTarget: String, CaseIterable, Sendable {
     case broker
     /// Files with clusters and plans.
     case clusters
+    /// What a NATS server sends to its adapter, and the adapter's file of users.
+    case nats
 
     /// Passes the input to the decoder, and checks what must hold for every input. Two runs with the same input do the
     /// same.
@@ -38,6 +40,7 @@ package enum FuzzTarget: String, CaseIterable, Sendable {
         case .text: try TextTarget.run(input)
         case .broker: try BrokerTarget.run(input)
         case .clusters: try ClusterFileTarget.run(input)
+        case .nats: try NATSTarget.run(input)
         }
     }
 
@@ -64,6 +67,7 @@ package enum FuzzTarget: String, CaseIterable, Sendable {
         case .text: TextTarget.seeds
         case .broker: BrokerTarget.seeds
         case .clusters: ClusterFileTarget.seeds
+        case .nats: NATSTarget.seeds
         }
     }
 }

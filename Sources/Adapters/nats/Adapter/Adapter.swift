@@ -1,0 +1,32 @@
+/// Translates between an agent and the NATS server beside it, by the contract for adapters.
+package struct Adapter {
+    private let servers: Servers
+    private var lookout: Lookout
+
+    /// - Parameter users: the path of the file of users.
+    package init(users: String, host: any Host) throws(Failure) {
+        servers = Servers(users: try UsersFile(path: users, bytes: try host.read(users)), host: host)
+        lookout = Lookout(servers)
+    }
+
+    /// The answer to a request. Each is a JSON object on one line.
+    package mutating func answer(_ line: [UInt8]) -> [UInt8] {
+        do throws(Failure) {
+            guard let request = JSON(line) else { throw Failure("the request is not JSON") }
+            return try answer(request).encoded
+        } catch {
+            return Outcome.failed(error.description).value.encoded
+        }
+    }
+
+    private mutating func answer(_ request: JSON) throws(Failure) -> JSONValue {
+        switch request["do"].text {
+        case "look": try lookout.look(contract: request["contract"].number ?? 1, isFresh: request["fresh"].isTrue)
+        case "change": try StreamChange(request, servers: servers).begin().value
+        case "hand-over": ["answers": .array(try HandOver(request, servers: servers).begin().map(\.value))]
+        case "describe": try Description(servers).value
+        case "check": ["problems": .texts(SetUpCheck(servers: servers).problems())]
+        default: throw Failure("the adapter for NATS does not know this request")
+        }
+    }
+}

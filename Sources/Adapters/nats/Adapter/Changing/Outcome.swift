@@ -1,0 +1,29 @@
+/// The answer to a change.
+enum Outcome: Equatable {
+    /// The change has begun, or nothing was left to do.
+    case begun
+    case refused(String)
+    /// It is not known whether the change has begun.
+    case failed(String)
+
+    /// What a server's answer to a change means.
+    init(_ answer: JSON) {
+        let error = answer["error"]
+        self = error.exists ? .refused(error["description"].text ?? "NATS gives no reason") : .begun
+    }
+
+    var value: JSONValue {
+        switch self {
+        case .begun: [:]
+        case .refused(let reason): ["refused": .text(reason.asOneLine)]
+        case .failed(let reason): ["failed": .text(reason.asOneLine)]
+        }
+    }
+}
+
+extension String {
+    /// The text with single spaces for all white space, and cut to a length that the contract allows.
+    var asOneLine: String {
+        String(unicodeScalars.prefix(1000)).split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    }
+}

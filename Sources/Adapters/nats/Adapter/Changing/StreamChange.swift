@@ -1,0 +1,155 @@
+/// Moves one replica of a stream, or its leader. NATS does all steps of a move by itself.
+///
+/// Each change has connections of its own, because there may be hours between two.
+struct StreamChange {
+    /// NATS's error for a server whose name it does not know.
+    private static let unknownServer: UInt64 = 10044
+    /// NATS's error for a server that is no member of the stream.
+    private static let notAMember: UInt64 = 10040
+    /// NATS's error "peer remap failed".
+    private static let noReplacement: UInt64 = 10075
+
+    private let request: JSON
+    private let servers: Servers
+    private let key: GroupKey
+    /// The members that the agent has seen.
+    private let present: [String]
+    /// The destination of the move that the agent has seen.
+    private let becomes: [String]
+
+    init(_ request: JSON, servers: Servers) throws(Failure) {
+        let parts = request["key"].texts
+        guard parts.count == 2 else { throw Failure("the key of a stream is its account and its name") }
+        self.request = request
+        self.servers = servers
+        key = GroupKey(account: parts[0], stream: parts[1])
+        present = request["now"].texts
+        becomes = request["becomes"].texts
+    }
+
+    func begin() throws(Failure) -> Outcome {
+        if request["next"]["cancel"].isTrue { return try cancel() }
+        if let name = request["next"]["lead"].text { return try lead(name) }
+        let goal = request["replicas"].texts
+        // The server that a replica is on its way to has died, and NATS would wait for it.
+        guard becomes.allSatisfy(goal.contains) else { return try cancel() }
+        let going = present.filter { !goal.contains($0) }
+        guard let first = going.first else { return .refused("a stream has as many replicas as its num_replicas says") }
+        guard let coming = goal.first(where: { !present.contains($0) }) else {
+            return try endMove(from: request["next"]["drop"].text ?? first)
+        }
+        return try move(from: request["replaces"].text ?? first, to: coming)
+    }
+
+    // MARK: - Replicas
+
+    private func move(from going: String, to coming: String) throws(Failure) -> Outcome {
+        guard !key.account.contains(".") else { return .refused("NATS moves no stream of an account with a dot") }
+        let system = try servers.system()
+        // NATS takes a target that has just died, and drops the old replica once a majority of the new set is current.
+        guard let target = try report(of: coming, through: system) else { return silence(of: coming, system) }
+        guard target.hasJetStream else { return .refused("JetStream is off on \(coming)") }
+        // Otherwise NATS would choose any server that has this tag by mistake.
+        guard !target.lacksNodeTag else { return .refused("\(coming) lacks the tag \(target.nodeTag)") }
+        let answer = try system.ask(Subject.move(key), ["server": .text(going), "tags": .texts(["node:\(coming)"])])
+        guard answer["error"]["err_code"].number == Self.unknownServer else { return Outcome(answer) }
+
+        // The server that decides has forgotten the name. It can still remove that replica, and chooses the new place
+        // itself. If it finds none, the stream has one replica less for good. So the target has to fit.
+        guard let account = try servers.account(key.account) else {
+            return servers.noUser(of: key.account, to: "replace \(going), which NATS has forgotten")
+        }
+        for tag in try account.ask(Subject.info(key))["config"]["placement"]["tags"].texts {
+            let isExcluded = tag.hasPrefix("!")
+            let name = tag.dropFirst(isExcluded ? 1 : 0)
+            guard target.tags.contains(name.lowercased()) == isExcluded else { continue }
+            return .refused("\(coming) \(isExcluded ? "has" : "lacks") the tag \(name)")
+        }
+        return Outcome(try account.ask(Subject.removePeer(key), ["peer": .text(going)]))
+    }
+
+    /// NATS drops the old replica by itself, unless its server is dead and has the only replica of a consumer.
+    private func endMove(from going: String) throws(Failure) -> Outcome {
+        guard let stream = try stream(through: try servers.system()), stream.group.isLost(going),
+            stream.group.members.keys.count(where: stream.group.isInSync) >= stream.wants,
+            stream.becomes?.contains(going) != true
+        else { return .begun }
+        guard let account = try servers.account(key.account) else {
+            return servers.noUser(of: key.account, to: "remove \(going), which does not answer")
+        }
+        let answer = try account.ask(Subject.removePeer(key), ["peer": .text(going)])
+        // Up to 2.10 NATS removes the member, and then complains that it has found no further server.
+        let code = answer["error"]["err_code"].number
+        return code == Self.notAMember || code == Self.noReplacement ? .begun : Outcome(answer)
+    }
+
+    /// Stops the move that the agent has seen. NATS removes the new replica.
+    private func cancel() throws(Failure) -> Outcome {
+        let system = try servers.system()
+        guard let stream = try stream(through: system),
+            stream.becomes != nil || stream.group.members.count > stream.wants
+        else { return .begun }
+        let members = stream.group.members.keys.sorted()
+        guard members.allSatisfy(present.contains) else {
+            return .refused("its replicas are on \(members.joined(separator: ", ")) now")
+        }
+        if let destination = stream.becomes, destination != becomes.sorted() {
+            return .refused("it is being moved to \(destination.joined(separator: ", ")) now")
+        }
+        let answer = try system.ask(Subject.cancelMove(key))
+        return answer["error"]["description"].text?.contains("not in progress") == true ? .begun : Outcome(answer)
+    }
+
+    // MARK: - The leader
+
+    /// Makes leaders step down until the right one leads. Before 2.11 NATS lets no client choose.
+    private func lead(_ name: String) throws(Failure) -> Outcome {
+        guard let account = try servers.account(key.account) else {
+            return servers.noUser(of: key.account, to: "change the leader")
+        }
+        // NATS lets a leader step down for a dead server, too, and elects another one each time.
+        let system = try servers.system()
+        guard try report(of: name, through: system) != nil else { return silence(of: name, system) }
+        let wish: JSONValue =
+            account.greeting.letsClientsChooseLeaders ? ["placement": ["preferred": .text(name)]] : [:]
+        let deadline = servers.host.now + .seconds(15)
+        var former: String?
+        while servers.host.now < deadline {
+            let about = try account.ask(Subject.info(key))
+            let leader = about["cluster"]["leader"].text
+            guard !about["error"].exists, leader != name else { return Outcome(about) }
+            // A leader that has stepped down is still named for a moment.
+            if let leader, leader != former {
+                let outcome = Outcome(try account.ask(Subject.stepDown(key), wish))
+                guard outcome == .begun else { return outcome }
+                former = leader
+            }
+            servers.host.sleep(for: .milliseconds(200))
+        }
+        return .refused("NATS elects others than \(name)")
+    }
+
+    // MARK: - Questions
+
+    /// The stream as it is now; nil if no server lists it.
+    private func stream(through system: Connection) throws(Failure) -> StreamGroup? {
+        let census = try Census(.streams(account: key.account), through: system)
+        var names = ServerNames()
+        names.meet(census)
+        return StreamGroup.all(in: census, own: system.name, names: &names)[key]
+    }
+
+    /// Another server's report; nil if that server does not answer.
+    private func report(of name: String, through system: Connection) throws(Failure) -> ServerReport? {
+        // Every server answers whose name contains this one.
+        let request = try system.request(Subject.everyServer("JSZ"), ["server_name": .text(name)])
+        while let answer = try system.answer(to: request, within: .seconds(2)) {
+            if let report = ServerReport(answer), report.name == name { return report }
+        }
+        return nil
+    }
+
+    private func silence(of name: String, _ system: Connection) -> Outcome {
+        .refused("\(name) does not answer \(system.name)")
+    }
+}

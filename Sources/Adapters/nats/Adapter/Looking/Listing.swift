@@ -1,0 +1,42 @@
+/// The streams and the consumers, encoded for the answer to a look. Later looks may use it again.
+struct Listing {
+    let contract: UInt64
+    /// The servers that answered.
+    let servers: Set<String>
+    /// Whether the server beside the agent was about to end.
+    let isLeaving: Bool
+    /// The accounts of the streams with a replica on that server.
+    let ownAccounts: Set<String>
+    /// The value of `groups`.
+    let groups: JSONValue
+    /// Elements of `watched`; nil if the consumers were not asked for.
+    let consumers: [JSONValue]?
+
+    private let taken: Duration
+    /// The bytes of the servers' answers.
+    private let size: Int
+    private let isWhole: Bool
+
+    init(
+        streams: [GroupKey: StreamGroup], consumers: [WatchedGroup]?, of census: Census, greeting: Greeting,
+        contract: UInt64, taken: Duration
+    ) {
+        self.contract = contract
+        self.taken = taken
+        servers = Set(census.reports.keys)
+        size = census.size
+        isLeaving = greeting.isLeaving
+        isWhole = streams.values.allSatisfy(\.isWhole)
+        ownAccounts = Set(streams.lazy.filter { $0.value.group.members[greeting.name] != nil }.map(\.key.account))
+        // Always in the same order: the agent reads only the groups that have changed.
+        let ordered = streams.keys.sorted().compactMap { streams[$0]?.value(key: $0, contract: contract) }
+        groups = .verbatim(JSONValue.array(ordered).encoded)
+        self.consumers = consumers?.map { .verbatim($0.value.encoded) }
+    }
+
+    /// Until when it stands in for a new one: 5 s for each megabyte while nothing happens, otherwise a tenth of that, and
+    /// never more than 10 s.
+    func end(hasNews: Bool) -> Duration {
+        taken + min(.seconds(10), .nanoseconds(size * (isWhole && !hasNews ? 5_000 : 500)))
+    }
+}

@@ -1,0 +1,71 @@
+/// The answer to a look.
+struct Look {
+    private static let mostUnseen = 20
+
+    let connection: Connection
+    let servers: Servers
+    let census: Census
+    let listing: Listing
+    let meta: WatchedGroup?
+
+    /// The report of the server beside the agent; nil if it has no JetStream, or is about to end.
+    private var own: ServerReport? { census.reports[connection.name] }
+
+    /// Agents refuse the keys of a later contract than theirs.
+    func value(contract: UInt64) throws(Failure) -> JSONValue {
+        let isLeaving = connection.greeting.isLeaving
+        guard own != nil || isLeaving || listing.ownAccounts.isEmpty else {
+            throw Failure("JetStream is off on \(connection.name), which has replicas")
+        }
+        var fields: [(String, JSONValue)] = [
+            ("node", .text(connection.name)),
+            ("groups", listing.groups),
+            ("drained", isLeaving || own == nil ? true : .absent),
+        ]
+        if contract >= 2 { fields += [("cancels", true), ("relays", true)] }
+        if contract >= 3 { fields += rules }
+        return .object(fields)
+    }
+
+    /// The keys of contract 3.
+    private var rules: [(String, JSONValue)] {
+        let nodes = meta.flatMap { $0.group.leader == nil ? nil : $0.group.members.keys.sorted() }
+        let watched = (meta.map { [$0.value] } ?? []) + (listing.consumers ?? [])
+        let unseen = unseen
+        return [
+            ("checks", true),
+            ("cluster", JSONValue(cluster)),
+            ("nodes", nodes.map(JSONValue.texts) ?? .absent),
+            ("forget", meta == nil ? .absent : "nats server cluster peer-remove {node}"),
+            ("rack", JSONValue(own?.rack)),
+            ("tags", own.map { .texts(Set($0.tags).sorted()) } ?? .absent),
+            ("room", room.map { ["capacity": .number($0.capacity), "free": .number($0.free)] } ?? .absent),
+            ("alarms", own.map { .texts(["missing tag \($0.nodeTag)"]).only(if: $0.lacksNodeTag) } ?? .absent),
+            ("unseen", .texts(unseen).only(if: !unseen.isEmpty)),
+            ("watched", .array(watched)),
+        ]
+    }
+
+    /// The cluster's name. A supercluster has none that all of its servers share.
+    private var cluster: String? {
+        guard let name = connection.greeting.cluster else { return "\(connection.name) alone" }
+        return census.reports.values.allSatisfy { $0.cluster == name } ? name : nil
+    }
+
+    /// `max_file_store` or the disk, whichever has less free space.
+    private var room: Room? {
+        let disk = connection.isLocal ? own?.storeDirectory.flatMap(servers.host.disk) : nil
+        return [own?.store, disk].compactMap(\.self).min { $0.free < $1.free }
+    }
+
+    private var unseen: [String] {
+        var unseen = listing.ownAccounts.filter { servers.users.accounts[$0] == nil }.sorted()
+            .map { "account \($0), which has no user" }
+        if listing.consumers == nil, own?.consumerCount ?? 0 > 0 {
+            unseen.insert("the consumers, which have more than \(Lookout.mostConsumers) replicas", at: 0)
+        }
+        guard unseen.count > Self.mostUnseen else { return unseen }
+        let named = Self.mostUnseen - 1
+        return unseen.prefix(named) + ["\(unseen.count - named) more accounts without a user"]
+    }
+}

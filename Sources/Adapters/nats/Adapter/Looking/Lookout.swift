@@ -1,0 +1,118 @@
+/// Answers looks, over one connection that stays open.
+struct Lookout {
+    /// With more replicas of consumers, the answers would come near the 64 MiB at which a server disconnects its client.
+    static let mostConsumers: UInt64 = 30_000
+    /// NATS ends a move within a second or two after the copy, unless it waits for a consumer.
+    private static let longestEndOfMove = Duration.seconds(5)
+
+    private let servers: Servers
+    private var connection: Connection?
+    private var names = ServerNames()
+    private var listing: Listing?
+    /// The last message of each stream in the last listing.
+    private var ends: [GroupKey: UInt64] = [:]
+    /// The servers that NATS was asked to move replicas away from.
+    private var leaving: [GroupKey: String] = [:]
+    /// Since when a move has only had to remove members that are not reached.
+    private var waitingSince: [GroupKey: Duration] = [:]
+    private var metaMembers: [String] = []
+    private var consumerCount: UInt64?
+    private var restsUntil = Duration.zero
+
+    init(_ servers: Servers) { self.servers = servers }
+
+    private var now: Duration { servers.host.now }
+
+    mutating func look(contract: UInt64, isFresh: Bool) throws(Failure) -> JSONValue {
+        do throws(Failure) {
+            let connection = try connect()
+            guard now >= restsUntil || connection.greeting.isLeaving else {
+                throw Failure.timeout(
+                    "\(connection.name) did not say in time how JetStream is, and is left alone for a while")
+            }
+            let (census, listing) = try survey(through: connection, contract: contract, isFresh: isFresh)
+            let meta = WatchedGroup.meta(in: census, own: connection.name, known: metaMembers, names: &names)
+            if let meta, meta.group.leader != nil { metaMembers = meta.group.members.keys.sorted() }
+            return try Look(connection: connection, servers: servers, census: census, listing: listing, meta: meta)
+                .value(contract: contract)
+        } catch {
+            // To ask an overloaded server again makes it worse. The connection stays: a server that is about to end does so
+            // at once when its last client has gone.
+            if error.isTimeout, now >= restsUntil { restsUntil = now + .seconds(5) }
+            throw error
+        }
+    }
+
+    /// The connection, or a new one if it has ended.
+    private mutating func connect() throws(Failure) -> Connection {
+        if let connection, (try? connection.listen()) != nil { return connection }
+        (connection, listing) = (nil, nil)
+        let connection = try servers.system()
+        try connection.subscribe(to: Subject.streamAdvisories)
+        try connection.subscribe(to: Subject.moves + "*.*")
+        self.connection = connection
+        return connection
+    }
+
+    /// Asks the servers. To list thousands of streams costs them much, so the last listing stands in while it is recent,
+    /// and while the same servers answer a short question.
+    private mutating func survey(
+        through connection: Connection, contract: UInt64, isFresh: Bool
+    ) throws(Failure) -> (Census, Listing) {
+        if let listing, !isFresh, listing.contract == contract, now < listing.end(hasNews: connection.hasNews) {
+            let census = try ask(.totals, through: connection)
+            if Set(census.reports.keys) == listing.servers, listing.isLeaving == connection.greeting.isLeaving {
+                return (census, listing)
+            }
+        }
+        if contract >= 3, consumerCount == nil { _ = try ask(.totals, through: connection) }
+        let listsConsumers = contract >= 3 && consumerCount ?? 0 <= Self.mostConsumers
+        let (taken, own) = (now, connection.name)
+        listing = nil
+        noteMoves(in: connection.takeNotices())
+        let census = try ask(listsConsumers ? .consumers : .streams(), through: connection)
+        var streams = StreamGroup.all(in: census, own: own, names: &names, ends: ends, leaving: leaving)
+        ends = streams.mapValues(\.end)
+        leaving = leaving.filter { streams[$0.key] != nil }
+        releaseStuckMoves(in: &streams)
+        let consumers =
+            listsConsumers ? WatchedGroup.consumers(in: census, own: own, users: servers.users, names: &names) : nil
+        let listing = Listing(
+            streams: streams, consumers: consumers, of: census, greeting: connection.greeting, contract: contract,
+            taken: taken)
+        self.listing = listing
+        return (census, listing)
+    }
+
+    private mutating func ask(_ detail: Census.Detail, through connection: Connection) throws(Failure) -> Census {
+        do {
+            let census = try Census(detail, through: connection)
+            names.meet(census)
+            consumerCount = census.consumerCount
+            return census
+        } catch {
+            if !error.isTimeout { (self.connection, consumerCount) = (nil, nil) }
+            throw error
+        }
+    }
+
+    private mutating func noteMoves(in notices: [(subject: String, payload: [UInt8])]) {
+        for (subject, payload) in notices where subject.hasPrefix(Subject.moves) {
+            let parts = subject.dropFirst(Subject.moves.count).split(separator: ".").map(String.init)
+            guard parts.count == 2, let server = JSON(payload)?["server"].text else { continue }
+            leaving[GroupKey(account: parts[0], stream: parts[1])] = server
+        }
+    }
+
+    /// NATS ends a move only after all consumers have left the old server, and a consumer whose only replica is on a dead
+    /// server never does. Such a move is shown without `becomes`, so that the agent stops waiting and drops the dead member.
+    private mutating func releaseStuckMoves(in streams: inout [GroupKey: StreamGroup]) {
+        let (earlier, now) = (waitingSince, now)
+        waitingSince = [:]
+        for key in streams.filter(\.value.onlyHasToDropTheLost).keys {
+            let since = earlier[key] ?? now
+            waitingSince[key] = since
+            if now - since >= Self.longestEndOfMove { streams[key]?.becomes = nil }
+        }
+    }
+}

@@ -1,0 +1,100 @@
+/// What one server says about its JetStream, in its answer to `JSZ`.
+struct ServerReport {
+    /// The server's replica of a stream.
+    struct Stream {
+        var raft: RaftView
+        /// The sequence number of its last message.
+        var end: UInt64
+        var bytes: UInt64
+        var wants: UInt64
+        /// The tags of the stream's placement, in lower case. One that begins with `!` excludes servers.
+        var placement: [String]
+        /// The servers that it is being moved to. NATS says so since 2.15.
+        var destination: [RaftView.Peer] = []
+
+        init(_ stream: JSON, of server: String) {
+            let (cluster, state, configuration) = (stream["cluster"], stream["state"], stream["config"])
+            raft = RaftView(cluster, of: server)
+            end = state["last_seq"].number ?? 0
+            bytes = state["bytes"].number ?? 0
+            wants = configuration["num_replicas"].number ?? 1
+            placement = configuration["placement"]["tags"].texts.map { $0.lowercased() }
+            if cluster["desired"]["origin"]["replicas"].number == wants {
+                destination = cluster["desired"]["replicas"].elements.map(RaftView.Peer.init)
+            }
+        }
+    }
+
+    var name: String
+    var cluster: String?
+    var domain: String?
+    /// In lower case, as NATS compares them.
+    var tags: [String]
+    var hasJetStream: Bool
+    /// JetStream's own group; nil for a server that runs alone.
+    var meta: RaftView?
+    /// How many members the meta group has, and how many of them must answer.
+    var metaSize: UInt64
+    var metaQuorum: UInt64
+    /// `max_file_store`, and what is left of it.
+    var store: Room?
+    var storeDirectory: String?
+    /// The start of the tags that must differ between the replicas of a stream.
+    var uniqueTag: String?
+    /// How many replicas of consumers it holds, whether or not they are listed.
+    var consumerCount: UInt64
+    var streams: [GroupKey: Stream] = [:]
+    /// Without ephemeral consumers of one replica: their clients create them again on another server.
+    var consumers: [GroupKey: RaftView] = [:]
+
+    /// Returns nil for an error, or an answer of no server.
+    init?(_ answer: JSON) {
+        let (server, data) = (answer["server"], answer["data"])
+        guard let name = server["name"].text, data.exists else { return nil }
+        self.name = name
+        cluster = server["cluster"].text
+        domain = server["domain"].text
+        tags = server["tags"].texts.map { $0.lowercased() }
+        hasJetStream = !data["disabled"].isTrue
+        let (group, configuration) = (data["meta_cluster"], data["config"])
+        meta = group.exists ? RaftView(group, of: name) : nil
+        metaSize = group["cluster_size"].number ?? 0
+        metaQuorum = group["quorum_needed"].number ?? metaSize / 2 + 1
+        if let limit = configuration["max_storage"].number, limit > 0 {
+            store = Room(capacity: limit, free: limit - min(limit, data["storage"].number ?? 0))
+        }
+        storeDirectory = configuration["store_dir"].text
+        uniqueTag = configuration["unique_tag"].text?.lowercased()
+        consumerCount = data["consumers"].number ?? 0
+        for account in data["account_details"].elements { add(account) }
+    }
+
+    private mutating func add(_ account: JSON) {
+        guard let id = account["id"].text else { return }
+        for stream in account["stream_detail"].elements {
+            guard let title = stream["name"].text else { continue }
+            streams[GroupKey(account: id, stream: title)] = Stream(stream, of: name)
+            for consumer in stream["consumer_detail"].elements {
+                let raft = RaftView(consumer["cluster"], of: name)
+                guard let label = consumer["name"].text,
+                    consumer["config"]["durable_name"].exists || !raft.peers.isEmpty
+                else { continue }
+                consumers[GroupKey(account: id, stream: title, consumer: label)] = raft
+            }
+        }
+    }
+
+    /// The tag by which a move names this server.
+    var nodeTag: String { "node:\(name)".lowercased() }
+
+    /// Whether no move can name this server.
+    var lacksNodeTag: Bool { meta != nil && !tags.contains(nodeTag) }
+
+    /// What follows `unique_tag` in one of its tags.
+    var rack: String? {
+        guard let uniqueTag, !uniqueTag.isEmpty, let tag = tags.first(where: { $0.hasPrefix(uniqueTag) }),
+            tag != nodeTag, tag != uniqueTag
+        else { return nil }
+        return String(tag.dropFirst(uniqueTag.count))
+    }
+}

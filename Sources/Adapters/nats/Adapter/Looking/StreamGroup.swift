@@ -1,0 +1,79 @@
+/// A stream, as its leader sees it.
+struct StreamGroup {
+    var group: Group
+    var wants: UInt64
+    var bytes: UInt64
+    /// The sequence number of the leader's last message.
+    var end: UInt64
+    /// The tags of its placement.
+    var placement: [String]
+    /// The members after the move that NATS is making, in order.
+    var becomes: [String]?
+
+    /// All streams of which a server has answered.
+    ///
+    /// - Parameters:
+    ///   - own: the server beside the agent.
+    ///   - ends: the last message of each stream at the previous look. Later messages may be on their way.
+    ///   - leaving: the servers that NATS was asked to move replicas away from.
+    static func all(
+        in census: Census, own: String, names: inout ServerNames, ends: [GroupKey: UInt64] = [:],
+        leaving: [GroupKey: String] = [:]
+    ) -> [GroupKey: StreamGroup] {
+        var streams: [GroupKey: StreamGroup] = [:]
+        for report in census.ordered {
+            for (key, copy) in report.streams where copy.raft.leader == report.name || streams[key] == nil {
+                let settled = min(copy.end, ends[key] ?? copy.end)
+                // The leader says which servers it reaches. Each server says how much it holds.
+                let group = Group(copy.raft, of: report.name, names: &names) { name, peer in
+                    guard let other = census.reports[name] else { return nil }
+                    let held = other.streams[key]?.end
+                    if let held, held >= settled, peer.hasJoined { return 0 }
+                    return max(1, copy.end - min(copy.end, held ?? 0))
+                }
+                guard group.outranks(streams[key]?.group) else { continue }
+                var stream = StreamGroup(
+                    group: group, wants: copy.wants, bytes: copy.bytes, end: copy.end, placement: copy.placement)
+                stream.noteMove(to: copy.destination.map { names.name(of: $0) }, from: leaving[key], in: census)
+                streams[key] = stream
+            }
+        }
+        return streams.mapValues { stream in
+            var stream = stream
+            stream.group.depose(own, unlessItReaches: min(UInt64(stream.group.members.count), stream.wants) / 2 + 1)
+            return stream
+        }
+    }
+
+    /// Since 2.15 NATS says where a stream moves. Before that, only an adapter that has heard the request knows.
+    private mutating func noteMove(to destination: [String], from leaver: String?, in census: Census) {
+        if !destination.isEmpty {
+            becomes = Set(destination).sorted()
+            for name in destination where group.members[name] == nil {
+                let isReached = group.leader != nil && census.reports[name] != nil
+                group.members.updateValue(isReached ? max(1, end) : nil, forKey: name)
+            }
+        } else if let leaver, group.members[leaver] != nil, group.members.count - 1 == wants {
+            becomes = group.members.keys.filter { $0 != leaver }.sorted()
+        }
+    }
+
+    /// Whether it has a leader, and as many replicas as it should, all in sync.
+    var isWhole: Bool { group.members.count == wants && group.members.keys.allSatisfy(group.isInSync) }
+
+    /// Whether a move has nothing left to do but remove members that are not reached.
+    var onlyHasToDropTheLost: Bool {
+        guard let becomes, group.members.count > becomes.count else { return false }
+        return group.members.keys.allSatisfy { becomes.contains($0) ? group.isInSync($0) : group.isLost($0) }
+    }
+
+    func value(key: GroupKey, contract: UInt64) -> JSONValue {
+        // The contract has no word for a tag that excludes. NATS refuses such a server, and the next plan avoids it.
+        let requires = Set(placement.filter { !$0.hasPrefix("!") }).sorted()
+        return .object(
+            [("key", .texts(key.parts)), ("wants", .number(wants)), ("bytes", .number(bytes))] + group.fields + [
+                ("becomes", becomes.map(JSONValue.texts) ?? .absent),
+                ("requires", .texts(requires).only(if: contract >= 3 && !requires.isEmpty)),
+            ])
+    }
+}

@@ -1,0 +1,33 @@
+/// What a server says in `INFO`: when a client connects, and again when its cluster changes or it is about to end.
+struct Greeting {
+    var name: String
+    var id: String
+    var version: String
+    var cluster: String?
+    /// The JetStream domain.
+    var domain: String?
+    /// The server's number for this connection.
+    var client: UInt64?
+    var nonce: String
+    var requiresTLS: Bool
+    /// Whether the server is in lame duck mode.
+    var isLeaving: Bool
+
+    init(_ bytes: [UInt8]) throws(Failure) {
+        guard let info = JSON(bytes), let name = info["server_name"].text else { throw FrameReader.violation }
+        self.name = name
+        id = info["server_id"].text ?? ""
+        version = info["version"].text ?? ""
+        cluster = info["cluster"].text
+        domain = info["domain"].text
+        client = info["client_id"].number
+        nonce = info["nonce"].text ?? ""
+        requiresTLS = info["tls_required"].isTrue
+        isLeaving = info["ldm"].isTrue
+    }
+
+    /// Whether a client can say which server should lead next: since version 2.11.
+    var letsClientsChooseLeaders: Bool {
+        !version.split { !$0.isNumber }.compactMap { Int($0) }.lexicographicallyPrecedes([2, 11])
+    }
+}

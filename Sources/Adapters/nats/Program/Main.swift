@@ -1,0 +1,40 @@
+import Glibc
+import NATSAdapter
+
+/// The adapter for NATS, which is installed as `lib/muster/nats`. Its argument is the file of users.
+@main
+enum Main {
+    static func main() {
+        // A server that has closed its connection must not kill the process.
+        signal(SIGPIPE, SIG_IGN)
+        guard CommandLine.arguments.count >= 2 else {
+            end(
+                "usage: nats FILE, where FILE has the users to log in as; it reads one JSON request per line", status: 2
+            )
+        }
+        do throws(Failure) {
+            var adapter = try Adapter(users: CommandLine.arguments[1], host: SystemHost())
+            while let line = readLine() {
+                guard put(adapter.answer(Array(line.utf8)), to: STDOUT_FILENO) else { return }
+            }
+        } catch {
+            end(error.description, status: 1)
+        }
+    }
+
+    private static func end(_ reason: String, status: Int32) -> Never {
+        _ = put(Array(reason.utf8), to: STDERR_FILENO)
+        exit(status)
+    }
+
+    /// Writes a line. Returns false if its reader has gone.
+    private static func put(_ line: [UInt8], to descriptor: Int32) -> Bool {
+        var rest = (line + [UInt8(ascii: "\n")])[...]
+        while !rest.isEmpty {
+            let count = rest.withUnsafeBytes { write(descriptor, $0.baseAddress, $0.count) }
+            guard count >= 0 || errno == EINTR else { return false }
+            rest = rest.dropFirst(max(0, count))
+        }
+        return true
+    }
+}

@@ -1,0 +1,126 @@
+import Testing
+
+@testable import NATSAdapter
+
+@Suite struct ChangeTests {
+    let host = FakeHost()
+    static let move = "$JS.API.ACCOUNT.STREAM.MOVE.APP.s"
+    static let remove = "$JS.API.STREAM.PEER.REMOVE.s"
+
+    private func change(_ next: Object, now: [String], to goal: [String], _ more: Object = [:]) -> String {
+        encode(
+            host.ask(
+                more.merging(["do": "change", "key": ["APP", "s"], "next": next, "now": now, "replicas": goal]) { $1 }))
+    }
+
+    private func add() -> String { change(["add": "n2"], now: ["n1"], to: ["n2"]) }
+
+    @Test func aMoveNamesBothServersAndPassesOnARefusal() {
+        host.reports = [report("n22"), report("n2")]
+        host.answers[Self.move] = [["error": ["description": "no\n room"]]]
+        #expect(add() == #"{"refused":"no room"}"#)
+        #expect(host.orders == [Self.move + #" {"server":"n1","tags":["node:n2"]}"#])
+    }
+
+    @Test func nothingMovesToAServerThatIsSilentOrLacksItsTag() {
+        host.reports = [report("n22")]
+        #expect(add() == #"{"refused":"n2 does not answer n1"}"#)
+        host.reports = [report("n2", tags: [])]
+        #expect(add() == #"{"refused":"n2 lacks the tag node:n2"}"#)
+        #expect(host.orders.isEmpty)
+    }
+
+    @Test(arguments: [("SSD", "{}"), ("!old", "{}"), ("nvme", "n2 lacks the tag nvme"), ("!ssd", "n2 has the tag ssd")])
+    func aForgottenServerIsRemovedOnlyIfTheTargetFits(tag: String, answer: String) {
+        host.reports = [report("n2", tags: ["node:n2", "ssd"])]
+        host.answers = [
+            Self.move: [["error": ["err_code": 10044]]], Self.remove: [[:]],
+            "$JS.API.STREAM.INFO.s": [["config": ["placement": ["tags": [tag]]]]],
+        ]
+        #expect(add().contains(answer))
+        #expect(host.orders.contains(Self.remove + #" {"peer":"n1"}"#) == (answer == "{}"))
+    }
+
+    /// A stream on n1, n2 and n4 is being moved from n4 to n3.
+    private func moving(isOldAlive: Bool = false, copied: Int = 7, isAnnounced: Bool = true) {
+        let desired: Object = ["origin": ["replicas": 3], "replicas": ["n1", "n2", "n3"].map { peer($0) }]
+        let cluster = raft("n1", ["n2", "n3", "n4"].map { peer($0) }, isAnnounced ? ["desired": desired] : [:])
+        host.reports =
+            (isOldAlive ? [report("n4", [stream(raft("n1"))])] : []) + [
+                report("n1", [stream(cluster)]), report("n2", [stream(raft("n1"))]),
+                report("n3", [stream(raft("n1"), end: copied)]),
+            ]
+    }
+
+    private func drop() -> String { change(["drop": "n4"], now: ["n1", "n2", "n3", "n4"], to: ["n1", "n2", "n3"]) }
+
+    @Test(arguments: [true, false]) func aMoveThatWaitsForADeadServerIsEnded(isAnnounced: Bool) {
+        moving(isAnnounced: isAnnounced)
+        _ = host.look()
+        host.sockets[0].deliver(Self.move, ["server": "n4"])
+        #expect(host.stream.json("becomes") == #"["n1","n2","n3"]"#)
+        host.now += .seconds(5)
+        #expect(host.stream["becomes"] == nil)
+        host.answers[Self.remove] = [["error": ["err_code": 10075, "description": "peer remap failed"] as Object]]
+        #expect(drop() == "{}" && host.orders == [Self.remove + #" {"peer":"n4"}"#])
+    }
+
+    @Test(arguments: [(true, 7), (false, 6)])
+    func aMoveIsLeftToNATSWhileTheOldServerLivesOrTheCopyRuns(isOldAlive: Bool, copied: Int) {
+        moving(isOldAlive: isOldAlive, copied: copied)
+        _ = host.look()
+        host.now += .seconds(60)
+        #expect(host.stream["becomes"] != nil)
+        #expect(drop() == "{}" && host.orders.isEmpty)
+    }
+
+    @Test func onlyAUserOfTheAccountCanEndAMove() {
+        host.files["users"] = "nats://sys:pw@h"
+        moving()
+        #expect(drop().contains("users has no user of the account APP"))
+    }
+
+    @Test func onlyTheMoveThatTheAgentHasSeenIsCancelled() {
+        moving(copied: 0)
+        let (all, subject) = (["n1", "n2", "n3", "n4"], "$JS.API.ACCOUNT.STREAM.CANCEL_MOVE.APP.s")
+        host.answers[subject] = [["error": ["description": "stream move not in progress"]]]
+        #expect(change(["cancel": true], now: ["n1", "n2", "n4"], to: []).contains("its replicas are on"))
+        #expect(change(["cancel": true], now: all, to: [], ["becomes": ["n1", "n3", "n4"]]).contains("being moved to"))
+        #expect(host.orders.isEmpty)
+        // An agent of contract 1 asks for the former members.
+        for next in [["cancel": true], ["drop": "n3"]] as [Object] {
+            #expect(change(next, now: all, to: ["n1", "n2", "n4"], ["becomes": ["n3", "n2", "n1"]]) == "{}")
+        }
+        #expect(host.orders == [subject + " {}", subject + " {}"])
+    }
+
+    @Test(arguments: [
+        ("2.10.27", "{}"), ("2.11.0", #"{"placement":{"preferred":"n2"}}"#),
+        ("3.0.0-RC.1", #"{"placement":{"preferred":"n2"}}"#),
+    ])
+    func aLeaderStepsDownOnceAndForTheNamedServerIfNATSAllows(version: String, wish: String) {
+        host.greeting["version"] = version
+        host.reports = [report("n2")]
+        host.answers = [
+            "$JS.API.STREAM.INFO.s": [["cluster": ["leader": "n1"]]], "$JS.API.STREAM.LEADER.STEPDOWN.s": [[:]],
+        ]
+        #expect(change(["lead": "n2"], now: [], to: []) == #"{"refused":"NATS elects others than n2"}"#)
+        #expect(host.orders.filter { $0.contains("STEPDOWN") } == ["$JS.API.STREAM.LEADER.STEPDOWN.s \(wish)"])
+    }
+
+    @Test func onlyWhatThisServerLeadsIsHandedOver() {
+        let consumers = [
+            consumer("mute", raft("n1", [peer("n2")])), consumer("led", raft("n1", [peer("n2")])),
+            consumer("followed", raft("n2", [peer("n3")])), consumer("lonely", raft("n1")),
+        ]
+        host.reports = [report("n1", [stream(raft("n1"), consumers: consumers)])]
+        let prefix = "$JS.API.CONSUMER.LEADER.STEPDOWN.s."
+        host.answers = [prefix + "led": [[:]], Subject.metaStepDown: [[:]]]
+        let groups: [Object] =
+            [["kind": "quorum", "key": ["meta group"]]]
+            + ["mute", "led", "followed", "lonely", "gone"].map { ["kind": "consumer", "key": ["APP", "s", $0]] }
+        let answers = host.ask(["do": "hand-over", "groups": groups])["answers"] as? [Object]
+        #expect(answers?.map { $0.keys.joined() } == ["", "failed", "", "", "refused", ""])
+        #expect(host.orders == [prefix + "mute {}", prefix + "led {}", Subject.metaStepDown + " {}"])
+    }
+}

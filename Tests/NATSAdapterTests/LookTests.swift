@@ -1,0 +1,178 @@
+import Testing
+
+@testable import NATSAdapter
+
+@Suite struct LookTests {
+    let host = FakeHost()
+
+    /// n1 leads a stream on n1, n2 and n3.
+    private func lead(_ peers: [Object] = [peer("n2"), peer("n3")], end: Int = 7, others: Int = 7) {
+        host.reports =
+            [report("n1", [stream(raft("n1", peers), end: end)])]
+            + ["n2", "n3"].map { report($0, [stream(raft("n1"), end: others)]) }
+    }
+
+    @Test func eachContractGetsOnlyItsKeys() {
+        host.reports = [
+            report("n1", [stream(raft("n1"), wants: 1, tags: ["SSD", "!old"])]), report("n2"), report("n3"),
+        ]
+        let group = #"{"bytes":70,"key":["APP","s"],"leader":"n1","members":{"n1":0},"wants":1}"#
+        #expect(encode(host.ask(["do": "look"])) == #"{"groups":[\#(group)],"node":"n1"}"#)
+        #expect(encode(host.look(contract: 2)) == #"{"cancels":true,"groups":[\#(group)],"node":"n1","relays":true}"#)
+        let look = host.look()
+        #expect(look.json("cluster") == #""c""# && look.json("nodes") == #"["n1","n2","n3"]"#)
+        #expect(look.json("tags") == #"["node:n1"]"# && look["alarms"] == nil && look["unseen"] == nil)
+        #expect(host.stream.json("requires") == #"["ssd"]"#)
+    }
+
+    @Test func messagesSinceTheLastLookMayBeOnTheirWay() {
+        lead(end: 7, others: 4)
+        #expect(host.stream.json("members") == #"{"n1":0,"n2":3,"n3":3}"#)
+        lead(end: 20, others: 7)
+        #expect(host.stream.json("members") == #"{"n1":0,"n2":0,"n3":0}"#)
+    }
+
+    @Test(arguments: [(7, true, "7"), (0, true, "1"), (7, false, "null")])
+    func aNewReplicaIsBehindIfItsServerAnswers(end: Int, answers: Bool, lag: String) {
+        let cluster = raft("n1", [peer("n2", current: false, active: 0)])
+        host.reports = [report("n1", [stream(cluster, end: end, wants: 1)])] + (answers ? [report("n2")] : [])
+        #expect(host.stream.json("members") == #"{"n1":0,"n2":\#(lag)}"#)
+    }
+
+    @Test func aMemberIsNotReachedIfItsServerOrItsReplicaIsSilent() {
+        lead([peer("n2"), peer("n3", current: false, active: 10_000_000_000)])
+        #expect(host.stream.json("members") == #"{"n1":0,"n2":0,"n3":null}"#)
+        lead()
+        host.reports.removeLast(2)
+        #expect(
+            host.stream.json("members") == #"{"n1":null,"n2":null,"n3":null}"# && host.stream.json("leader") == "null")
+    }
+
+    @Test(arguments: ["n1", "n3"]) func theLeaderWithFollowersOutranksAFormerOne(former: String) {
+        let silent = ["n1", "n2", "n3"].filter { $0 != former }.map { peer($0, current: false, active: 11_000_000_000) }
+        host.reports = ["n1", "n2", "n3"].map { name in
+            report(name, [stream(name == former ? raft(name, silent) : raft("n2", [peer("n1"), peer("n3")]))])
+        }
+        #expect(host.stream.json("leader") == #""n2""#)
+    }
+
+    @Test func aForgottenNameIsDerivedFromItsSiblings() {
+        lead([
+            peer("n2"),
+            ["name": "Server name unknown at this time (peerID: 44jzkV9D)", "peer": ServerNames.id(of: "n47")],
+        ])
+        #expect(host.stream.json("members") == #"{"n1":0,"n2":0,"n47":null}"#)
+        #expect(ServerNames.id(of: "n2") == "44jzkV9D")
+    }
+
+    @Test func twoSpellingsOfANameAreTwoStreams() {
+        host.reports = [report("n1", ["\u{E4}", "a\u{308}"].map { stream(raft("n1"), name: $0, wants: 1) })]
+        #expect((host.look()["groups"] as? [Object])?.count == 2)
+    }
+
+    @Test func aServerWithoutJetStreamIsDrainedUnlessItHasReplicas() {
+        host.reports = [report("n1", data: ["disabled": true]), report("n2")]
+        #expect(host.look().json("drained") == "true")
+        host.reports[1] = report("n2", [stream(raft("n2", [peer("n1")]))])
+        #expect(host.look().json("failed") == #""JetStream is off on n1, which has replicas""#)
+    }
+
+    @Test func anOverloadedServerIsLeftAloneForAWhile() {
+        #expect(host.look()["failed"] != nil)
+        lead()
+        let asked = host.requests.count
+        #expect(host.look()["failed"] != nil && host.requests.count == asked)
+        host.now += .seconds(5)
+        #expect(host.look()["groups"] != nil && host.sockets.count == 1)
+    }
+
+    @Test func aConnectionThatHasEndedIsOpenedAgain() {
+        lead()
+        _ = host.look()
+        host.sockets[0].isClosed = true
+        #expect(host.look()["groups"] != nil && host.sockets.count == 2)
+    }
+
+    @Test func aLargeListingIsKeptWhileTheSameServersAnswer() {
+        func listings() -> Int { host.requests.count { $0.body.contains("streams") } }
+        let padding: Object = ["padding": String(repeating: "x", count: 500_000)]
+        host.reports = [report("n1", [stream(raft("n1"), wants: 1)], data: padding), report("n2"), report("n3")]
+        _ = host.look(fresh: false)
+        host.now += .seconds(2)
+        host.disk = Room(capacity: 9, free: 1)
+        host.reports[0] = report(
+            "n1", [stream(raft("n1"), wants: 1)],
+            data: padding.merging(["config": ["store_dir": "/d"]] as Object) { $1 })
+        #expect(host.look(fresh: false).json("room") == #"{"capacity":9,"free":1}"# && listings() == 1)
+        _ = host.look(fresh: true)
+        #expect(listings() == 2)
+        host.reports.removeLast()
+        _ = host.look(fresh: false)
+        #expect(listings() == 3)
+        host.now += .seconds(3)
+        _ = host.look(fresh: false)
+        #expect(listings() == 4)
+    }
+
+    // MARK: - Rules
+
+    @Test(arguments: [(500, true, "100,\"free\":70"), (20, true, "1000,\"free\":20"), (20, false, "100,\"free\":70")])
+    func roomIsTheTighterOfTheLimitAndTheDisk(free: UInt64, isLocal: Bool, room: String) {
+        (host.disk, host.isLocal) = (Room(capacity: 1000, free: free), isLocal)
+        host.reports = [
+            report("n1", data: ["storage": 30, "config": ["max_storage": 100, "store_dir": "/d"] as Object])
+        ]
+        #expect(host.look().json("room") == "{\"capacity\":\(room)}")
+    }
+
+    @Test(arguments: [("Rack:", #""a""#), ("node:", nil), ("zone:", nil)])
+    func theRackFollowsTheUniqueTag(prefix: String, rack: String?) {
+        host.reports = [report("n1", tags: ["node:n1", "rack:a"], data: ["config": ["unique_tag": prefix]])]
+        #expect(host.look().json("rack") == rack)
+    }
+
+    @Test func aMissingTagAndAnAccountWithoutAUserAreNamed() {
+        host.reports = [report("n1", [stream(raft("n1"))], account: "B", tags: ["node:n2"])]
+        #expect(host.look().json("alarms") == #"["missing tag node:n1"]"#)
+        #expect(host.look().json("unseen") == #"["account B, which has no user"]"#)
+    }
+
+    @Test func atMostTwentyUnseenThingsAreNamed() {
+        let accounts: [Object] = (10..<40).map { ["id": "A\($0)", "stream_detail": [stream(raft("n1"))]] }
+        host.reports = [report("n1", data: ["account_details": accounts])]
+        let unseen = host.look()["unseen"] as? [String]
+        #expect(unseen?.count == 20 && unseen?.last == "11 more accounts without a user")
+    }
+
+    @Test func theMetaGroupKeepsItsMembersWithoutALeader() {
+        host.reports = [report("n1"), report("n2")]
+        #expect(host.watched.first?.json("members") == #"{"n1":0,"n2":0,"n3":null}"#)
+        host.reports = [report("n1", data: ["meta_cluster": ["cluster_size": 3]])]
+        #expect(host.watched.first?.json("members") == #"{"n1":null,"n2":null,"n3":null}"#)
+        #expect(host.watched.first?.json("leader") == "null" && host.look()["nodes"] == nil)
+    }
+
+    @Test func consumersOfThisServerAreWatchedAsTheirLeadersSeeThem() {
+        let busy = raft("n2", [peer("n1", current: false, lag: 3), peer("n3", current: false, lag: 900)])
+        let own = [
+            consumer("busy", raft("n2")), consumer("lonely", raft("n1")),
+            consumer("brief", raft("n1"), isDurable: false),
+        ]
+        host.reports = [
+            report("n1", [stream(raft("n1"), consumers: own)]),
+            report("n2", [stream(raft("n1"), consumers: [consumer("busy", busy), consumer("elsewhere", raft("n2"))])]),
+            report("n3", [stream(raft("n1"), consumers: [consumer("busy", raft("n2"))])]),
+        ]
+        #expect(
+            host.watched.dropFirst().map(encode) == [
+                #"{"handsOver":true,"key":["APP","s","busy"],"kind":"consumer","leader":"n2","members":{"n1":0,"n2":0,"n3":900},"relayed":true}"#,
+                #"{"key":["APP","s","lonely"],"kind":"consumer","leader":"n1","members":{"n1":0},"relayed":true}"#,
+            ])
+    }
+
+    @Test func tooManyConsumersAreNotListed() {
+        host.reports = [report("n1", data: ["consumers": 20_000]), report("n2", data: ["consumers": 10_001])]
+        #expect(host.look().json("unseen")?.contains("the consumers") == true)
+        #expect(!host.requests.contains { $0.body.contains("consumer") })
+    }
+}
