@@ -3,8 +3,12 @@
 
     adapter.py FILE NODE
 
-FILE holds the groups of all nodes, in the words of a look, and NODE is what the broker calls the node that is asked. For a real
-broker, put the calls of its own administration into look() and change().
+NODE is what the broker calls the node that is asked. FILE holds the groups of all nodes, in the words of a look. It is either their
+list, or an object with more keys of a look. There, `of` has the keys that differ between nodes, and what `check` answers:
+
+    {"groups": [...], "cluster": "shop", "watched": [...], "of": {"r1": {"alarms": ["disk"], "problems": ["r1 has no tag"]}}}
+
+For a real broker, put the calls of its own administration into look(), change() and hand_over().
 """
 import fcntl
 import json
@@ -13,18 +17,24 @@ import sys
 from typing import Any
 
 FILE, NODE = pathlib.Path(sys.argv[1]), sys.argv[2]
-Group = dict[str, Any]
+Json = dict[str, Any]
 
 
-def look(groups: list[Group]) -> dict[str, Any]:
-    for group in groups:  # a copy goes on: half of what is missing with every look
+def look(broker: Json, contract: int) -> Json:
+    for group in broker["groups"]:  # a copy goes on: half of what is missing with every look
         if group["members"].get(NODE):
             group["members"][NODE] //= 2
-    return {"node": NODE, "groups": groups}
+    if contract < 3:  # an earlier agent refuses later keys
+        return {"node": NODE, "groups": [without(group, "needs", "requires", "failed") for group in broker["groups"]]}
+    return {"node": NODE, "checks": True} | without(broker | broker.get("of", {}).get(NODE, {}), "of", "problems")
 
 
-def change(groups: list[Group], wanted: dict[str, Any]) -> dict[str, Any]:
-    group = next((group for group in groups if group["key"] == wanted["key"]), None)
+def without(values: Json, *keys: str) -> Json:
+    return {key: value for key, value in values.items() if key not in keys}
+
+
+def change(broker: Json, wanted: Json) -> Json:
+    group = next((group for group in broker["groups"] if group["key"] == wanted["key"]), None)
     if group is None or set(group["members"]) != set(wanted["now"]):
         return {"refused": "the group is another one now"}
     match wanted["next"]:
@@ -32,18 +42,42 @@ def change(groups: list[Group], wanted: dict[str, Any]) -> dict[str, Any]:
             group["members"][node] = 1000
         case {"drop": node}:
             del group["members"][node]
+            if node in group.get("failed", []):
+                group["failed"].remove(node)
         case {"lead": node}:
             group["leader"] = node
     return {}
 
 
+def hand_over(broker: Json, wanted: Json) -> Json:
+    for group in broker.get("watched", []):
+        if (group["kind"], group["key"], group.get("leader")) == (wanted["kind"], wanted["key"], NODE):
+            successors = [node for node, lag in group["members"].items() if node != NODE and lag == 0]
+            if not successors:
+                return {"refused": "no other member is in sync"}
+            group["leader"] = successors[0]
+    return {}
+
+
+def answer(broker: Json, request: Json) -> Json:
+    match request["do"]:
+        case "look":
+            return look(broker, request.get("contract", 1))
+        case "change":
+            return change(broker, request)
+        case "hand-over":
+            return {"answers": [hand_over(broker, group) for group in request["groups"]]}
+        case "check":
+            return {"problems": broker.get("of", {}).get(NODE, {}).get("problems", [])}
+    return {"failed": "this program answers no such request"}
+
+
 for line in sys.stdin:
-    request = json.loads(line)
     with open(FILE, "r+") as file:
         fcntl.flock(file, fcntl.LOCK_EX)
-        groups = json.load(file)
-        answer = look(groups) if request["do"] == "look" else change(groups, request)
+        content = json.load(file)
+        result = answer({"groups": content} if isinstance(content, list) else content, json.loads(line))
         file.seek(0)
-        file.write(json.dumps(groups))
+        file.write(json.dumps(content))
         file.truncate()
-    print(json.dumps(answer), flush=True)
+    print(json.dumps(result), flush=True)
