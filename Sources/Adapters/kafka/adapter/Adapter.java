@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.utils.AppInfoParser;
 
 /** Speaks for the partitions of a Kafka broker to the Muster agent beside it: a line of JSON for each line of JSON. */
 public final class Adapter {
@@ -53,9 +52,15 @@ public final class Adapter {
         try {
             Map<String, Object> request = Json.read(line);
             switch (String.valueOf(request.get("do"))) {
-                case "look": return looks.look(request.get("contract") instanceof Long ? (Long) request.get("contract") : 1);
+                case "look":
+                    long contract = request.get("contract") instanceof Long ? (Long) request.get("contract") : 1;
+                    return looks.look(contract, Boolean.TRUE.equals(request.get("fresh")));
                 case "change": return begin(List.of(request)).get(0);
                 case "changes": return Map.of("answers", begin(Json.objects(request.get("changes"))));
+                case "hand-over":
+                    Map<String, Object> refusal = Map.of("refused", "Kafka cannot make its active controller step down");
+                    return Map.of("answers", Collections.nCopies(Json.asList(request.get("groups")).size(), refusal));
+                case "check": return Map.of("problems", Rights.problems(connection));
                 case "describe": return describe();
                 default: return Map.of("failed", "this version answers no such request");
             }
@@ -82,7 +87,7 @@ public final class Adapter {
     private Map<String, Object> describe() throws Exception {
         List<Node> brokers = connection.brokers();
         Node own = connection.own(brokers);
-        Map<String, Object> answer = Json.object("broker", "Kafka " + AppInfoParser.getVersion(), "node", own.idString());
+        Map<String, Object> answer = Json.object("broker", ("Kafka " + Installation.VERSION).trim(), "node", own.idString());
         answer.put("hosts", brokers.stream().map(Node::host).distinct().sorted().collect(Collectors.toList()));
         if (own.rack() != null) answer.put("rack", own.rack());
         return answer;

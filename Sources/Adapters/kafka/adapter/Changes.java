@@ -112,7 +112,10 @@ final class Changes {
                 Throwable cause = problem.getCause();
                 if (cause instanceof NoReassignmentInProgressException) continue;
                 if (cause instanceof RetriableException && !(cause instanceof UnknownTopicOrPartitionException)) throw problem;
-                refusals.put(result.getKey(), connection.explain(cause));
+                String reason = connection.explain(cause);
+                // Kafka refuses every list with such a broker, also one that only keeps its replica.
+                if (reason.endsWith("are cordoned.")) reason += " Empty that broker with 'muster drain', or clear its cordoned.log.dirs.";
+                refusals.put(result.getKey(), reason);
             }
         }
         return refusals;

@@ -12,6 +12,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
 
 /** The way to the brokers, through Kafka's own client. It is opened when it is needed, and again after a failure. */
@@ -72,6 +75,8 @@ final class Connection {
         return number(address.substring(colon + 1));
     }
 
+    Path settings() { return settings; }
+
     synchronized Admin admin() throws IOException {
         if (admin != null) return admin;
         Properties properties = new Properties();
@@ -114,7 +119,7 @@ final class Connection {
         Set<InetAddress> wanted = addresses(host);
         List<Node> found = brokers.stream()
             .filter(node -> node.port() == port(address))
-            .filter(node -> node.host().equalsIgnoreCase(host) || addresses(node.host()).stream().anyMatch(wanted::contains))
+            .filter(node -> node.host().equalsIgnoreCase(host) || !Collections.disjoint(addresses(node.host()), wanted))
             .collect(Collectors.toList());
         if (found.size() == 1) return found.get(0);
         throw new IllegalStateException(
@@ -128,7 +133,8 @@ final class Connection {
         try {
             addresses.addAll(List.of(InetAddress.getAllByName(host)));
             for (InetAddress address : List.copyOf(addresses)) {
-                if (NetworkInterface.getByInetAddress(address) == null) continue;
+                // Debian maps the host's name to 127.0.1.1, which no interface lists.
+                if (!address.isLoopbackAddress() && NetworkInterface.getByInetAddress(address) == null) continue;
                 NetworkInterface.networkInterfaces().flatMap(NetworkInterface::inetAddresses).forEach(addresses::add);
             }
         } catch (UnknownHostException | SocketException problem) {
@@ -148,12 +154,23 @@ final class Connection {
             return "Kafka does not answer at " + bootstrap;
         }
         if (problem instanceof NoSuchFileException) return problem.getMessage() + " does not exist";
+        if (problem instanceof ClusterAuthorizationException) {
+            return "Kafka's ACLs refuse the request: grant the adapter's user Describe and Alter on the cluster";
+        }
         StringBuilder text = new StringBuilder();
         for (Throwable each = problem; each != null; each = each.getCause()) {
+            if (isFromJaasParser(each)) return "the JAAS configuration cannot be read: check the quotes and the last semicolon";
             String message = each.getMessage() == null ? each.getClass().getSimpleName() : each.getMessage();
             if (text.indexOf(message) < 0) text.append(text.length() == 0 ? "" : ": ").append(message);
         }
         String line = text.toString().replaceAll("\\s+", " ").trim();
         return line.length() > 1000 ? line.substring(0, 1000) + "…" : line;
+    }
+
+    /** The parsers of `sasl.jaas.config` and of a JAAS file quote the word at which they fail. It may be a part of the password. */
+    private static boolean isFromJaasParser(Throwable problem) {
+        return Arrays.stream(problem.getStackTrace()).anyMatch(
+            call -> call.getClassName().endsWith(".JaasConfig")
+                || call.getClassName().startsWith("sun.security.provider.ConfigFile") && call.getMethodName().equals("readConfig"));
     }
 }

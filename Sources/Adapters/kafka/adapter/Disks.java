@@ -21,6 +21,7 @@ final class Disks {
     private static final long GOOD_FOR = TimeUnit.SECONDS.toNanos(30);
     private static final long PATIENCE = TimeUnit.SECONDS.toNanos(4);
 
+    private final Volumes volumes = new Volumes();
     private int own;
     private Set<TopicPartition> held = Set.of();
     private Map<Integer, Map<TopicPartition, ReplicaInfo>> logs = Map.of();
@@ -45,7 +46,9 @@ final class Disks {
         Map<Integer, Map<TopicPartition, ReplicaInfo>> logs = new HashMap<>();
         for (int broker : brokers) {
             try {
-                logs.put(broker, replicas(answers.get(broker).get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)));
+                Map<String, LogDirDescription> directories = answers.get(broker).get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+                logs.put(broker, replicas(directories));
+                if (broker == own) volumes.take(directories);
             } catch (ExecutionException | TimeoutException problem) {
                 if (broker == own) throw problem;
                 // A copy must not seem to lose its progress.
@@ -60,7 +63,7 @@ final class Disks {
     }
 
     /** The replicas in a broker's log directories. Kafka leaves out the metadata log, and directories that are stray or deleted. */
-    private static Map<TopicPartition, ReplicaInfo> replicas(Map<String, LogDirDescription> directories) {
+    static Map<TopicPartition, ReplicaInfo> replicas(Map<String, LogDirDescription> directories) {
         Map<TopicPartition, ReplicaInfo> found = new HashMap<>();
         for (LogDirDescription directory : directories.values()) {
             directory.replicaInfos().forEach((partition, log) -> {
@@ -72,6 +75,13 @@ final class Disks {
 
     /** The replicas that the own broker holds now. */
     Set<TopicPartition> held() { return held; }
+
+    Volumes volumes() { return volumes; }
+
+    /** Whether the own broker's replica lies in a failed directory. Kafka lists no replicas for such a directory. */
+    boolean hasFailed(TopicPartition partition, List<Integer> replicas) {
+        return !volumes.failed().isEmpty() && isIn(replicas) && !held.contains(partition);
+    }
 
     private boolean isIn(List<Integer> replicas) { return replicas.contains(own); }
 

@@ -1,8 +1,8 @@
 package muster.kafka;
 
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -15,7 +15,10 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 /** Finds the replicas on the own broker's disks whose topics ACLs hide from the adapter. */
 final class HiddenTopics {
     /** The topics that Kafka has refused to describe. Kafka logs each refusal, so the adapter asks only once. */
-    private final Set<String> denied = new HashSet<>();
+    private final Set<String> denied = new TreeSet<>();
+
+    /** The hidden topics that the last count has found, in alphabetical order. */
+    Set<String> names() { return denied; }
 
     /** How many of the `held` replicas are hidden. `listed` are the topics that Kafka shows. */
     long count(Admin admin, Set<TopicPartition> held, Set<String> listed) throws Exception {

@@ -29,8 +29,8 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 final class Looks {
     /** Changes that one request may ask for. Kafka begins them with one call. */
     static final int BATCH = 1000;
-    /** How long a look waits for the controller. */
-    private static final int PATIENCE_SECONDS = 2;
+    /** How long a look waits for an answer that it can do without, such as the controller's. */
+    static final int PATIENCE_SECONDS = 2;
     /**
      * How long looks go on without the controller. The client asks it through any broker, which may be cut off itself. Kafka fences
      * such a broker after 9 s, and the client forgets it within 5 s more.
@@ -40,6 +40,7 @@ final class Looks {
     private final Connection connection;
     private final Disks disks = new Disks();
     private final HiddenTopics hidden = new HiddenTopics();
+    private final Rules rules;
     /** The partitions that are being reassigned, by Muster or by other tools; null until the controller has answered. */
     private Map<TopicPartition, PartitionReassignment> moving;
     /** Since when the controller has not answered; null if it answered the last look. */
@@ -47,19 +48,28 @@ final class Looks {
     /** How many replicas each partition had, apart from those that come or go. */
     private Map<TopicPartition, Integer> factors = Map.of();
 
-    Looks(Connection connection) { this.connection = connection; }
+    Looks(Connection connection) {
+        this.connection = connection;
+        rules = new Rules(connection);
+    }
 
     /** Answers a look. An agent refuses the keys of a later `contract` than its own. */
-    Map<String, Object> look(long contract) throws Exception {
+    Map<String, Object> look(long contract, boolean isFresh) throws Exception {
         Admin admin = connection.admin();
         KafkaFuture<Set<String>> topics = admin.listTopics(new ListTopicsOptions().listInternal(true)).names();
         List<Node> brokers = connection.brokers();
-        int own = connection.own(brokers).id();
+        Node node = connection.own(brokers);
+        int own = node.id();
         Set<Integer> alive = new HashSet<>(numbers(brokers));
         Map<TopicPartition, TopicPartitionInfo> partitions = partitions(admin, topics.get());
         disks.read(admin, own, partitions);
-        // The last question: without a controller, its broker answers nothing else on this connection until that has timed out.
+        if (contract >= 3) {
+            rules.readCluster(admin);
+            rules.minimums().read(admin, topics.get(), alive, isFresh);
+        }
+        // The last questions: without a controller, its broker answers nothing else on this connection until that has timed out.
         readReassignments(admin);
+        if (contract >= 3) rules.controllers().read(admin, silentSince == null);
 
         Map<TopicPartition, Integer> factors = new HashMap<>();
         List<Object> groups = new ArrayList<>();
@@ -74,22 +84,30 @@ final class Looks {
             Long bytes = disks.size(partition, info);
             if (bytes != null) group.put("bytes", bytes);
             Set<Integer> whole = new HashSet<>(numbers(info.isr()));
-            Map<String, Object> members = new TreeMap<>();
+            Map<String, Object> members = Json.object();
             for (int replica : replicas) {
                 Long lag = null;
                 if (alive.contains(replica)) lag = whole.contains(replica) ? 0 : disks.lag(partition, info, replica);
                 members.put(Integer.toString(replica), lag);
             }
             group.put("members", members);
+            Integer needs = contract >= 3 ? rules.minimums().needs(partition.topic(), replicas) : null;
+            if (needs != null) group.put("needs", needs);
+            if (contract >= 3 && disks.hasFailed(partition, replicas)) {
+                members.put(node.idString(), null);
+                group.put("failed", List.of(node.idString()));
+            }
             groups.add(group);
         });
         this.factors = factors;
         Map<String, Object> answer = Json.object("node", Integer.toString(own), "batch", BATCH, "groups", groups);
+        if (disks.volumes().areCordoned()) answer.put("drained", true);
         if (contract < 2) return answer;
         answer.put("cancels", true);
         answer.put("relays", true);
         long count = hidden.count(admin, disks.held(), topics.get());
         if (count > 0) answer.put("hidden", count);
+        if (contract >= 3) rules.add(answer, node, disks.volumes(), hidden.names());
         return answer;
     }
 
@@ -107,9 +125,9 @@ final class Looks {
     }
 
     /**
-     * Asks for the reassignments under way. This is the only question of a look that a broker passes on to the controller.
+     * Asks for the reassignments under way. A broker passes this question on to the controller.
      *
-     * <p>A broker that does not reach the controller answers all other questions from stale metadata. So the looks soon fail then.
+     * <p>A broker that does not reach the controller describes partitions from stale metadata. So the looks soon fail then.
      */
     private void readReassignments(Admin admin) throws Exception {
         long began = System.nanoTime();

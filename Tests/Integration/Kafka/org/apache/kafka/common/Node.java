@@ -9,7 +9,8 @@ public class Node {
     public int id() { return id; }
     public String idString() { return Integer.toString(id); }
     public boolean isEmpty() { return id < 0; }
-    public String host() { return "127.0.0.1"; }
+    /** Broker 4 has the address that Debian gives to the host's name. */
+    public String host() { return id == 4 ? "127.0.1.1" : "127.0.0.1"; }
     public int port() { return 29090 + id; }
     public String rack() { return "rack-" + id; }
 }

@@ -8,12 +8,20 @@ import java.util.Properties;
 import java.util.Set;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 
-/** What Muster's adapter uses of Kafka's client. These declarations stand in for it where there is no Kafka, to compile and to test. */
+/**
+ * What Muster's adapter uses of Kafka's client. These declarations stand in for it where there is no Kafka, to compile and to test.
+ *
+ * <p>Without the lines that end in a comment "since", they stand in for the client of Kafka 3.1.
+ */
 public interface Admin {
     static Admin create(Properties properties) { return new FileCluster(properties); }
 
     DescribeClusterResult describeCluster();
+    DescribeClusterResult describeCluster(DescribeClusterOptions options);
+    DescribeConfigsResult describeConfigs(Collection<ConfigResource> resources);
+    DescribeMetadataQuorumResult describeMetadataQuorum();      // since 3.3
     ListTopicsResult listTopics(ListTopicsOptions options);
     DescribeTopicsResult describeTopics(Collection<String> topics);
     DescribeLogDirsResult describeLogDirs(Collection<Integer> brokers);

@@ -2,6 +2,7 @@ package org.apache.kafka.clients.admin;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -27,6 +28,10 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
 import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import org.apache.kafka.common.errors.NoReassignmentInProgressException;
@@ -34,25 +39,34 @@ import org.apache.kafka.common.errors.PreferredLeaderNotAvailableException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.apache.kafka.common.security.JaasConfig;
 
 /**
  * A cluster that is no more than a file, which Tests/Integration/check-kafka writes, too. It decides as Kafka's controller does, but copies
  * nothing: the test says when a replica has everything.
  *
  * <p>The first line has the brokers that are there, the controller's state, how often it was asked for something, and the brokers that
- * have died unnoticed. Each further one is a partition: topic, number, replicas, those in sync, leader, those that come, those that go,
- * its bytes, the bytes of a replica that is not in sync, and its topic's state: "listed", "denied" by ACLs, or "deleted" but still on disk.
- * All topics allow unclean elections.
+ * have died unnoticed. The second one has further facts, as NAME=VALUE. Each further one is a partition: topic, number, replicas, those in
+ * sync, leader, those that come, those that go, its bytes, the bytes of a replica that is not in sync, and its topic's state: "listed",
+ * "denied" by ACLs, or "deleted" but still on disk. All topics allow unclean elections.
+ *
+ * <p>The facts, whose lists have commas: `registered` brokers; `voters`, as {@link QuorumInfo} reads them; `minimum.TOPIC` and
+ * `minimum.BROKER`; `disks.BROKER`, each as PATH:STATE:TOTAL:USABLE, and then the topics that it holds, if it is not the first; the
+ * rights that are `denied`; `version`, which is 3.1 for brokers that know no later request.
  */
 final class FileCluster implements Admin {
     private final Path file = Path.of(System.getProperty("cluster"));
     private List<Integer> brokers, silent;
     private boolean hasController;
     private int calls;
+    private String factsLine;
+    private final Properties facts = new Properties();
     private final Map<TopicPartition, Partition> partitions = new HashMap<>();
 
     FileCluster(Properties properties) {
         if (properties.containsKey("refuse")) throw new IllegalArgumentException("the settings are refused");
+        JaasConfig.parse(properties.getProperty("sasl.jaas.config", ";"));
     }
 
     private static final class Partition {
@@ -71,8 +85,14 @@ final class FileCluster implements Admin {
             if (!going.isEmpty()) removing = going;
             replicas = new ArrayList<>(goal);
             replicas.addAll(going);
+            endIfDone();
+        }
+
+        /** A reassignment ends when all that come are in sync. One to fewer replicas also waits for all that stay. */
+        void endIfDone() {
             List<Integer> staying = without(isr, removing);
-            if (!staying.isEmpty() && staying.containsAll(adding)) end(removing);
+            if (!isMoving() || staying.isEmpty() || !staying.containsAll(adding)) return;
+            if (adding.size() >= removing.size() || staying.containsAll(without(replicas, removing))) end(removing);
         }
 
         void cancel() { end(adding); }
@@ -104,8 +124,8 @@ final class FileCluster implements Admin {
             Result<T> result = new Result<>(null, new TimeoutException("no answer"));
             try {
                 if (!brokers.isEmpty() && (hasController || !needsController)) result = new Result<>(question.get(), null);
-            } catch (TimeoutException problem) {
-                // The result says so already.
+            } catch (ApiException problem) {
+                result = new Result<>(null, problem);
             }
             open.setLength(0);
             open.write(text().getBytes(StandardCharsets.UTF_8));
@@ -115,14 +135,17 @@ final class FileCluster implements Admin {
         }
     }
 
-    private void read(String[] lines) {
+    private void read(String[] lines) throws IOException {
         String[] first = lines[0].split(" ");
         brokers = numbers(first[0]);
         hasController = first[1].equals("up");
         calls = Integer.parseInt(first[2]);
         silent = numbers(first[3]);
+        factsLine = lines[1];
+        facts.clear();
+        facts.load(new StringReader(factsLine.replace(' ', '\n')));
         partitions.clear();
-        for (String line : Arrays.copyOfRange(lines, 1, lines.length)) {
+        for (String line : Arrays.copyOfRange(lines, 2, lines.length)) {
             String[] words = line.split(" ");
             Partition partition = new Partition();
             partition.replicas = numbers(words[2]);
@@ -133,12 +156,14 @@ final class FileCluster implements Admin {
             partition.bytes = Long.parseLong(words[7]);
             partition.copied = Long.parseLong(words[8]);
             partition.state = words[9];
+            partition.endIfDone();
             partitions.put(new TopicPartition(words[0], Integer.parseInt(words[1])), partition);
         }
     }
 
     private String text() {
         StringBuilder text = new StringBuilder(text(brokers) + (hasController ? " up " : " away ") + calls + " " + text(silent) + "\n");
+        text.append(factsLine).append('\n');
         partitions.forEach((name, each) -> text.append(String.join(
             " ", name.topic(), "" + name.partition(), text(each.replicas), text(each.isr), "" + each.leader, text(each.adding),
             text(each.removing), "" + each.bytes, "" + each.copied, each.state)).append('\n'));
@@ -153,10 +178,63 @@ final class FileCluster implements Admin {
         return numbers.isEmpty() ? "-" : numbers.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
+    private List<String> fact(String name, String otherwise) { return List.of(facts.getProperty(name, otherwise).split(",")); }
+
+    private List<Integer> registered() { return numbers(facts.getProperty("registered", "1,2,3,4,5")); }
+
+    private List<String[]> disks(int broker) {
+        return fact("disks." + broker, "/data:open:9000:5000").stream().map(disk -> disk.split(":")).collect(Collectors.toList());
+    }
+
+    private boolean isDenied(String right) { return fact("denied", "").contains(right); }
+
+    private void authorize(String right) {
+        if (isDenied(right)) throw new ClusterAuthorizationException("Request Request(processor=0, buffer=null) is not authorized.");
+    }
+
+    private void needLaterVersion() {
+        if (facts.containsKey("version")) throw new UnsupportedVersionException("the broker does not know this request");
+    }
+
     // Questions
 
     @Override
-    public DescribeClusterResult describeCluster() { return new DescribeClusterResult(ask(false, () -> nodes(brokers))); }
+    public DescribeClusterResult describeCluster() { return describeCluster(new DescribeClusterOptions()); }
+
+    @Override
+    public DescribeClusterResult describeCluster(DescribeClusterOptions options) {
+        Result<Collection<Node>> answer = (Result<Collection<Node>>) this.<Collection<Node>>ask(false, () -> {
+            if (options.includesFenced) needLaterVersion();
+            return nodes(options.includesFenced ? registered() : brokers);
+        });
+        Set<AclOperation> rights = isDenied("Alter") ? Set.of(AclOperation.DESCRIBE) : Set.of(AclOperation.values());
+        return new DescribeClusterResult(
+            answer, answer.then(facts.getProperty("id", "file"), null), answer.then(options.includesOperations ? rights : null, null));
+    }
+
+    public DescribeMetadataQuorumResult describeMetadataQuorum() {
+        return new DescribeMetadataQuorumResult(ask(true, () -> {
+            needLaterVersion();
+            if (facts.getProperty("voters", "").equals("-")) throw new TimeoutException("no answer");
+            return new QuorumInfo(fact("voters", "9:1:1:1").stream().map(QuorumInfo.ReplicaState::new).collect(Collectors.toList()));
+        }));
+    }
+
+    /** The first broker answers for topics, with its own number for those that have none. */
+    @Override
+    public DescribeConfigsResult describeConfigs(Collection<ConfigResource> resources) {
+        Result<Void> answer = (Result<Void>) this.<Void>ask(false, () -> null);
+        return new DescribeConfigsResult(each(resources, resource -> {
+            boolean isTopic = resource.type() == ConfigResource.Type.TOPIC;
+            if (isTopic && isDenied("DescribeConfigs")) return answer.then(null, new TopicAuthorizationException(resource.name()));
+            String own = facts.getProperty("minimum." + resource.name());
+            if ("-".equals(own)) return answer.then(null, new TimeoutException("no answer"));
+            ConfigEntry entry = new ConfigEntry(
+                own != null ? own : isTopic ? facts.getProperty("minimum." + brokers.get(0), "1") : "1",
+                isTopic && own != null ? ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG : ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG);
+            return answer.then(new Config(Map.of("min.insync.replicas", entry)), null);
+        }));
+    }
 
     @Override
     public ListTopicsResult listTopics(ListTopicsOptions options) {
@@ -188,13 +266,25 @@ final class FileCluster implements Admin {
     public DescribeLogDirsResult describeLogDirs(Collection<Integer> asked) {
         return new DescribeLogDirsResult(each(asked, broker -> ask(false, () -> {
             if (silent.contains(broker)) throw new TimeoutException("no answer");
+            authorize("Describe");
             Map<TopicPartition, ReplicaInfo> logs = new HashMap<>();
             partitions.forEach((name, each) -> {
                 boolean isWhole = each.isr.contains(broker);
                 if (!each.replicas.contains(broker)) return;
                 logs.put(name, new ReplicaInfo(isWhole ? each.bytes : each.copied));
             });
-            return Map.of("/data", new LogDirDescription(logs));
+            Map<String, LogDirDescription> directories = new HashMap<>();
+            List<String[]> disks = disks(broker);
+            for (int index = disks.size() - 1; index >= 0; index--) {
+                String[] disk = disks.get(index);
+                List<String> topics = List.of(disk).subList(4, disk.length);
+                Map<TopicPartition, ReplicaInfo> held = new HashMap<>(logs);
+                if (index > 0) held.keySet().removeIf(name -> !topics.contains(name.topic()));
+                logs.keySet().removeAll(held.keySet());
+                directories.put(disk[0], new LogDirDescription(
+                    disk[1].equals("failed") ? Map.of() : held, disk[1], Long.parseLong(disk[2]), Long.parseLong(disk[3])));
+            }
+            return directories;
         })));
     }
 
@@ -216,6 +306,7 @@ final class FileCluster implements Admin {
     public AlterPartitionReassignmentsResult alterPartitionReassignments(Map<TopicPartition, Optional<NewPartitionReassignment>> wishes) {
         Map<TopicPartition, RuntimeException> problems = new HashMap<>();
         KafkaFuture<Void> answer = ask(true, () -> {
+            authorize("Alter");
             wishes.forEach((name, wish) -> {
                 Partition partition = partitions.get(name);
                 List<Integer> goal = wish.map(NewPartitionReassignment::targetReplicas).orElse(null);
@@ -225,8 +316,10 @@ final class FileCluster implements Admin {
                     problems.put(name, new NoReassignmentInProgressException("no reassignment is in progress"));
                 } else if (goal == null) {
                     partition.cancel();
-                } else if (new HashSet<>(goal).size() < goal.size() || Collections.max(goal) > 5) {
+                } else if (goal.isEmpty() || new HashSet<>(goal).size() < goal.size() || !registered().containsAll(goal)) {
                     problems.put(name, new InvalidReplicaAssignmentException("no such brokers"));
+                } else if (goal.stream().anyMatch(broker -> disks(broker).stream().allMatch(disk -> disk[1].equals("cordoned")))) {
+                    problems.put(name, new InvalidReplicaAssignmentException("It has a broker, but all its log directories are cordoned."));
                 } else {
                     partition.reassign(goal);
                 }

@@ -1,0 +1,80 @@
+package muster.kafka;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.QuorumInfo;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+
+/** The quorum of KRaft's controllers, as its leader sees it. */
+final class Controllers {
+    /** A voter fetches twice a second, and is lost after this long: Kafka's default `controller.quorum.fetch.timeout.ms`. */
+    private static final long SILENCE_MILLISECONDS = 2000;
+
+    /** How far each voter is behind. The voters stay known while no leader answers. */
+    private final Map<Integer, Long> lags = new TreeMap<>();
+    private Integer leader;
+    /** False with ZooKeeper, and before Kafka 3.3. */
+    private boolean isDescribed = true;
+
+    /** Asks the leader. Without `hasController` it does not: the question would only block one more connection. */
+    void read(Admin admin, boolean hasController) throws InterruptedException {
+        leader = null;
+        lags.replaceAll((voter, lag) -> null);
+        if (!hasController) return;
+        try {
+            isDescribed = take(admin.describeMetadataQuorum().quorumInfo().get(Looks.PATIENCE_SECONDS, TimeUnit.SECONDS));
+        } catch (NoSuchMethodError earlierClient) {
+            isDescribed = false;
+        } catch (ExecutionException | TimeoutException problem) {
+            isDescribed = !(problem.getCause() instanceof UnsupportedVersionException);
+        }
+    }
+
+    /** Returns false if the answer has no times. The leader's own last fetch is the time on its clock, which all others refer to. */
+    private boolean take(QuorumInfo quorum) {
+        long now = -1;
+        for (QuorumInfo.ReplicaState voter : quorum.voters()) {
+            if (voter.replicaId() == quorum.leaderId()) now = voter.lastFetchTimestamp().orElse(-1);
+        }
+        lags.clear();
+        if (now < 0) return false;
+        leader = quorum.leaderId();
+        for (QuorumInfo.ReplicaState voter : quorum.voters()) {
+            Long lag = null;
+            if (now - voter.lastFetchTimestamp().orElse(0) <= SILENCE_MILLISECONDS) {
+                boolean keepsUp = now - voter.lastCaughtUpTimestamp().orElse(0) <= SILENCE_MILLISECONDS;
+                lag = keepsUp ? 0 : Math.max(0, quorum.highWatermark() - voter.logEndOffset());
+            }
+            lags.put(voter.replicaId(), lag);
+        }
+        return true;
+    }
+
+    Set<Integer> voters() { return new TreeSet<>(lags.keySet()); }
+
+    /** The `watched` groups of a look. */
+    List<Object> watched() {
+        if (!isDescribed || lags.isEmpty()) return List.of();
+        return List.of(Json.object(
+            "kind", "quorum", "key", List.of("controllers"), "leader", leader == null ? null : leader.toString(), "members", members(),
+            "relayed", true));
+    }
+
+    private Map<String, Object> members() {
+        Map<String, Object> members = Json.object();
+        lags.forEach((voter, lag) -> members.put(voter.toString(), lag));
+        return members;
+    }
+
+    Optional<String> unseen() {
+        return isDescribed && lags.isEmpty() ? Optional.of("the controllers' quorum, whose leader does not answer") : Optional.empty();
+    }
+}

@@ -1,0 +1,50 @@
+package muster.kafka;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Properties;
+import org.apache.kafka.common.Node;
+
+/** The Kafka on this host, whose client the adapter uses. */
+final class Installation {
+    /** The version of Kafka's client; empty if its library does not tell. */
+    static final String VERSION = version();
+    private static final String CLUSTER_TOOL = clusterTool();
+
+    private Installation() {}
+
+    /** The command that unregisters the broker {node}. `settings` is the file for --command-config, or null. */
+    static String unregistration(Node own, Path settings) {
+        String host = own.host().contains(":") ? "[" + own.host() + "]" : own.host();
+        String command = quote(CLUSTER_TOOL) + " unregister --bootstrap-server " + quote(host + ":" + own.port());
+        if (settings != null) {
+            // The option has its present name since 4.2. Confluent's 8.0 and 8.1 are 4.0 and 4.1.
+            command += VERSION.matches("[48]\\.[01]\\..*") ? " --config " : " --command-config ";
+            command += quote(settings.toAbsolutePath().toString());
+        }
+        return command + " --id {node}";
+    }
+
+    private static String quote(String word) { return word.matches("[\\w./:@=+-]+") ? word : "'" + word.replace("'", "'\\''") + "'"; }
+
+    private static String version() {
+        Properties properties = new Properties();
+        try (InputStream file = Installation.class.getResourceAsStream("/kafka/kafka-version.properties")) {
+            if (file != null) properties.load(file);
+        } catch (IOException unreadable) {
+            return "";
+        }
+        return properties.getProperty("version", "").trim();
+    }
+
+    /** Confluent's packages install the tool without its ending. */
+    private static String clusterTool() {
+        for (String name : new String[] {"kafka-cluster.sh", "kafka-cluster"}) {
+            Path tool = Path.of(System.getProperty("muster.kafka.home", "/"), "bin", name);
+            if (Files.exists(tool)) return tool.toAbsolutePath().toString();
+        }
+        return "kafka-cluster.sh";
+    }
+}

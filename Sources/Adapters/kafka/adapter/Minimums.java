@@ -1,0 +1,140 @@
+package muster.kafka;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+
+/** How many replicas of each partition must be in sync for writes: `min.insync.replicas`, of its topic or else of the brokers. */
+final class Minimums {
+    private static final String SETTING = "min.insync.replicas";
+    /** Kafka answers with all settings of a topic, which costs more than the rest of a look. */
+    private static final long GOOD_FOR = TimeUnit.SECONDS.toNanos(60);
+    /** How many topics one request names. This bounds the memory for its answer. */
+    private static final int AT_ONCE = 1000;
+    /** A fresh look needs the answers for all topics. */
+    private static final int FRESH_PATIENCE_SECONDS = 6;
+
+    private final Map<String, ConfigEntry> topics = new HashMap<>();
+    private final Map<Integer, Integer> brokers = new HashMap<>();
+    private final Set<String> denied = new TreeSet<>();
+    /** The topics that Kafka has answered for since `last`, and the brokers that were asked since then. */
+    private final Set<String> answered = new HashSet<>();
+    private final Set<Integer> asked = new HashSet<>();
+    /** The topics whose number the last look needed and did not get. */
+    private final Set<String> unanswered = new TreeSet<>();
+    private long last = System.nanoTime();
+
+    /** Asks for new topics and for brokers that are back, and from time to time for all. */
+    void read(Admin admin, Set<String> listed, Set<Integer> alive, boolean isFresh) throws InterruptedException {
+        if (isFresh || System.nanoTime() - last > GOOD_FOR) {
+            answered.clear();
+            asked.clear();
+            last = System.nanoTime();
+        }
+        topics.keySet().retainAll(listed);
+        denied.retainAll(listed);
+        answered.retainAll(listed);
+        asked.retainAll(alive);
+        unanswered.clear();
+        List<ConfigResource> due = new ArrayList<>();
+        for (String topic : listed) {
+            if (answered.contains(topic)) continue;
+            due.add(new ConfigResource(ConfigResource.Type.TOPIC, topic));
+            if (isFresh || !topics.containsKey(topic)) unanswered.add(topic);
+        }
+        long deadline = deadline(isFresh ? FRESH_PATIENCE_SECONDS : Looks.PATIENCE_SECONDS);
+        for (int first = 0; first < due.size() && deadline - System.nanoTime() > 0; first += AT_ONCE) {
+            readTopics(admin, due.subList(first, Math.min(first + AT_ONCE, due.size())), deadline);
+        }
+        readBrokers(admin, alive);
+    }
+
+    private void readBrokers(Admin admin, Set<Integer> alive) throws InterruptedException {
+        List<ConfigResource> due = new ArrayList<>();
+        for (Integer broker : alive) {
+            if (asked.add(broker)) due.add(new ConfigResource(ConfigResource.Type.BROKER, broker.toString()));
+        }
+        if (due.isEmpty()) return;
+        long deadline = deadline(Looks.PATIENCE_SECONDS);
+        for (Map.Entry<ConfigResource, KafkaFuture<Config>> answer : admin.describeConfigs(due).values().entrySet()) {
+            try {
+                ConfigEntry entry = entry(answer.getValue(), deadline);
+                if (entry != null) brokers.put(Integer.valueOf(answer.getKey().name()), number(entry));
+            } catch (ExecutionException | TimeoutException problem) {
+                // Then the topic's answer stands. It has the number of the broker that gave it.
+            }
+        }
+    }
+
+    private void readTopics(Admin admin, List<ConfigResource> due, long deadline) throws InterruptedException {
+        for (Map.Entry<ConfigResource, KafkaFuture<Config>> answer : admin.describeConfigs(due).values().entrySet()) {
+            String topic = answer.getKey().name();
+            try {
+                topics.put(topic, entry(answer.getValue(), deadline));
+                denied.remove(topic);
+            } catch (ExecutionException | TimeoutException problem) {
+                boolean isDenied = problem.getCause() instanceof TopicAuthorizationException;
+                if (problem.getCause() instanceof UnknownTopicOrPartitionException) unanswered.remove(topic);      // it was deleted
+                if (!isDenied) continue;
+                topics.remove(topic);
+                denied.add(topic);
+            }
+            answered.add(topic);
+            unanswered.remove(topic);
+        }
+    }
+
+    private static long deadline(int seconds) { return System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds); }
+
+    private static ConfigEntry entry(KafkaFuture<Config> answer, long deadline)
+        throws InterruptedException, ExecutionException, TimeoutException {
+        return answer.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS).get(SETTING);
+    }
+
+    /**
+     * The `needs` of a partition; null if it is not known.
+     *
+     * <p>If the topic sets no number, that of the leader's broker counts, and any replica may lead next. Kafka needs no more replicas
+     * than the partition has.
+     */
+    Integer needs(String topic, List<Integer> replicas) {
+        ConfigEntry entry = topics.get(topic);
+        if (entry == null) return null;
+        boolean isOwn = entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG;
+        int minimum = 1;
+        for (Integer replica : replicas) minimum = Math.max(minimum, isOwn ? number(entry) : brokers.getOrDefault(replica, number(entry)));
+        return Math.min(minimum, replicas.size());
+    }
+
+    private static int number(ConfigEntry entry) { return Integer.parseInt(entry.value().trim()); }
+
+    /** The topics whose settings ACLs hide. */
+    Set<String> denied() { return denied; }
+
+    Optional<String> unseen() {
+        if (!denied.isEmpty()) return Optional.of(SETTING + " of " + some(denied) + ", for lack of the right DescribeConfigs");
+        if (!unanswered.isEmpty()) return Optional.of(SETTING + " of " + some(unanswered) + ", which Kafka has not told in time");
+        return Optional.empty();
+    }
+
+    /** Names the first of some topics, and counts the others. */
+    static String some(Collection<String> topics) {
+        return "topic " + topics.iterator().next() + (topics.size() > 1 ? " and " + (topics.size() - 1) + " more" : "");
+    }
+}

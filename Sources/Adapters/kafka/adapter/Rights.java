@@ -1,0 +1,59 @@
+package muster.kafka;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.LogDirDescription;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
+
+/** Answers `check`: whether the adapter's user has every right that looks and moves need. It changes nothing. */
+final class Rights {
+    private Rights() {}
+
+    static List<String> problems(Connection connection) throws Exception {
+        Admin admin = connection.admin();
+        List<String> problems = new ArrayList<>();
+        Set<AclOperation> granted =
+            admin.describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true)).authorizedOperations().get();
+        if (granted != null && !granted.contains(AclOperation.ALTER)) {
+            problems.add("Kafka will refuse every move: grant the adapter's user Alter on the cluster");
+        }
+        Set<String> listed = admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
+        HiddenTopics hidden = new HiddenTopics();
+        if (hidden.count(admin, replicas(admin, Looks.numbers(connection.brokers())), listed) > 0) {
+            problems.add("ACLs hide " + Minimums.some(hidden.names()) + ": grant the adapter's user Describe on all topics");
+        }
+        Minimums minimums = new Minimums();
+        minimums.read(admin, listed, Set.of(), true);
+        if (!minimums.denied().isEmpty()) {
+            problems.add(
+                "ACLs hide min.insync.replicas of " + Minimums.some(minimums.denied())
+                    + ": grant the adapter's user DescribeConfigs on all topics");
+        }
+        return problems;
+    }
+
+    /** The replicas on the disks of all brokers: a new broker holds none yet of the topics that will be hidden from it. */
+    private static Set<TopicPartition> replicas(Admin admin, List<Integer> brokers) throws InterruptedException {
+        Set<TopicPartition> replicas = new HashSet<>();
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(Looks.PATIENCE_SECONDS);
+        for (KafkaFuture<Map<String, LogDirDescription>> answer : admin.describeLogDirs(brokers).descriptions().values()) {
+            try {
+                replicas.addAll(Disks.replicas(answer.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)).keySet());
+            } catch (ExecutionException | TimeoutException problem) {
+                // A broker that is down is no fault of this host's settings.
+            }
+        }
+        return replicas;
+    }
+}

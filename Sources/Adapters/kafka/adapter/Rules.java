@@ -1,0 +1,81 @@
+package muster.kafka;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.clients.admin.DescribeClusterResult;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+
+/** The keys of contract 3 that describe the cluster and the own broker. */
+final class Rules {
+    private static final int MOST_UNSEEN = 20;
+
+    private final Connection connection;
+    private final Controllers controllers = new Controllers();
+    private final Minimums minimums = new Minimums();
+    private String cluster;
+    /** The brokers that are registered, dead ones too; null if Kafka does not tell, as before 4.0. */
+    private List<Integer> registered;
+
+    Rules(Connection connection) { this.connection = connection; }
+
+    Controllers controllers() { return controllers; }
+
+    Minimums minimums() { return minimums; }
+
+    /** Asks for the cluster's id and its registered brokers. If no answer comes, the last one stands. */
+    void readCluster(Admin admin) throws InterruptedException {
+        try {
+            if (!readRegistered(admin)) cluster = admin.describeCluster().clusterId().get(Looks.PATIENCE_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException problem) {
+            // Both change seldom.
+        }
+    }
+
+    /** Returns false if the client, or the broker that it has asked, is too old for the question. */
+    private boolean readRegistered(Admin admin) throws InterruptedException, ExecutionException, TimeoutException {
+        try {
+            DescribeClusterResult answer = admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true));
+            registered = Looks.numbers(answer.nodes().get(Looks.PATIENCE_SECONDS, TimeUnit.SECONDS));
+            cluster = answer.clusterId().get();
+            return true;
+        } catch (NoSuchMethodError earlierClient) {
+            return false;
+        } catch (ExecutionException problem) {
+            if (!(problem.getCause() instanceof UnsupportedVersionException)) throw problem;
+            registered = null;
+            return false;
+        }
+    }
+
+    /** Adds the keys to a look. `hidden` are the topics on the own disks that ACLs hide. */
+    void add(Map<String, Object> look, Node own, Volumes volumes, Set<String> hidden) {
+        look.put("checks", true);
+        if (cluster != null) look.put("cluster", cluster);
+        if (registered != null) {
+            Set<Integer> nodes = controllers.voters();
+            nodes.addAll(registered);
+            look.put("nodes", nodes.stream().map(String::valueOf).collect(Collectors.toList()));
+            look.put("forget", Installation.unregistration(own, connection.settings()));
+        }
+        if (own.rack() != null && !own.rack().isEmpty()) look.put("rack", own.rack());
+        Map<String, Object> room = volumes.room();
+        if (room != null) look.put("room", room);
+        if (!volumes.failed().isEmpty()) look.put("failedDisks", volumes.failed());
+        look.put("watched", controllers.watched());
+        List<String> unseen = new ArrayList<>();
+        controllers.unseen().ifPresent(unseen::add);
+        minimums.unseen().ifPresent(unseen::add);
+        hidden.stream().limit(MOST_UNSEEN - unseen.size()).forEach(
+            topic -> unseen.add("topic " + topic + ", for lack of the right Describe"));
+        if (!unseen.isEmpty()) look.put("unseen", unseen);
+    }
+}

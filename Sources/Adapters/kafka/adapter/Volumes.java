@@ -1,0 +1,103 @@
+package muster.kafka;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.kafka.clients.admin.LogDirDescription;
+
+/** The own broker's log directories: which have failed, which take new replicas, and how much room they have. */
+final class Volumes {
+    /** Kafka measures its directories one after the other. So two on one file system differ by what was written in between. */
+    private static final long WRITTEN_MEANWHILE = 16 << 20;
+
+    /** The device of each directory; empty if the adapter cannot see the directory. Asked once, because a bad disk may hang. */
+    private final Map<String, Optional<Object>> devices = new HashMap<>();
+    private final List<String> failed = new ArrayList<>();
+    private final Map<String, LogDirDescription> open = new TreeMap<>();
+    private final Map<String, LogDirDescription> cordoned = new TreeMap<>();
+
+    void take(Map<String, LogDirDescription> directories) {
+        failed.clear();
+        open.clear();
+        cordoned.clear();
+        new TreeMap<>(directories).forEach((path, directory) -> {
+            if (directory.error() != null) failed.add(path);
+            else (isCordoned(directory) ? cordoned : open).put(path, directory);
+        });
+    }
+
+    List<String> failed() { return failed; }
+
+    /** Whether `cordoned.log.dirs` names every directory that works. */
+    boolean areCordoned() { return open.isEmpty() && !cordoned.isEmpty(); }
+
+    /** The `room` of a look: the file systems that take new replicas, each once. Null if Kafka does not tell, as before 3.3. */
+    Map<String, Object> room() {
+        List<FileSystem> counted = new ArrayList<>();
+        long capacity = 0;
+        long free = 0;
+        for (Map.Entry<String, LogDirDescription> directory : (areCordoned() ? cordoned : open).entrySet()) {
+            FileSystem found = measure(directory.getKey(), directory.getValue());
+            if (found == null) return null;
+            if (counted.stream().anyMatch(found::isSame)) continue;
+            counted.add(found);
+            // Kafka reports the largest number for a file system without a limit.
+            capacity += Math.min(found.capacity, Long.MAX_VALUE - capacity);
+            free += Math.min(found.free, Long.MAX_VALUE - free);
+        }
+        return capacity == 0 ? null : Json.object("capacity", capacity, "free", free);
+    }
+
+    private FileSystem measure(String path, LogDirDescription directory) {
+        try {
+            if (directory.totalBytes().isEmpty() || directory.usableBytes().isEmpty()) return null;
+        } catch (NoSuchMethodError earlierClient) {
+            return null;
+        }
+        long capacity = directory.totalBytes().getAsLong();
+        Optional<Object> device = devices.computeIfAbsent(path, unknown -> device(Path.of(path), capacity));
+        return new FileSystem(device, capacity, directory.usableBytes().getAsLong());
+    }
+
+    /** In another container the same path may be another directory. Then its file system is unlikely to have the same size. */
+    private static Optional<Object> device(Path path, long capacity) {
+        try {
+            return path.toFile().getTotalSpace() == capacity ? Optional.of(Files.getAttribute(path, "unix:dev")) : Optional.empty();
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isCordoned(LogDirDescription directory) {
+        try {
+            return directory.isCordoned();
+        } catch (NoSuchMethodError earlierClient) {
+            return false;
+        }
+    }
+
+    /** What is known of the file system of a directory. */
+    private static final class FileSystem {
+        final Optional<Object> device;
+        final long capacity;
+        final long free;
+
+        FileSystem(Optional<Object> device, long capacity, long free) {
+            this.device = device;
+            this.capacity = capacity;
+            this.free = free;
+        }
+
+        /** Without devices, two disks with the same figures count as one: too little room is the harmless mistake. */
+        boolean isSame(FileSystem other) {
+            if (device.isPresent() && other.device.isPresent()) return device.equals(other.device);
+            return capacity == other.capacity && Math.abs(free - other.free) <= WRITTEN_MEANWHILE;
+        }
+    }
+}

@@ -1,0 +1,4 @@
+package org.apache.kafka.common.acl;
+
+/** What an ACL may allow. */
+public enum AclOperation { ALTER, DESCRIBE }
