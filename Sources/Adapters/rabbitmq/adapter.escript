@@ -6,8 +6,14 @@
 %%
 %% Without NODE, or if it is empty, it is the node that a package installs: rabbit@ and the host's short name.
 %% It stays connected to its node, as a hidden one without a port of its own, and calls only functions that are there already: the
-%% names of queues are data and never become code.
+%% names of queues are data and never become code. Its host needs Erlang, and none of RabbitMQ's files.
 -mode(compile).
+-compile([no_copt, no_ssa_opt, no_postopt]).       % it is compiled at each start, and optimizing would double that time
+
+%% RabbitMQ's own Raft groups: their keys in a look, and the names of their processes.
+-define(QUORUMS, #{<<"Khepri">> => rabbitmq_metadata, <<"stream coordinator">> => rabbit_stream_coordinator}).
+%% For how many milliseconds a look uses the free space and the settings that an earlier one has read.
+-define(KEPT_FOR, 4000).
 
 main([]) -> main([""]);
 main(["" | Rest]) -> main(["rabbit" | Rest]);
@@ -23,11 +29,15 @@ main([Given, CookieFile]) ->
             {ok, Text} -> binary_to_atom(string:trim(Text));
             {error, Why} -> throw("no cookie in " ++ CookieFile ++ ": " ++ file:format_error(Why))
         end,
-        Domain = case lists:member($., Name) of true -> longnames; false -> shortnames end,
-        {ok, _} = net_kernel:start(undefined, #{name_domain => Domain}),
+        %% Erlang makes up no long name on a host without a domain. The node replaces `undefined` with a name of its choice.
+        [_, Host] = string:split(Name, "@"),
+        {ok, _} = case lists:member($., Host) of
+            true -> net_kernel:start(list_to_atom("undefined@" ++ Host), #{name_domain => longnames});
+            false -> net_kernel:start(undefined, #{name_domain => shortnames})
+        end,
         erlang:set_cookie(Node, Cookie),
         runs(Node, 10) orelse throw(absence(Node, CookieFile)),
-        code:add_pathsz(call(Node, code, get_path, [])),    % RabbitMQ's own modules read its records, and JSON
+        load(Node, amqqueue),
         spawn(fun() -> sweep(Node) end),
         ok = io:setopts([binary, {encoding, latin1}]),
         serve(Node, 0, #{})
@@ -41,14 +51,40 @@ serve(Node, Turn, Memory) ->
         eof -> ok;
         {ok, Line} ->
             runs(Node, 1) orelse throw("does not run any more"),
-            {Answer, Next} = case rabbit_json:decode(Line) of
+            {Answer, Next} = case call(Node, rabbit_json, decode, [Line]) of
                 #{<<"do">> := <<"look">>} = Look -> look(Node, Look, Turn, Memory);
-                #{<<"do">> := <<"describe">>} -> {rabbit_json:encode(describe(Node)), Memory};
-                #{<<"do">> := <<"change">>} = Change -> {rabbit_json:encode(change(Node, Change)), Memory}
+                #{<<"do">> := <<"describe">>} -> {describe(Node), Memory};
+                #{<<"do">> := <<"change">>} = Change -> {change(Node, Change), Memory};
+                #{<<"do">> := <<"hand-over">>, <<"groups">> := Groups} -> {#{answers => hand_over(Node, Groups)}, Memory};
+                #{<<"do">> := <<"check">>} -> {#{problems => problems(Node)}, Memory};
+                _ -> {#{failed => <<"this version answers no such request">>}, Memory}
             end,
-            ok = file:write(standard_io, [Answer, $\n]),
+            ok = file:write(standard_io, [json(Answer), $\n]),
             serve(Node, Turn + 1, Next)
     end.
+
+%% Takes a module from the node. Only RabbitMQ's own `amqqueue` can read its records of queues, which differ between versions.
+load(Node, Module) ->
+    {Module, Code, File} = call(Node, code, get_object_code, [Module]),
+    code:load_binary(Module, File, Code) =:= {module, Module} orelse throw(io_lib:format(
+        "runs on Erlang ~ts, whose code this host's Erlang ~ts cannot load: put that Erlang's escript first in PATH",
+        [call(Node, erlang, system_info, [otp_release]), erlang:system_info(otp_release)])).
+
+%% Erlang has a module for JSON only since version 27. `{json, Text}` is a value that was written before.
+json({json, Text}) -> Text;
+json(Map) when is_map(Map) -> [${, lists:join($,, [[json(Key), $:, json(Value)] || {Key, Value} <- maps:to_list(Map)]), $}];
+json(List) when is_list(List) -> [$[, lists:join($,, [json(Value) || Value <- List]), $]];
+json(Number) when is_integer(Number) -> integer_to_binary(Number);
+json(Word) when Word =:= null; is_boolean(Word) -> atom_to_binary(Word);
+json(Name) when is_atom(Name) -> json(atom_to_binary(Name));
+json(Text) -> [$", << <<(escape(Byte))/binary>> || <<Byte>> <= Text >>, $"].
+
+escape(Byte) when Byte < 32; Byte =:= $"; Byte =:= $\\ -> iolist_to_binary(io_lib:format("\\u~4.16.0b", [Byte]));
+escape(Byte) -> <<Byte>>.
+
+written(Value) -> {json, iolist_to_binary(json(Value))}.
+
+text(Format, Values) -> unicode:characters_to_binary(io_lib:format(Format, Values)).
 
 %% A node that boots is asked nothing else, for that can hang its boot.
 runs(Node, Tries) ->
@@ -89,10 +125,16 @@ describe(Node) ->
     #{broker => iolist_to_binary(["RabbitMQ ", Version]), node => Node, hosts => lists:usort(Hosts)}.
 
 %% Versions that have `list_durable` ask all nodes for `list`, and wait 10 s for one that does not answer.
-queues(Node) ->
+all_queues(Node) ->
     IsThere = call(Node, erlang, function_exported, [rabbit_amqqueue, list_durable, 0]),
     List = case IsThere of true -> list_durable; false -> list end,
-    [Q || Q <- call(Node, rabbit_amqqueue, List, []), amqqueue:get_type(Q) =:= rabbit_quorum_queue].
+    call(Node, rabbit_amqqueue, List, []).
+
+queues(Node) -> lists:filter(fun is_quorum_queue/1, all_queues(Node)).
+
+is_quorum_queue(Q) -> amqqueue:get_type(Q) =:= rabbit_quorum_queue.
+
+lookup(Node, Host, Name) -> call(Node, rabbit_amqqueue, lookup, [{resource, Host, queue, Name}]).
 
 %% Those of some nodes that `rabbitmq-upgrade drain` has not put into maintenance mode: it stops their replicas.
 working(Node, Nodes) -> call(Node, rabbit_maintenance, filter_out_drained_nodes_local_read, [Nodes]).
@@ -101,40 +143,68 @@ working(Node, Nodes) -> call(Node, rabbit_maintenance, filter_out_drained_nodes_
 %% the follower of an idle queue keeps the leader's index.
 processes(Node, Nodes) ->
     Asked = [{N, erpc:send_request(Node, erpc, call, [N, erlang, registered, [], 2000])} || N <- Nodes],
-    Deadline = erlang:monotonic_time(millisecond) + 2000,
+    Deadline = deadline(2000),
     [{N, maps:from_keys(Names, true)} || {N, Request} <- Asked, Names <- [catch response(Request, Deadline)], is_list(Names)].
 
 response(Request, Deadline) -> erpc:receive_response(Request, max(0, Deadline - erlang:monotonic_time(millisecond))).
 
-%% The leaders are asked all at once, and have 1.5 s together. A queue whose replicas had everything is asked again every 16th
-%% time, when its record or the nodes that run its replicas have changed, or for a fresh look. Until then its JSON is kept, too.
-look(Node, Look, Turn, Memory) ->
-    IsFresh = maps:get(<<"fresh">>, Look, false),
+deadline(Milliseconds) -> erlang:monotonic_time(millisecond) + Milliseconds.
+
+%% The response, or `none` if it fails or is late.
+answer(Request, Deadline) -> try response(Request, Deadline) catch _:_ -> none end.
+
+%% What all parts of a look start from: the nodes that are not in maintenance mode, and the processes of those that answer.
+survey(Node, IsFresh, Turn) ->
     Connected = lists:sort([Node | call(Node, erlang, nodes, [])]),
-    Up = working(Node, Connected),
-    Processes = processes(Node, Connected),
+    #{node => Node, fresh => IsFresh, turn => Turn, up => working(Node, Connected), processes => processes(Node, Connected)}.
+
+%% The nodes that run a process of this name.
+running(#{processes := Processes}, Name) -> [N || {N, Names} <- Processes, is_map_key(Name, Names)].
+
+%% A queue whose replicas had everything is asked again every 16th time, when its record or the nodes that run its replicas (`Now`)
+%% have changed, or for a fresh look. Until then its JSON is kept, too.
+is_at_rest(#{fresh := IsFresh, turn := Turn}, Name, Now, Memory) ->
+    case Memory of
+        #{Name := #{now := Now, whole := true}} -> not IsFresh andalso (Turn + erlang:phash2(Name)) rem 16 > 0;
+        _ -> false
+    end.
+
+%% An agent refuses the keys of a later contract than its own.
+look(Node, Look, Turn, Memory) ->
+    #{up := Up} = Survey = survey(Node, maps:get(<<"fresh">>, Look, false), Turn),
+    {Managed, Others} = lists:partition(fun is_quorum_queue/1, all_queues(Node)),
+    Groups = groups(Survey, Managed, maps:get(groups, Memory, #{})),
+    Answer = #{node => Node, drained => not lists:member(Node, Up), groups => [Group || #{group := Group} <- maps:values(Groups)]},
+    case maps:get(<<"contract">>, Look, 1) of
+        Contract when Contract < 2 -> {Answer, Memory#{groups => Groups}};
+        2 -> {Answer#{relays => true}, Memory#{groups => Groups}};
+        _ ->
+            {Rules, Next} = rules(Survey, Others, Memory),
+            {maps:merge(Answer#{relays => true}, Rules), Next#{groups => Groups}}
+    end.
+
+%% Quorum queues
+
+%% The leaders are asked all at once, and have 1.5 s together.
+groups(#{node := Node, up := Up} = Survey, Queues, Memory) ->
     Sizes = {call(Node, application, get_env, [rabbit, quorum_cluster_size, 3]),
         call(Node, application, get_env, [rabbit, quorum_membership_reconciliation_target_group_size, 0])},
     Asked = [begin
         {Name, {Ra, Leader} = Server} = {amqqueue:get_name(Q), amqqueue:get_pid(Q)},
-        Running = [N || {N, Names} <- Processes, is_map_key(Ra, Names), N =:= Leader orelse lists:member(N, Up)],
-        {Name, Q, Running, case {maps:get(Name, Memory, none), (Turn + erlang:phash2(Name)) rem 16} of
-            {#{now := {Q, Running}, whole := true}, Rest} when Rest > 0, not IsFresh -> at_rest;
-            _ -> lists:member(Leader, Running) andalso erpc:send_request(Node, sys, get_status, [Server, 1500])
+        Running = [N || N <- running(Survey, Ra), N =:= Leader orelse lists:member(N, Up)],
+        {Name, Q, Running, case is_at_rest(Survey, Name, {Q, Running}, Memory) of
+            true -> at_rest;
+            false -> lists:member(Leader, Running) andalso erpc:send_request(Node, sys, get_status, [Server, 1500])
         end}
-    end || Q <- queues(Node)],
-    Deadline = erlang:monotonic_time(millisecond) + 1500,
-    Next = maps:from_list([{Name, case Request of
+    end || Q <- Queues],
+    Deadline = deadline(1500),
+    maps:from_list([{Name, case Request of
         at_rest -> maps:get(Name, Memory);
         _ ->
             State = with_majority(state(Request, Deadline), Node, Running),
             #{group := Group} = Seen = group(Q, wants(Q, Sizes), Running, State, maps:get(Name, Memory, #{})),
-            Seen#{now => {Q, Running}, group => rabbit_json:encode(Group)}
-    end} || {Name, Q, Running, Request} <- Asked]),
-    Groups = lists:join($,, [Group || #{group := Group} <- maps:values(Next)]),
-    IsDrained = atom_to_binary(not lists:member(Node, Up)),
-    Relays = [",\"relays\":true" || maps:get(<<"contract">>, Look, 1) >= 2],       % earlier agents refuse the key
-    {["{\"node\":", rabbit_json:encode(Node), ",\"drained\":", IsDrained, Relays, ",\"groups\":[", Groups, "]}"], Next}.
+            Seen#{now => {Q, Running}, group => written(Group)}
+    end} || {Name, Q, Running, Request} <- Asked]).
 
 %% What a leader knows of its group; none if it does not answer, or does not lead.
 state(false, _) -> none;
@@ -164,12 +234,16 @@ votes(_) -> true.
 %% With a lower number Muster would remove again and again what RabbitMQ adds.
 wants(Q, {Initial, Target}) ->
     Argument = fun(Name, Default) ->
-        case rabbit_misc:table_lookup(amqqueue:get_arguments(Q), Name) of {_, Number} -> Number; undefined -> Default end
+        case lists:keyfind(Name, 1, amqqueue:get_arguments(Q)) of {_, _, Value} -> Value; false -> Default end
     end,
     Policies = [Policy || Policy <- [amqqueue:get_policy(Q), amqqueue:get_operator_policy(Q)], is_list(Policy)],
     Targets = [proplists:get_value(<<"target-group-size">>, proplists:get_value(definition, Policy, []), 0) || Policy <- Policies],
     Sizes = [Argument(<<"x-quorum-initial-group-size">>, Initial), Argument(<<"x-quorum-target-group-size">>, 0), Target | Targets],
-    min(lists:max(Sizes), 64).      % the most that Muster takes
+    min(lists:max([1 | lists:map(fun number/1, Sizes)]), 64).      % the most that Muster takes
+
+%% RabbitMQ accepts a value of any type as the target size. In Erlang's order, all others are larger than any number.
+number(Value) when is_number(Value) -> trunc(Value);
+number(Value) -> try binary_to_integer(Value) catch error:badarg -> 0 end.
 
 %% A replica that has what was committed at the look before holds everything: the rest is on its way.
 group(Q, Wants, Running, State, Before) ->
@@ -196,11 +270,241 @@ group(Q, Wants, Running, State, Before) ->
               group => Group#{leader => Leader, bytes => Bytes, members => Members}}
     end.
 
+%% The keys of contract 3
+
+rules(#{node := Node} = Survey, Queues, Memory) ->
+    AskedAlarms = erpc:send_request(Node, rabbit_alarm, get_alarms, []),
+    Settings = settings(Survey, maps:get(settings, Memory, #{})),
+    Disk = disk(Survey, Settings, maps:get(disk, Memory, #{})),
+    Alarms = answer(AskedAlarms, deadline(1500)),
+    %% An exclusive queue ends with its connection, and a transient one with its node: their applications expect that.
+    Lasting = [Q || Q <- Queues, amqqueue:is_durable(Q), not is_pid(amqqueue:get_exclusive_owner(Q))],
+    {Known, Unknown} = lists:partition(fun(Q) -> kind(Q) =/= unknown end, Lasting),
+    Watched = watch(Survey, Known, maps:get(restarts, Settings, false), maps:get(watched, Memory, #{})),
+    Quorums = maps:from_list([
+        {Key, quorum(Survey, Key, maps:get(Key, maps:get(quorums, Memory, #{}), #{}))} || Key <- quorum_keys(Survey, Settings, Known)]),
+    Unseen = [<<"the node's alarms, which it has not told in time">> || Alarms =:= none]
+        ++ [text("the members of the quorum \"~ts\", none of which answers", [Key]) || {Key, Seen} <- maps:to_list(Quorums), Seen =:= #{}]
+        ++ [text("queues of the type ~ts", [Type]) || Type <- lists:usort(lists:map(fun amqqueue:get_type/1, Unknown))],
+    Rules = [{checks, true}, {watched, [Group || #{group := Group} <- maps:values(Quorums) ++ maps:values(Watched)]}]
+        ++ [{cluster, Id} || #{cluster := Id} <- [Settings], is_binary(Id)]
+        ++ [Key || #{nodes := [_ | _] = Nodes} <- [Settings], Key <- [{nodes, lists:sort(Nodes)}, {forget, forget(Node)}]]
+        ++ [{room, Space#{reserve => number(maps:get(limit, Settings, 0))}} || #{space := Space} <- [Disk]]
+        ++ [{alarms, lists:usort([Name || {Alarm, _} <- Alarms, Name <- alarm(Alarm, Node)])} || Alarms =/= none]
+        ++ [{unseen, lists:sublist(Unseen, 20)} || Unseen =/= []],
+    {maps:from_list(Rules), Memory#{settings => Settings, disk => Disk, watched => Watched, quorums => Quorums}}.
+
+%% Every node lists the alarms of all nodes.
+alarm({resource_limit, Resource, Node}, Node) -> [Resource];
+alarm(file_descriptor_limit, _) -> ['file descriptors'];
+alarm(_, _) -> [].
+
+forget(Node) ->
+    Name = atom_to_list(Node),
+    text("rabbitmqctl~ts -n ~ts forget_cluster_node {node}", [[" --longnames" || lists:member($., Name)], Name]).
+
+is_due(#{fresh := false}, #{until := Until}) -> erlang:monotonic_time(millisecond) >= Until;
+is_due(_, _) -> true.
+
+%% What changes seldom. If an answer does not come, the last one stands.
+settings(#{node := Node} = Survey, Kept) ->
+    case is_due(Survey, Kept) of
+        false -> Kept;
+        true ->
+            Asked = [{Key, erpc:send_request(Node, Module, Function, Arguments)} || {Key, Module, Function, Arguments} <- [
+                %% The cluster's name is no identity: by default each node makes one up from its own name.
+                {cluster, rabbit_runtime_parameters, value_global, [internal_cluster_id]},
+                {nodes, rabbit_nodes, all, []},
+                {khepri, rabbit_feature_flags, is_enabled, [khepri_db, non_blocking]},
+                {limit, rabbit_disk_monitor, get_disk_free_limit, []},
+                {directory, ra_env, data_dir, []},
+                {restarts, erlang, function_exported, [rabbit_stream_coordinator, restart_stream, 2]}]],
+            Deadline = deadline(1500),
+            Answers = [{Key, Value} || {Key, Request} <- Asked, Value <- [answer(Request, Deadline)], Value =/= none],
+            maps:merge(Kept#{until => deadline(?KEPT_FOR)}, maps:from_list(Answers))
+    end.
+
+%% The size and the free space of the file system with the quorum queues. RabbitMQ's own monitor knows no size, and may be 10 s behind.
+%% So the node runs `df`, as that monitor does: the agent's user may not enter the directory. A `df` that hangs gets no successor.
+disk(_, _, #{request := Request} = Kept) ->
+    Next = (maps:remove(request, Kept))#{until => deadline(?KEPT_FOR)},
+    try erpc:wait_response(Request, 1000) of
+        no_response -> Kept;
+        {response, Output} ->
+            case re:run(Output, " (\\d+) +\\d+ +(\\d+) +\\d+% ", [unicode, {capture, all_but_first, binary}]) of
+                {match, [Size, Free]} -> Next#{space => #{capacity => 1024 * number(Size), free => 1024 * number(Free)}};
+                nomatch -> maps:remove(space, Next)
+            end
+    catch
+        _:_ -> maps:remove(space, Next)
+    end;
+disk(#{node := Node} = Survey, #{directory := Directory} = Settings, Kept) ->
+    case is_due(Survey, Kept) of
+        false -> Kept;
+        true ->
+            Command = unicode:characters_to_list(["exec df -kP '", string:replace(Directory, "'", "'\\''", all), "'"]),
+            disk(Survey, Settings, Kept#{request => erpc:send_request(Node, os, cmd, [Command])})
+    end;
+disk(_, _, Kept) -> Kept.
+
+%% Watched groups
+
+%% Khepri's process also runs while Mnesia is in use. The stream coordinator starts with the first stream, and then stays.
+quorum_keys(Survey, Settings, Queues) ->
+    HasKhepri = maps:get(khepri, Settings, running(Survey, rabbitmq_metadata) =/= []) =:= true,
+    HasStreams = running(Survey, rabbit_stream_coordinator) =/= [] orelse lists:any(fun(Q) -> kind(Q) =:= stream end, Queues),
+    [<<"Khepri">> || HasKhepri] ++ [<<"stream coordinator">> || HasStreams].
+
+%% One of RabbitMQ's own Raft groups; an empty map if its members are unknown. Each member is asked for its index and its leader, with
+%% a query that reads nothing: the status of Khepri's leader would contain the whole database.
+quorum(#{node := Node} = Survey, Key, Before) ->
+    Ra = maps:get(Key, ?QUORUMS),
+    Asked = [
+        {N, erpc:send_request(Node, ra, local_query, [{Ra, N}, {erlang, is_atom, []}, 1000])} || N <- running(Survey, Ra)],
+    Deadline = deadline(1000),
+    Views = [{N, Index, Leader} || {N, Request} <- Asked, {ok, {{Index, _}, _}, Leader} <- [answer(Request, Deadline)]],
+    Leaders = [N || {N, _, {_, N}} <- Views],
+    Witness = hd(Leaders ++ [N || {N, _, _} <- Views] ++ [Node]),
+    Nodes = case answer(erpc:send_request(Node, ra, members, [{local, {Ra, Witness}}, 1000]), deadline(1000)) of
+        {ok, Servers, _} -> [N || {_, N} <- Servers];
+        _ -> maps:get(nodes, Before, [])
+    end,
+    Followers = fun(Leader) -> [{N, Index} || {N, Index, {_, Named}} <- Views, Named =:= Leader, lists:member(N, Nodes)] end,
+    Group = #{kind => quorum, key => [Key], handsOver => true},
+    case [{Leader, Indexes} || Leader <- Leaders, Indexes <- [Followers(Leader)], 2 * length(Indexes) > length(Nodes)] of
+        _ when Nodes =:= [] -> #{};
+        [] -> watched(Group, Nodes, null, [], Before);
+        [{Leader, Indexes} | _] -> watched(Group, Nodes, Leader, Indexes, Before)
+    end.
+
+%% A watched group, from the indexes of the members that follow its leader. As with quorum queues, a member that has what the leader
+%% had at the look before holds everything.
+watched(Group, Nodes, Leader, Indexes, Before) ->
+    Index = proplists:get_value(Leader, Indexes, 0),
+    Due = case Before of #{leader := Leader, index := Then} -> min(Then, Index); _ -> Index end,
+    Members = maps:merge(maps:from_keys(Nodes, null), maps:from_list([{N, max(0, Due - Has)} || {N, Has} <- Indexes])),
+    #{nodes => Nodes, leader => Leader, index => Index, in_sync => [N || {N, 0} <- maps:to_list(Members)],
+      whole => lists:usort(maps:values(Members)) =:= [0],
+      group => written(Group#{leader => Leader, members => Members, relayed => true})}.
+
+kind(Q) ->
+    case amqqueue:get_type(Q) of
+        rabbit_classic_queue -> 'classic queue';
+        rabbit_stream_queue -> stream;
+        _ -> unknown
+    end.
+
+%% Classic queues and streams. All their members are asked at once. `Restarts` says whether RabbitMQ can give a stream another leader.
+watch(#{node := Node} = Survey, Queues, Restarts, Memory) ->
+    Live = running(Survey, rabbit),
+    Asked = [{Name, Q, case is_at_rest(Survey, Name, {Q, Live}, Memory) of
+        true -> at_rest;
+        false ->
+            [{N, Role, lists:member(N, Live) andalso erpc:send_request(Node, erpc, call, [N, Module, Function, [Argument], 1500])}
+                || {N, Role, {Module, Function, Argument}} <- questions(Node, kind(Q), Q)]
+    end} || Q <- Queues, Name <- [amqqueue:get_name(Q)]],
+    Deadline = deadline(1500),
+    maps:from_list([{Name, case Requests of
+        at_rest -> maps:get(Name, Memory);
+        _ ->
+            Views = [{N, View} || {N, Role, Request} <- Requests, Request =/= false, View <- view(Role, answer(Request, Deadline))],
+            {Leader, Indexes} = case lists:reverse(lists:sort([{Epoch, N} || {N, {writer, Epoch, _}} <- Views])) of
+                [] -> {null, []};
+                [{Epoch, Writer} | _] -> {Writer, [{N, Index} || {N, {_, Its, Index}} <- Views, Its =:= Epoch]}
+            end,
+            Group = case kind(Q) of
+                stream when Restarts -> #{kind => stream, handsOver => true};
+                stream -> #{kind => stream};
+                Kind -> #{kind => Kind, needs => 1}
+            end,
+            Seen = watched(Group#{key => [Host, Short]}, [N || {N, _, _} <- Requests], Leader, Indexes, maps:get(Name, Memory, #{})),
+            Seen#{now => {Q, Live}}
+    end} || {{resource, Host, queue, Short} = Name, Q, Requests} <- Asked]).
+
+%% The nodes of a queue's members, each with what the record says of it, and the question that shows whether it runs.
+questions(_, stream, Q) ->
+    #{leader_node := Leader, replica_nodes := Replicas} = amqqueue:get_type_state(Q),
+    [{N, stream, {rabbit_stream_queue, get_overview, amqqueue:get_name(Q)}} || N <- lists:usort([Leader | Replicas])];
+questions(Node, 'classic queue', Q) ->
+    [{node(Pid), Role, {erlang, is_process_alive, Pid}} || {Pid, Role} <- [{amqqueue:get_pid(Q), writer} | mirrors(Node, Q)], is_pid(Pid)].
+
+%% RabbitMQ 3 mirrors classic queues by a policy. The list of durable queues leaves the mirrors out.
+mirrors(Node, Q) ->
+    {resource, Host, queue, Name} = amqqueue:get_name(Q),
+    MayHave = erlang:function_exported(amqqueue, get_sync_slave_pids, 1) andalso is_list(amqqueue:get_policy(Q)),
+    [{Pid, case lists:member(Pid, amqqueue:get_sync_slave_pids(Present)) of true -> mirror; false -> behind end}
+        || MayHave, {ok, Present} <- [lookup(Node, Host, Name)], Pid <- amqqueue:get_slave_pids(Present)].
+
+%% A member's role, epoch and index; nothing if it does not run. A classic queue has no index: a mirror is in sync, or 1 behind.
+view(stream, {Role, #{offset := Offset} = Counters}) -> [{Role, maps:get(epoch, Counters, 0), Offset}];
+view(behind, true) -> [{mirror, 0, -1}];
+view(Role, true) -> [{Role, 0, 0}];
+view(_, _) -> [].
+
+%% Hands watched groups to members that are in sync. All hand-overs have a second together to fail; their ends are not waited for.
+hand_over(Node, Groups) ->
+    Survey = survey(Node, true, 0),
+    Live = running(Survey, rabbit),
+    Able = [N || N <- Live, N =/= Node, element(2, objection(Node, <<"lead">>, N, Live)) =:= none],
+    Begun = [case succession(Survey, Kind, Key) of
+        {#{leader := Node, in_sync := InSync}, Begin} ->
+            case [N || N <- InSync, lists:member(N, Able)] of
+                [] -> #{refused => <<"no other member is in sync and can lead">>};
+                Successors -> {request, Begin(lists:nth(1 + erlang:phash2(Key, length(Successors)), Successors))}
+            end;
+        {_, _} -> #{};
+        none -> #{refused => <<"RabbitMQ cannot give it another leader">>}
+    end || #{<<"kind">> := Kind, <<"key">> := Key} <- Groups],
+    Deadline = deadline(1000),
+    [case Each of {request, Request} -> outcome(Request, Deadline); Answer -> Answer end || Each <- Begun].
+
+%% A watched group as it is now, and a function that begins to give it a leader.
+succession(#{node := Node} = Survey, <<"quorum">>, [Key]) when is_map_key(Key, ?QUORUMS) ->
+    Ra = maps:get(Key, ?QUORUMS),
+    {settled(fun(Before) -> quorum(Survey, Key, Before) end),
+        fun(Target) -> erpc:send_request(Node, ra, transfer_leadership, [{Ra, Node}, {Ra, Target}]) end};
+succession(#{node := Node} = Survey, <<"stream">>, [Host, Name]) ->
+    Restarts = call(Node, erlang, function_exported, [rabbit_stream_coordinator, restart_stream, 2]),
+    case [Q || {ok, Q} <- [lookup(Node, Host, Name)], kind(Q) =:= stream] of
+        [] -> {#{}, deleted};
+        [Q] when Restarts ->
+            Id = amqqueue:get_name(Q),
+            {settled(fun(Before) -> maps:get(Id, watch(Survey, [Q], true, #{Id => Before})) end), fun(Target) ->
+                erpc:send_request(Node, rabbit_stream_coordinator, restart_stream, [Q, #{preferred_leader_node => Target}])
+            end};
+        _ -> none
+    end;
+succession(_, _, _) -> none.
+
+%% Without a look before, data that is on its way would count as missing.
+settled(Look) ->
+    case Look(#{}) of
+        #{whole := false} = First -> timer:sleep(50), Look(First);
+        First -> First
+    end.
+
+%% What keeps Muster from working with this node, whatever the state of the cluster. It changes nothing.
+problems(Node) ->
+    Version = call(Node, rabbit_misc, version, []),
+    Missing = [{Module, Function, Arity} || {Module, Function, Arity} <- [
+        {rabbit_quorum_queue, add_member, 4}, {rabbit_quorum_queue, delete_member, 3}, {ra, transfer_leadership, 2},
+        {ra, force_delete_server, 2}, {ra, members, 2}],
+        not lists:member({Function, Arity}, call(Node, Module, module_info, [exports]))],
+    Survey = survey(Node, true, 0),
+    Settings = settings(Survey, #{}),
+    [text("RabbitMQ ~ts lacks ~ts:~ts/~b, which moves need: use a version that Muster's manual names", [Version, Module, Function, Arity])
+        || {Module, Function, Arity} <- Missing]
+    ++ [text("`df` fails for ~ts on ~ts, so copies may fill its disk: make it work for RabbitMQ's user", [Directory, Node])
+        || #{directory := Directory} <- [Settings], Disk <- [disk(Survey, Settings, #{})],
+        not is_map_key(space, Disk), not is_map_key(request, Disk)].
+
+%% Changes
+
 %% Starts one change. RabbitMQ refuses within a second, if at all; the end is not waited for.
 change(Node, #{<<"key">> := [Host, Name], <<"now">> := Now, <<"next">> := Next}) ->
     try
         [{What, Whom}] = maps:to_list(Next),
-        {_, {ok, Q}} = {"there is no such queue", call(Node, rabbit_amqqueue, lookup, [rabbit_misc:r(Host, queue, Name)])},
+        {_, {ok, Q}} = {"there is no such queue", lookup(Node, Host, Name)},
         {_, [Target]} = {"there is no such node", [N || N <- call(Node, rabbit_nodes, all, []), atom_to_binary(N) =:= Whom]},
         {Ra, _} = Server = amqqueue:get_pid(Q),
         {_, {ok, Servers, _}} = {"no leader answers", call(Node, ra, members, [Server, 1000])},
@@ -210,19 +514,24 @@ change(Node, #{<<"key">> := [Host, Name], <<"now">> := Now, <<"next">> := Next})
         {_, false} = {"its replica there does not run",
             What =:= <<"lead">> andalso call(Node, erpc, call, [Target, erlang, whereis, [Ra], 2000]) =:= undefined},
         {_, false} = {"it is a member already", What =:= <<"add">> andalso lists:member({Ra, Target}, Servers)},
-        {Function, Arguments} = case What of
-            <<"add">> -> clear(Node, {Ra, Target}), {add_member, [Host, Name, Target, 5000]};
-            <<"drop">> -> {delete_member, [Host, Name, Target]};
-            <<"lead">> -> {transfer_leadership, [Q, Target]}
+        {Module, Function, Arguments} = case What of
+            <<"add">> -> clear(Node, {Ra, Target}), {rabbit_quorum_queue, add_member, [Host, Name, Target, 5000]};
+            <<"drop">> -> {rabbit_quorum_queue, delete_member, [Host, Name, Target]};
+            %% RabbitMQ's own function only wraps this one, and its answers differ between versions.
+            <<"lead">> -> {ra, transfer_leadership, [Server, {Ra, Target}]}
         end,
-        case catch erpc:receive_response(erpc:send_request(Node, rabbit_quorum_queue, Function, Arguments), 1000) of
-            ok -> #{};
-            {migrated, _} -> #{};
-            {'EXIT', {{erpc, timeout}, _}} -> #{};
-            Refusal -> #{refused => iolist_to_binary(io_lib:format("~0tp", [Refusal]))}
-        end
+        outcome(erpc:send_request(Node, Module, Function, Arguments), deadline(1000))
     catch
         error:{badmatch, {Why, _}} -> #{refused => unicode:characters_to_binary(Why)}
+    end.
+
+%% The answer to a change. One that is not refused until the deadline is under way.
+outcome(Request, Deadline) ->
+    case catch response(Request, Deadline) of
+        Done when Done =:= ok; Done =:= already_leader -> #{};
+        {ok, _} -> #{};
+        {'EXIT', {{erpc, timeout}, _}} -> #{};
+        Refusal -> #{refused => text("~0tp", [Refusal])}
     end.
 
 %% Why a node gets neither a replica nor the lead now. If two nodes do not reach each other, RabbitMQ elects a leader that reaches
