@@ -38,6 +38,7 @@ main([Given, CookieFile]) ->
         erlang:set_cookie(Node, Cookie),
         runs(Node, 10) orelse throw(absence(Node, CookieFile)),
         load(Node, amqqueue),
+        process_flag(min_heap_size, 1000000),       % words: a look at 1,000 queues then needs few collections
         spawn(fun() -> sweep(Node) end),
         ok = io:setopts([binary, {encoding, latin1}]),
         serve(Node, 0, #{})
