@@ -12,7 +12,8 @@ extension Status {
     /// What is wrong with brokers and their agents, by name.
     package var brokerFaults: [ReasonRecord] {
         let rules = [
-            "broker-silent", "broker-unreached", "leaders-missed", "member-deaf", "no-agent", "groups-unreported",
+            "broker-silent", "broker-unreached", "broker-alarm", "disk-failed", "not-seen", "leaders-missed",
+            "member-deaf", "no-agent", "groups-unreported",
         ]
         return warnings.filter { rules.contains($0.rule) }
     }

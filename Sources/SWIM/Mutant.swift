@@ -316,6 +316,12 @@ package enum Mutant: String, CaseIterable, Sendable {
     case stopsReturnedBrokers = "stops-returned-brokers"
     /// A node can stop because other brokers have not noticed yet that a host has died.
     case countsOnTheJustDead = "counts-on-the-just-dead"
+    /// A broker's alarms and failed disks count neither for health nor for plans.
+    case ignoresAlarms = "ignores-alarms"
+    /// A node can stop although a group that Muster only watches needs it, such as the broker's own quorum.
+    case ignoresWatchedGroups = "ignores-watched-groups"
+    /// A node can stop although a group then has fewer replicas in sync than its broker needs for writes.
+    case ignoresMinimums = "ignores-minimums"
 
     // In the ledger of brokers that do not know Muster: each takes one of its refusals away.
 

@@ -49,7 +49,8 @@ struct Roster {
         var signs: BrokerSigns {
             BrokerSigns(
                 state: state, firstVersion: firstVersion, isAbsent: isBrokerAbsent, isSeen: isBrokerSeen,
-                isDeaf: attributes?.troubles.isDeaf ?? false, contact: contact)
+                isDeaf: attributes?.troubles.isDeaf ?? false, contact: contact,
+                isAlarmed: attributes?.troubles.isAlarmed ?? false)
         }
         /// Whether its broker says that it leads nothing and takes no replicas now.
         var isBrokerDrained: Bool {

@@ -23,6 +23,8 @@ struct BrokerSigns: Hashable, Codable {
     /// Whether its agent hears only the answers to its own packets.
     var isDeaf = false
     var contact = Contact.untold
+    /// Whether its broker has an alarm.
+    var isAlarmed = false
 
     var isPresent: Bool { state?.isPresent ?? false }
 
@@ -39,7 +41,7 @@ struct BrokerSigns: Hashable, Codable {
     /// Whether its broker can take a replica or a lead.
     var canTake: Bool {
         guard !Mutant.takesAgentsForBrokers.isActive else { return isPresent }
-        return isSpeaking && contact != .unreached && (!isDeaf || Mutant.fillsTheDeaf.isActive)
+        return isSpeaking && contact != .unreached && !isAlarmed && (!isDeaf || Mutant.fillsTheDeaf.isActive)
     }
 }
 
@@ -53,6 +55,7 @@ extension BrokerSigns {
             return
         }
         isAbsent = state.isBrokerAbsent(member.id)
-        isDeaf = state.attributes(of: member.id)?.troubles.isDeaf ?? false
+        let troubles = state.attributes(of: member.id)?.troubles
+        (isDeaf, isAlarmed) = (troubles?.isDeaf ?? false, troubles?.isAlarmed ?? false)
     }
 }

@@ -24,6 +24,15 @@ package struct ClusterHealth {
         note("broker-unreached", names { !$0.isBrokerAbsent && unreached.contains($0.member.id) }) {
             "leaders do not reach their replicas on \($0): check the broker there and its network"
         }
+        // Many nodes may say the same, so one of each kind stands for the others.
+        for kind in BrokerComplaint.Kind.allCases {
+            let complaints = present.filter { !$0.isBrokerAbsent }.compactMap { member in
+                member.troubles.complaints.first { $0.kind == kind }?.sentence(about: member.member.name)
+            }
+            guard let first = complaints.first else { continue }
+            let more = complaints.count > 1 ? " (and \(complaints.count - 1) more like it)" : ""
+            faults.append(Reason(rule: kind.rawValue, text: first + more))
+        }
         let isLeaderless = partitions.leaderless > 0
         note("leaders-missed", names { !isLeaderless && !$0.isBrokerAbsent && $0.troubles.missesLeaders }) {
             "the broker of \($0) shows groups without a leader: look for a broker that hangs or is cut off"

@@ -19,6 +19,8 @@ package struct ForeignOutput: Sendable {
     package var memory: ForeignMemory?
     /// What has become of the next steps, after ``ForeignInput/ready``.
     package var turns: [Turn] = []
+    /// The watched groups whose lead the broker should give up, after ``ForeignInput/ready``.
+    package var handOvers: [WatchedGroup.ID] = []
     /// After a look: the broker's replicas; nil if it is not known yet whether these are all.
     package var reports: [ReplicaReport]?
     /// After a look: the broker's groups that cannot be reported, each with the name of an unknown member.
@@ -47,6 +49,7 @@ extension ClusterNode {
             take(look, beganAt: beganAt, clock: clock, at: now, &output)
         case .ready:
             output.turns = takeTurns(at: now)
+            output.handOvers = takeHandOvers(at: now)
             effects.note(output.turns)
         case .answers(let steps, let answers):
             let before = foreign?.refusals(of: steps)
@@ -78,7 +81,10 @@ extension ClusterNode {
         }
         let unreported = output.unreported.count + look.heading.hidden
         let missesLeaders = foreign?.missesLeaders ?? false
-        describeTroubles(at: now) { ($0.unreported, $0.missesLeaders) = (unreported, missesLeaders) }
+        let complaints = foreign?.complaints ?? []
+        describeTroubles(at: now) {
+            ($0.unreported, $0.missesLeaders, $0.complaints) = (unreported, missesLeaders, complaints)
+        }
         if !isSilent {
             describeItself(at: now) { attributes in
                 attributes.brokerName = look.heading.node

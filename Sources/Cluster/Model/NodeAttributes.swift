@@ -42,6 +42,11 @@ public struct NodeAttributes: Hashable, Codable, Sendable {
         package var isDeaf = false
         /// Whether its broker shows groups without a leader. The agents of their members may not know that yet.
         package var missesLeaders = false
+        /// What its broker says is wrong; at most one of each kind.
+        package var complaints: [BrokerComplaint] = []
+
+        /// Whether its broker would suffer from another replica.
+        var isAlarmed: Bool { complaints.contains { $0.kind == .alarm } }
     }
 
     /// A label.

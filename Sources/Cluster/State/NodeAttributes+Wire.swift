@@ -44,6 +44,9 @@ extension NodeAttributes {
                 troubles.isDeaf = true
             } else if tag.key == NodeAttributes.leaderlessKey {
                 troubles.missesLeaders = true
+            } else if let kind = BrokerComplaint.Kind.allCases.first(where: { $0.key == tag.key }) {
+                troubles.complaints.removeAll { $0.kind == kind }
+                troubles.complaints.append(BrokerComplaint(kind, text: tag.value))
             } else if tag.key == NodeAttributes.votersKey {
                 shared.voters = SharedSettings.voters(in: tag.value)
             } else if tag.key == NodeAttributes.topicsKey {
@@ -106,6 +109,7 @@ extension NodeAttributes {
         }
         if troubles.isDeaf { labels.append(Tag(key: NodeAttributes.deafKey, value: "1")) }
         if troubles.missesLeaders { labels.append(Tag(key: NodeAttributes.leaderlessKey, value: "1")) }
+        labels += troubles.complaints.map { Tag(key: $0.kind.key, value: $0.text) }
         if !shared.voters.isEmpty { labels.append(Tag(key: NodeAttributes.votersKey, value: shared.votersText)) }
         if let topics = shared.topics {
             labels.append(Tag(key: NodeAttributes.topicsKey, value: String(topics, radix: 16)))
@@ -122,4 +126,9 @@ extension NodeAttributes {
         }
         return writer.bytes
     }
+}
+
+extension BrokerComplaint.Kind {
+    /// The label under which a node publishes such a complaint.
+    fileprivate var key: String { "muster." + rawValue }
 }

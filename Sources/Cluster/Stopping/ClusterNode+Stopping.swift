@@ -25,7 +25,7 @@ extension ClusterNode {
         request.until = now + StopRequest.lifetime
         stopRequest = request
         let answer = stopAnswer(for: local, askedAt: askedAt, at: now)
-        if answer.isYes { request.stage = .agreed }
+        if answer.isYesIfStallsAreAccepted { request.stage = .agreed }
         stopRequest = request
         describeItself(at: now) { $0.stopping = request.stage }
         settle(at: now, into: &effects)
@@ -69,7 +69,11 @@ extension ClusterNode {
             let unheard = group.voters.count { evidence.signs(of: $0).state == nil }
             let voters = Mutant.overlooksAbsentVoters.isActive ? 0 : group.voters.count
             let count = max(voters, min(view.demand(voters: group.voters.count), nodes + unheard))
-            let needed = view.voting.neededBeside(oneOf: count)
+            let minimum = foreign?.needs(of: row.id)
+            let isStalling = count > 1 && minimum ?? 0 >= count
+            if isStalling, !isBrokerGone { answer.stalled.append(row.id) }
+            // A group that stalls anyway still keeps all its other replicas.
+            let needed = isStalling ? count - 1 : max(minimum ?? 0, view.voting.neededBeside(oneOf: count))
             guard (1..<count).contains(needed) else {
                 answer.unprotected.append(row.id)
                 continue
@@ -89,7 +93,10 @@ extension ClusterNode {
                 answer.earlier.append(id)
             }
         }
+        foreign?.judgeWatched(
+            stopOf: id, isStaying: { !earlier.contains($0) && !hasJustDied($0, at: now) }, into: &answer)
         if let request {
+            answer.isHandingOver = !answer.ledWatched.isEmpty && request.handOvers <= StopRequest.mostHandOvers
             // Two nodes that ask at the same moment must have time to hear of each other.
             let isHeard = now - request.askedAt >= configuration.stabilize || Mutant.stopsAtOnce.isActive
             answer.isEarly = !isHeard
@@ -118,9 +125,27 @@ extension ClusterNode {
     /// the agent has just died, the broker may have died with it, and other brokers may not have noticed yet.
     private func isCountedOn(_ id: MemberID, _ evidence: MemberSigns, at now: Instant) -> Bool {
         let signs = evidence.signs(of: id)
-        guard signs.state == .dead, let slot = membership.slot(of: id) else { return signs.isPresent || signs.isSeen }
-        let hasJustDied = now - membership.stateSince(at: slot) < configuration.reportPatience / 2
-        return signs.isSeen && (!hasJustDied || Mutant.countsOnTheJustDead.isActive)
+        return signs.isPresent || signs.isSeen && !hasJustDied(id, at: now)
+    }
+
+    private func hasJustDied(_ id: MemberID, at now: Instant) -> Bool {
+        guard let slot = membership.slot(of: id), membership.standing(of: id)?.state == .dead else { return false }
+        return now - membership.stateSince(at: slot) < configuration.reportPatience / 2
+            && !Mutant.countsOnTheJustDead.isActive
+    }
+
+    /// The watched groups whose lead the broker should give up now, because this node is about to stop. At most once for
+    /// each look.
+    mutating func takeHandOvers(at now: Instant) -> [WatchedGroup.ID] {
+        guard var request = stopRequest, let lookedAt = foreign?.lookedAt, request.handedOverAt != lookedAt,
+            foreign?.look?.watched.isEmpty == false
+        else { return [] }
+        let led = stopAnswer(for: local, at: now).ledWatched
+        guard !led.isEmpty else { return [] }
+        request.handOvers += 1
+        request.handedOverAt = lookedAt
+        stopRequest = request
+        return request.handOvers <= StopRequest.mostHandOvers ? led : []
     }
 
     /// The members that stop before a node does; if that does not stop, all that are about to stop.

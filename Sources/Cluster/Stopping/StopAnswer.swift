@@ -9,6 +9,14 @@ package struct StopAnswer: Hashable, Sendable {
     package var endangered: [PartitionID] = []
     /// Partitions with so few replicas that they cannot do without the node. The node does not wait for them.
     package var unprotected: [PartitionID] = []
+    /// Partitions whose broker needs all replicas for writes, so that no stop can ever be safe.
+    package var stalled: [PartitionID] = []
+    /// The same as ``led``, ``endangered`` and ``unprotected`` for the groups that Muster only watches.
+    package var ledWatched: [WatchedGroup.ID] = []
+    package var endangeredWatched: [WatchedGroup.ID] = []
+    package var unprotectedWatched: [WatchedGroup.ID] = []
+    /// Whether the node still waits for its broker to give up the lead of ``ledWatched``.
+    package var isHandingOver = false
     /// Members that stop earlier and hold replicas of the same partitions.
     package var earlier: [MemberID] = []
     /// Whether the node has not had enough time to hear what others hold, and which of them are about to stop.
@@ -26,8 +34,14 @@ package struct StopAnswer: Hashable, Sendable {
     package init() {}
 
     /// Whether the node can stop now.
-    package var isYes: Bool { isShutdown || isClear && !needsLook }
+    package var isYes: Bool { isShutdown || isYesIfStallsAreAccepted && stalled.isEmpty }
+
+    /// Whether the node can stop now, if the operator accepts that the partitions in ``stalled`` refuse writes.
+    package var isYesIfStallsAreAccepted: Bool { isShutdown || isClear && !needsLook }
 
     /// Whether nothing is known against it.
-    var isClear: Bool { !isEarly && !isBlind && unreported == 0 && led.isEmpty && endangered.isEmpty }
+    var isClear: Bool {
+        !isEarly && !isBlind && unreported == 0 && led.isEmpty && endangered.isEmpty && endangeredWatched.isEmpty
+            && !isHandingOver
+    }
 }

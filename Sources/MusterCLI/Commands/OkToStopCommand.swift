@@ -12,7 +12,8 @@ struct OkToStopCommand: AsyncParsableCommand {
             have too few replicas for this are named, but the command does not wait for them.
 
             With an adapter, a yes rests on a look at the broker that began after the question. The answer is no while the \
-            node has groups that Muster cannot see, or while no agent can ask a broker.
+            node has groups that Muster cannot see, or while no agent can ask a broker. The broker's own quorum and its \
+            minimum of replicas in sync count, too.
 
             --hand-over announces that this host's node is about to stop. Its leaders move off. It gets no new ones until its broker has \
             restarted, or for 15 minutes. If several nodes are about to stop, they take turns.
@@ -38,6 +39,9 @@ struct OkToStopCommand: AsyncParsableCommand {
     @Flag(help: "Let the node lead again: it has restarted, or does not stop after all. Needs --self.")
     var cancel = false
 
+    @Flag(help: "Say yes although partitions will refuse writes because their broker needs all replicas in sync.")
+    var acceptStalls = false
+
     @Option(
         help: ArgumentHelp("Wait until the node can stop, at most this long, for example 10m.", valueName: "time"),
         transform: PlainNumber.read)
@@ -62,7 +66,9 @@ struct OkToStopCommand: AsyncParsableCommand {
         guard !cancel else { return try await agent.withClient { try await $0.cancelStop() } }
         let record = try await agent.withClient { client in
             let node = handOver ? nil : try await node.name(client)
-            return try await StopQuestion(client: client, node: node, wait: wait?.duration, isTold: !quiet).ask()
+            return try await StopQuestion(
+                client: client, node: node, wait: wait?.duration, isTold: !quiet, acceptsStalls: acceptStalls
+            ).ask()
         }
         if !quiet { Terminal.print(StopText.line(record)) }
         if !record.safe { throw ExitCode(wait == nil ? Exit.unhealthy : Exit.timedOut) }

@@ -14,6 +14,8 @@ struct StopQuestion: Sendable {
     let wait: Duration?
     /// Whether to print on standard error what the node waits for, whenever that changes.
     let isTold: Bool
+    /// Whether the node may stop although partitions that need all their replicas then refuse writes.
+    var acceptsStalls = false
 
     /// Returns the last answer. On Ctrl-C the agent is told that the node does not stop after all.
     func ask() async throws -> StopRecord {
@@ -31,8 +33,9 @@ struct StopQuestion: Sendable {
         while true {
             let isLate = wait == nil || .now >= deadline
             do throws(MusterClientError) {
-                let record =
+                var record =
                     if let node { try await client.stopRecord(of: node) } else { try await client.prepareStop() }
+                if acceptsStalls, record.onlyStalls == true { record.safe = true }
                 if record.safe || isLate { return record }
                 let line = StopText.line(record)
                 if isTold, line != told { Terminal.say(line) }

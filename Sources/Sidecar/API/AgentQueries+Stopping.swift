@@ -32,14 +32,26 @@ extension StopRecord {
         self.init(
             node: node, safe: answer.isYes, leaders: answer.led.count, endangered: answer.endangered.count,
             unprotected: answer.unprotected.count)
-        guard !answer.isYes else {
-            guard let first = answer.unprotected.first else { return }
-            reason =
-                StopRecord.some(first, of: answer.unprotected.count)
-                + " will be unavailable without it, because of too few replicas"
+        var reasons: [String] = []
+        guard !answer.isYesIfStallsAreAccepted else {
+            if let first = answer.stalled.first, !answer.isYes {
+                onlyStalls = true
+                reasons.append(
+                    "\(StopRecord.some(first, of: answer.stalled.count)) will refuse writes without it, because the broker needs all replicas in sync"
+                )
+            }
+            let unprotected =
+                answer.unprotected.prefix(1).map { StopRecord.some($0, of: answer.unprotected.count) }
+                + StopRecord.list(answer.unprotectedWatched)
+            if !unprotected.isEmpty {
+                reasons.append(
+                    unprotected.joined(separator: ", ") + " will be unavailable without it, because of too few replicas"
+                )
+            }
+            reasons += StopRecord.list(answer.ledWatched).map { "it still leads \($0)" }
+            if !reasons.isEmpty { reason = reasons.joined(separator: "; ") }
             return
         }
-        var reasons: [String] = []
         if answer.unreported > 0 {
             reasons.append(
                 "Muster cannot judge \(Units.count(answer.unreported, "group")) of its broker ('muster status' there says why)"
@@ -58,7 +70,19 @@ extension StopRecord {
             reasons.append(
                 "\(first) would have no majority in sync" + (others.isEmpty ? "" : ", because \(others) stops, too"))
         }
+        reasons += StopRecord.list(answer.endangeredWatched).map { "\($0) would have too few members in sync" }
+        if answer.isHandingOver { reasons += StopRecord.list(answer.ledWatched).map { "it leads \($0)" } }
         reason = reasons.isEmpty ? "the other members must be informed first" : reasons.joined(separator: "; ")
+    }
+
+    /// `consumer orders/billing, quorum meta group and 4 more`; nothing if there are none.
+    private static func list(_ groups: [WatchedGroup.ID]) -> [String] {
+        guard !groups.isEmpty else { return [] }
+        let named = groups.prefix(5).map(\.description)
+        return [
+            named.joined(separator: ", ")
+                + (groups.count > named.count ? " and \(groups.count - named.count) more" : "")
+        ]
     }
 
     /// `orders/3 and 4 other partitions`

@@ -149,7 +149,10 @@ final class AdapterSession: Sendable {
     /// are no more until the next look.
     func change() async -> [Change] {
         var (outcomes, wishes): ([Change], [Wish]) = ([], [])
-        for turn in await tell(.ready).turns {
+        let output = await tell(.ready)
+        // The next looks show whether it has worked, and the answer to `ok-to-stop` names what has not.
+        if !output.handOvers.isEmpty { _ = await handOver(output.handOvers) }
+        for turn in output.turns {
             switch turn.outcome {
             case .change(let change): wishes.append((turn.step, change))
             case .refused(let reason): outcomes.append(Change(step: turn.step, answer: .refused(reason)))

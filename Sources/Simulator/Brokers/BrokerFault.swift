@@ -10,4 +10,6 @@ enum BrokerFault: String, CaseIterable, Hashable, Sendable {
     case refused
     /// One replica that it does not lead stops. The others go on.
     case replicaStops = "replica-stops"
+    /// It raises its disk alarm, and goes on running.
+    case alarm
 }

@@ -36,6 +36,7 @@ extension SimulatedBrokers {
         var account = Look.Group(
             group.partition, wants: group.replicationFactor, leader: leader.map { names[$0] }, members: members)
         (account.bytes, account.voting) = (group.size, model.voting)
+        account.needs = model.needs
         account.prefers = group.preferred.flatMap { indices[$0] }.map { names[$0] }
         if !group.upcoming.isEmpty { account.becomes = nodes(of: group.upcoming).map { names[$0] } }
         return account
@@ -51,7 +52,20 @@ extension SimulatedBrokers {
         heading.relays = true
         heading.hidden = groups.count { $0.isHidden && $0.replica(at: node) != nil }
         let shown = order.filter { groups[$0].exists && !groups[$0].isHidden && processes[node].lie != .empty }
-        return Look(heading, groups: shown.map { account(of: $0, from: node, at: time, reach) })
+        var look = Look(heading, groups: shown.map { account(of: $0, from: node, at: time, reach) })
+        if processes[node].faults.contains(.alarm) { look.rules.alarms = ["disk"] }
+        if !model.quorum.isEmpty { look.watched = [quorum(from: node, at: time, reach)] }
+        return look
+    }
+
+    /// The brokers' own quorum, as the broker of `node` sees it.
+    private func quorum(from node: Int, at time: UInt64, _ reach: Reach) -> WatchedGroup {
+        let members = model.quorum.map { Look.Member(name: names[$0], lag: hears(node, $0, at: time, reach) ? 0 : nil) }
+        var quorum = WatchedGroup(
+            WatchedGroup.ID(kind: WatchedGroup.quorum, key: ["controllers"], name: "controllers"),
+            leader: members.first { $0.lag == 0 }?.name, members: members.sorted { $0.name < $1.name })
+        quorum.isRelayed = true
+        return quorum
     }
 
     /// Begins or ends a fault of a node's broker.

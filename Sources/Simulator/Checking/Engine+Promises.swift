@@ -40,7 +40,7 @@ extension Engine {
         var oldest: (since: UInt64, place: Int)?
         for place in promises.complaints.indices {
             let index = place < count ? brokers.groups[place].configuration.index : 0
-            let isComplaining = place < count ? isShort(place, reach) : isUnanswered(place - count)
+            let isComplaining = place < count ? isShort(place, reach) : isUnwell(place - count)
             let former = promises.complaints[place].flatMap { $0.index == index ? $0 : nil }
             promises.complaints[place] = isComplaining ? former ?? .init(since: now, index: index) : nil
             if let since = promises.complaints[place]?.since, since < oldest?.since ?? .max { oldest = (since, place) }
@@ -58,15 +58,16 @@ extension Engine {
         let complaint =
             place < count
             ? "\(brokers.groups[place].partition) has not been whole"
-            : "the broker of \(hosts[place - count].name) has not answered"
+            : "the broker of \(hosts[place - count].name) has not been well"
         observer.violate(
             .greenIsTrue, "\(hosts[node].name) says healthy, but \(complaint) since \(Quantity.seconds(since))", at: now
         )
     }
 
-    /// Whether a broker refuses the connections of its adapter.
-    private func isUnanswered(_ node: Int) -> Bool {
-        scenario.brokers.areForeign && hosts[node].isUp && hosts[node].pausedUntil <= now && !hosts[node].isBrokerUp
+    /// Whether a broker refuses the connections of its adapter, or has an alarm.
+    private func isUnwell(_ node: Int) -> Bool {
+        scenario.brokers.areForeign && hosts[node].isUp && hosts[node].pausedUntil <= now
+            && (!hosts[node].isBrokerUp || brokers.processes[node].faults.contains(.alarm))
     }
 
     /// Whether the brokers say that a group lacks its leader or a replica in sync.

@@ -89,7 +89,9 @@ package struct ScenarioDraw {
         ]
         if other != node { faults += ["cut: \"\(node) <-> \(other)\"", "cut: \"\(node) -> \(other)\""] }
         if kind != nil {
-            faults += BrokerFault.allCases.map { "broker-fault: {nodes: \(node), how: \($0.rawValue)}" }
+            faults += [BrokerFault.hung, .cutOff, .adapterFails, .refused, .replicaStops].map {
+                "broker-fault: {nodes: \(node), how: \($0.rawValue)}"
+            }
             faults.append("broker-drain: \(node)")
         }
         return "for: \(length)ms, \(pick(faults))"

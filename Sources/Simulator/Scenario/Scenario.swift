@@ -161,6 +161,10 @@ public struct Scenario: Sendable {
         var agentless: [Int] = []
         /// The topics that the adapters cannot see.
         var hiddenTopics: [String] = []
+        /// How many replicas of a group must be in sync for writes; nil: the brokers do not tell.
+        var needs: Int?
+        /// The nodes that form the brokers' own quorum.
+        var quorum: [Int] = []
         /// Whether each look is followed by the question what the agent would make of random steps.
         var getsStraySteps = false
         /// The size of one replica of each topic, in bytes, in the order of the declarations.

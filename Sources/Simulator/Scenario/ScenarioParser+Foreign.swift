@@ -2,7 +2,7 @@ import Cluster
 
 /// The keys of `brokers` that describe foreign brokers and their adapters.
 extension ScenarioParser {
-    static let foreignKeys = ["like", "cancels", "agentless", "hidden", "stray_steps"]
+    static let foreignKeys = ["like", "cancels", "agentless", "hidden", "stray_steps", "needs", "quorum"]
 
     /// Reads `like`, which also sets the times of that broker and of its adapter.
     mutating func readLikeness(_ reader: MappingReader) throws(ScenarioError) {
@@ -28,6 +28,12 @@ extension ScenarioParser {
         }
         scenario.brokers.cancels = try reader.flag("cancels") ?? true
         scenario.brokers.getsStraySteps = try reader.flag("stray_steps") ?? false
+        scenario.brokers.needs = try reader.value("needs", "a number from 1 to 64") { text in
+            Int(text).flatMap { (1...64).contains($0) ? $0 : nil }
+        }
+        if let node = reader["quorum"] {
+            scenario.brokers.quorum = try selector(node, name: "quorum", allowing: .fixed).fixedNodes ?? []
+        }
         for node in try entries(reader["hidden"], name: "hidden") {
             scenario.brokers.hiddenTopics.append(try topic(node))
         }

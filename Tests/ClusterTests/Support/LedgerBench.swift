@@ -16,6 +16,8 @@ struct LedgerBench {
     var absent: [Int] = []
     var table = ReplicaTable(topics: [TopicDeclaration(name: "orders", partitions: 1, replicationFactor: 3)])
     var heading: Look.Heading
+    var rules = BrokerRules()
+    var watched: [WatchedGroup] = []
     var now = Instant(nanoseconds: 0)
 
     init(_ local: UInt64 = 1, memory: ForeignMemory = ForeignMemory()) {
@@ -45,7 +47,8 @@ struct LedgerBench {
     @discardableResult
     mutating func look(_ groups: [Look.Group], clock: UInt64 = 100, second: UInt64? = nil) -> [ReplicaReport]? {
         if let second { now = Instant(nanoseconds: .seconds(second)) }
-        _ = ledger.take(Look(heading, groups: groups), beganAt: now, clock: clock, in: cluster, at: now)
+        let look = Look(heading, groups: groups, rules: rules, watched: watched)
+        _ = ledger.take(look, beganAt: now, clock: clock, in: cluster, at: now)
         return ledger.reports
     }
 

@@ -1,0 +1,61 @@
+import Placement
+import SWIM
+
+/// The broker's own rules, as the last look tells them.
+extension ForeignBroker {
+    /// What the broker says is wrong with its node.
+    ///
+    /// - Complexity: O(watched groups)
+    var complaints: [BrokerComplaint] {
+        guard isAnswering, let look, !Mutant.ignoresAlarms.isActive else { return [] }
+        let down = look.watched.filter { $0.isKnown(to: look.heading.node) && $0.inSync.count < $0.needed }
+        let subjects: [(BrokerComplaint.Kind, [String])] = [
+            (.alarm, look.rules.alarms), (.failedDisk, look.rules.failedDisks), (.unseen, look.rules.unseen),
+            (.watchedGroup, down.map(\.id.description)),
+        ]
+        return subjects.filter { !$0.1.isEmpty }.map { BrokerComplaint($0.0, text: NameList($0.1).text) }
+    }
+
+    /// How many replicas of a partition must be in sync for writes; nil if the broker does not tell.
+    func needs(of partition: PartitionID) -> Int? {
+        guard let look, !Mutant.ignoresMinimums.isActive else { return nil }
+        return look.place(of: partition).flatMap { look.groups[$0].needs }
+    }
+
+    /// Adds to an answer what the stop of a member's broker means for the watched groups.
+    ///
+    /// - Parameter isStaying: whether another member's broker can be counted on, if the look shows it in sync.
+    /// - Complexity: O(watched groups)
+    func judgeWatched(stopOf id: MemberID, isStaying: (MemberID) -> Bool, into answer: inout StopAnswer) {
+        guard isAnswering, let look, let name = names.name(of: id), !Mutant.ignoresWatchedGroups.isActive else {
+            return
+        }
+        // A member that is not reached contributes nothing.
+        for group in look.watched where group.members.contains(where: { $0.name == name && $0.lag != nil }) {
+            // A member without an agent, such as a dedicated controller, counts as the broker shows it.
+            let staying = group.inSync.count { $0 != name && names[$0].map(isStaying) ?? true }
+            if group.needed >= group.members.count {
+                answer.unprotectedWatched.append(group.id)
+            } else if staying < group.needed {
+                answer.endangeredWatched.append(group.id)
+            } else if group.leader == name, group.handsOver {
+                answer.ledWatched.append(group.id)
+            }
+        }
+    }
+}
+
+extension WatchedGroup {
+    /// How many members must be in sync for the group to work.
+    fileprivate var needed: Int { needs ?? members.count / 2 + 1 }
+
+    fileprivate var inSync: [String] { members.filter { $0.lag == 0 }.map(\.name) }
+
+    /// Whether the look at a node tells how the other members are.
+    fileprivate func isKnown(to node: String) -> Bool { isRelayed || leader == node }
+}
+
+extension WatchedGroup.ID: CustomStringConvertible {
+    /// `consumer orders/billing`
+    package var description: String { "\(kind) \(name)" }
+}

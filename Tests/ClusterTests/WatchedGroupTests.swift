@@ -1,0 +1,67 @@
+import Placement
+import SWIM
+import Testing
+
+@testable import Cluster
+
+/// What the broker's own rules mean for health and for a stop.
+@Suite struct WatchedGroupTests {
+    private static func watched(
+        _ name: String, _ lags: [String: UInt64?], leader: String? = "r2", handsOver: Bool = false
+    ) -> WatchedGroup {
+        var group = WatchedGroup(
+            WatchedGroup.ID(kind: "consumer", key: [name], name: name), leader: leader,
+            members: LedgerBench.group(lags).members)
+        (group.isRelayed, group.handsOver) = (true, handsOver)
+        return group
+    }
+
+    @Test func aStopIsHeldAgainstEveryWatchedGroup() {
+        var bench = LedgerBench()
+        bench.watched = [
+            Self.watched("alone", ["r1": 0], leader: "r1"),
+            Self.watched("elsewhere", ["r2": 0, "r3": nil, "r4": nil]),
+            Self.watched("led", ["r1": 0, "r2": 0, "agentless": 0], leader: "r1", handsOver: true),
+            Self.watched("short", ["r1": 0, "r2": 0, "r4": nil]),
+            Self.watched("stopping", ["r1": 0, "r2": 0, "r3": 0]),
+            Self.watched("unreached", ["r1": nil, "r2": 0, "r4": nil]),
+        ]
+        bench.look([])
+        var answer = StopAnswer()
+        bench.ledger.judgeWatched(stopOf: .fixture(1), isStaying: { $0 != .fixture(3) }, into: &answer)
+        #expect(answer.unprotectedWatched.map(\.name) == ["alone"])
+        #expect(answer.ledWatched.map(\.name) == ["led"])
+        #expect(answer.endangeredWatched.map(\.name) == ["short", "stopping"])
+        #expect(!answer.isYes)
+    }
+
+    @Test func aStallNeedsTheOperatorsConsent() {
+        var answer = StopAnswer()
+        answer.stalled = [LedgerBench.orders]
+        #expect(!answer.isYes && answer.isYesIfStallsAreAccepted)
+        answer.endangered = [LedgerBench.orders]
+        #expect(!answer.isYesIfStallsAreAccepted)
+    }
+
+    @Test func complaintsReachOtherMembers() throws {
+        var bench = LedgerBench()
+        (bench.rules.alarms, bench.rules.failedDisks) = (["disk", "memory"], ["/data/b"])
+        bench.rules.unseen = [String(repeating: "ä", count: 200)]
+        bench.watched = [
+            Self.watched("fine", ["r1": 0, "r2": 0, "r3": nil]), Self.watched("lost", ["r1": 0, "r2": nil]),
+        ]
+        bench.look([])
+        var attributes = NodeAttributes()
+        attributes.troubles.complaints = bench.ledger.complaints
+        guard case .attributes(let heard) = try StatePayload(.attributes, from: attributes.encoded()) else {
+            throw WireError.badValue
+        }
+        #expect(heard.troubles.complaints.map(\.kind) == BrokerComplaint.Kind.allCases && heard.tags.isEmpty)
+        let texts = ["disk, memory", "/data/b", String(repeating: "ä", count: 50), "consumer lost"]
+        #expect(heard.troubles.complaints.map(\.text) == texts)
+    }
+
+    @Test func aComplaintHasNoControlCharacters() {
+        #expect(BrokerComplaint(.alarm, text: "a\u{1B}[2J\n\u{9B}b").text == "a[2Jb")
+    }
+}
