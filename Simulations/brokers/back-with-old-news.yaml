@@ -19,7 +19,7 @@ links:
 timeline:
   - {at: 5554ms, for: 7616ms, cut: n1 -> n2}
   - {at: 20576ms, for: 25603ms, crash: n2}
-  - {at: 73295ms, for: 41176ms, pause: n1}
+  - {at: 73295ms, for: 43600ms, pause: n1}
   - {at: 76752ms, append: {topic: orders, bytes: 20MB}}
   - {at: 89814ms, for: 41443ms, broker-crash: n1}
 expect:

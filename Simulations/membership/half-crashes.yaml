@@ -17,5 +17,4 @@ expect:
     - {member: "n[1-10]", is: dead, at: "n[1-10]"}
   eventually:
     - {member: "n[11-20]", is: dead, at: "n[1-10]", within: 40s, after: 30s}
-  measure:
-    all_know_mean: "< 11s"
+    - {local_health: "<= 3", at: "n[1-10]", within: 1s, after: 54s}
