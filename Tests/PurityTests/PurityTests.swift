@@ -38,16 +38,19 @@ import Testing
         }
     }
 
-    /// A new kind of broker is added in one file, beside its adapter. Kafka is not searched for, because `muster plan` also reads its files.
+    /// A new kind of broker is added in one folder, beside its adapter. Kafka is not searched for, because `muster plan` also reads its files.
     /// The simulator's models of brokers are optional: a new kind can be simulated as the one that it resembles.
-    @Test func oneFileKnowsTheKindsOfBrokers() throws {
+    @Test func oneFolderKnowsTheKindsOfBrokers() throws {
         let models = try ["Simulator", "Adapters"].flatMap(PurityTests.sources).map(\.text)
         let knowing = try PurityTests.sources(of: "").filter { !models.contains($0.text) }.filter { file in
             file.text.split(separator: "\n").contains { line in
                 !line.contains("// ") && (line.contains("NATS") || line.lowercased().contains("rabbitmq"))
             }
         }
-        #expect(knowing.map(\.name) == ["BrokerKind.swift"])
+        let kinds = try PurityTests.sources(of: "SidecarConfiguration/Kinds").map(\.name)
+        #expect(
+            knowing.map(\.name).filter { !kinds.contains($0) }.isEmpty
+                && knowing.contains { $0.name == "BrokerKind.swift" })
     }
 
     /// The files of a module, with their texts.

@@ -20,7 +20,7 @@ struct AdapterCommand: AsyncParsableCommand {
 
                 EXAMPLES
                   muster adapter check -- python3 adapter.py groups.json r1
-                  muster adapter check -- /usr/lib/muster/rabbitmq rabbit@mq1
+                  muster adapter check -- /etc/muster/my-adapter mq1
 
                 EXIT STATUS
                   0 nothing is wrong, although keys may be missing
