@@ -9,12 +9,16 @@ extension Status {
             && !coordination.holds.contains(where: \.isTrouble) && !isVoterMissing
     }
 
+    /// The rules of those ``brokerFaults`` that only an operator can end.
+    package static let lastingFaults = ["broker-alarm", "disk-failed", "not-seen"]
+
     /// What is wrong with brokers and their agents, by name.
     package var brokerFaults: [ReasonRecord] {
-        let rules = [
-            "broker-silent", "broker-unreached", "broker-alarm", "disk-failed", "not-seen", "leaders-missed",
-            "member-deaf", "no-agent", "groups-unreported",
-        ]
+        let rules =
+            Status.lastingFaults + [
+                "broker-silent", "broker-unreached", "leaders-missed", "group-down", "member-deaf", "member-returned",
+                "no-agent", "groups-unreported",
+            ]
         return warnings.filter { rules.contains($0.rule) }
     }
 

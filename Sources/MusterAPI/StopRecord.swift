@@ -12,7 +12,7 @@ public struct StopRecord: Hashable, Codable, Sendable {
     public var unprotected: Int
     /// Why the member cannot stop yet, or which partitions are not available while it is stopped.
     public var reason: String?
-    /// True if the member could stop, but for partitions whose broker needs all their replicas for writes. Waiting does not help then.
+    /// True if the member could stop, but for groups that need all their members for writes. Waiting does not help then.
     public var onlyStalls: Bool?
 
     /// Creates a record.

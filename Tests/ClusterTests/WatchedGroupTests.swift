@@ -35,6 +35,39 @@ import Testing
         #expect(!answer.isYes)
     }
 
+    /// Adapters show no member of a group without a leader as reached.
+    @Test(arguments: [true, false]) func aGroupWithoutALeaderNeedsEveryRunningMember(isBrokerGone: Bool) {
+        var bench = LedgerBench()
+        bench.watched = [Self.watched("electing", ["r1": nil, "r2": nil, "r3": nil], leader: nil)]
+        bench.look([])
+        var answer = StopAnswer()
+        bench.ledger.judgeWatched(
+            stopOf: .fixture(2), isBrokerGone: isBrokerGone, isStaying: { _ in true }, into: &answer)
+        #expect(answer.isYes == isBrokerGone)
+    }
+
+    @Test func aFollowerDoesNotVouchForOthers() {
+        var bench = LedgerBench()
+        bench.watched = [Self.watched("followed", ["r1": 0, "r2": 0, "r3": 0])]
+        bench.watched[0].isRelayed = false
+        bench.look([])
+        var answer = StopAnswer()
+        bench.ledger.judgeWatched(stopOf: .fixture(1), isStaying: { _ in true }, into: &answer)
+        #expect(answer.endangeredWatched.count == 1)
+    }
+
+    @Test func theOnlyControllerStopsOnlyWithConsent() {
+        var bench = LedgerBench()
+        bench.watched = [Self.watched("controllers", ["r1": 0], leader: "r1")]
+        bench.watched[0].id.kind = WatchedGroup.quorum
+        bench.look([])
+        var answer = StopAnswer()
+        bench.ledger.judgeWatched(stopOf: .fixture(1), isStaying: { _ in true }, into: &answer)
+        #expect(!answer.isYes && answer.isYesIfStallsAreAccepted)
+        answer.unseen = "account B"
+        #expect(!answer.isYesIfStallsAreAccepted)
+    }
+
     @Test func aStallNeedsTheOperatorsConsent() {
         var answer = StopAnswer()
         answer.stalled = [LedgerBench.orders]

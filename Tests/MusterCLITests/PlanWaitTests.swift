@@ -47,6 +47,11 @@ import Testing
         let paused = HoldRecord(rule: "paused", text: "paused")
         let delay = HoldRecord(rule: "recover-delay", text: "n3 is dead", subject: "n3", remainingSeconds: 60)
         #expect(PlanVerdict(status()) == .nothingToDo)
+        for (rule, verdict) in [("group-down", PlanVerdict.movesToMake), ("disk-failed", .infeasible)] {
+            var faulty = status()
+            faulty.warnings = [ReasonRecord(rule: rule, text: "")]
+            #expect(PlanVerdict(faulty) == verdict)
+        }
         #expect(PlanVerdict(status(plan: plan([.done, .done]))) == .nothingToDo)
         #expect(PlanVerdict(status(plan: plan([.done, .waiting]))) == .movesToMake)
         #expect(PlanVerdict(status(plan: plan([.done, .stalled, .cancelled]))) == .nothingToDo)

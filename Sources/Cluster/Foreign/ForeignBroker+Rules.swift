@@ -24,18 +24,31 @@ extension ForeignBroker {
 
     /// Adds to an answer what the stop of a member's broker means for the watched groups.
     ///
-    /// - Parameter isStaying: whether another member's broker can be counted on, if the look shows it in sync.
+    /// - Parameters:
+    ///   - isBrokerGone: whether that broker is known to be gone.
+    ///   - isStaying: whether another member's broker can be counted on, if the look shows it in sync.
     /// - Complexity: O(watched groups)
-    func judgeWatched(stopOf id: MemberID, isStaying: (MemberID) -> Bool, into answer: inout StopAnswer) {
+    func judgeWatched(
+        stopOf id: MemberID, isBrokerGone: Bool = false, isStaying: (MemberID) -> Bool, into answer: inout StopAnswer
+    ) {
         guard isAnswering, let look, let name = names.name(of: id), !Mutant.ignoresWatchedGroups.isActive else {
             return
         }
-        // A member that is not reached contributes nothing.
-        for group in look.watched where group.members.contains(where: { $0.name == name && $0.lag != nil }) {
+        for group in look.watched {
+            // A member that is not reached contributes nothing. But without a leader no member counts as reached.
+            guard let member = group.members.first(where: { $0.name == name }),
+                member.lag != nil || group.leader == nil && !isBrokerGone
+            else { continue }
             // A member without an agent, such as a dedicated controller, counts as the broker shows it.
-            let staying = group.inSync.count { $0 != name && names[$0].map(isStaying) ?? true }
+            let others = group.isKnown(to: look.heading.node) ? group.inSync.filter { $0 != name } : []
+            let staying = others.count { names[$0].map(isStaying) ?? true }
             if group.needed >= group.members.count {
-                answer.unprotectedWatched.append(group.id)
+                // Without its quorum the broker elects and creates nothing, also on the nodes that stay.
+                if group.id.kind == WatchedGroup.quorum, names.known.count > 1 {
+                    answer.stalledWatched.append(group.id)
+                } else {
+                    answer.unprotectedWatched.append(group.id)
+                }
             } else if staying < group.needed {
                 answer.endangeredWatched.append(group.id)
             } else if group.leader == name, group.handsOver {

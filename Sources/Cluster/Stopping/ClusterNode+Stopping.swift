@@ -94,7 +94,8 @@ extension ClusterNode {
             }
         }
         foreign?.judgeWatched(
-            stopOf: id, isStaying: { !earlier.contains($0) && !hasJustDied($0, at: now) }, into: &answer)
+            stopOf: id, isBrokerGone: isBrokerGone, isStaying: { !earlier.contains($0) && !hasJustDied($0, at: now) },
+            into: &answer)
         if let request {
             answer.isHandingOver = !answer.ledWatched.isEmpty && request.handOvers <= StopRequest.mostHandOvers
             // Two nodes that ask at the same moment must have time to hear of each other.
@@ -104,9 +105,10 @@ extension ClusterNode {
         }
         if isCatchingUp(at: now) || comparingFor(at: now) > 0 { answer.isEarly = true }
         if !isBrokerGone, !Mutant.takesSilenceForHealth.isActive {
-            answer.unreported = max(
-                replication.state.attributes(of: id)?.troubles.unreported ?? 0,
-                foreign?.unjudged(on: id, isKnown: judged.contains) ?? 0)
+            let troubles = replication.state.attributes(of: id)?.troubles ?? NodeAttributes.Troubles()
+            answer.unreported = max(troubles.unreported, foreign?.unjudged(on: id, isKnown: judged.contains) ?? 0)
+            // The answer rests on what this node's adapter sees, too.
+            answer.unseen = (troubles.complaints + (foreign?.complaints ?? [])).first { $0.kind == .unseen }?.text
         }
         guard let foreign, !Mutant.stopsByOldLooks.isActive else { return answer }
         // A broker that does not answer is only known to be gone if another agent can ask its own.

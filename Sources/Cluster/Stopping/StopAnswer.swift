@@ -11,10 +11,11 @@ package struct StopAnswer: Hashable, Sendable {
     package var unprotected: [PartitionID] = []
     /// Partitions whose broker needs all replicas for writes, so that no stop can ever be safe.
     package var stalled: [PartitionID] = []
-    /// The same as ``led``, ``endangered`` and ``unprotected`` for the groups that Muster only watches.
+    /// The same as ``led``, ``endangered``, ``unprotected`` and ``stalled`` for the groups that Muster only watches.
     package var ledWatched: [WatchedGroup.ID] = []
     package var endangeredWatched: [WatchedGroup.ID] = []
     package var unprotectedWatched: [WatchedGroup.ID] = []
+    package var stalledWatched: [WatchedGroup.ID] = []
     /// Whether the node still waits for its broker to give up the lead of ``ledWatched``.
     package var isHandingOver = false
     /// Members that stop earlier and hold replicas of the same partitions.
@@ -23,6 +24,8 @@ package struct StopAnswer: Hashable, Sendable {
     package var isEarly = false
     /// How many groups on the node Muster does not see, or does not report.
     package var unreported = 0
+    /// What an adapter knows to be there and cannot see; nil if there is nothing.
+    package var unseen: String?
     /// Whether the broker beside the node that answers cannot be asked, so that no fresh look tells how the groups are.
     package var isBlind = false
     /// Whether only a look at the broker that begins after the question is missing for a yes.
@@ -34,14 +37,14 @@ package struct StopAnswer: Hashable, Sendable {
     package init() {}
 
     /// Whether the node can stop now.
-    package var isYes: Bool { isShutdown || isYesIfStallsAreAccepted && stalled.isEmpty }
+    package var isYes: Bool { isShutdown || isYesIfStallsAreAccepted && stalled.isEmpty && stalledWatched.isEmpty }
 
-    /// Whether the node can stop now, if the operator accepts that the partitions in ``stalled`` refuse writes.
+    /// Whether the node can stop now, if the operator accepts that the groups in ``stalled`` and ``stalledWatched`` stop working.
     package var isYesIfStallsAreAccepted: Bool { isShutdown || isClear && !needsLook }
 
     /// Whether nothing is known against it.
     var isClear: Bool {
         !isEarly && !isBlind && unreported == 0 && led.isEmpty && endangered.isEmpty && endangeredWatched.isEmpty
-            && !isHandingOver
+            && !isHandingOver && unseen == nil
     }
 }

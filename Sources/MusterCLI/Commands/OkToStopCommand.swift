@@ -39,7 +39,7 @@ struct OkToStopCommand: AsyncParsableCommand {
     @Flag(help: "Let the node lead again: it has restarted, or does not stop after all. Needs --self.")
     var cancel = false
 
-    @Flag(help: "Say yes although partitions will refuse writes because their broker needs all replicas in sync.")
+    @Flag(help: "Say yes although groups that need all their members will refuse writes.")
     var acceptStalls = false
 
     @Option(
@@ -71,6 +71,6 @@ struct OkToStopCommand: AsyncParsableCommand {
             ).ask()
         }
         if !quiet { Terminal.print(StopText.line(record)) }
-        if !record.safe { throw ExitCode(wait == nil ? Exit.unhealthy : Exit.timedOut) }
+        if !record.safe { throw ExitCode(wait == nil || record.onlyStalls == true ? Exit.unhealthy : Exit.timedOut) }
     }
 }

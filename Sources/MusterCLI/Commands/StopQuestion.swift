@@ -36,7 +36,7 @@ struct StopQuestion: Sendable {
                 var record =
                     if let node { try await client.stopRecord(of: node) } else { try await client.prepareStop() }
                 if acceptsStalls, record.onlyStalls == true { record.safe = true }
-                if record.safe || isLate { return record }
+                if record.safe || record.onlyStalls == true || isLate { return record }
                 let line = StopText.line(record)
                 if isTold, line != told { Terminal.say(line) }
                 told = line

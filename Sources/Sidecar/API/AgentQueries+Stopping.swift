@@ -34,11 +34,14 @@ extension StopRecord {
             unprotected: answer.unprotected.count)
         var reasons: [String] = []
         guard !answer.isYesIfStallsAreAccepted else {
-            if let first = answer.stalled.first, !answer.isYes {
+            if !answer.isYes {
                 onlyStalls = true
+                let stalled =
+                    answer.stalled.prefix(1).map { StopRecord.some($0, of: answer.stalled.count) }
+                    + StopRecord.list(answer.stalledWatched)
                 reasons.append(
-                    "\(StopRecord.some(first, of: answer.stalled.count)) will refuse writes without it, because the broker needs all replicas in sync"
-                )
+                    stalled.joined(separator: ", ")
+                        + " will refuse writes without it, because the broker needs all members in sync")
             }
             let unprotected =
                 answer.unprotected.prefix(1).map { StopRecord.some($0, of: answer.unprotected.count) }
@@ -57,6 +60,7 @@ extension StopRecord {
                 "Muster cannot judge \(Units.count(answer.unreported, "group")) of its broker ('muster status' there says why)"
             )
         }
+        if let unseen = answer.unseen { reasons.append("Muster cannot see \(unseen)") }
         if answer.isBlind || answer.needsLook {
             reasons.append("this agent cannot ask its own broker about that node ('muster status' says why)")
         }

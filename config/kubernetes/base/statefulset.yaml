@@ -90,7 +90,7 @@ spec:
             # Moves the leaders off, and waits until every partition has a majority in sync without this node. Then the broker may stop.
             preStop:
               exec:
-                command: [sh, -c, "muster ok-to-stop --self --hand-over --wait 55m; touch /run/muster/broker-may-stop"]
+                command: [sh, -c, "muster ok-to-stop --self --hand-over --accept-stalls --wait 55m; touch /run/muster/broker-may-stop"]
           resources:
             # No processor limit: other members would take a throttled agent for dead.
             requests:

@@ -62,11 +62,13 @@ struct MaintenanceCommand: AsyncParsableCommand {
     private func waitUntilSafe(_ name: String, _ client: MusterClient, atMost limit: Duration) async throws {
         let record: StopRecord
         do {
-            record = try await StopQuestion(client: client, node: name, wait: limit, isTold: true).ask()
+            record = try await StopQuestion(client: client, node: name, wait: limit, isTold: true, acceptsStalls: true)
+                .ask()
         } catch MusterClientError.refused(let problem) where problem.status == 404 {
             // An older agent does not know this question.
             return
         }
+        if record.onlyStalls == true { Terminal.say(StopText.line(record)) }
         guard record.safe else { throw CommandFailure(StopText.line(record), status: Exit.timedOut) }
     }
 }

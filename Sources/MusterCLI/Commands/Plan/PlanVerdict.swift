@@ -36,9 +36,11 @@ enum PlanVerdict: Int32 {
             } else if !status.refused.isEmpty {
                 .infeasible
             } else if status.partitions.underReplicated > 0 || status.partitions.leaderless > 0 || isAsked
-                || !status.brokerFaults.isEmpty
+                || status.brokerFaults.contains(where: { !Status.lastingFaults.contains($0.rule) })
             {
                 .movesToMake
+            } else if !status.brokerFaults.isEmpty {
+                .infeasible
             } else {
                 .nothingToDo
             }
