@@ -90,9 +90,14 @@ extension Situation {
         for partition in refusedTargets.partitions where !Mutant.blamesRefusedTargets.isActive {
             guard let row = table.row(of: partition), let group = group(of: row) else { continue }
             let health = health(of: group.voters, in: group, row: row)
-            let isLed = group.leader.map { !health.isAway($0) } ?? false
+            let isLed = group.leader.map { !health.isAway($0) && !hasJustDied($0) } ?? false
             if !isLed || !health.isMajorityReporting(group.voters) { refusedTargets.forget(partition) }
         }
+    }
+
+    /// Whether a member's agent died so lately that other brokers may not have noticed the death of its broker.
+    private func hasJustDied(_ id: MemberID) -> Bool {
+        roster[id].map { $0.state == .dead && now - $0.since < configuration.reportPatience / 2 } ?? false
     }
 
     /// The rules that keep a plan from repeating what brokers have refused.
