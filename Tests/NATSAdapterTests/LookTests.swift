@@ -77,6 +77,16 @@ import Testing
         #expect(host.look().json("failed") == #""JetStream is off on n1, which has replicas""#)
     }
 
+    @Test func aMemberOfTheMetaGroupWithoutJetStreamHasAnAlarm() {
+        func led(_ peers: [Object]) -> Object {
+            report("n2", data: ["meta_cluster": raft("n2", peers, ["cluster_size": 2])])
+        }
+        host.reports = [report("n1", data: ["disabled": true]), led([peer("n3")])]
+        #expect(host.look()["alarms"] == nil)
+        host.reports[1] = led([peer("n1", current: false)])
+        #expect(host.look().json("alarms") == #"["JetStream is off"]"#)
+    }
+
     @Test func anOverloadedServerIsLeftAloneForAWhile() {
         #expect(host.look()["failed"] != nil)
         lead()
@@ -116,7 +126,7 @@ import Testing
 
     // MARK: - Rules
 
-    @Test(arguments: [(500, true, "100,\"free\":70"), (20, true, "1000,\"free\":20"), (20, false, "100,\"free\":70")])
+    @Test(arguments: [(500, true, "100,\"free\":70"), (100, true, "1000,\"free\":100"), (20, false, "100,\"free\":70")])
     func roomIsTheTighterOfTheLimitAndTheDisk(free: UInt64, isLocal: Bool, room: String) {
         (host.disk, host.isLocal) = (Room(capacity: 1000, free: free), isLocal)
         host.reports = [

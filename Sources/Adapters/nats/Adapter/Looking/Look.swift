@@ -40,7 +40,7 @@ struct Look {
             ("rack", JSONValue(own?.rack)),
             ("tags", own.map { .texts(Set($0.tags).sorted()) } ?? .absent),
             ("room", room.map { ["capacity": .number($0.capacity), "free": .number($0.free)] } ?? .absent),
-            ("alarms", own.map { .texts(["missing tag \($0.nodeTag)"]).only(if: $0.lacksNodeTag) } ?? .absent),
+            ("alarms", alarm.map { .texts([$0]) } ?? .absent),
             ("unseen", .texts(unseen).only(if: !unseen.isEmpty)),
             ("watched", .array(watched)),
         ]
@@ -52,10 +52,18 @@ struct Look {
         return census.reports.values.allSatisfy { $0.cluster == name } ? name : nil
     }
 
-    /// `max_file_store` or the disk, whichever has less free space.
+    private var alarm: String? {
+        if let own { return own.lacksNodeTag ? "missing tag \(own.nodeTag)" : nil }
+        // NATS switches JetStream off when the disk is full. A server that never had it is not in the meta group.
+        let isMissed = meta?.group.members.keys.contains(connection.name) ?? false
+        return isMissed && !connection.greeting.isLeaving ? "JetStream is off" : nil
+    }
+
+    /// `max_file_store` or the disk, whichever is 85 % full first.
     private var room: Room? {
         let disk = connection.isLocal ? own?.storeDirectory.flatMap(servers.host.disk) : nil
-        return [own?.store, disk].compactMap(\.self).min { $0.free < $1.free }
+        func spare(_ room: Room) -> UInt64 { room.free - min(room.free, room.capacity / 20 * 3) }
+        return [own?.store, disk].compactMap(\.self).min { spare($0) < spare($1) }
     }
 
     private var unseen: [String] {
