@@ -140,7 +140,7 @@ let package = Package(
             "MusterCLI",
             [
                 "Sidecar", "SidecarConfiguration", "DirectoryBroker", "Muster", "LocalCluster", "MusterClient",
-                "MusterAPI", "PacketSecurity", "Placement", "PlacementFiles", "SystemCalls", "Simulator",
+                "MusterAPI", "PacketSecurity", "Placement", "PlacementFiles", "SystemCalls", "Simulator", "Cluster",
                 "InputDiagnostics", "CLocaleData", argumentParser, logging,
             ]),
         // Makes the released program 34 MB smaller. Only for this program: other programs may need what it leaves out.

@@ -24,7 +24,7 @@ node:
   seeds: [n2.example:7946, n3.example:7946]     # members to join through; a name stands for all its addresses; see below for more
   domain: [eu-a, r1]                # failure domains, outermost first; the last one is the rack; replicas are spread over them
   weight: 1                         # share of the replicas: 2 gets twice as many as 1, and 0 none
-  # capacity: 500GiB                # the most bytes of replicas that the node can hold; unset: no limit
+  # capacity: 500GiB                # the most bytes of replicas that the node can hold; unset: as its broker has room
   tags: {disk: ssd}                 # labels of your choice; `metrics` tells Prometheus the address of this agent, if not api.listen
   # broker: rabbit@n1               # the broker's own name for this node; unset: the name that the driver's program reports
   on_sigterm: stop                  # the node may return, and keeps its replicas; "leave": other nodes get them, if enough are left

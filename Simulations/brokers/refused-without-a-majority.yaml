@@ -6,7 +6,7 @@
 format: 1
 name: refused-without-a-majority
 about: A target is not avoided because its group could not decide anything.
-seeds: {count: 10, first: 1}
+seeds: {count: 10, first: 100}
 run: {warmup: 30s, until: 130s}
 nodes:
   count: 6

@@ -34,23 +34,19 @@ extension ClusterNode {
         updateDeadline()
     }
 
-    /// Changes the troubles that this node publishes, once every member reads them.
-    mutating func describeTroubles(at now: Instant, _ change: (inout NodeAttributes.Troubles) -> Void) {
-        guard !isSilent, let former = replication.state.attributes(of: local)?.troubles else { return }
-        var troubles = former
-        change(&troubles)
-        guard troubles != former else { return }
-        if !everybodyReads(version: ClusterNode.evidenceVersion) { troubles = NodeAttributes.Troubles() }
-        describeItself(at: now) { $0.troubles = troubles }
-    }
-
-    /// Changes the attributes that this node publishes. Publishes nothing if they stay the same.
+    /// Changes the attributes that this node publishes. Publishes nothing if they stay the same. Troubles and facts
+    /// wait until every member reads them.
     mutating func describeItself(at now: Instant, _ change: (inout NodeAttributes) -> Void) {
         let reference = StateEntry.Reference(owner: local, key: StateKey(.attributes))
-        guard configuration.publishesAttributes, var attributes = replication.state.attributes(of: local) else {
-            return
-        }
+        guard configuration.publishesAttributes, let former = replication.state.attributes(of: local) else { return }
+        var attributes = former
         change(&attributes)
+        if attributes.troubles != former.troubles || attributes.facts != former.facts {
+            guard !isSilent else { return }
+            if !everybodyReads(version: ClusterNode.evidenceVersion) {
+                (attributes.troubles, attributes.facts) = (NodeAttributes.Troubles(), BrokerFacts())
+            }
+        }
         let value = attributes.encoded()
         guard value != replication.state.entry(reference)?.value,
             let payload = try? StatePayload(.attributes, from: value)

@@ -85,6 +85,7 @@ extension ClusterNode {
         let own = witness.memory.creators
         let others = replication.state.creators(rememberedBy: 1, of: voters)
         coordinator!.situation.creators = own + others.filter { !own.contains($0) }
+        coordinator!.situation.requirements = foreign?.requirements ?? []
         coordinator!.rememberedCreators =
             isCurrent ? replication.state.creators(rememberedBy: majority, of: voters) : nil
         let hasChanged = coordinator!.tick(

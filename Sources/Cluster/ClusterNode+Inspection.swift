@@ -48,7 +48,7 @@ extension ClusterNode {
             let entry = situation.roster[id]
         else { return false }
         return situation.isSuccessor(entry) || situation.isOnProbation(entry) || !entry.signs.canTake
-            || entry.isSteppingAside
+            || entry.isSteppingAside || situation.hasNoRoom(entry)
     }
 
     /// Whether this node, as coordinator, avoids a member as a target, because that one has failed to copy a replica.

@@ -25,9 +25,9 @@ extension ClusterNode {
         replication.reconfigure(configuration)
         witness.reconfigure(configuration, majority: election.candidate.majority)
         if !isSilent {
-            let attributes = configuration.attributes
+            let (attributes, domain) = (configuration.attributes, domain)
             describeItself(at: now) {
-                $0.domain = attributes.domain
+                $0.domain = domain
                 $0.weight = attributes.weight
                 $0.capacity = attributes.capacity
                 $0.tags = attributes.tags

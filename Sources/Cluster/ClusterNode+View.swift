@@ -24,6 +24,7 @@ extension ClusterNode {
         view.plan = planView(roster: roster)
         view.coordination = coordinationView(at: now)
         if !election.settings.entries.isEmpty { view.warnings = settingsWarnings(view.members) }
+        view.warnings += ruleWarnings(view.members, parts: view.places.parts)
         view.directives = directiveViews(partitions: view.partitions, at: now)
         if coordinator == nil {
             view.coordination.holds =
@@ -76,6 +77,8 @@ extension ClusterNode {
             members[index].scheduling = scheduling
             members[index].schedulingRemaining = remaining
             if !scheduling.isLeaving { members[index].replicasToMove = 0 }
+            // Beside earlier releases it is not published, and `muster leave` needs it.
+            if members[index].member.id == local { members[index].attributes?.facts.unmoved = foreign?.unmoved?.text }
         }
         members.sort { first, second in
             let (isFirst, isSecond) = (first.member.id == local, second.member.id == local)

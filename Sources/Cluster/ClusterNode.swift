@@ -56,6 +56,7 @@ public struct ClusterNode: ~Copyable {
     var foreign: ForeignBroker?
     /// The local broker's groups with a member that has no agent.
     var shownStrangers: [Look.Group] = []
+    var roomWatch = RoomWatch()
 
     var recorder: Recorder?
 

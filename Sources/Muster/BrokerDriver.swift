@@ -38,6 +38,8 @@ public struct BrokerContext: Sendable {
     public let reportAbsence: @Sendable () -> Void
     /// The name of a member, dead ones included; nil if it is not in the member list.
     public let name: @Sendable (MemberID) -> String?
+    /// Passes on what the broker says about its node, after a report.
+    package let announce: @Sendable (BrokerRules) -> Void
     /// Passes looks and answers to the node, for a broker that does not know Muster. Nil if the node is not running.
     package let foreign: @Sendable (ForeignInput) async -> ForeignOutput?
 
@@ -46,6 +48,7 @@ public struct BrokerContext: Sendable {
         member: LocalMember, steps: ReplicaSteps, desired: DesiredSteps,
         report: @escaping @Sendable ([ReplicaReport]) -> Void, reportAbsence: @escaping @Sendable () -> Void,
         name: @escaping @Sendable (MemberID) -> String?,
+        announce: @escaping @Sendable (BrokerRules) -> Void = { _ in },
         foreign: @escaping @Sendable (ForeignInput) async -> ForeignOutput? = { _ in nil }
     ) {
         self.member = member
@@ -54,6 +57,7 @@ public struct BrokerContext: Sendable {
         self.report = report
         self.reportAbsence = reportAbsence
         self.name = name
+        self.announce = announce
         self.foreign = foreign
     }
 }

@@ -464,6 +464,7 @@ extension MusterNode {
             report: { replicas in gateway.submit { $0.report(replicas) } },
             reportAbsence: { gateway.submit { $0.reportBrokerAbsence() } },
             name: { id in hub.read { $0.member(id)?.name } ?? nil },
+            announce: { rules in gateway.submit { $0.announce(rules) } },
             foreign: { input in await gateway.ask(or: nil) { $0.take(input) } })
     }
 }

@@ -50,6 +50,11 @@ public struct MemberRecord: Hashable, Codable, Sendable {
     /// The fingerprints of its keys, that of the key in use first; nil if not known yet, or if it runs
     /// 0.1.0 (protocol 1).
     public var keys: [String]?
+    /// The most bytes of replicas that its broker has room for, with those that it holds. 0: its disk is full. Nil if the broker does not
+    /// tell, or if `node.capacity` is set.
+    public var room: UInt64?
+    /// The groups on it that Muster does not move, for people: `classic queue postbox and 4 more`. Nil if there are none.
+    public var unmoved: String?
 
     /// Creates a record.
     public init(

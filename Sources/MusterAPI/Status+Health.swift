@@ -10,7 +10,7 @@ extension Status {
     }
 
     /// The rules of those ``brokerFaults`` that only an operator can end.
-    package static let lastingFaults = ["broker-alarm", "disk-failed", "not-seen"]
+    package static let lastingFaults = ["broker-alarm", "disk-failed", "not-seen", "other-cluster"]
 
     /// What is wrong with brokers and their agents, by name.
     package var brokerFaults: [ReasonRecord] {

@@ -318,6 +318,34 @@ package enum Mutant: String, CaseIterable, Sendable {
     case countsOnTheJustDead = "counts-on-the-just-dead"
     /// A broker's alarms and failed disks count neither for health nor for plans.
     case ignoresAlarms = "ignores-alarms"
+    /// Plans do not know how much room the brokers have.
+    case ignoresRoom = "ignores-room"
+    /// Copies stop at 85 % of a disk, even if the broker's own limit strikes earlier.
+    case fillsToTheLimit = "fills-to-the-limit"
+    /// A planned copy starts although its target has lost the room for it since.
+    case startsWithoutRoom = "starts-without-room"
+    /// A copy goes on although its target has run out of room.
+    case copiesToFullDisks = "copies-to-full-disks"
+    /// A replica that is larger than its broker says is copied to the same full disk again and again.
+    case refillsDisks = "refills-disks"
+    /// A node without `node.domain` is in no rack, although its broker names one.
+    case ignoresBrokersRacks = "ignores-brokers-racks"
+    /// An agent that restarts beside a dead broker has forgotten the broker's rack.
+    case forgetsRacks = "forgets-racks"
+    /// Replicas are balanced although `node.domain` contradicts the brokers' racks.
+    case balancesAcrossRacks = "balances-across-racks"
+    /// Plans do not know which tags a group requires.
+    case ignoresTags = "ignores-tags"
+    /// A replica on a failed disk is never replaced.
+    case keepsFailedReplicas = "keeps-failed-replicas"
+    /// A lost replica without another place is dropped, although that lowers the replication factor.
+    case shrinksForGood = "shrinks-for-good"
+    /// A broker of another cluster is taken for a member.
+    case takesAnyCluster = "takes-any-cluster"
+    /// A node does not name the groups that stay on it when it is emptied.
+    case leavesInSilence = "leaves-in-silence"
+    /// No warning says that the broker still counts a node that has left.
+    case forgetsInSilence = "forgets-in-silence"
     /// A node can stop although a group that Muster only watches needs it, such as the broker's own quorum.
     case ignoresWatchedGroups = "ignores-watched-groups"
     /// A node can stop although a group then has fewer replicas in sync than its broker needs for writes.

@@ -63,7 +63,8 @@ extension ConfigurationKey {
         .init(
             "node.weight", .weight, "the node's share of the replicas: 2 gets twice as many as 1, and 0 none",
             fallback: "1"),
-        .init("node.capacity", .size, "the most bytes of replicas that the node can hold; unset: no limit"),
+        .init(
+            "node.capacity", .size, "the most bytes of replicas that the node can hold; unset: as its broker has room"),
         .init("node.tags", .labels, "labels of your choice"),
         .init(
             "node.broker", .brokerName,

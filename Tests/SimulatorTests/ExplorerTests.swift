@@ -94,7 +94,7 @@ import Testing
         let words = [
             "like: kafka", "like: rabbitmq", "like: nats", "racks:", "broker-crash", "agent-crash", "cut:", "rollback",
         ]
-        for word in words + BrokerFault.allCases.filter({ $0 != .alarm }).map(\.rawValue) {
+        for word in words + BrokerFault.allCases.map(\.rawValue) {
             #expect(texts.contains { $0.contains(word) }, "\(word)")
         }
     }

@@ -64,7 +64,8 @@ struct AbsentReplicas: Codable {
             for (place, id) in (group.voters + group.learners).enumerated() {
                 guard let entry = roster[id], entry.isPresent, entry.hasReported, row.holder(id) == nil,
                     // The leader speaks for a new member until that one's agent has looked again.
-                    roster.condition(of: id, in: group, row) >= .unknown
+                    // But it cannot tell a replica on a failed disk from one that is behind.
+                    roster.condition(of: id, in: group, row) >= (entry.hasFailedDisk ? .behind : .unknown)
                 else { continue }
                 let since = item(row.id, at: id)?.since ?? now
                 absent.append(Item(partition: row.id, member: id, since: since, isVoter: place < group.voters.count))

@@ -9,6 +9,12 @@ extension Coordinator {
         var group: GroupConfiguration?
         /// The members that count as placed.
         var placed: [MemberID]
+
+        /// Whether these members are too few for a broker that takes their number for the replication factor.
+        func areTooFew(_ members: [MemberID]) -> Bool {
+            guard let row, let group, row.voting == .none, !Mutant.shrinksForGood.isActive else { return false }
+            return members.count < min(row.replicationFactor, group.voters.count)
+        }
     }
 
     /// Makes the plan the target, unless the plan is empty.
@@ -16,11 +22,14 @@ extension Coordinator {
     /// - Parameter isPartial: whether the planner was not asked for everything.
     mutating func adopt(_ plan: Plan, input: Input, in table: ReplicaTable, isPartial: Bool) {
         let active = target.active
-        var leavesOut = isPartial
+        // The planner counts on the room that other moves of its plan make. Such moves are planned again afterwards.
+        let misfits = input.basis.rooms.misfits(among: plan.moves)
+        let deferred = Set(misfits.map(\.move.partition))
+        var leavesOut = isPartial || !misfits.isEmpty
         // How many of the planned copies are adopted.
         var copies = 0
         var adopted: [Goal] = []
-        var planned = plan.moves.sorted { $0.partition < $1.partition }[...]
+        var planned = plan.moves.filter { !deferred.contains($0.partition) }.sorted { $0.partition < $1.partition }[...]
         var stuck = input.basis.refused[...]
         for (number, partition) in input.basis.partitions.enumerated() {
             let move = planned.first?.partition == partition.id ? planned.removeFirst() : nil
@@ -64,7 +73,10 @@ extension Coordinator {
         adopted.sort {
             $0.move.class != $1.move.class ? $0.move.class < $1.move.class : $0.partition < $1.partition
         }
-        plannedRefusals = Coordinator.merged(plan.refused, with: input.basis.refused)
+        let cramped = misfits.filter { !$0.move.isBalance }.map { move, node in
+            Refusal(move.partition, "not-enough-capacity", "\(node) has no room for it before other replicas have left")
+        }
+        plannedRefusals = Coordinator.merged(plan.refused + cramped, with: input.basis.refused)
         let refused = publishable(plannedRefusals)
         let haveRefusalsChanged = !isDelayed && !refused.isSame(as: target.refused)
         guard !adopted.isEmpty || haveRefusalsChanged || target.goals.contains(where: \.isWaiting) else { return }
@@ -107,7 +119,9 @@ extension Coordinator {
             if leader == nil, added.isEmpty, removed.isEmpty { return nil }
         }
         var members = subject.placed.filter { !removed.contains($0) } + added
-        guard !members.isEmpty, members.count <= ReplicaPage.largestGroup else { return nil }
+        guard !members.isEmpty, members.count <= ReplicaPage.largestGroup, !subject.areTooFew(members) else {
+            return nil
+        }
         if let leader, let position = members.firstIndex(of: leader) {
             members.remove(at: position)
             members.insert(leader, at: 0)
@@ -150,7 +164,9 @@ extension Coordinator {
     /// The goal that completes a change which an earlier coordinator or plan left unfinished, where the planner sees
     /// nothing to do.
     private func remainder(of subject: Subject) -> Goal? {
-        guard let row = subject.row, let group = subject.group, !Mutant.leavesUnfinished.isActive else { return nil }
+        guard let row = subject.row, let group = subject.group, !subject.areTooFew(subject.placed),
+            !Mutant.leavesUnfinished.isActive
+        else { return nil }
         let (placed, upcoming) = (subject.placed, row.report(on: group)?.upcomingVoters ?? [])
         // The broker finishes its own change, unless the planner's input has given that up.
         guard upcoming.isEmpty || !upcoming.allSatisfy(placed.contains) else { return nil }

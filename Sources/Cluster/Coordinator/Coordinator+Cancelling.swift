@@ -13,6 +13,18 @@ extension Coordinator {
         }
     }
 
+    /// Asks the planner again for a partition whose new members were second choices, unless one of them has been added.
+    mutating func reconsider(_ partition: PartitionID, in table: ReplicaTable) {
+        let voters = situation.group(of: partition, in: table)?.voters ?? []
+        guard let index = target.goals.firstIndex(where: { $0.partition == partition && !$0.isOver }) else { return }
+        var goal = target.goals[index]
+        guard !goal.isRollback, !goal.receivers.isEmpty, !goal.receivers.contains(where: voters.contains) else {
+            return
+        }
+        end(&goal, as: .cancelled)
+        target.goals[index] = goal
+    }
+
     /// Gives up a goal. One that has not started never does.
     private mutating func giveUp(_ goal: inout Goal) {
         guard !goal.isOver, goal.ending == nil else { return }
@@ -56,6 +68,14 @@ extension Coordinator {
             return isCopying && situation.isLostAsTarget(id)
         }
         return isLost || !health.fallbackVoters.isEmpty ? .abandoned : nil
+    }
+
+    /// A member that has run out of room before it has finished its copy for a goal.
+    func fullReceiver(of goal: Goal) -> MemberID? {
+        guard !goal.change.isCreation, !Mutant.copiesToFullDisks.isActive else { return nil }
+        return goal.receivers.first { id in
+            situation.roster[id]?.isFull ?? false && goal.transfer?.copied.contains(id) == false
+        }
     }
 
     /// Whether replicas are being copied for a goal, and none of them has a vote yet.

@@ -23,6 +23,7 @@ extension Coordinator {
         let waiting = Set(stuck.lazy.map(\.partition).filter { trial.isRestarting($0, in: table) })
         let leaving = Set(plan.moves.lazy.filter { $0.remove.contains(name) }.map(\.partition))
             .subtracting(stuck.lazy.map(\.partition))
+            .subtracting(input.basis.rooms.misfits(among: plan.moves).map(\.move.partition))
         let kept = input.basis.partitions.lazy.filter { partition in
             partition.replicas.contains(name) && !leaving.contains(partition.id) && !waiting.contains(partition.id)
         }
@@ -48,6 +49,14 @@ extension Coordinator {
             return expected
         }
         situation.roster = Roster(entries)
+    }
+
+    /// The same coordinator, if every disk had room for everything.
+    fileprivate var withEndlessDisks: Coordinator {
+        var (trial, entries) = (self, situation.roster.entries)
+        for index in entries.indices { entries[index].attributes?.facts.room = nil }
+        trial.situation.roster = Roster(entries)
+        return trial
     }
 
     private func isRestarting(_ partition: PartitionID, in table: ReplicaTable) -> Bool {
@@ -77,13 +86,22 @@ extension ClusterNode {
         }
         let order = DirectiveEntry(
             .directive(directive), stamp: orders.directives.nextStamp, author: local, elapsed: 0, asOf: now)
-        let left = trial(at: now).remainder(on: name, after: order, in: replication.state.partitions)
+        let (trial, table) = (trial(at: now), replication.state.partitions)
+        let left = trial.remainder(on: name, after: order, in: table)
         guard let first = left.first, !Mutant.emptiesRegardless.isActive else { return nil }
         let what =
             left.count == 1
             ? "its replica of \(first.partition) has no other place"
             : "\(left.count) replicas have no other place, \(first.partition) among them"
-        return DirectiveObjection(.nowhereToGo, "\(name) cannot be emptied: \(what) (\(first.reason.text))")
+        let isCramped =
+            trial.situation.roster.entries.contains { $0.attributes?.facts.room != nil }
+            && trial.withEndlessDisks.remainder(on: name, after: order, in: table).count < left.count
+        let tags = trial.situation.requirements.first { $0.partition == first.partition }?.tags
+        let cause =
+            isCramped
+            ? "the other nodes have no room: no disk is filled above \(RoomWatch.fullestPercent) % or to its broker's limit"
+            : first.reason.text + (tags.map { "; it requires the tags \(NameList($0).text)" } ?? "")
+        return DirectiveObjection(.nowhereToGo, "\(name) cannot be emptied: \(what) (\(cause))")
     }
 
     /// A coordinator with this node's knowledge, to try things out.
@@ -92,6 +110,7 @@ extension ClusterNode {
         var trial = coordinator ?? Coordinator(epoch: 0, configuration: configuration, at: now)
         trial.situation.now = now
         trial.situation.directives = orders.directives
+        trial.situation.requirements = foreign?.requirements ?? []
         trial.situation.update(from: state, membership, witness.voterObservations, witness.flapHistory)
         if coordinator == nil { trial.target.goals = plan.goals(in: state.partitions, trial.situation) }
         return trial

@@ -7,7 +7,7 @@ extension Coordinator {
     static let largestPlan = 10_000
     /// The most refusals that are published.
     static let mostRefusals = 1_000
-    /// How often nodes with a capacity are checked for replicas that have outgrown it.
+    /// How often plans are checked if nodes have limited room, because replicas grow and shrink.
     static let capacityInterval: Nanoseconds = .seconds(60)
 
     /// The planner's input, and what it leaves out.
@@ -30,20 +30,23 @@ extension Coordinator {
         let now = situation.now
         let input = input(from: table)
         let hasCapacities = input.basis.nodes.contains { $0.capacity != nil }
-        reviewAt = min(
-            input.expires ?? Instant(nanoseconds: .max),
-            hasCapacities ? now + Coordinator.capacityInterval : Instant(nanoseconds: .max))
+        reviewAt = input.expires ?? Instant(nanoseconds: .max)
+        defer {
+            // A replica without a place may fit later.
+            if hasCapacities || !basis.rooms.isEmpty && !plannedRefusals.isEmpty {
+                reviewAt = min(reviewAt, now + Coordinator.capacityInterval)
+            }
+        }
         uncertain = input.uncertain
         guard input.basis != basis else { return }
         basis = input.basis
         do {
             // While a node is being replaced nothing is balanced: its successor may end up with more than its share,
             // and everything would be balanced again.
-            let isReplacing = isReplacing
             let purposes = isReplacing ? [.recover, .spread, .drain] : Set(Move.Class.allCases)
             let plan = try plan(basis, for: purposes)
             refusal = nil
-            adopt(plan, input: input, in: table, isPartial: isReplacing)
+            adopt(plan, input: input, in: table, isPartial: purposes.count < Move.Class.allCases.count)
         } catch {
             refusal = "\(error)"
         }
@@ -74,6 +77,8 @@ extension Coordinator {
             input.basis.cancelled.append(partition)
         }
         input.basis.open = target.open
+        input.basis.rooms = Rooms(in: table, situation, target)
+        input.basis.areRacksInDoubt = situation.areRacksInDoubt
         var lost: [MemberID] = []
         // A restarting member that was copying a lost replica goes on with the copy when it is back.
         let isPromising = { (goal: Goal) in
@@ -136,6 +141,7 @@ extension Coordinator {
                 input.basis.refused.append(refusal)
             }
         }
+        input.basis.constraints += situation.tagRules(among: input.basis.partitions)
         input.basis.refusedTargets = situation.refusedRules(among: input.basis.partitions)
         return input
     }
@@ -296,11 +302,21 @@ extension Coordinator {
     }
 
     private static func solve(_ basis: PlanBasis, _ purposes: Set<Move.Class>) throws(PlacementError) -> Plan {
+        let purposes = basis.areRacksInDoubt ? purposes.intersection([.recover, .drain]) : purposes
+        // With capacities the planner cannot prove that it copies as little as possible. Usually there is room anyway.
+        let open = try solve(basis, on: basis.nodes, purposes)
+        guard !basis.rooms.easilyHold(open.moves, reserving: balanceReserve) else { return open }
+        return try solve(basis, on: basis.rooms.limiting(basis.nodes, holding: basis.partitions), purposes)
+    }
+
+    private static func solve(
+        _ basis: PlanBasis, on nodes: [Node], _ purposes: Set<Move.Class>
+    ) throws(PlacementError) -> Plan {
         func plan(_ solver: Policy.Solver) throws(PlacementError) -> Plan {
             let policy = Policy(
                 rules: basis.constraints, solver: solver, purposes: purposes,
                 balanceReserve: Mutant.fillsSmallNodes.isActive ? 0 : balanceReserve)
-            return try Planner(policy: policy).plan(nodes: basis.nodes, partitions: basis.partitions)
+            return try Planner(policy: policy).plan(nodes: nodes, partitions: basis.partitions)
         }
         let fast = try plan(.fast)
         // If fewer copies might be enough, the slower solver is worth its time.

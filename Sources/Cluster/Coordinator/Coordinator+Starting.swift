@@ -32,6 +32,7 @@ extension Coordinator {
         let leaderless = Set(leaderSteps.map(\.partition))
         var explained = 0
         var waitForBytes: Set<MoveLane> = []
+        var rooms: Rooms?
         for index in target.goals.indices where target.goals[index].isWaiting {
             var goal = target.goals[index]
             let scopes = scopes(of: goal)
@@ -43,12 +44,28 @@ extension Coordinator {
                 target.goals[index].wait = explained > Coordinator.mostExplained ? .behind : wait
                 continue
             }
-            budgets.take(scopes, lane: goal.lane)
-            start(&goal, in: table)
+            if takeRoom(for: goal, from: &rooms, in: table) {
+                budgets.take(scopes, lane: goal.lane)
+                start(&goal, in: table)
+            } else {
+                end(&goal, as: .cancelled)
+            }
             target.goals[index] = goal
         }
         byteBudget.advance(
             to: now, recoveriesWait: waitForBytes.contains(.recovery), othersWait: waitForBytes.contains(.other))
+    }
+
+    /// Takes the room for a goal's copies. Returns false if they do not fit any more, because data has grown since the
+    /// plan.
+    ///
+    /// - Parameter rooms: what is left; nil until a goal needs it.
+    private func takeRoom(for goal: Goal, from rooms: inout Rooms?, in table: ReplicaTable) -> Bool {
+        guard let row = table.row(of: goal.partition), !Mutant.startsWithoutRoom.isActive else { return true }
+        let receivers = goal.receivers.filter { row.holder($0) == nil }
+        guard !receivers.isEmpty else { return true }
+        rooms = rooms ?? Rooms(in: table, situation, target)
+        return rooms?.take(row.bytes, on: receivers.map(situation.roster.name)) == nil
     }
 
     /// Starts a goal, and takes the bytes that are left to copy from the budget.

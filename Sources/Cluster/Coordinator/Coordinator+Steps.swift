@@ -54,6 +54,11 @@ extension Coordinator {
             goal.ending =
                 needlessness(of: goal, group: group, health: health) ?? futility(of: goal, group: group, health: health)
         }
+        if goal.ending == nil, let full = fullReceiver(of: goal) {
+            goal.ending = .abandoned
+            situation.noteOverfilled(full)
+            noteFailedCopy(by: full, of: goal.partition)
+        }
         let change = goal.destination(of: group, health)
         // Cancelled moves and rollbacks go on while plans are paused.
         let isBack = goal.ending != nil || goal.isRollback

@@ -29,7 +29,7 @@ extension Coordinator {
     /// - Complexity: O(members) while the target is not reached
     var isSuperseded: Bool {
         !target.isReached && !target.isRollback && !Mutant.followsStalePlans.isActive
-            && nodes.compactMap(\.self) != basis.nodes
+            && (nodes.compactMap(\.self) != basis.nodes || situation.areRacksInDoubt != basis.areRacksInDoubt)
     }
 
     /// Whether this coordinator has made a plan.

@@ -175,7 +175,7 @@ struct Coordinator: Codable {
             let asked = target.goals.lazy.filter(\.isActive).map(\.partition) + leaderSteps.map(\.partition)
             situation.noteElections(in: state.partitions, asked: Set(asked))
         }
-        situation.excuseTargets(in: state.partitions)
+        for partition in situation.excuseTargets(in: state.partitions) { reconsider(partition, in: state.partitions) }
         // A coordinator without its majority must not act on directives.
         if hasQuorum { followDirectives(directives, in: state.partitions) }
         if situation.advance(to: now) {

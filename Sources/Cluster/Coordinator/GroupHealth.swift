@@ -68,7 +68,9 @@ struct GroupHealth {
             guard !absent.isBrokerGone(id) else { return (id, .silent) }
             let condition = roster.condition(of: id, in: group, row)
             // Muster names the leaders of other groups, so there a broker may be silent for a moment.
-            if condition == .unreached, row.voting != .promoted { return (id, .silent) }
+            if condition == .unreached, row.voting != .promoted {
+                return (id, absent.isLost(row.id, at: id) ? .unreported : .silent)
+            }
             guard entry.isPresent else { return (id, condition == .inSync ? .caughtUp : .copying) }
             guard let holder = row.holder(id) else {
                 guard condition != .inSync else { return (id, .caughtUp) }

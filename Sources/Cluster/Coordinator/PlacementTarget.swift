@@ -80,7 +80,7 @@ extension PlacementTarget {
             case cancelled
             /// The change is not needed any more.
             case needless(String)
-            /// A member that was copying is gone.
+            /// A member that was copying is gone, or has run out of room.
             case abandoned
             /// There was no progress for too long.
             case stalled
@@ -186,6 +186,9 @@ struct PlanBasis: Equatable, Codable {
     var partitions: [Partition] = []
     /// What the topics demand.
     var constraints: [PlacementRule] = []
+    var rooms = Rooms()
+    /// Whether the settings of a node contradict its broker's rack.
+    var areRacksInDoubt = false
     /// Partitions with an unfinished change.
     var unfinished: [PartitionID] = []
     /// Nodes that failed to copy a replica. They get nothing if others can take it.

@@ -71,6 +71,10 @@ extension Situation {
                 return PlannerNode.Remark(state: "up", reason: Reason(rule: "replacement", text: text))
             }
             guard state != .up else { return nil }
+            if entry.isFull, hold == nil {
+                let text = "the disk of \(name) has no room for more replicas"
+                return PlannerNode.Remark(state: "up", reason: Reason(rule: "disk-full", text: text))
+            }
             guard !entry.hasSaidAll, hold == nil else { return held("up") }
             let text = "\(name) has not said yet where it is and what it holds"
             return PlannerNode.Remark(state: "up", reason: Reason(rule: "waiting-for-members", text: text))

@@ -62,7 +62,11 @@ struct RefusedTargets: Codable {
     /// The partitions with any refusal, in order.
     var partitions: [PartitionID] { items.map(\.partition) }
 
-    mutating func forget(_ partition: PartitionID) { items.removeAll { $0.partition == partition } }
+    /// Forgets a partition's refusals. Returns whether plans heeded any of them.
+    mutating func forget(_ partition: PartitionID) -> Bool {
+        defer { items.removeAll { $0.partition == partition } }
+        return items.contains { $0.partition == partition && $0.isFirm }
+    }
 
     /// Forgets old refusals. Returns whether plans heeded any of them.
     mutating func advance(to now: Instant) -> Bool {
@@ -86,12 +90,14 @@ extension ReplicaStep {
 
 extension Situation {
     /// Forgets the refusals for groups that cannot decide anything: their brokers would refuse every target.
-    mutating func excuseTargets(in table: ReplicaTable) {
-        for partition in refusedTargets.partitions where !Mutant.blamesRefusedTargets.isActive {
-            guard let row = table.row(of: partition), let group = group(of: row) else { continue }
+    /// Returns the partitions for which plans have heeded such a refusal.
+    mutating func excuseTargets(in table: ReplicaTable) -> [PartitionID] {
+        refusedTargets.partitions.filter { partition in
+            guard let row = table.row(of: partition), let group = group(of: row), !Mutant.blamesRefusedTargets.isActive
+            else { return false }
             let health = health(of: group.voters, in: group, row: row)
             let isLed = group.leader.map { !health.isAway($0) && !hasJustDied($0) } ?? false
-            if !isLed || !health.isMajorityReporting(group.voters) { refusedTargets.forget(partition) }
+            return (!isLed || !health.isMajorityReporting(group.voters)) && refusedTargets.forget(partition)
         }
     }
 

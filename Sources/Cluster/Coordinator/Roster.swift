@@ -56,6 +56,9 @@ struct Roster {
         var isBrokerDrained: Bool {
             isPresent && attributes?.isBrokerDrained ?? false && !Mutant.ignoresDrainedBrokers.isActive
         }
+        var hasFailedDisk: Bool { attributes?.troubles.complaints.contains { $0.kind == .failedDisk } ?? false }
+        /// Whether its disk has no room for any replica.
+        var isFull: Bool { attributes?.facts.room == 0 }
         /// Whether it is to lead nothing and to take no replicas: its broker says so, or it is about to stop.
         var isSteppingAside: Bool { isBrokerDrained || stopTurn != nil }
         /// Its turn among the nodes that are about to stop; nil if it is not about to stop.

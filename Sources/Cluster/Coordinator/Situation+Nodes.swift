@@ -18,7 +18,7 @@ extension Situation {
         }
         let order = directives.order(for: entry.name, at: now)
         if order == nil, entry.isPresent, entry.hasSaidAll, entry.signs.canTake, !isOnProbation(entry) {
-            return node(entry.isSteppingAside ? .maintenance : .up)
+            return node(entry.isSteppingAside ? .maintenance : hasNoRoom(entry) ? .cordoned : .up)
         }
         // A member without replicas may have left for good.
         if awaitedUntil(entry) != nil, isNamed(entry.id) || isTarget { return node(.up) }
@@ -50,6 +50,27 @@ extension Situation {
             elections.end(for: entry.id, at: now),
         ]
         .compactMap(later).min()
+    }
+
+    // MARK: - Room and racks
+
+    /// Notes that a member has run out of room during a copy.
+    ///
+    /// A replica may need more space than its broker says. Then it seems to fit again as soon as it is dropped. So after
+    /// the second time the member gets nothing for as long as it counts as failed, even if no other one has room.
+    mutating func noteOverfilled(_ id: MemberID) {
+        overfilled.removeAll { $0 == id }
+        if roster[id].map(hasFailed) ?? false, !Mutant.refillsDisks.isActive { overfilled.append(id) }
+    }
+
+    func hasNoRoom(_ entry: Roster.Entry) -> Bool { entry.isFull || hasFailed(entry) && overfilled.contains(entry.id) }
+
+    /// Whether the settings of a member that plans count on contradict its broker's rack.
+    ///
+    /// - Complexity: O(members)
+    var areRacksInDoubt: Bool {
+        let counted = roster.entries.filter { $0.attributes?.facts.rack != nil && ($0.isPresent || isNamed($0.id)) }
+        return RackConflict.first(among: counted.map { ($0.name, $0.attributes) }) != nil
     }
 
     // MARK: - Successors

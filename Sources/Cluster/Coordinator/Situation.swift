@@ -35,6 +35,10 @@ struct Situation: Codable {
     var refusedTargets = RefusedTargets()
     /// The members that any voter remembers as creators of partitions.
     var creators: [MemberID] = []
+    /// The members that ran out of room during a copy, although they had failed to copy shortly before.
+    var overfilled: [MemberID] = []
+    /// The groups that require tags, in order.
+    var requirements: [TagRequirement] = []
     /// How far this node's own search for dead members is.
     var search = DeathSearch()
     /// Whether enough members have been seen to conclude that a partition without reports does not exist.

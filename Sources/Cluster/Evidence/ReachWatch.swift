@@ -66,6 +66,7 @@ extension ClusterNode {
     mutating func watchReach(at now: Instant) {
         reach.note(membership.statistics, isAlone: membership.presentCount <= 1)
         let isDeaf = reach.isUnreached
-        describeTroubles(at: now) { $0.isDeaf = isDeaf }
+        guard replication.state.attributes(of: local)?.troubles.isDeaf != isDeaf else { return }
+        describeItself(at: now) { $0.troubles.isDeaf = isDeaf }
     }
 }

@@ -73,7 +73,6 @@ package struct BrokerIdentity: Hashable, Codable, Sendable {
 extension BrokerIdentity {
     /// Stands for a broker that no agent reports as its own, so that its groups can be shown.
     init(stranger name: String) {
-        let hash = name.utf8.reduce(0) { RandomGenerator.mix($0 &+ UInt64($1) &+ 1) }
-        self.init(name: name, member: MemberID(high: 0, low: hash))
+        self.init(name: name, member: MemberID(high: 0, low: name.digest))
     }
 }

@@ -154,6 +154,12 @@ struct ChangeCheck {
         for id in goal.voters { goals.append(try name(of: id)) }
         let joiners = ordered(goals.filter { !now.contains($0) }, for: next)
         var replicas = now.filter(goals.contains) + joiners
+        // Such a broker makes the next one in the list the leader. In the order of their names, one node would get all
+        // leaders of a dead one.
+        if group.voting == .none {
+            let salt = group.partition.description.digest
+            replicas.sort { RandomGenerator.mix(salt ^ $0.digest) < RandomGenerator.mix(salt ^ $1.digest) }
+        }
         let planned = goal.leader.flatMap { names.name(of: $0) } ?? group.leader
         let leader = if case .lead(let name) = next { name } else { planned }
         // A broker with votes adds one member at a time: the first new one.

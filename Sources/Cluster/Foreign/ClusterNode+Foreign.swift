@@ -45,6 +45,9 @@ extension ClusterNode {
         switch input {
         case .attach(let memory, let changeTimeout):
             foreign = ForeignBroker(local: local, memory: memory, changeTimeout: changeTimeout)
+            if !isSilent {
+                describeItself(at: now) { [domain, foreign] in ($0.domain, $0.facts.rack) = (domain, foreign?.rack) }
+            }
         case .look(let look, let beganAt, let clock):
             take(look, beganAt: beganAt, clock: clock, at: now, &output)
         case .ready:
@@ -69,33 +72,36 @@ extension ClusterNode {
         _ look: Look?, beganAt: Instant, clock: UInt64, at now: Instant, _ output: inout ForeignOutput
     ) {
         if let look {
-            let cluster = surroundings
+            let (cluster, look) = (surroundings, isOfOtherCluster(look.rules) ? look.ofOtherCluster : look)
             output.rival = foreign?.take(look, beganAt: beganAt, clock: clock, in: cluster, at: now)
         } else {
             foreign?.fail(lookBeganAt: beganAt)
         }
         guard foreign?.isAnswering == true else { return noteBrokerAbsent(at: now) }
-        guard let look, let groups = foreign?.groupsWithStrangers else { return }
+        guard let look = foreign?.look, let groups = foreign?.groupsWithStrangers else { return }
         for group in groups where group.member(look.heading.node) != nil {
             output.unreported.append((group.partition, foreign?.stranger(in: group) ?? ""))
-        }
-        let unreported = output.unreported.count + look.heading.hidden
-        let missesLeaders = foreign?.missesLeaders ?? false
-        let complaints = foreign?.complaints ?? []
-        describeTroubles(at: now) {
-            ($0.unreported, $0.missesLeaders, $0.complaints) = (unreported, missesLeaders, complaints)
-        }
-        if !isSilent {
-            describeItself(at: now) { attributes in
-                attributes.brokerName = look.heading.node
-                attributes.isBrokerDrained = look.heading.isDrained
-            }
         }
         if groups != shownStrangers {
             shownStrangers = groups
             replication.noteChange(.progress)
         }
         output.reports = reportForeign(at: now)
+        describe(look, unreported: output.unreported.count + look.heading.hidden, at: now)
+    }
+
+    /// Publishes what a look says about the node.
+    private mutating func describe(_ look: Look, unreported: Int, at now: Instant) {
+        guard let foreign, !isSilent else { return }
+        var facts = takeFacts(from: look.rules, at: now)
+        facts.unmoved = foreign.unmoved?.text
+        describeItself(at: now) { [domain] attributes in
+            (attributes.brokerName, attributes.isBrokerDrained) = (look.heading.node, look.heading.isDrained)
+            (attributes.facts, attributes.domain) = (facts, domain)
+            attributes.troubles.unreported = unreported
+            attributes.troubles.missesLeaders = foreign.missesLeaders
+            attributes.troubles.complaints = foreign.complaints
+        }
     }
 
     /// Publishes the broker's replicas, if they are known.

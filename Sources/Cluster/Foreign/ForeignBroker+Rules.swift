@@ -7,13 +7,13 @@ extension ForeignBroker {
     ///
     /// - Complexity: O(watched groups)
     var complaints: [BrokerComplaint] {
-        guard isAnswering, let look, !Mutant.ignoresAlarms.isActive else { return [] }
+        guard isAnswering, let look else { return [] }
         let down = look.watched.filter { $0.isKnown(to: look.heading.node) && $0.inSync.count < $0.needed }
-        let subjects: [(BrokerComplaint.Kind, [String])] = [
-            (.alarm, look.rules.alarms), (.failedDisk, look.rules.failedDisks), (.unseen, look.rules.unseen),
-            (.watchedGroup, down.map(\.id.description)),
+        let others = [
+            BrokerComplaint(.watchedGroup, about: down.map(\.id.description)),
+            BrokerComplaint(.otherCluster, about: look.heading.isOfOtherCluster ? [look.rules.cluster ?? ""] : []),
         ]
-        return subjects.filter { !$0.1.isEmpty }.map { BrokerComplaint($0.0, text: NameList($0.1).text) }
+        return look.rules.complaints + others.compactMap(\.self)
     }
 
     /// How many replicas of a partition must be in sync for writes; nil if the broker does not tell.

@@ -66,6 +66,12 @@ struct ForeignBroker: Codable {
     /// a step that is refused again and again does not delay the others.
     var cursor: PartitionID?
     var isPassOver = true
+    /// The broker's rack, as the name of a failure domain. Its replicas are there even while it does not answer.
+    private(set) var rack: String?
+    /// The groups of the last look that require tags, in order.
+    private(set) var requirements: [TagRequirement] = []
+    /// The watched groups on this node; nil before the first look.
+    private(set) var unmoved: UnmovedGroups?
 
     /// What was saved by an earlier run, until the first look.
     private var restored: ForeignMemory
@@ -78,6 +84,7 @@ struct ForeignBroker: Codable {
         self.changeTimeout = changeTimeout
         restored = memory
         epoch = memory.epoch
+        rack = Mutant.forgetsRacks.isActive ? nil : memory.rack.map(Member.plainName)
     }
 
     /// What has to survive a restart.
@@ -87,6 +94,7 @@ struct ForeignBroker: Codable {
         guard look != nil else { return memory }
         memory.configurations = entries.compactMap(\.configuration)
         memory.identities = names.known
+        memory.rack = rack
         return memory
     }
 
@@ -181,7 +189,10 @@ struct ForeignBroker: Codable {
         }
         let speaking = members.map(\.member.id).filter { cluster.evidence.signs(of: $0).isSpeaking }
         let isAllStale = names != self.names || speaking != self.speaking || look.heading != self.look?.heading
-        if names != self.names { isUnsaved = true }
+        // A broker that is shutting down may not tell its rack any more.
+        let rack = look.rules.rack.map(Member.plainName) ?? (look.heading.isDrained ? self.rack : nil)
+        if names != self.names || rack != self.rack { isUnsaved = true }
+        self.rack = rack
         entries = entries(for: look)
         (self.look, self.names, self.speaking, lookedAt, isAnswering) = (look, names, speaking, beganAt, true)
         restored = ForeignMemory()
@@ -205,6 +216,11 @@ struct ForeignBroker: Codable {
         }
         // The first report must be complete, because other members would treat missing replicas as lost.
         if !isWaiting { hasReported = true }
+        requirements = look.groups.compactMap(TagRequirement.init)
+        // A node without replicas may be about to leave.
+        if unmoved?.isDue(at: now) ?? true || entries.allSatisfy({ $0.report == nil }) {
+            unmoved = UnmovedGroups(of: look, at: now)
+        }
         return nil
     }
 
@@ -247,7 +263,12 @@ struct ForeignBroker: Codable {
             if entry.isStale { return }
             if entry.hasStranger { return (entry.report, entry.configuration) = (nil, nil) }
         }
-        guard let own else {
+        // A replica on a failed disk is not reported, so it counts as lost after the usual time. But a group that has no
+        // other leader stays known.
+        let isLost =
+            group.failed.contains(look.heading.node) && group.leader.map { !group.failed.contains($0) } ?? false
+            && !Mutant.keepsFailedReplicas.isActive
+        guard let own, !isLost else {
             entry = Entry(hasStranger: entry.hasStranger, isStale: false, underWay: former.underWay)
             return
         }

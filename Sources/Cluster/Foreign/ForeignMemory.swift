@@ -26,6 +26,8 @@ package struct ForeignMemory: Hashable, Codable, Sendable {
     package var configurations: [Configuration] = []
     /// The members, in the order of the names of their brokers.
     package var identities: [BrokerIdentity] = []
+    /// The broker's rack.
+    package var rack: String?
 
     package init() {}
 }

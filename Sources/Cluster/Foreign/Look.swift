@@ -69,6 +69,8 @@ package struct Look: Hashable, Codable, Sendable {
         package var cancels = false
         /// Whether each group is shown as its leader sees it, even if this broker does not lead it.
         package var relays = false
+        /// Whether the node has found that the broker belongs to another cluster. No adapter says this.
+        var isOfOtherCluster = false
 
         package init(node: String) { self.node = node }
     }
@@ -86,6 +88,15 @@ package struct Look: Hashable, Codable, Sendable {
         self.groups = groups
         self.rules = rules
         self.watched = watched
+    }
+
+    /// What is left of the look if the broker belongs to another cluster. Its groups may have the names of this
+    /// cluster's groups, so they are only counted.
+    var ofOtherCluster: Look {
+        var look = Look(heading, groups: [], rules: rules)
+        look.heading.hidden += groups.count { $0.member(heading.node) != nil }
+        (look.heading.isOfOtherCluster, look.rules.nodes) = (true, [])
+        return look
     }
 
     /// The place of a partition's group. O(log *n*).

@@ -19,7 +19,8 @@ public struct ClusterView: Sendable {
     /// The operators' directives: first those in force, in the order in which they were given, then those that have
     /// ended lately.
     public var directives: [DirectiveView] = []
-    /// Settings that should be equal on all members and differ from this node's: `voters-differ`, `topics-differ`.
+    /// Settings that should be equal on all members and differ from this node's: `voters-differ`, `topics-differ`. And
+    /// what follows from the brokers' own rules: `racks-differ`, `disk-full`, `node-still-counted`.
     public var warnings: [Reason] = []
     /// The digest of the replicated state. Equal on nodes that hold the same.
     public var stateDigest: UInt64 = 0

@@ -4,9 +4,9 @@ public struct NodeAttributes: Hashable, Codable, Sendable {
     public var domain: [String]
     /// Relative capacity in thousandths: 1000 is one share.
     public var weight: UInt32
-    /// The most bytes of replicas that it can hold; `nil`: no limit. No plan ends above that, and balancing leaves a
-    /// tenth of it free. While replicas are exchanged, the node has to hold the old and the new ones: as many more as
-    /// it may receive at a time.
+    /// The most bytes of replicas that it can hold; `nil`: as many as its broker has room for. No plan ends above that,
+    /// and balancing leaves a tenth of it free. While replicas are exchanged, the node has to hold the old and the new
+    /// ones: as many more as it may receive at a time.
     public var capacity: UInt64?
     /// Free-form labels, in the order in which they were configured.
     public var tags: [Tag]
@@ -27,6 +27,13 @@ public struct NodeAttributes: Hashable, Codable, Sendable {
     package var keys: [String] = []
     /// Optional, so that values which earlier releases have encoded can be decoded.
     private var storedTroubles: Troubles?
+    private var storedFacts: BrokerFacts?
+
+    /// What its broker says about the node. Ignored in comparisons.
+    package var facts: BrokerFacts {
+        get { storedFacts ?? BrokerFacts() }
+        set { storedFacts = newValue }
+    }
 
     /// What only the node itself can notice. Ignored in comparisons.
     package var troubles: Troubles {
@@ -45,8 +52,8 @@ public struct NodeAttributes: Hashable, Codable, Sendable {
         /// What its broker says is wrong; at most one of each kind.
         package var complaints: [BrokerComplaint] = []
 
-        /// Whether its broker would suffer from another replica.
-        var isAlarmed: Bool { complaints.contains { $0.kind == .alarm } }
+        /// Whether its broker is in no state to take a replica.
+        var isAlarmed: Bool { complaints.contains { [.alarm, .failedDisk, .otherCluster].contains($0.kind) } }
     }
 
     /// A label.

@@ -54,6 +54,7 @@ extension ClusterNode {
         try parts.exchange(&returnedAt)
         try parts.exchange(&foreign)
         try parts.exchange(&shownStrangers)
+        try parts.exchange(&roomWatch)
         guard foreign?.entries.count ?? 0 == foreign?.look?.groups.count ?? 0 else {
             throw CheckpointError("the broker's ledger contradicts itself")
         }

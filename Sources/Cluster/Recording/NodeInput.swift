@@ -20,6 +20,7 @@ package enum NodeInput: Codable, Sendable {
     case look(LookChanges, beganAt: Instant, clock: UInt64)
     /// ``ClusterNode/noteSaved(at:into:)``
     case saved
+    case announceRules(BrokerRules)
 
     init(_ input: ForeignInput, after former: Look?) {
         if case .look(let look?, let beganAt, let clock) = input {
@@ -55,6 +56,7 @@ extension NodeInput {
         case .foreign(.answers): "the adapter's answers"
         case .look: "a look at the broker"
         case .saved: "the end of a write"
+        case .announceRules: "the broker's rules"
         }
     }
 }
@@ -80,6 +82,7 @@ extension ClusterNode {
             let look = changes.applied(to: foreign?.look)
             take(ForeignInput.look(look, beganAt: beganAt, clock: clock), at: now, into: &effects)
         case .saved: noteSaved(at: now, into: &effects)
+        case .announceRules(let rules): announce(rules, at: now, into: &effects)
         }
     }
 }

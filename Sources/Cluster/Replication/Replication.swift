@@ -137,6 +137,13 @@ struct Replication: ~Copyable {
         publishHosted(at: now)
     }
 
+    /// The bytes of the local broker's replicas, at most 2^62. O(replicas).
+    var hostedBytes: UInt64 {
+        hosted.pager.pages.lazy.flatMap(\.elements).reduce(0) { sum, report in
+            min(sum + min(report.bytes, ReplicaTable.Row.largestSize), 1 << 62)
+        }
+    }
+
     /// How many replicas of the local broker were left out.
     var rejectedReports: UInt64 { hosted.rejected }
 

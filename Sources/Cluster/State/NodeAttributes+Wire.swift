@@ -55,7 +55,7 @@ extension NodeAttributes {
                 release = tag.value
             } else if tag.key == NodeAttributes.keysKey {
                 keys = tag.value.split(separator: ",").prefix(NodeAttributes.mostKeys).map(String.init)
-            } else {
+            } else if !facts.read(tag) {
                 tags.append(tag)
             }
         }
@@ -109,14 +109,14 @@ extension NodeAttributes {
         }
         if troubles.isDeaf { labels.append(Tag(key: NodeAttributes.deafKey, value: "1")) }
         if troubles.missesLeaders { labels.append(Tag(key: NodeAttributes.leaderlessKey, value: "1")) }
-        labels += troubles.complaints.map { Tag(key: $0.kind.key, value: $0.text) }
+        labels += troubles.complaints.map { Tag(key: $0.kind.key, value: $0.text) } + facts.labels
         if !shared.voters.isEmpty { labels.append(Tag(key: NodeAttributes.votersKey, value: shared.votersText)) }
         if let topics = shared.topics {
             labels.append(Tag(key: NodeAttributes.topicsKey, value: String(topics, radix: 16)))
         }
         if let release { labels.append(Tag(key: NodeAttributes.releaseKey, value: release)) }
         if !keys.isEmpty { labels.append(Tag(key: NodeAttributes.keysKey, value: keys.joined(separator: ","))) }
-        for tag in labels + tags {
+        for tag in labels + tags + facts.lesserLabels {
             let size = ValueWriter.size(of: tag.key) + ValueWriter.size(of: tag.value)
             guard tag.key.utf8.count <= 255, tag.value.utf8.count <= 255,
                 writer.bytes.count + size <= StateEntry.largestValue

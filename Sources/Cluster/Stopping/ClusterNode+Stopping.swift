@@ -108,7 +108,7 @@ extension ClusterNode {
             let troubles = replication.state.attributes(of: id)?.troubles ?? NodeAttributes.Troubles()
             answer.unreported = max(troubles.unreported, foreign?.unjudged(on: id, isKnown: judged.contains) ?? 0)
             // The answer rests on what this node's adapter sees, too.
-            answer.unseen = (troubles.complaints + (foreign?.complaints ?? [])).first { $0.kind == .unseen }?.text
+            answer.unseen = (troubles.complaints + (foreign?.complaints ?? [])).compactMap(\.unseen).first
         }
         guard let foreign, !Mutant.stopsByOldLooks.isActive else { return answer }
         // A broker that does not answer is only known to be gone if another agent can ask its own.

@@ -292,6 +292,15 @@ final class NodeEngine {
         completeRound()
     }
 
+    /// Stores what the broker says about its node.
+    func announce(_ rules: BrokerRules) {
+        guard !isFinished else { return }
+        let now = Instant.now()
+        node.announce(rules, at: now, into: &effects)
+        perform(at: now)
+        completeRound()
+    }
+
     /// Accepts an operator's directive. The next view shows it.
     ///
     /// - Returns: why not, if it was not accepted.

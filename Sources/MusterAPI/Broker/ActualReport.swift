@@ -17,6 +17,8 @@ public struct ActualReport: Hashable, Codable, Sendable {
     public var replicas: [ActualReplica]
     /// Partitions of which the broker no longer holds a replica. Only in a report that is not full.
     public var removed: [String]?
+    /// The node's room, alarms and failed disks; nil: as in the last report that had them.
+    public var condition: BrokerCondition?
 
     /// Creates a report.
     public init(
@@ -37,7 +39,7 @@ public struct ActualReport: Hashable, Codable, Sendable {
     public var envelope: BrokerEnvelope { BrokerEnvelope(cluster: cluster, node: node, incarnation: incarnation) }
 
     private enum CodingKeys: String, CodingKey, CaseIterable {
-        case cluster, node, incarnation, session, sequence, full, replicas, removed
+        case cluster, node, incarnation, session, sequence, full, replicas, removed, condition
     }
 
     /// Decodes a report. Unknown keys are an error.
@@ -52,5 +54,6 @@ public struct ActualReport: Hashable, Codable, Sendable {
         full = try container.decode(Bool.self, forKey: .full)
         replicas = try container.decode([ActualReplica].self, forKey: .replicas)
         removed = try container.decodeIfPresent([String].self, forKey: .removed)
+        condition = try container.decodeIfPresent(BrokerCondition.self, forKey: .condition)
     }
 }

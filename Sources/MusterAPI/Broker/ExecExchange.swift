@@ -36,6 +36,8 @@ public struct ExecReply: Hashable, Codable, Sendable {
     public var replicas: [ActualReplica]
     /// Answers to steps, if there are any.
     public var acks: [BrokerWord]?
+    /// The node's room, alarms and failed disks; nil: as in the last reply that had them.
+    public var condition: BrokerCondition?
 
     /// Creates a reply.
     public init(envelope: BrokerEnvelope, replicas: [ActualReplica], acks: [BrokerWord]? = nil) {
@@ -50,7 +52,7 @@ public struct ExecReply: Hashable, Codable, Sendable {
     public var envelope: BrokerEnvelope { BrokerEnvelope(cluster: cluster, node: node, incarnation: incarnation) }
 
     private enum CodingKeys: String, CodingKey, CaseIterable {
-        case cluster, node, incarnation, replicas, acks
+        case cluster, node, incarnation, replicas, acks, condition
     }
 
     /// Decodes a reply. Unknown keys are an error.
@@ -62,5 +64,6 @@ public struct ExecReply: Hashable, Codable, Sendable {
         incarnation = try container.decodeNumber(forKey: .incarnation)
         replicas = try container.decode([ActualReplica].self, forKey: .replicas)
         acks = try container.decodeIfPresent([BrokerWord].self, forKey: .acks)
+        condition = try container.decodeIfPresent(BrokerCondition.self, forKey: .condition)
     }
 }

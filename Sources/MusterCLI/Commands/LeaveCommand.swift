@@ -10,7 +10,7 @@ struct LeaveCommand: AsyncParsableCommand {
         discussion: """
             The node's replicas and leaders move to other nodes first. Then the agent leaves the cluster and stops. Replicas that could \
             not move in time are rebuilt on other nodes afterwards. If some replicas have no other place, nothing moves and the node \
-            stays.
+            stays. The command names the groups that Muster does not move, such as classic queues.
 
             To stop an agent for a while, end its process instead: then the node keeps its replicas.
 
@@ -46,7 +46,10 @@ struct LeaveCommand: AsyncParsableCommand {
     func run() async throws {
         guard wait >= 0, wait <= 3600 else { throw ValidationError("--wait must be from 0 to 3600") }
         try await agent.withClient { client in
-            if !now { try await empty(client) }
+            let status = try await client.status()
+            let aftermath = await Aftermath(of: status.name, client, namesArrivals: !now)
+            if !now { try await empty(status, client) }
+            await aftermath?.tell(client)
             let deadline = ContinuousClock().now + .milliseconds(Int64(wait * 1000))
             try await client.leave()
             while ContinuousClock().now < deadline {
@@ -54,7 +57,8 @@ struct LeaveCommand: AsyncParsableCommand {
                     _ = try await client.readiness()
                 } catch {
                     if case .noAgent = error {
-                        Terminal.say("the agent has left")
+                        let next = "; stop its broker, and 'muster status' on another node tells how to remove it"
+                        Terminal.say("the agent has left" + (aftermath == nil ? "" : next))
                         return
                     }
                 }
@@ -65,8 +69,7 @@ struct LeaveCommand: AsyncParsableCommand {
     }
 
     /// Moves the node's replicas to other nodes.
-    private func empty(_ client: MusterClient) async throws {
-        let status = try await client.status()
+    private func empty(_ status: Status, _ client: MusterClient) async throws {
         let members = try await client.members()
         guard let own = members.first(where: { $0.name == status.name }), own.replicas > 0 else { return }
         guard status.coordination.coordinator != nil else {

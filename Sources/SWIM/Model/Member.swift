@@ -40,4 +40,10 @@ public struct Member: Hashable, Codable, Sendable {
             }
         }
     }
+
+    /// A text with only the characters that names may have. A hyphen stands for each other one.
+    package static func plainName(_ text: String) -> String {
+        let isPlain = { (character: Character) in character == "." || isValidName(character.utf8) }
+        return String(text.prefix(longestName).map { isPlain($0) ? $0 : "-" })
+    }
 }

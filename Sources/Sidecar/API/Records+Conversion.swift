@@ -36,6 +36,7 @@ extension MemberRecord {
         protocolVersion = view.protocolVersion
         broker = view.attributes?.brokerName
         version = view.attributes?.release
+        (room, unmoved) = (view.attributes?.facts.room, view.attributes?.facts.unmoved)
         if let keys = view.attributes?.keys, !keys.isEmpty { self.keys = keys }
     }
 }

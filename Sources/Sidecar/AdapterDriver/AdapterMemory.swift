@@ -21,11 +21,13 @@ struct AdapterMemory: Equatable {
     var configurations: [PartitionID: Configuration] = [:]
     /// The members, by the names of their brokers.
     var identities: [String: MemberID] = [:]
+    /// The broker's rack.
+    var rack: String?
 }
 
 extension AdapterMemory {
     init(_ memory: ForeignMemory) {
-        epoch = memory.epoch
+        (epoch, rack) = (memory.epoch, memory.rack)
         for group in memory.configurations {
             configurations[group.partition] = Configuration(
                 index: group.index, epoch: group.epoch, members: group.members)
@@ -36,7 +38,7 @@ extension AdapterMemory {
     /// The same for the node.
     var restored: ForeignMemory {
         var memory = ForeignMemory()
-        memory.epoch = epoch
+        (memory.epoch, memory.rack) = (epoch, rack)
         memory.configurations = configurations.sorted { $0.key < $1.key }.map { partition, group in
             ForeignMemory.Configuration(partition, index: group.index, epoch: group.epoch, members: group.members)
         }
@@ -47,7 +49,7 @@ extension AdapterMemory {
 
 extension AdapterMemory: Codable {
     private enum CodingKeys: String, CodingKey {
-        case epoch, groups, identities
+        case epoch, groups, identities, rack
         /// The format of 0.1.0 (protocol 3): by topic, with one partition each.
         case configurations
     }
@@ -55,6 +57,7 @@ extension AdapterMemory: Codable {
     init(from decoder: any Decoder) throws {
         let container = try decoder.container(keyedBy: CodingKeys.self)
         epoch = try container.decode(UInt64.self, forKey: .epoch)
+        rack = try container.decodeIfPresent(String.self, forKey: .rack)
         if let groups = try container.decodeIfPresent([String: Configuration].self, forKey: .groups) {
             for (name, group) in groups { if let partition = PartitionID(name) { configurations[partition] = group } }
         } else {
@@ -70,6 +73,7 @@ extension AdapterMemory: Codable {
     func encode(to encoder: any Encoder) throws {
         var container = encoder.container(keyedBy: CodingKeys.self)
         try container.encode(epoch, forKey: .epoch)
+        try container.encodeIfPresent(rack, forKey: .rack)
         let groups = configurations.map { ($0.key.description, $0.value) }
         try container.encode(Dictionary(uniqueKeysWithValues: groups), forKey: .groups)
         // Release 0.1.0 (protocol 3) needs this key. Without it, a downgrade would lose the epoch.

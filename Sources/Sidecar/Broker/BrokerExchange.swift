@@ -243,13 +243,15 @@ final class BrokerExchange: Sendable {
     /// Handles a report of a watching broker.
     func report(_ report: ActualReport) throws(BrokerRefusal) -> BrokerReceipt {
         let content = Self.read(report.replicas, removed: report.removed, isFull: report.full)
+        let rules = Self.read(report.condition)
         return try receive(report.envelope, session: report.session) { state throws(BrokerRefusal) in
-            let (replicas, removed) = try content.get()
+            let ((replicas, removed), rules) = (try content.get(), try rules.get())
             try state.machine.report(
                 replicas, removed: removed, isFull: report.full, sequence: report.sequence, session: report.session,
                 at: now())
             // This is called under the lock, so that reports arrive in order.
             state.node?.context.report(state.machine.reports)
+            if let rules { state.node?.context.announce(rules) }
         }
     }
 
@@ -294,7 +296,7 @@ final class BrokerExchange: Sendable {
         try state.withLock { state -> Result<Void, BrokerRefusal> in
             do throws(BrokerRefusal) {
                 _ = try Self.check(reply.envelope, state)
-                let replicas = try content.get().replicas
+                let (replicas, rules) = (try content.get().replicas, try Self.read(reply.condition).get())
                 var words: [(partition: PartitionID, word: BrokerWord)] = []
                 for ack in acks { words.append(try ack.get()) }
                 state.machine.account.replace(with: replicas, at: now())
@@ -302,6 +304,7 @@ final class BrokerExchange: Sendable {
                 state.troubles.remove(.look)
                 for (partition, word) in words { state.machine.acknowledge(word, on: partition) }
                 state.node?.context.report(state.machine.reports)
+                if let rules { state.node?.context.announce(rules) }
                 return .success(())
             } catch {
                 return .failure(error)
@@ -394,6 +397,14 @@ final class BrokerExchange: Sendable {
     private static func read(_ word: BrokerWord, at place: String) -> Result<PartitionID, BrokerRefusal> {
         do throws(ContractViolation) {
             return .success(try ReportReading.word(word, at: place))
+        } catch {
+            return .failure(.violation(error))
+        }
+    }
+
+    private static func read(_ condition: BrokerCondition?) -> Result<BrokerRules?, BrokerRefusal> {
+        do throws(ContractViolation) {
+            return .success(try condition.map(BrokerRules.init))
         } catch {
             return .failure(.violation(error))
         }

@@ -1,5 +1,5 @@
-import Cluster
-import MusterAPI
+package import Cluster
+package import MusterAPI
 import SWIM
 
 extension BrokerLook {
@@ -36,25 +36,6 @@ extension BrokerLook {
         }
     }
 
-    /// The value of `room`.
-    struct Room: Decodable {
-        let room: BrokerRules.Room
-
-        private enum CodingKeys: String, CodingKey, CaseIterable {
-            case capacity, free, reserve
-        }
-
-        init(from decoder: any Decoder) throws {
-            try decoder.refuseUnknownKeys(besides: CodingKeys.self)
-            let container = try decoder.container(keyedBy: CodingKeys.self)
-            // Elastic file systems claim the largest size that there is.
-            let capacity = min(try container.decodeNumber(forKey: .capacity), BrokerContract.largestNumber)
-            room = BrokerRules.Room(
-                capacity: capacity, free: min(try container.decodeNumber(forKey: .free), capacity),
-                reserve: min(try container.decodeNumberIfPresent(forKey: .reserve) ?? 0, BrokerContract.largestNumber))
-        }
-    }
-
     /// The most watched groups in a look.
     private static let mostWatched = 1_000_000
     /// The most members of a watched group. Every node of a broker may belong to its quorum.
@@ -74,9 +55,10 @@ extension BrokerLook {
             if let text { try Self.check(text: text, longest: longest, at: place) }
         }
         try Self.check(texts: rules.nodes, most: BrokerDescription.mostHosts, longest: 255, at: "nodes")
+        try Self.check(
+            texts: rules.forgetEach.map(\.command), most: Self.mostLabels, longest: Self.longestText, at: "forgetEach")
         try Self.check(texts: rules.tags ?? [], most: Self.mostLabels, longest: 255, at: "tags")
-        try Self.check(texts: rules.alarms, most: Self.mostLabels, longest: 255, at: "alarms")
-        try Self.check(texts: rules.failedDisks, most: Self.mostLabels, longest: Self.longestText, at: "failedDisks")
+        try rules.checkTroubles()
         try Self.check(texts: rules.unseen, most: Self.mostUnseen, longest: Self.longestText, at: "unseen")
     }
 
@@ -129,6 +111,31 @@ extension BrokerLook.Watched {
     }
 }
 
+extension BrokerRules {
+    /// The rules of a broker that was written for Muster.
+    package init(_ condition: BrokerCondition) throws(ContractViolation) {
+        self.init()
+        room = condition.room.map(Room.init)
+        (alarms, failedDisks) = (condition.alarms?.asSet ?? [], condition.failedDisks?.asSet ?? [])
+        try checkTroubles(at: "condition.")
+    }
+
+    fileprivate func checkTroubles(at place: String = "") throws(ContractViolation) {
+        let (most, longest) = (BrokerLook.mostLabels, BrokerLook.longestText)
+        try BrokerLook.check(texts: alarms, most: most, longest: 255, at: place + "alarms")
+        try BrokerLook.check(texts: failedDisks, most: most, longest: longest, at: place + "failedDisks")
+    }
+}
+
+extension BrokerRules.Room {
+    init(_ room: BrokerCondition.Room) { self.init(capacity: room.capacity, free: room.free, reserve: room.reserve) }
+}
+
+extension [String] {
+    /// Sorted, and each text once.
+    fileprivate var asSet: [String] { Set(self).sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) } }
+}
+
 extension KeyedDecodingContainer {
     /// Decodes the members of a group with their lags, sorted by name.
     func decodeMembers(forKey key: Key) throws -> [BrokerLook.Group.Member] {
@@ -139,8 +146,6 @@ extension KeyedDecodingContainer {
 
     /// Decodes a list whose order means nothing: sorted, and each text once. Nil if it is missing or null.
     func decodeSetIfPresent(forKey key: Key) throws -> [String]? {
-        try decodeIfPresent([String].self, forKey: key).map { texts in
-            Set(texts).sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
-        }
+        try decodeIfPresent([String].self, forKey: key)?.asSet
     }
 }

@@ -108,7 +108,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
 
     private enum CodingKeys: String, CodingKey, CaseIterable {
         case node, groups, drained, batch, hidden, cancels, relays, failed
-        case checks, watched, cluster, nodes, forget, rack, tags, room, alarms, failedDisks, unseen
+        case checks, watched, cluster, nodes, forget, forgetEach, rack, tags, room, alarms, failedDisks, unseen
     }
 
     /// Decodes a look; keys that it does not have are refused.
@@ -131,9 +131,11 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         rules.cluster = try container.decodeIfPresent(String.self, forKey: .cluster)
         rules.nodes = try container.decodeSetIfPresent(forKey: .nodes) ?? []
         rules.forget = try container.decodeIfPresent(String.self, forKey: .forget)
+        rules.forgetEach = (try container.decodeIfPresent([String: String].self, forKey: .forgetEach) ?? [:])
+            .sorted { $0.key.utf8.lexicographicallyPrecedes($1.key.utf8) }.map(BrokerRules.Removal.init)
         rules.rack = try container.decodeIfPresent(String.self, forKey: .rack)
         rules.tags = try container.decodeSetIfPresent(forKey: .tags)
-        rules.room = try container.decodeIfPresent(Room.self, forKey: .room)?.room
+        rules.room = try container.decodeIfPresent(BrokerCondition.Room.self, forKey: .room).map(BrokerRules.Room.init)
         rules.alarms = try container.decodeSetIfPresent(forKey: .alarms) ?? []
         rules.failedDisks = try container.decodeSetIfPresent(forKey: .failedDisks) ?? []
         rules.unseen = try container.decodeSetIfPresent(forKey: .unseen) ?? []

@@ -12,4 +12,17 @@ enum BrokerFault: String, CaseIterable, Hashable, Sendable {
     case replicaStops = "replica-stops"
     /// It raises its disk alarm, and goes on running.
     case alarm
+    /// Data that Muster does not manage takes 80 % of its disk.
+    case diskShrinks = "disk-shrinks"
+    /// Such data takes 90 %.
+    case diskFills = "disk-fills"
+    /// Its replicas take three times the space that it says.
+    case replicasSwell = "replicas-swell"
+    /// One of its disks fails, with every second replica that it does not lead.
+    case diskFails = "disk-fails"
+    /// It forms a cluster of its own.
+    case otherCluster = "other-cluster"
+
+    /// How much of the disk the fault takes.
+    var diskPercent: UInt64? { self == .diskShrinks ? 80 : self == .diskFills ? 90 : nil }
 }

@@ -67,7 +67,7 @@ extension SimulatedBrokers {
             throw Declined(.senseless, "it would have \(list.count) replicas")
         }
         for joiner in nodes(of: list.filter { !group.configuration.voters.contains($0) }) {
-            try admit(joiner, isReached: hears(leader, joiner, at: time, reach))
+            try admit(joiner, to: index, isReached: hears(leader, joiner, at: time, reach))
         }
         beginChange(of: index, to: list, isMusters: true, reach)
         groups[index].preferred = list.first
@@ -85,14 +85,14 @@ extension SimulatedBrokers {
         switch change.next {
         case .add(let name):
             guard let joiner = names.firstIndex(of: name) else { return }
-            try admit(joiner, isReached: reach(leader, joiner))
+            try admit(joiner, to: index, isReached: reach(leader, joiner))
             next.voters.append(ids[joiner])
         case .drop(let name):
             guard name != names[leader] else { throw Declined(.configuration, "it leads") }
             next.voters.removeAll(where: members(named: [name]).contains)
         case .lead(let name):
             guard let heir = names.firstIndex(of: name) else { return }
-            try admit(heir, isReached: reach(leader, heir), asLeader: true)
+            try admit(heir, to: index, isReached: reach(leader, heir), asLeader: true)
             // If two nodes do not reach each other, neither keeps the lead.
             guard nodes(of: next.voters).allSatisfy({ reach(heir, $0) || !reach(leader, $0) }) else {
                 throw Declined(.unreachable, "a member does not answer \(name)")
@@ -130,7 +130,7 @@ extension SimulatedBrokers {
         guard groups[index].upcoming.isEmpty, voters.contains(leaving[0]), !voters.contains(ids[joiner]) else {
             throw Declined(.configuration, "the stream is being moved, or has other servers")
         }
-        try admit(joiner, isReached: hears(leader, joiner, at: time, reach))
+        try admit(joiner, to: index, isReached: hears(leader, joiner, at: time, reach))
         beginChange(of: index, to: voters.filter { !leaving.contains($0) } + [ids[joiner]], isMusters: true, reach)
     }
 
@@ -145,14 +145,14 @@ extension SimulatedBrokers {
         else { throw Declined(.configuration, "its members are others now") }
     }
 
-    private mutating func admit(_ node: Int, isReached: Bool, asLeader: Bool = false) throws(Declined) {
+    private mutating func admit(_ node: Int, to index: Int, isReached: Bool, asLeader: Bool = false) throws(Declined) {
         guard isReached else {
             // The coordinator may reach this node, but has to choose another one.
             setOpen(node, false, isPassedOver: true, at: copiedUntil)
             throw Declined(.unreachable, "\(names[node]) does not answer")
         }
         if let refusal = drainRefusal(of: node) { throw Declined(refusal, "\(names[node]) is drained") }
-        guard asLeader || !processes[node].faults.contains(.refused) else {
+        guard asLeader || !lacksTag(node, for: groups[index]) else {
             throw Declined(.unreachable, "\(names[node]) lacks a tag")
         }
     }

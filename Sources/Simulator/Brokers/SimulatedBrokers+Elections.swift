@@ -48,7 +48,7 @@ extension SimulatedBrokers {
     /// Whether a broker like Kafka reaches its controller, which is taken to be where most running brokers are. Only the
     /// controller names leaders.
     private func isRegistered(_ node: Int, _ reach: Reach) -> Bool {
-        reach(node, node) && !processes[node].faults.contains(.cutOff)
+        reach(node, node) && !processes[node].isAlone
             && 2 * ids.indices.count { reach(node, $0) } >= ids.indices.count { reach($0, $0) }
     }
 

@@ -27,16 +27,22 @@ extension SimulatedBrokers {
             let isLeading = time >= group.electedAt && heard >= model.voting.quorum(of: voters.count)
             return isLeading && hears(node ?? leader, leader, at: time, reach) ? leader : nil
         }
+        let failed = voters.filter {
+            processes[$0].faults.contains(.diskFails) && group.replica(at: $0)?.isStopped == true
+        }
         let members = voters.map { voter in
             let replica = group.replica(at: voter)
-            let isHeard = leader.map { hears($0, voter, at: time, reach) && replica?.isStopped != true } ?? false
-            return Look.Member(
-                name: names[voter], lag: isHeard ? group.size - min(group.size, replica?.bytes ?? 0) : nil)
+            let isHeard = leader.map { hears($0, voter, at: time, reach) } ?? false
+            let lag = replica?.isStopped == true ? nil : group.size - min(group.size, replica?.bytes ?? 0)
+            // Other brokers like Kafka only see that it has fallen behind.
+            let seemsBehind = model.kind == .kafka && voter != node && failed.contains(voter)
+            return Look.Member(name: names[voter], lag: !isHeard ? nil : seemsBehind ? 1 : lag)
         }
         var account = Look.Group(
             group.partition, wants: group.replicationFactor, leader: leader.map { names[$0] }, members: members)
         (account.bytes, account.voting) = (group.size, model.voting)
-        account.needs = model.needs
+        (account.needs, account.requires) = (model.needs, tags(requiredBy: group))
+        account.failed = failed.filter { $0 == node }.map { names[$0] }
         account.prefers = group.preferred.flatMap { indices[$0] }.map { names[$0] }
         if !group.upcoming.isEmpty { account.becomes = nodes(of: group.upcoming).map { names[$0] } }
         return account
@@ -52,8 +58,9 @@ extension SimulatedBrokers {
         heading.relays = true
         heading.hidden = groups.count { $0.isHidden && $0.replica(at: node) != nil }
         let shown = order.filter { groups[$0].exists && !groups[$0].isHidden && processes[node].lie != .empty }
-        var look = Look(heading, groups: shown.map { account(of: $0, from: node, at: time, reach) })
-        if processes[node].faults.contains(.alarm) { look.rules.alarms = ["disk"] }
+        var look = Look(heading, groups: [], rules: rules(of: node))
+        guard !processes[node].faults.contains(.otherCluster) else { return look }
+        look.groups = shown.map { account(of: $0, from: node, at: time, reach) }
         if !model.quorum.isEmpty { look.watched = [quorum(from: node, at: time, reach)] }
         return look
     }
@@ -72,12 +79,12 @@ extension SimulatedBrokers {
     mutating func set(_ fault: BrokerFault, _ isOn: Bool, at node: Int) {
         processes[node].faults.removeAll { $0 == fault }
         if isOn { processes[node].faults.append(fault) }
-        guard fault == .replicaStops else { return }
+        guard fault == .replicaStops || fault == .diskFails else { return }
         var isStopping = isOn
         for index in groups.indices {
             guard let place = groups[index].replicas.firstIndex(where: { $0.node == node }) else { continue }
             groups[index].replicas[place].isStopped = isStopping && self.node(leading: index) != node
-            if groups[index].replicas[place].isStopped { isStopping = false }
+            isStopping = groups[index].replicas[place].isStopped ? false : isStopping || isOn && fault == .diskFails
         }
     }
 }

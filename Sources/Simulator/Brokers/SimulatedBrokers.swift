@@ -23,6 +23,11 @@ struct SimulatedBrokers {
         /// Since when it has been drained: it leads nothing and accepts no replicas. Nil if it is not drained.
         var drainedSince: UInt64?
         var faults: [BrokerFault] = []
+        /// Its disk without any data; nil if it does not tell its room.
+        var disk: BrokerRules.Room?
+
+        /// Whether it reaches no other broker.
+        var isAlone: Bool { faults.contains(.cutOff) || faults.contains(.otherCluster) }
     }
 
     /// An incomplete replica.
@@ -108,7 +113,10 @@ struct SimulatedBrokers {
         racks = scenario.nodes.map(\.rack)
         openSince = [UInt64?](repeating: 0, count: ids.count)
         isPassedOver = [Bool](repeating: false, count: ids.count)
-        processes = [Process](repeating: Process(), count: ids.count)
+        processes = scenario.nodes.map { node in
+            let size = (node.own.disk ?? scenario.brokers.disk).map { min($0, 1 << 50) }
+            return Process(disk: size.map { .init(capacity: $0, free: $0, reserve: min($0, node.own.reserve ?? 0)) })
+        }
         for (index, id) in ids.enumerated() { indices[id] = index }
         let later = scenario.laterTopics
         let nodes = scenario.nodes.map { Node(id: $0.name, domain: $0.domain) }

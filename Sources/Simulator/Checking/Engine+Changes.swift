@@ -67,6 +67,9 @@ extension Engine {
             }
             return silence(of: name, at: node)
         case .add(let name):
+            if let joiner = brokers.names.firstIndex(of: name), brokers.isOverfilled(joiner, with: index) {
+                return "the copy fills the disk of \(name)"
+            }
             return change.replicas.contains(name) ? silence(of: name, at: node) : "the list of replicas lacks \(name)"
         case .drop(let name): return harm(ofDropping: name, from: seen)
         case .cancel: return nil

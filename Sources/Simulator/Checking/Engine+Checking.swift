@@ -193,6 +193,11 @@ extension Engine {
             return ignorance(of: filters.observers)
         case .eventuallyCoordinated:
             return coordinationObjection(filters.observers)
+        case .eventuallySays(let text, _, _):
+            let silent = hosts.indices.filter {
+                hosts[$0].isUp && filters.observers.includes($0, hosts) && !says(text, at: $0)
+            }
+            return list(silent.map { "\(hosts[$0].name) does not say it" }, "")
         case .eventuallyMembers(let comparison, let limit, _, _):
             let wrong = hosts.indices.filter {
                 hosts[$0].isUp && filters.observers.includes($0, hosts)

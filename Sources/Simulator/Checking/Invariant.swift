@@ -73,7 +73,8 @@ enum Invariant: String, CaseIterable, Sendable {
     case nothingLost = "nothing-lost"
     /// No node says "healthy" after the brokers have said otherwise for two looks.
     case greenIsTrue = "green-is-true"
-    /// No lead and no replica goes to a broker that is known to be gone, and no change of an operator is overridden.
+    /// No lead and no replica goes to a broker that is known to be gone, no copy fills a disk, and no change of an
+    /// operator is overridden.
     case noHarm = "no-harm"
     /// Three minutes after the last fault every group is whole or copying, or the coordinator names the cause.
     case itEnds = "it-ends"

@@ -10,7 +10,7 @@ extension Engine {
         let states = hosts.indices.map { node -> UInt8 in
             let faults = processes[node].faults
             guard hosts[node].isBrokerUp, hosts[node].pausedUntil <= now else { return 0 }
-            return faults.isEmpty ? 2 : faults.contains(.hung) ? 0 : faults.contains(.cutOff) ? 1 : 2
+            return faults.isEmpty ? 2 : faults.contains(.hung) ? 0 : processes[node].isAlone ? 1 : 2
         }
         guard !network.isQuiet else { return { $0 == $1 ? states[$0] > 0 : states[$0] & states[$1] == 2 } }
         return { lhs, rhs in

@@ -204,7 +204,9 @@ struct Engine: ~Copyable {
         configuration.membership.provesSenders = scenario.isSealed && scenario.hasIdentities
         configuration.attributes.capacity = scenario.nodes[index].own.capacity
         configuration.voters = host.voters ?? configuration.voters
-        configuration.attributes.domain = scenario.nodes[index].domain
+        let declared = scenario.nodes[index]
+        configuration.attributes.domain =
+            declared.own.domain.map { [$0] } ?? (scenario.brokers.tellsRacks ? [] : declared.domain)
         let agreed = scenario.agreedTopics
         if !agreed.isEmpty { configuration.topics.removeAll { agreed.contains($0.name) } }
         if scenario.brokers.areForeign {

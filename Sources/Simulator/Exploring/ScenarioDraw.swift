@@ -52,7 +52,7 @@ package struct ScenarioDraw {
                 "  - {name: \(name), partitions: \(number(1...6)), replicas: \(topics[topics.count - 1].replicas), "
                     + "size: \(pick([1, 10, 100, 400]))MB}")
         }
-        if let kind { lines.append("brokers: {like: \(kind.rawValue), cancels: \(number(0...4) > 0)}") }
+        if let kind { lines.append("brokers: {like: \(kind.rawValue), cancels: \(number(0...4) > 0), disk: 100GB}") }
         lines += ["links:", "  default: {latency: {uniform: {min: 1ms, max: 10ms}}}", "timeline:"]
         lines += timeline().map { "  - {at: \($0.at)ms, \($0.text)}" }
         return lines + [
@@ -89,7 +89,7 @@ package struct ScenarioDraw {
         ]
         if other != node { faults += ["cut: \"\(node) <-> \(other)\"", "cut: \"\(node) -> \(other)\""] }
         if kind != nil {
-            faults += [BrokerFault.hung, .cutOff, .adapterFails, .refused, .replicaStops].map {
+            faults += BrokerFault.allCases.map {
                 "broker-fault: {nodes: \(node), how: \($0.rawValue)}"
             }
             faults.append("broker-drain: \(node)")

@@ -22,6 +22,8 @@ struct Expectation: Hashable, Sendable {
         case eventuallyKnown(observers: Selector, window: Window)
         /// Within the window there must be a moment when all observers name the same coordinator and reach it.
         case eventuallyCoordinated(observers: Selector, window: Window)
+        /// Within the window there must be a moment when each observer tells operators something that contains this text.
+        case eventuallySays(String, observers: Selector, window: Window)
         /// One of these nodes must make a plan in the window.
         case eventuallyPlan(Selector, window: Window)
         /// Within the window there must be a moment when each of these nodes counts a matching number of members.
@@ -52,6 +54,7 @@ struct Expectation: Hashable, Sendable {
             case .eventuallyState(_, _, _, let window), .eventuallyViewsAgree(_, let window),
                 .eventuallyReplicated(let window), .eventuallyKnown(_, let window),
                 .eventuallyCoordinated(_, let window), .eventuallyPlan(_, let window),
+                .eventuallySays(_, _, let window),
                 .eventuallyMembers(_, _, _, let window), .eventuallySuspects(_, _, let window),
                 .eventuallyHealth(_, _, _, let window), .eventuallySuperseded(_, let window),
                 .eventuallyHolds(_, _, _, _, let window):
@@ -71,6 +74,7 @@ struct Expectation: Hashable, Sendable {
             case .neverPlan(let makers, _, _), .eventuallyPlan(let makers, _): (makers, nobody)
             case .eventuallyViewsAgree(let among, _): (among, among)
             case .eventuallyKnown(let observers, _), .eventuallyCoordinated(let observers, _),
+                .eventuallySays(_, let observers, _),
                 .eventuallyMembers(_, _, let observers, _), .eventuallyHealth(_, _, let observers, _),
                 .neverHealth(_, _, let observers, _), .eventuallySuperseded(let observers, _),
                 .eventuallyHolds(_, _, _, let observers, _):

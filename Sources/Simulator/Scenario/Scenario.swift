@@ -125,6 +125,11 @@ public struct Scenario: Sendable {
         var weight: UInt32?
         /// How many bytes of replicas it can hold.
         var capacity: UInt64?
+        /// The size of its broker's disk in bytes, and the free space at which that broker's own limit strikes.
+        var disk: UInt64?
+        var reserve: UInt64?
+        /// The rack in its agent's settings.
+        var domain: String?
     }
 
     /// How long a node's processor takes, in nanoseconds. It does one thing at a time.
@@ -165,6 +170,13 @@ public struct Scenario: Sendable {
         var needs: Int?
         /// The nodes that form the brokers' own quorum.
         var quorum: [Int] = []
+        /// The size of each broker's disk in bytes; nil: the brokers do not tell their room.
+        var disk: UInt64?
+        /// Whether the brokers tell their racks, and the agents' settings have none.
+        var tellsRacks = false
+        /// The topics that require a tag, and the nodes that have it.
+        var taggedTopics: [String] = []
+        var taggedNodes: [Int] = []
         /// Whether each look is followed by the question what the agent would make of random steps.
         var getsStraySteps = false
         /// The size of one replica of each topic, in bytes, in the order of the declarations.

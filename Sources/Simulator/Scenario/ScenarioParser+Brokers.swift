@@ -31,7 +31,11 @@ extension ScenarioParser {
             let nodes = try selector(try inner.required("nodes"), name: verb, allowing: [.picked])
             _ = try inner.required("how")
             let faults = BrokerFault.allCases.map(\.rawValue).joined(separator: ", ")
-            return .brokerFault(nodes, try inner.value("how", "one of \(faults)", BrokerFault.init(rawValue:)) ?? .hung)
+            let fault = try inner.value("how", "one of \(faults)", BrokerFault.init(rawValue:)) ?? .hung
+            if fault.diskPercent != nil, scenario.brokers.disk == nil {
+                throw error(at: value, "\(fault.rawValue) needs the size of the disks, as in 'brokers: {disk: 10GB}'")
+            }
+            return .brokerFault(nodes, fault)
         case "answers-only": return .answersOnly(try selector(value, name: verb, allowing: [.picked]))
         case "append":
             let inner = try MappingReader(value, name: verb, allowed: ["topic", "bytes"], file: file)

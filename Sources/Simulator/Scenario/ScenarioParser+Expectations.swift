@@ -77,7 +77,7 @@ extension ScenarioParser {
             node, name: "eventually",
             allowed: [
                 "member", "is", "at", "views", "among", "partitions", "coordinator", "plan", "by", "members",
-                "suspects", "local_health", "superseded", "replicas", "leads", "after", "within",
+                "suspects", "local_health", "superseded", "replicas", "leads", "says", "after", "within",
             ], file: file)
         let (after, afterText) = try readMoment("after", reader, default: scenario.warmup)
         _ = try reader.required("within")
@@ -88,7 +88,7 @@ extension ScenarioParser {
         let period = "within \(Quantity.describe(duration: within)) after \(afterText)"
         let topics = [
             "member", "views", "partitions", "coordinator", "plan", "members", "suspects", "local_health", "superseded",
-            "replicas", "leads",
+            "replicas", "leads", "says",
         ]
         let subjects = reader.keys.filter(topics.contains)
         guard subjects.count == 1 else {
@@ -171,6 +171,12 @@ extension ScenarioParser {
                 .eventuallyHolds(
                     comparison, limit, leadsOnly: subjects[0] == "leads", nodes: nodes, window: window),
                 "\(subjects[0]) \(text) at \(nodes.text)"
+            )
+        case "says":
+            try refuse(["is", "among", "by"])
+            let (text, observers) = (try reader.text("says") ?? "", try readObservers(reader))
+            (claim, what) = (
+                .eventuallySays(text, observers: observers, window: window), "'\(text)' is said at \(observers.text)"
             )
         case "superseded":
             try refuse(["is", "at", "among", "by"])

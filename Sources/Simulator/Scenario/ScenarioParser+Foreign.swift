@@ -2,7 +2,9 @@ import Cluster
 
 /// The keys of `brokers` that describe foreign brokers and their adapters.
 extension ScenarioParser {
-    static let foreignKeys = ["like", "cancels", "agentless", "hidden", "stray_steps", "needs", "quorum"]
+    static let foreignKeys = [
+        "like", "cancels", "agentless", "hidden", "stray_steps", "needs", "quorum", "disk", "tell_racks", "tag",
+    ]
 
     /// Reads `like`, which also sets the times of that broker and of its adapter.
     mutating func readLikeness(_ reader: MappingReader) throws(ScenarioError) {
@@ -33,6 +35,16 @@ extension ScenarioParser {
         }
         if let node = reader["quorum"] {
             scenario.brokers.quorum = try selector(node, name: "quorum", allowing: .fixed).fixedNodes ?? []
+        }
+        scenario.brokers.disk = try reader.size("disk")
+        scenario.brokers.tellsRacks = try reader.flag("tell_racks") ?? false
+        if let node = reader["tag"] {
+            let tag = try MappingReader(node, name: "tag", allowed: ["nodes", "topics"], file: file)
+            let nodes = try selector(try tag.required("nodes"), name: "nodes", allowing: .fixed)
+            scenario.brokers.taggedNodes = nodes.fixedNodes ?? []
+            for node in try entries(try tag.required("topics"), name: "topics") {
+                scenario.brokers.taggedTopics.append(try topic(node))
+            }
         }
         for node in try entries(reader["hidden"], name: "hidden") {
             scenario.brokers.hiddenTopics.append(try topic(node))

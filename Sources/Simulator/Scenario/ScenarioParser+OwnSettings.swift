@@ -15,14 +15,17 @@ extension ScenarioParser {
                 let former = scenario.nodes[node].own
                 scenario.nodes[node].own = Scenario.OwnSettings(
                     seeds: settings.seeds ?? former.seeds, voters: settings.voters ?? former.voters,
-                    weight: settings.weight ?? former.weight, capacity: settings.capacity ?? former.capacity)
+                    weight: settings.weight ?? former.weight, capacity: settings.capacity ?? former.capacity,
+                    disk: settings.disk ?? former.disk, reserve: settings.reserve ?? former.reserve,
+                    domain: settings.domain ?? former.domain)
             }
         }
     }
 
     private func ownSettings(_ node: ScenarioNode) throws(ScenarioError) -> Scenario.OwnSettings {
         let reader = try MappingReader(
-            node, name: "own", allowed: ["seeds", "voters", "weight", "capacity"], file: file)
+            node, name: "own", allowed: ["seeds", "voters", "weight", "capacity", "disk", "reserve", "domain"],
+            file: file)
         guard !reader.keys.isEmpty else { throw error(at: node, "own needs a setting, for example 'seeds: n5'") }
         var settings = Scenario.OwnSettings()
         settings.seeds = try reader["seeds"].map { node throws(ScenarioError) in
@@ -30,9 +33,19 @@ extension ScenarioParser {
         }
         settings.voters = try reader["voters"].map { node throws(ScenarioError) in try voters(node) }
         settings.weight = try reader.value("weight", ScenarioParser.weightForm, ScenarioParser.weight)
-        settings.capacity = try reader.value("capacity", "a number of bytes with a unit, for example 500GB") { text in
+        settings.capacity = try reader.size("capacity")
+        settings.disk = try reader.size("disk")
+        settings.reserve = try reader.size("reserve")
+        settings.domain = try reader.text("domain")
+        return settings
+    }
+}
+
+extension MappingReader {
+    /// The bytes that a node has room for.
+    func size(_ key: String) throws(ScenarioError) -> UInt64? {
+        try value(key, "a number of bytes with a unit, for example 500GB") { text in
             Quantity.bytes(text).flatMap { $0 > 0 ? $0 : nil }
         }
-        return settings
     }
 }

@@ -135,6 +135,13 @@ final class Harness {
         drain(index, &effects)
     }
 
+    /// Makes a node publish what its broker says about it.
+    func announce(_ rules: BrokerRules, _ index: Int) {
+        var effects = ClusterEffects()
+        nodes[index].brain.announce(rules, at: now, into: &effects)
+        drain(index, &effects)
+    }
+
     /// Makes a node publish its broker's own name.
     func announce(_ brokerName: String, _ index: Int) {
         var effects = ClusterEffects()

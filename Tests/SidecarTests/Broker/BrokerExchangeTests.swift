@@ -45,6 +45,19 @@ import Testing
             ])
     }
 
+    @Test func theNodeHearsTheBrokersConditionAfterItsReplicas() throws {
+        let exchange = exchange()
+        _ = try exchange.open(since: nil, incarnation: nil, session: nil)
+        var report = F.report([F.replica(1)], sequence: 1)
+        report.condition = BrokerCondition(alarms: ["disk\n"])
+        #expect(throws: BrokerRefusal.self) { try exchange.report(report) }
+        report.condition = BrokerCondition(room: .init(capacity: 9, free: 4), alarms: ["memory", "disk", "disk"])
+        _ = try exchange.report(report)
+        var rules = BrokerRules()
+        (rules.room, rules.alarms) = (.init(capacity: 9, free: 4), ["disk", "memory"])
+        #expect(node.all == [.report([F.partition(1)]), .rules(rules)])
+    }
+
     @Test func whatIsRefusedChangesNothingAndIsCounted() throws {
         let exchange = exchange()
         _ = try exchange.open(since: nil, incarnation: nil, session: nil)

@@ -59,6 +59,7 @@ final class ReportingNode: Sendable {
     enum Event: Hashable {
         case report([PartitionID])
         case absence
+        case rules(BrokerRules)
     }
 
     private let events = Mutex<[Event]>([])
@@ -73,7 +74,8 @@ final class ReportingNode: Sendable {
             steps: ReplicaSteps(), desired: desired,
             report: { reports in self.events.withLock { $0.append(.report(reports.map(\.partition))) } },
             reportAbsence: { self.events.withLock { $0.append(.absence) } },
-            name: { $0 == ContractFixture.a ? "n1" : $0 == ContractFixture.b ? "n2" : nil })
+            name: { $0 == ContractFixture.a ? "n1" : $0 == ContractFixture.b ? "n2" : nil },
+            announce: { rules in self.events.withLock { $0.append(.rules(rules)) } })
     }
 }
 

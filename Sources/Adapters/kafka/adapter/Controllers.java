@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.QuorumInfo;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** The quorum of KRaft's controllers, as its leader sees it. */
@@ -20,6 +21,8 @@ final class Controllers {
 
     /** How far each voter is behind. The voters stay known while no leader answers. */
     private final Map<Integer, Long> lags = new TreeMap<>();
+    /** The directory of each voter, which Kafka knows only if the quorum's members can change. */
+    private final Map<Integer, String> directories = new TreeMap<>();
     private Integer leader;
     /** False with ZooKeeper, and before Kafka 3.3. */
     private boolean isDescribed = true;
@@ -45,6 +48,7 @@ final class Controllers {
             if (voter.replicaId() == quorum.leaderId()) now = voter.lastFetchTimestamp().orElse(-1);
         }
         lags.clear();
+        directories.clear();
         if (now < 0) return false;
         leader = quorum.leaderId();
         for (QuorumInfo.ReplicaState voter : quorum.voters()) {
@@ -54,9 +58,20 @@ final class Controllers {
                 lag = keepsUp ? 0 : Math.max(0, quorum.highWatermark() - voter.logEndOffset());
             }
             lags.put(voter.replicaId(), lag);
+            noteDirectory(voter);
         }
         return true;
     }
+
+    private void noteDirectory(QuorumInfo.ReplicaState voter) {
+        try {
+            if (!voter.replicaDirectoryId().equals(Uuid.ZERO_UUID)) directories.put(voter.replicaId(), voter.replicaDirectoryId().toString());
+        } catch (NoSuchMethodError earlierClient) {
+            // Before 3.9 no quorum can change.
+        }
+    }
+
+    Optional<String> directory(int voter) { return Optional.ofNullable(directories.get(voter)); }
 
     Set<Integer> voters() { return new TreeSet<>(lags.keySet()); }
 

@@ -11,20 +11,27 @@ import org.apache.kafka.common.Node;
 final class Installation {
     /** The version of Kafka's client; empty if its library does not tell. */
     static final String VERSION = version();
-    private static final String CLUSTER_TOOL = clusterTool();
+    private static final String CLUSTER_TOOL = tool("kafka-cluster"), QUORUM_TOOL = tool("kafka-metadata-quorum");
 
     private Installation() {}
 
     /** The command that unregisters the broker {node}. `settings` is the file for --command-config, or null. */
     static String unregistration(Node own, Path settings) {
+        // The option has its present name since 4.2. Confluent's 8.0 and 8.1 are 4.0 and 4.1.
+        String option = VERSION.matches("[48]\\.[01]\\..*") ? "--config" : "--command-config";
+        return quote(CLUSTER_TOOL) + " unregister" + access(own, option, settings) + " --id {node}";
+    }
+
+    /** The command that takes the controller {node} out of a quorum whose members can change. */
+    static String controllerRemoval(Node own, Path settings, String directory) {
+        return quote(QUORUM_TOOL) + access(own, "--command-config", settings) + " remove-controller --controller-id {node}"
+            + " --controller-directory-id=" + quote(directory);
+    }
+
+    private static String access(Node own, String option, Path settings) {
         String host = own.host().contains(":") ? "[" + own.host() + "]" : own.host();
-        String command = quote(CLUSTER_TOOL) + " unregister --bootstrap-server " + quote(host + ":" + own.port());
-        if (settings != null) {
-            // The option has its present name since 4.2. Confluent's 8.0 and 8.1 are 4.0 and 4.1.
-            command += VERSION.matches("[48]\\.[01]\\..*") ? " --config " : " --command-config ";
-            command += quote(settings.toAbsolutePath().toString());
-        }
-        return command + " --id {node}";
+        return " --bootstrap-server " + quote(host + ":" + own.port())
+            + (settings == null ? "" : " " + option + " " + quote(settings.toAbsolutePath().toString()));
     }
 
     private static String quote(String word) { return word.matches("[\\w./:@=+-]+") ? word : "'" + word.replace("'", "'\\''") + "'"; }
@@ -40,11 +47,11 @@ final class Installation {
     }
 
     /** Confluent's packages install the tool without its ending. */
-    private static String clusterTool() {
-        for (String name : new String[] {"kafka-cluster.sh", "kafka-cluster"}) {
+    private static String tool(String stem) {
+        for (String name : new String[] {stem + ".sh", stem}) {
             Path tool = Path.of(System.getProperty("muster.kafka.home", "/"), "bin", name);
             if (Files.exists(tool)) return tool.toAbsolutePath().toString();
         }
-        return "kafka-cluster.sh";
+        return stem + ".sh";
     }
 }

@@ -56,6 +56,18 @@ final class Rules {
         }
     }
 
+    /** The commands that remove controllers. One that is a broker, too, is unregistered first. */
+    private Map<String, Object> controllerRemovals(Node own) {
+        Map<String, Object> commands = Json.object();
+        for (int voter : controllers.voters()) {
+            String first = registered.contains(voter) ? Installation.unregistration(own, connection.settings()) + "; " : "";
+            commands.put(String.valueOf(voter), first + controllers.directory(voter)
+                .map(directory -> Installation.controllerRemoval(own, connection.settings(), directory))
+                .orElse("# Kafka cannot take {node} out of controller.quorum.voters: start another controller with this id"));
+        }
+        return commands;
+    }
+
     /** Adds the keys to a look. `hidden` are the topics on the own disks that ACLs hide. */
     void add(Map<String, Object> look, Node own, Volumes volumes, Set<String> hidden) {
         look.put("checks", true);
@@ -65,6 +77,7 @@ final class Rules {
             nodes.addAll(registered);
             look.put("nodes", nodes.stream().map(String::valueOf).collect(Collectors.toList()));
             look.put("forget", Installation.unregistration(own, connection.settings()));
+            look.put("forgetEach", controllerRemovals(own));
         }
         if (own.rack() != null && !own.rack().isEmpty()) look.put("rack", own.rack());
         Map<String, Object> room = volumes.room();

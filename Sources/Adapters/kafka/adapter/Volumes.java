@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,21 +38,22 @@ final class Volumes {
     /** Whether `cordoned.log.dirs` names every directory that works. */
     boolean areCordoned() { return open.isEmpty() && !cordoned.isEmpty(); }
 
-    /** The `room` of a look: the file systems that take new replicas, each once. Null if Kafka does not tell, as before 3.3. */
+    /**
+     * The `room` of a look; null if Kafka does not tell, as before 3.3. Kafka fills the file systems that take new replicas evenly, whatever
+     * their free space. So each counts as the one that is 85 % full first.
+     */
     Map<String, Object> room() {
         List<FileSystem> counted = new ArrayList<>();
-        long capacity = 0;
-        long free = 0;
         for (Map.Entry<String, LogDirDescription> directory : (areCordoned() ? cordoned : open).entrySet()) {
             FileSystem found = measure(directory.getKey(), directory.getValue());
             if (found == null) return null;
-            if (counted.stream().anyMatch(found::isSame)) continue;
-            counted.add(found);
-            // Kafka reports the largest number for a file system without a limit.
-            capacity += Math.min(found.capacity, Long.MAX_VALUE - capacity);
-            free += Math.min(found.free, Long.MAX_VALUE - free);
+            if (counted.stream().noneMatch(found::isSame)) counted.add(found);
         }
-        return capacity == 0 ? null : Json.object("capacity", capacity, "free", free);
+        FileSystem first = counted.stream().min(Comparator.comparingLong(FileSystem::spare)).orElse(null);
+        if (first == null || first.capacity == 0) return null;
+        // Kafka reports the largest number for a file system without a limit.
+        long most = Long.MAX_VALUE / counted.size();
+        return Json.object("capacity", Math.min(first.capacity, most) * counted.size(), "free", Math.min(first.free, most) * counted.size());
     }
 
     private FileSystem measure(String path, LogDirDescription directory) {
@@ -93,6 +95,8 @@ final class Volumes {
             this.capacity = capacity;
             this.free = free;
         }
+
+        long spare() { return free - capacity / 20 * 3; }
 
         /** Without devices, two disks with the same figures count as one: too little room is the harmless mistake. */
         boolean isSame(FileSystem other) {

@@ -24,6 +24,10 @@ struct Directing: Sendable {
     /// - Parameter next: what to print without a wait: what happens now, and which command follows.
     func run(_ options: DirectiveOptions, _ waiting: WaitOptions? = nil, next: String) async throws {
         let before = (try? await client.directives()) ?? []
+        var aftermath: Aftermath?
+        if let node = request.node, [.drain, .replace].contains(request.action) {
+            aftermath = await Aftermath(of: node, client, namesArrivals: waiting?.wait ?? false)
+        }
         let start = ContinuousClock.now
         do {
             try await ask()
@@ -40,6 +44,7 @@ struct Directing: Sendable {
             }
         }
         guard let waiting, waiting.wait else {
+            await aftermath?.tell(client)
             if options.isJSON {
                 Terminal.print(try OutputFormat.json(try await record(), isPretty: false))
             }
@@ -56,6 +61,7 @@ struct Directing: Sendable {
             return
         }
         let (record, failure) = try await wait(since: start, limit: waiting.timeout)
+        await aftermath?.tell(client)
         if options.isJSON { Terminal.print(try OutputFormat.json(record, isPretty: false)) }
         if let failure { throw failure }
         if !options.isJSON {

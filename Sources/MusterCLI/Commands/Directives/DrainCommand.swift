@@ -7,8 +7,8 @@ struct DrainCommand: AsyncParsableCommand {
         commandName: "drain",
         abstract: "Move all leaders and replicas off a node.",
         discussion: """
-            If some replicas have no other place, the command is refused and nothing moves. With --force the others move, and 'muster \
-            status' lists those that stay.
+            If some replicas have no other place, or do not fit on the other disks, the command is refused and nothing moves. With \
+            --force the others move, and 'muster status' lists those that stay. The command names the groups that Muster does not move.
 
             The node gets no replicas until 'muster uncordon'. The drain continues if this command or the agent stops.
 

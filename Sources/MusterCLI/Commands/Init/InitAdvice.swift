@@ -1,3 +1,4 @@
+import Cluster
 import SystemCalls
 
 /// What `muster init` prints at its end: what it has written, and the next commands.

@@ -1,4 +1,5 @@
 import Foundation
+import SWIM
 import SidecarConfiguration
 
 /// The members of a cluster, from the hosts that its broker lists. The result is the same on each of these hosts.
@@ -23,7 +24,7 @@ struct InitPlan: Equatable {
         let hosts = Set(hosts).sorted { $0.compare($1, options: .numeric) == .orderedAscending }
         let labels = hosts.map(Self.label)
         let areUnique = Set(labels).count == labels.count
-        members = zip(hosts, labels).map { Member(host: $0, name: Self.name(areUnique ? $1 : $0)) }
+        members = zip(hosts, labels).map { Member(host: $0, name: SWIM.Member.plainName(areUnique ? $1 : $0)) }
         own = members.first { $0.name == name } ?? members.first { isHere($0.host) }
     }
 
@@ -31,11 +32,6 @@ struct InitPlan: Equatable {
     private static func label(_ host: String) -> String {
         let isAddress = host.contains(":") || host.allSatisfy { $0.isNumber || $0 == "." }
         return isAddress ? host : String(host.prefix { $0 != "." })
-    }
-
-    /// A text as the name of a member or of a failure domain.
-    static func name(_ text: String) -> String {
-        String(text.map { $0.isASCII && ($0.isLetter || $0.isNumber || "-_.".contains($0)) ? $0 : "-" }.prefix(63))
     }
 
     /// The other hosts.
@@ -79,7 +75,7 @@ extension InitPlan {
                 "the broker's hosts are \(names); name this one, for example with --node-name \(members[0].name)")
         }
         let isNamed = own.map { $0.host != "localhost" } ?? false
-        let name = draft.value("node.name") ?? (isNamed ? own?.name : nil) ?? Self.name(Self.label(host))
+        let name = draft.value("node.name") ?? (isNamed ? own?.name : nil) ?? SWIM.Member.plainName(Self.label(host))
         let given = draft.value("node.advertise") ?? draft.value("node.bind")
         let port = given?.split(separator: ":").last.flatMap { UInt16($0) } ?? Self.port
         draft.heading = [
@@ -110,7 +106,7 @@ extension InitPlan {
         let seeds = others.map { ($0.host.contains(":") ? "[\($0.host)]" : $0.host) + ":\(port)" }
         draft.propose("node.seeds", seeds.joined(separator: ","), "the other hosts")
         if let rack {
-            draft.propose("node.domain", Self.name(rack), "the rack; replicas are spread over racks")
+            draft.propose("node.domain", SWIM.Member.plainName(rack), "the rack; replicas are spread over racks")
         } else {
             draft.suggest(
                 "node.domain", "rack-a", "this host's rack, if there are several; replicas are spread over racks"

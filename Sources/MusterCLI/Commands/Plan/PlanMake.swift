@@ -1,4 +1,5 @@
 import ArgumentParser
+import Cluster
 import Glibc
 import Placement
 import PlacementFiles

@@ -18,12 +18,25 @@ package struct BrokerRules: Hashable, Codable, Sendable {
         }
     }
 
+    /// The shell command that removes one node.
+    package struct Removal: Hashable, Codable, Sendable {
+        package var node: String
+        package var command: String
+
+        package init(node: String, command: String) {
+            self.node = node
+            self.command = command
+        }
+    }
+
     /// The identity of the broker's cluster.
     package var cluster: String?
     /// Every node that the broker still counts as its own, dead ones too.
     package var nodes: [String] = []
     /// The shell command that removes a node from ``nodes``, with `{node}` in the place of its name. It is only shown.
     package var forget: String?
+    /// The nodes that need another command than ``forget``.
+    package var forgetEach: [Removal] = []
     package var rack: String?
     /// The node's tags, which groups can require. Nil: the look does not tell; empty: the node has none.
     package var tags: [String]?

@@ -1,3 +1,5 @@
+import SWIM
+
 /// Something that a broker says is wrong with its node. Its agent tells the other members.
 package struct BrokerComplaint: Hashable, Codable, Sendable {
     /// What is wrong. The raw value is the rule that `muster status` names.
@@ -8,6 +10,8 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
         case unseen = "not-seen"
         /// A group that Muster only watches has too few members in sync.
         case watchedGroup = "group-down"
+        /// The broker belongs to another cluster than the brokers of the other members.
+        case otherCluster = "other-cluster"
     }
 
     /// The most bytes of a text, because all complaints must fit into one packet with the node's attributes.
@@ -19,21 +23,29 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
 
     /// Creates a complaint. The text is cut, and loses its control characters.
     package init(_ kind: Kind, text: String) {
-        var printable = ""
-        for scalar in text.unicodeScalars where scalar.value >= 0x20 && !(0x7F...0x9F).contains(scalar.value) {
-            guard printable.utf8.count + UTF8.width(scalar) <= Self.longestText else { break }
-            printable.unicodeScalars.append(scalar)
-        }
-        (self.kind, self.text) = (kind, printable)
+        (self.kind, self.text) = (kind, text.printable(atMost: Self.longestText))
     }
+
+    /// What the complaint keeps Muster from judging, as a noun phrase; nil if nothing.
+    var unseen: String? { kind == .unseen ? text : kind == .otherCluster ? "the other cluster \(text)" : nil }
 
     /// What is wrong with a node, and what to do.
     func sentence(about node: String) -> String {
         switch kind {
         case .alarm: "the broker of \(node) has an alarm (\(text)), and gets no new replicas: remove its cause"
-        case .failedDisk: "a disk of \(node) has failed (\(text)): replace it, or run 'muster drain \(node)'"
+        case .failedDisk: "a disk of \(node) has failed (\(text)), and the node gets no new replicas: replace the disk"
         case .unseen: "the agent of \(node) cannot see \(text): run 'muster agent --check' there"
         case .watchedGroup: "the broker of \(node) shows too few members in sync in \(text): start the missing brokers"
+        case .otherCluster:
+            "the broker of \(node) belongs to another cluster (\(text)): let it join the others, or stop its agent"
         }
+    }
+}
+
+extension BrokerComplaint {
+    /// One complaint about some subjects; nil if there are none.
+    init?(_ kind: Kind, about subjects: [String]) {
+        guard !subjects.isEmpty, !Mutant.ignoresAlarms.isActive else { return nil }
+        self.init(kind, text: NameList(subjects).text)
     }
 }

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import MusterCLI
+@testable import Cluster
 
 @Suite struct ShellWordTests {
     @Test(arguments: [

@@ -1,7 +1,7 @@
 /// Quotes words in commands that users copy.
-enum ShellWord {
+package enum ShellWord {
     /// A text as one word for a shell, whatever it contains.
-    static func quoted(_ text: String) -> String {
+    package static func quoted(_ text: String) -> String {
         let isPlain =
             !text.isEmpty
             && text.utf8.allSatisfy { byte in

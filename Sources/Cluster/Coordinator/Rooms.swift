@@ -1,0 +1,87 @@
+import Placement
+import SWIM
+
+/// How many bytes each node can still receive, for the nodes whose brokers tell their room.
+///
+/// A copy under way counts with its whole size. A replica that is to leave counts until it is gone.
+struct Rooms: Equatable, Codable {
+    private struct Room: Equatable, Codable {
+        var name: String
+        /// With the replicas that it holds.
+        var whole: UInt64
+        var free: UInt64
+    }
+
+    /// In the order of the names.
+    private var rooms: [Room] = []
+
+    var isEmpty: Bool { rooms.isEmpty }
+
+    init() {}
+
+    /// - Complexity: O(replicas), or O(members) if no broker tells its room.
+    init(in table: ReplicaTable, _ situation: Situation, _ target: PlacementTarget) {
+        var free: [MemberID: UInt64] = [:]
+        for entry in situation.roster.entries { free[entry.id] = entry.attributes?.facts.room }
+        guard !free.isEmpty else { return }
+        let active = target.active
+        for row in table.rows where !row.holders.isEmpty {
+            var members = row.holders.map(\.owner)
+            let named = situation.group(of: row).map { $0.voters + $0.learners } ?? []
+            for id in named + (active[row.id].map { target.goals[$0].receivers } ?? []) where !members.contains(id) {
+                members.append(id)
+            }
+            let bytes = row.bytes
+            for id in members { free[id] = free[id].map { $0 - min($0, bytes) } }
+        }
+        rooms = situation.roster.entries.compactMap { entry in
+            free[entry.id].map { Room(name: entry.name, whole: entry.attributes?.facts.room ?? 0, free: $0) }
+        }
+        rooms.sort { $0.name < $1.name }
+    }
+
+    private func place(of name: String) -> Int? {
+        let place = rooms.partitioningIndex { $0.name >= name }
+        return place < rooms.count && rooms[place].name == name ? place : nil
+    }
+
+    /// Takes the room for a new replica on each of some nodes. If one of them has too little, returns its name and takes
+    /// nothing.
+    mutating func take(_ bytes: UInt64, on names: [String]) -> String? {
+        let places = names.compactMap(place(of:))
+        if let short = places.first(where: { rooms[$0].free < bytes }) { return rooms[short].name }
+        for place in places { rooms[place].free -= bytes }
+        return nil
+    }
+
+    /// The moves that do not fit after those before them, each with the node that has too little room.
+    func misfits(among moves: [Move]) -> [(move: Move, node: String)] {
+        var rest = self
+        return moves.compactMap { move in rest.take(move.bytes, on: move.add).map { (move, $0) } }
+    }
+
+    /// Whether all moves fit, and those that only balance leave a part of each room free, in thousandths.
+    func easilyHold(_ moves: [Move], reserving part: UInt32) -> Bool {
+        var rest = self
+        guard moves.allSatisfy({ rest.take($0.bytes, on: $0.add) == nil }) else { return false }
+        return moves.lazy.filter(\.isBalance).flatMap(\.add).compactMap(place(of:)).allSatisfy { place in
+            rest.rooms[place].free >= rooms[place].whole / 1_000 * UInt64(part)
+        }
+    }
+
+    /// The planner's nodes with these rooms as capacities. No node is above its capacity, so nothing moves only because a
+    /// disk is full.
+    func limiting(_ nodes: [Node], holding partitions: [Partition]) -> [Node] {
+        var capacities = rooms.map { min($0.free, 1 << 62) }
+        for partition in partitions {
+            for place in partition.replicas.compactMap(place(of:)) {
+                capacities[place] = min(capacities[place] + partition.bytes, 1 << 62)
+            }
+        }
+        return nodes.map { node in
+            var node = node
+            node.capacity = node.capacity ?? place(of: node.id).map { capacities[$0] }
+            return node
+        }
+    }
+}

@@ -1,0 +1,55 @@
+import SWIM
+
+/// What a broker says about its node, as far as other members need it. Nil: the broker does not tell.
+package struct BrokerFacts: Hashable, Codable, Sendable {
+    /// The most bytes of replicas that the node has room for, with those that it holds. 0: its disk is full.
+    package var room: UInt64?
+    /// Its rack, as the name of a failure domain.
+    package var rack: String?
+    /// A digest of the identity of the broker's cluster.
+    var cluster: UInt64?
+    /// The tags that groups can require.
+    var tags: [String]?
+    /// The groups on the node that Muster does not move, for people.
+    package var unmoved: String?
+
+    /// The most bytes of a text.
+    static let longestText = 255
+
+    private enum Key: String {
+        case room = "muster.room"
+        case rack = "muster.rack"
+        case cluster = "muster.cluster"
+        case tags = "muster.broker-tags"
+        case unmoved = "muster.unmoved"
+    }
+
+    /// The facts that safety rests on, as labels.
+    var labels: [NodeAttributes.Tag] {
+        Self.labels([
+            (.room, room.map { "\($0)" }), (.rack, rack), (.cluster, cluster.map { String($0, radix: 16) }),
+        ])
+    }
+
+    /// The facts that are left out first if the node's attributes do not fit into a packet.
+    var lesserLabels: [NodeAttributes.Tag] {
+        Self.labels([(.tags, tags?.joined(separator: "\n")), (.unmoved, unmoved)])
+    }
+
+    private static func labels(_ values: [(Key, String?)]) -> [NodeAttributes.Tag] {
+        values.compactMap { key, value in value.map { NodeAttributes.Tag(key: key.rawValue, value: $0) } }
+    }
+
+    /// Reads a label. Returns whether it is one of these facts.
+    mutating func read(_ label: NodeAttributes.Tag) -> Bool {
+        guard let key = Key(rawValue: label.key) else { return false }
+        switch key {
+        case .room: room = UInt64(label.value)
+        case .rack: rack = Member.plainName(label.value)
+        case .cluster: cluster = UInt64(label.value, radix: 16)
+        case .tags: tags = label.value.split(separator: "\n").map(String.init)
+        case .unmoved: unmoved = label.value.printable(atMost: Self.longestText)
+        }
+        return true
+    }
+}

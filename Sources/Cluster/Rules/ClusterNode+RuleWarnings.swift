@@ -1,0 +1,53 @@
+import Placement
+import SWIM
+
+/// What operators have to know of the brokers' rules, although the cluster may be healthy.
+extension ClusterNode {
+    /// - Complexity: O(members + the broker's nodes)
+    func ruleWarnings(_ members: [MemberView], parts: [MemberID: PartitionPlaces.Part]) -> [Reason] {
+        let present = members.filter { $0.member.state.isPresent }
+        let counted = members.filter { $0.member.state.isPresent || parts[$0.member.id]?.replicas ?? 0 > 0 }
+        var warnings = RackConflict.first(among: counted.map { ($0.member.name, $0.attributes) }).map { [$0] } ?? []
+        let full = NameList(present.filter { $0.attributes?.facts.room == 0 }.map(\.member.name))
+        if full.count > 0 {
+            let text =
+                "the disk of \(full.text) is \(RoomWatch.fullestPercent) % full or near the broker's own limit, and gets "
+                + "no new replicas: free some space, or add a node"
+            warnings.append(Reason(rule: "disk-full", text: text))
+        }
+        return warnings + lingeringNodes(members, parts: parts)
+    }
+
+    /// A warning for each of the first few nodes that Muster has emptied and lost, and that the broker still counts.
+    private func lingeringNodes(_ members: [MemberView], parts: [MemberID: PartitionPlaces.Part]) -> [Reason] {
+        guard let foreign, foreign.isAnswering, let rules = foreign.look?.rules, !Mutant.forgetsInSilence.isActive
+        else { return [] }
+        var views: [MemberID: MemberView] = [:]
+        for view in members { views[view.member.id] = view }
+        func isGone(_ id: MemberID) -> Bool {
+            // A node that has just started has not heard of the others yet.
+            guard let view = views[id] else { return views[local]?.stateAge ?? 0 >= configuration.reportPatience }
+            return view.member.state == .left
+                || view.member.state == .dead && view.stateAge >= configuration.recoverAfter
+        }
+        let lingering = rules.nodes.compactMap { node in
+            foreign.names[node].flatMap { isGone($0) && parts[$0]?.replicas ?? 0 == 0 ? (node, $0) : nil }
+        }
+        return lingering.prefix(NameList.mostNames).map { node, id in
+            let kept =
+                replication.state.attributes(of: id).map { $0.facts.unmoved } ?? "any group that Muster does not move"
+            let command = rules.command(toForget: node).map { "run: \($0)" } ?? "remove it from the broker's cluster"
+            return Reason(
+                rule: "node-still-counted",
+                text: "the broker still counts its node \(node), whose agent is gone. If you can do without that node"
+                    + (kept.map { " and its part in \($0)" } ?? "") + ", stop it and " + command)
+        }
+    }
+}
+
+extension BrokerRules {
+    /// The shell command that removes a node from the broker's cluster; nil if the broker does not tell.
+    fileprivate func command(toForget node: String) -> String? {
+        (forgetEach.first { $0.node == node }?.command ?? forget)?.replacing("{node}", with: ShellWord.quoted(node))
+    }
+}

@@ -1,0 +1,98 @@
+import Placement
+import SWIM
+import Testing
+
+@testable import Cluster
+
+/// What brokers say about their nodes reaches the other members, and their plans.
+@Suite struct BrokerFactsTests {
+    @Test func theySurviveTheWire() throws {
+        var attributes = NodeAttributes(tags: [.init(key: "a", value: "b")])
+        attributes.facts = BrokerFacts(
+            room: 1 << 60, rack: "eu-1", cluster: .max, tags: ["a,b", "ssd"], unmoved: "stream ä")
+        guard case .attributes(let read) = try StatePayload(.attributes, from: attributes.encoded()) else {
+            throw WireError.badValue
+        }
+        #expect(read.facts == attributes.facts && read.tags == attributes.tags)
+    }
+
+    @Test(
+        arguments: [
+            ([(["r1"], "r1"), (["r2"], "r2"), ([], "r1"), (["x"], nil)], nil),
+            ([(["eu", "r1"], "eu"), (["eu", "r2"], "eu")], nil),
+            ([(["eu-a", "r1"], "-eu-a-r1")], nil),
+            ([(["r1"], "r1"), (["r1"], "r2")], "n1 is in r1 by 'node.domain', but its broker is in the rack r2"),
+            (
+                [(["eu", "r1"], "r1"), (["r1"], "r1")],
+                "n1 is in r1 and n0 in eu/r1, but both brokers are in the rack r1"
+            ),
+        ] as [([([String], String?)], String?)])
+    func aDomainHasToNameTheBrokersRack(nodes: [([String], String?)], conflict: String?) {
+        let found = RackConflict.first(
+            among: nodes.enumerated().map { number, node in
+                var attributes = NodeAttributes(domain: node.0)
+                attributes.facts.rack = node.1
+                return ("n\(number)", attributes)
+            })
+        #expect(found?.text == conflict.map { $0 + ", so nothing is balanced: correct or remove 'node.domain'" })
+    }
+
+    @Test func theGroupsWithTheFewestMembersAreNamedFirst() {
+        func group(_ kind: String, _ name: String, _ members: [String]) -> WatchedGroup {
+            WatchedGroup(
+                .init(kind: kind, key: [name], name: name), leader: nil,
+                members: members.map { Look.Member(name: $0, lag: 0) })
+        }
+        let many = (0..<500).map { group("consumer", "c\($0)", ["r1", "r2"]) }
+        let watched = many + [group("queue", "far", ["r2"]), group("stream", "jour\nnal", ["r1"])]
+        let text = UnmovedGroups(of: Look(.init(node: "r1"), groups: [], watched: watched), at: .init(nanoseconds: 0))
+            .text
+        #expect(text?.hasPrefix("stream journal, consumer c0, ") == true)
+        #expect(text?.hasSuffix(" more") == true && text?.utf8.count ?? 0 <= BrokerFacts.longestText)
+    }
+
+    @Test func theLastReplicaOnAFailedDiskStaysKnown() {
+        var bench = LedgerBench()
+        var (shared, alone) = (
+            LedgerBench.group(["r1": nil, "r2": 0], leader: "r2"),
+            LedgerBench.group(["r1": nil], leader: nil, topic: "z")
+        )
+        (shared.failed, alone.failed) = (["r1"], ["r1"])
+        #expect(bench.look([shared, alone])?.map(\.partition) == [alone.partition])
+    }
+
+    /// Kafka makes the second replica in its list the leader if the first one dies.
+    @Test func theLeadersOfADeadBrokerDoNotAllGoToOneHeir() {
+        var heirs: [String] = []
+        for topic in 0..<40 {
+            var bench = LedgerBench()
+            var group = LedgerBench.group(["r1": 0, "r2": 0, "r4": nil], topic: "t\(topic)")
+            group.voting = .none
+            bench.look([group])
+            var step = LedgerBench.step(.addLearner(.fixture(3)), goal: [1, 2])
+            step.partition = group.partition
+            guard case .change(let change)? = bench.turns([step]).first?.outcome else { continue }
+            #expect(change.replicas.first == "r1" && change.replicas.sorted() == ["r1", "r2", "r3"])
+            heirs.append(change.replicas[1])
+        }
+        #expect(heirs.count == 40 && (10...30).contains(heirs.count { $0 == "r2" }))
+    }
+
+    @Test func aDrainThatDoesNotFitIsRefusedUnlessACapacityIsSet() throws {
+        let harness = try ReplacementTests.settled(seed: 170)
+        var rules = BrokerRules()
+        rules.room = .init(capacity: 1_000, free: 100)
+        for index in 0..<4 { harness.announce(rules, index) }
+        harness.run(for: .seconds(3))
+        let objection = harness.nodes[4].brain.obstacle(to: .drain(node: "e", within: nil), at: harness.now)
+        #expect(objection?.text.contains("the other nodes have no room") == true, "\(objection?.text ?? "")")
+        #expect(harness.view(of: 4).warnings.map(\.rule) == ["disk-full"])
+        #expect(ClusterHealth(harness.view(of: 4)).isGreen)
+        for index in 0..<4 {
+            harness.nodes[index].brain.configuration.attributes.capacity = 1 << 40
+            harness.announce(rules, index)
+        }
+        harness.run(for: .seconds(3))
+        #expect(harness.nodes[4].brain.obstacle(to: .drain(node: "e", within: nil), at: harness.now) == nil)
+    }
+}
