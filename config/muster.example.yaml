@@ -86,7 +86,8 @@ placement:
   # maximum_bytes_per_second: 200MiB/s  # for all moves together; unset: no limit
   recovery_share: 50                # the percentage of these limits that is reserved for recoveries
   # manage: declared                # partitions to manage besides those in `topics`: declared (no others), reported (all that the brokers
-                                    # have; the default with kafka, rabbitmq, nats and adapter), or patterns like [audit.*, mail]
+                                    # have; the default with kafka, rabbitmq, nats and adapter), or patterns like [audit.*, mail].
+                                    # A pattern with ! in front excludes: ["*", "!tmp.*"]
   stall_after: 10m                  # a step that makes no progress for this long is given up
   renew_interval: 2s                # how often the coordinator asks the voters to confirm it
 

@@ -24,7 +24,8 @@ public struct ClusterConfiguration: Hashable, Codable, Sendable {
     /// Patterns for the names of topics that are managed although ``topics`` does not declare them; `*` stands for any
     /// text. Their partitions should have as many replicas as their broker says. Give every voter the same patterns.
     ///
-    /// Empty: only declared topics are managed. `["*"]`: everything that brokers report.
+    /// Empty: only declared topics are managed. `["*"]`: everything that brokers report. `["*", "!tmp.*"]`: everything
+    /// but the topics that fit `tmp.*`.
     public var managedPatterns: [String] = []
     /// The first plan waits until this many members are alive.
     public var expectedMembers = 1

@@ -79,6 +79,9 @@ extension AgentSettings {
         if socketPath.split(separator: "/").last?.hasPrefix("@") == true {
             doubts.append("api.socket: \(socketPath) is the path of a file; abstract socket names are not supported")
         }
+        if TopicPatterns(cluster.managedPatterns).areOnlyExclusions {
+            doubts.append("placement.manage has only exclusions, so it selects no topic; add the pattern \"*\"")
+        }
         return doubts
     }
 

@@ -199,7 +199,7 @@ extension ConfigurationKey {
             fallback: "50"),
         .init(
             "placement.manage", .management,
-            "the partitions to manage: declared (those in topics), reported (all of the broker's; the default with \(brokers.joined(separator: ", ")) and adapter), or patterns of topic names"
+            "the partitions to manage: declared (those in topics), reported (all of the broker's; the default with \(brokers.joined(separator: ", ")) and adapter), or patterns of topic names, of which those with ! in front exclude"
         ),
         .init(
             "placement.stall_after", .duration, "how long a step may make no progress before it is given up",

@@ -38,6 +38,14 @@ import Testing
         #expect(factor(some, "audit.2026") == 2 && factor(some, "mail") == 0)
     }
 
+    /// `orders` is declared, so no exclusion applies to it.
+    @Test(arguments: [["*", "!audit.*", "!orders"], ["!audit.*", "audit.2026", "m*"]])
+    func anExclusionOverridesEveryPattern(patterns: [String]) {
+        let names = ["audit.2026", "mail", "orders"]
+        let table = table(patterns, [(1, names.map { report($0, voters: [1], wanted: 3) })])
+        #expect(names.map { factor(table, $0) } == [0, 3, 2])
+    }
+
     /// An application may want more replicas than there are nodes. Only a topic that Muster declares counts these as
     /// missing.
     @Test func noMoreReplicasThanNodesAreMissed() throws {

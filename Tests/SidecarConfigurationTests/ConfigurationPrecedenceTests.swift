@@ -75,6 +75,10 @@ import Testing
             parsing: ConfigurationStrictnessTests.with("placement: {manage: [mail, 'Aufträge*']}"), file: "m.yaml",
             reading: readNothing)
         #expect(listed.cluster.managedPatterns == ["mail", "Aufträge*"])
+        let warns = { (word: String) in
+            try load(adapter, ["--placement-manage", word]).warnings.contains { $0.contains("only exclusions") }
+        }
+        #expect(try warns("!tmp.*") && !warns("*,!tmp.*") && !warns("declared"))
     }
 
     /// The defaults in the table of settings equal those of the library.

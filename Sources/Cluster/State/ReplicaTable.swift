@@ -193,9 +193,7 @@ struct ReplicaTable: Codable {
     /// Notes how many replicas an undeclared partition should have: as many as its broker says, otherwise as many as it
     /// had in its first report. Returns whether that number has changed.
     private mutating func noteDemand(of report: ReplicaReport, in row: Int) -> Bool {
-        guard !rows[row].isDeclared, patterns.contains(where: { $0.matches(report.partition.topic) }) else {
-            return false
-        }
+        guard !rows[row].isDeclared, TopicPatterns(patterns).select(report.partition.topic) else { return false }
         let former = rows[row].replicationFactor
         let wanted = report.wantedReplicas ?? (former > 0 ? former : report.group.voters.count)
         rows[row].replicationFactor = min(max(1, wanted), ReplicaPage.largestGroup)
