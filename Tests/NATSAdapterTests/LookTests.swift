@@ -25,6 +25,22 @@ import Testing
         #expect(host.stream.json("requires") == #"["ssd"]"#)
     }
 
+    /// The user has no tags and no user of the account, and n3 does not answer.
+    @Test func anOverviewShowsAllServersAndAllConsumers() {
+        host.files = ["users": "nats://sys:pw@h"]
+        let limits: Object = ["config": ["max_storage": 900, "unique_tag": "az:"] as Object, "storage": 100]
+        let held = stream(raft("n2"), wants: 1, consumers: [consumer("billing", raft("n2"))])
+        host.reports = [report("n1", tags: []), report("n2", [held], tags: ["az:b"], data: limits)]
+        let look = host.ask(["do": "look", "contract": 3, "overview": true])
+        #expect(
+            (look["overview"] as? Object)?.json("nodes")
+                == #"{"n1":{"tags":[]},"n2":{"rack":"b","room":{"capacity":900,"free":800},"tags":["az:b"]}}"#)
+        #expect(
+            (look["watched"] as? [Object])?.map { $0.json("key") } == [#"["meta group"]"#, #"["APP","s","billing"]"#])
+        #expect((look["unseen"] as? [String])?.map { $0.hasSuffix("servers that do not answer") } == [true])
+        #expect(host.orders.isEmpty)
+    }
+
     @Test func messagesSinceTheLastLookMayBeOnTheirWay() {
         lead(end: 7, others: 4)
         #expect(host.stream.json("members") == #"{"n1":0,"n2":3,"n3":3}"#)

@@ -8,7 +8,7 @@ list, or an object with more keys of a look. There, `of` has the keys that diffe
 
     {"groups": [...], "cluster": "shop", "watched": [...], "of": {"r1": {"alarms": ["disk"], "problems": ["r1 has no tag"]}}}
 
-For a real broker, put the calls of its own administration into look(), change() and hand_over().
+For a real broker, put the calls of its own administration into look(), overview(), change() and hand_over().
 """
 import fcntl
 import json
@@ -27,6 +27,13 @@ def look(broker: Json, contract: int) -> Json:
     if contract < 3:  # an earlier agent refuses later keys
         return {"node": NODE, "groups": [without(group, "needs", "requires", "failed") for group in broker["groups"]]}
     return {"node": NODE, "checks": True} | without(broker | broker.get("of", {}).get(NODE, {}), "of", "problems")
+
+
+def overview(broker: Json) -> Json:
+    facts = broker.get("of", {})
+    reached = {NODE, *facts} | {node for group in broker["groups"] for node, lag in group["members"].items() if lag is not None}
+    nodes = {node: without(facts.get(node, {}), "problems", "unseen") for node in sorted(reached)}
+    return {"node": NODE, "relays": True, "overview": {"nodes": nodes}} | without(broker, "of", "problems")
 
 
 def without(values: Json, *keys: str) -> Json:
@@ -61,6 +68,8 @@ def hand_over(broker: Json, wanted: Json) -> Json:
 
 def answer(broker: Json, request: Json) -> Json:
     match request["do"]:
+        case "look" if request.get("overview"):
+            return overview(broker)
         case "look":
             return look(broker, request.get("contract", 1))
         case "change":

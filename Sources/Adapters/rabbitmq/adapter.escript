@@ -53,6 +53,7 @@ serve(Node, Turn, Memory) ->
         {ok, Line} ->
             runs(Node, 1) orelse throw("does not run any more"),
             {Answer, Next} = case call(Node, rabbit_json, decode, [Line]) of
+                #{<<"do">> := <<"look">>, <<"overview">> := true} -> {overview(Node), Memory};
                 #{<<"do">> := <<"look">>} = Look -> look(Node, Look, Turn, Memory);
                 #{<<"do">> := <<"describe">>} -> {describe(Node), Memory};
                 #{<<"do">> := <<"change">>} = Change -> {change(Node, Change), Memory};
@@ -182,6 +183,34 @@ look(Node, Look, Turn, Memory) ->
         _ ->
             {Rules, Next} = rules(Survey, Others, Memory),
             {maps:merge(Answer#{relays => true}, Rules), Next#{groups => Groups}}
+    end.
+
+%% A look with the facts of all nodes that run RabbitMQ. They are asked through this node: the adapter may not reach them.
+overview(Node) ->
+    #{up := Up} = Survey = survey(Node, true, 0),
+    Ask = fun(N, Module, Function, Arguments) -> erpc:send_request(Node, erpc, call, [N, Module, Function, Arguments, 2000]) end,
+    Asked = [{N, Ask(N, ra_env, data_dir, []), Ask(N, rabbit_disk_monitor, get_disk_free_limit, [])} || N <- running(Survey, rabbit)],
+    Deadline = deadline(2000),
+    Measured = [{N, answer(Limit, Deadline), case answer(Directory, Deadline) of none -> none; Path -> Ask(N, os, cmd, [df(Path)]) end}
+        || {N, Directory, Limit} <- Asked],
+    Look = settled_look(Node, #{}, -1),
+    Alarms = call(Node, rabbit_alarm, get_alarms, []),
+    Last = deadline(2000),
+    Nodes = [{N, maps:from_list(
+        [{drained, not lists:member(N, Up)}, {alarms, lists:usort([Resource || {{resource_limit, Resource, Its}, _} <- Alarms, Its =:= N])}]
+        ++ [{room, Space#{reserve => number(Limit)}}
+            || Request =/= none, Output <- [answer(Request, Last)], Output =/= none, Space <- space(Output)])}
+        || {N, Limit, Request} <- Measured],
+    Look#{overview => #{broker => maps:get(broker, describe(Node)), nodes => maps:from_list(Nodes)}}.
+
+%% A first look counts data that is on its way as missing, and thousands of leaders do not all answer it in time. So it looks again
+%% until no more groups turn out to be whole.
+settled_look(Node, Memory, Before) ->
+    {Look, #{groups := Groups, watched := Watched, quorums := Quorums} = Next} = look(Node, #{<<"contract">> => 3}, 0, Memory),
+    All = lists:flatmap(fun maps:values/1, [Groups, Watched, Quorums]),
+    case length([whole || #{whole := true} <- All]) of
+        Count when Count =:= length(All); Count =< Before -> Look;
+        Count -> timer:sleep(100), settled_look(Node, Next, Count)
     end.
 
 %% Quorum queues
@@ -332,9 +361,9 @@ disk(_, _, #{request := Request} = Kept) ->
     try erpc:wait_response(Request, 1000) of
         no_response -> Kept;
         {response, Output} ->
-            case re:run(Output, " (\\d+) +\\d+ +(\\d+) +\\d+% ", [unicode, {capture, all_but_first, binary}]) of
-                {match, [Size, Free]} -> Next#{space => #{capacity => 1024 * number(Size), free => 1024 * number(Free)}};
-                nomatch -> maps:remove(space, Next)
+            case space(Output) of
+                [Space] -> Next#{space => Space};
+                [] -> maps:remove(space, Next)
             end
     catch
         _:_ -> maps:remove(space, Next)
@@ -342,11 +371,16 @@ disk(_, _, #{request := Request} = Kept) ->
 disk(#{node := Node} = Survey, #{directory := Directory} = Settings, Kept) ->
     case is_due(Survey, Kept) of
         false -> Kept;
-        true ->
-            Command = unicode:characters_to_list(["exec df -kP '", string:replace(Directory, "'", "'\\''", all), "'"]),
-            disk(Survey, Settings, Kept#{request => erpc:send_request(Node, os, cmd, [Command])})
+        true -> disk(Survey, Settings, Kept#{request => erpc:send_request(Node, os, cmd, [df(Directory)])})
     end;
 disk(_, _, Kept) -> Kept.
+
+df(Directory) -> unicode:characters_to_list(["exec df -kP '", string:replace(Directory, "'", "'\\''", all), "'"]).
+
+%% The size and the free space in the output of `df`; nothing if it has failed.
+space(Output) ->
+    [#{capacity => 1024 * number(Size), free => 1024 * number(Free)}
+        || {match, [Size, Free]} <- [re:run(Output, " (\\d+) +\\d+ +(\\d+) +\\d+% ", [unicode, {capture, all_but_first, binary}])]].
 
 %% Watched groups
 

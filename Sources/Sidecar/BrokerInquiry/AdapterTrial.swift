@@ -85,6 +85,7 @@ package struct AdapterTrial: Sendable {
             _ = try look(&looker, AdapterRequest.look.line)
             return "two instances answer side by side"
         }
+        findings.append(overview(&looker, after: first))
         if first.checks { trying("check") { () throws(Fault) in try check(&looker) } }
 
         // A key must have as many texts as the broker's keys have.
@@ -118,6 +119,21 @@ package struct AdapterTrial: Sendable {
             throw Fault("\"cluster\" was \(before), and is \(now) now; it must not change")
         }
         return "answered in \(milliseconds) ms"
+    }
+
+    private func overview(_ program: inout AdapterProgram, after first: BrokerLook) -> AdapterFinding {
+        do throws(Fault) {
+            guard let overview = try look(&program, AdapterRequest.overview.line).overview else {
+                return AdapterFinding(.missing, "overview", "'muster inspect' sees only what this node sees")
+            }
+            // A node that is about to end need not be among those that run.
+            guard overview.nodes[first.node] != nil || first.isDrained else {
+                throw Fault("\"overview.nodes\" lacks \(first.node); name the nodes as \"node\" and the groups do")
+            }
+            return AdapterFinding(.ok, "overview", Units.count(overview.nodes.count, "node"))
+        } catch {
+            return AdapterFinding(.wrong, "overview", error.text)
+        }
     }
 
     /// The keys of a look and of its groups.
@@ -229,9 +245,8 @@ package struct AdapterTrial: Sendable {
     private static func look(in answer: [UInt8]) throws(Fault) -> BrokerLook {
         let look = try read(BrokerLook.self, from: answer)
         if let reason = look.failure { throw Fault("the look has failed: \(reason)") }
-        var translator = LookTranslator()
         do throws(ContractViolation) {
-            _ = try translator.translate(look, changed: LookReader.Changes())
+            _ = try ClusterSurvey(look)
         } catch {
             throw Fault(error.description)
         }

@@ -7,6 +7,8 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
     case look
     /// For the broker's state, without anything that the adapter has kept from earlier looks.
     case freshLook
+    /// For the state of the broker's whole cluster. Only `muster inspect` and `muster adapter check` ask.
+    case overview
     /// For the broker's name and hosts. Only commands such as `muster init` ask, and only adapters that come with
     /// Muster.
     case describe
@@ -35,7 +37,7 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
     package static let largestHandOver = 100
 
     private enum CodingKeys: String, CodingKey {
-        case `do`, contract, fresh, changes, groups
+        case `do`, contract, fresh, overview, changes, groups
     }
 
     /// The version of the adapters' contract that this agent reads. Agents refuse keys that they do not know.
@@ -45,10 +47,11 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
     package func encode(to encoder: any Encoder) throws {
         var container = encoder.container(keyedBy: CodingKeys.self)
         switch self {
-        case .look, .freshLook:
+        case .look, .freshLook, .overview:
             try container.encode("look", forKey: .do)
             try container.encode(Self.contract, forKey: .contract)
             if self == .freshLook { try container.encode(true, forKey: .fresh) }
+            if self == .overview { try container.encode(true, forKey: .overview) }
         case .describe: try container.encode("describe", forKey: .do)
         case .change(let change):
             try container.encode("change", forKey: .do)

@@ -30,6 +30,8 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         package var requires: [String] = []
         /// The members whose replicas lie on failed disks, sorted.
         package var failed: [String] = []
+        /// The members in the broker's own order, in an overview; nil if the order means nothing.
+        package var order: [String]?
 
         /// How a group decides on its members.
         package enum Votes: String, Decodable, Hashable, Sendable, CaseIterable {
@@ -59,7 +61,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         }
 
         private enum CodingKeys: String, CodingKey, CaseIterable {
-            case key, partition, wants, leader, prefers, bytes, becomes, votes, members, needs, requires, failed
+            case key, partition, wants, leader, prefers, bytes, becomes, votes, members, needs, requires, failed, order
         }
 
         /// Decodes a group; keys that it does not have are refused.
@@ -78,6 +80,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
             needs = try container.decodeNumberIfPresent(forKey: .needs)
             requires = try container.decodeSetIfPresent(forKey: .requires) ?? []
             failed = try container.decodeSetIfPresent(forKey: .failed) ?? []
+            order = try container.decodeIfPresent([String].self, forKey: .order)
         }
     }
 
@@ -98,6 +101,8 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
     package var checks = false
     package var rules = BrokerRules()
     package var watched: [Watched] = []
+    /// All nodes; nil unless ``AdapterRequest/overview`` has asked for them, and the adapter knows that request.
+    package var overview: BrokerOverview?
     /// Why the adapter could not read the broker's state; nil if it could.
     package var failure: String?
 
@@ -109,6 +114,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
     private enum CodingKeys: String, CodingKey, CaseIterable {
         case node, groups, drained, batch, hidden, cancels, relays, failed
         case checks, watched, cluster, nodes, forget, forgetEach, rack, tags, room, alarms, failedDisks, unseen
+        case overview
     }
 
     /// Decodes a look; keys that it does not have are refused.
@@ -128,6 +134,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         relays = try container.decodeIfPresent(Bool.self, forKey: .relays) ?? false
         checks = try container.decodeIfPresent(Bool.self, forKey: .checks) ?? false
         watched = try container.decodeIfPresent([Watched].self, forKey: .watched) ?? []
+        overview = try container.decodeIfPresent(BrokerOverview.self, forKey: .overview)
         rules.cluster = try container.decodeIfPresent(String.self, forKey: .cluster)
         rules.nodes = try container.decodeSetIfPresent(forKey: .nodes) ?? []
         rules.forget = try container.decodeIfPresent(String.self, forKey: .forget)
@@ -220,6 +227,9 @@ extension BrokerLook.Group {
         try BrokerLook.check(texts: requires, most: BrokerLook.mostLabels, longest: 255, at: "requires")
         guard failed.allSatisfy({ name in members.contains { $0.name == name } }) else {
             throw ContractViolation("failed", "expected only members of the group")
+        }
+        if let order, order.count != members.count || !members.allSatisfy({ order.contains($0.name) }) {
+            throw ContractViolation("order", "expected each member once")
         }
         guard let becomes else { return }
         guard (1...BrokerContract.largestGroup).contains(becomes.count), Set(becomes).count == becomes.count else {

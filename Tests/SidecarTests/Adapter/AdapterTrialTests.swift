@@ -19,6 +19,8 @@ import Testing
                 group["needs"] = 1
                 answer |= {"cluster": "c", "nodes": ["r1"], "forget": "rm {node}", "room": {"capacity": 2, "free": 1}, "checks": True,
                     "watched": [{"kind": kind, "key": ["k"], "members": {"r1": 0}, "handsOver": True} for kind in ("quorum", "consumer")]}
+            if request.get("overview"):
+                answer["overview"] = {"nodes": {"r1": {"rack": "a"}}}
             if do != "look":
                 assert do == "check" or "muster-check-" in line and '"a"' not in line and "quorum" not in line
                 answer = {"check": {"problems": []}, "change": {"refused": "no such group"}}.get(do, {"answers": [{}]})
@@ -57,6 +59,9 @@ import Testing
         ("if 'nodes' in answer: answer['nodes'] = ['rabbit@r1']", "names", "\"nodes\" lacks r1"),
         ("if 'forget' in answer: answer['forget'] = 'rm'", "names", "has no {node}"),
         ("group['leader'] = '1'", "names", "no leader"),
+        ("if 'overview' in answer: answer['overview']['nodes'] = {'1': {}}", "overview", "lacks r1"),
+        ("if 'overview' in answer: answer['overview']['nodes']['r1']['rack'] = ''", "overview", "nodes.r1.rack"),
+        ("if 'overview' in answer: group['order'] = ['r2']", "overview", "groups[0].order"),
         ("if do == 'check': answer['problems'] = ['No right.', 'No tag.']", "check", "No right. No tag."),
         ("if do == 'change': answer = {}", "change", "counts as begun"),
         ("if do == 'look': answer['batch'] = 9", "change", "expected 2 answers, but there are 1"),
@@ -81,6 +86,11 @@ import Testing
         let findings = await trial(["-c", Self.script, "answer.pop('\(key)', 0); group.pop('\(key)', 0)"])
         let others = findings.filter { $0.result != .ok }
         #expect(others.map(\.subject) == [key] && others.allSatisfy { $0.result == .missing && !$0.promises.isEmpty })
+    }
+
+    @Test func anAdapterNeedsNoOverview() async {
+        let others = await trial(["-c", Self.script, "answer.pop('overview', 0)"]).filter { $0.result != .ok }
+        #expect(others.map(\.subject) == ["overview"] && others.first?.result == .missing)
     }
 
     @Test func theExamplePassesAndItsBrokerStaysAsItIs() async throws {

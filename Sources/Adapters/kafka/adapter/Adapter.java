@@ -53,6 +53,7 @@ public final class Adapter {
             Map<String, Object> request = Json.read(line);
             switch (String.valueOf(request.get("do"))) {
                 case "look":
+                    if (Boolean.TRUE.equals(request.get("overview"))) return new Overview(connection).look();
                     long contract = request.get("contract") instanceof Long ? (Long) request.get("contract") : 1;
                     return looks.look(contract, Boolean.TRUE.equals(request.get("fresh")));
                 case "change": return begin(List.of(request)).get(0);

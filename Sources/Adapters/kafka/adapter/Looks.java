@@ -77,9 +77,7 @@ final class Looks {
             List<Integer> replicas = numbers(info.replicas());
             List<Integer> goal = goal(partition, replicas);
             factors.put(partition, moving.containsKey(partition) ? goal.size() : replicas.size());
-            Map<String, Object> group = Json.object(
-                "key", List.of(partition.topic()), "partition", partition.partition(), "wants", goal.size(), "votes", "none",
-                "leader", hasLeader(info) ? info.leader().idString() : null, "prefers", goal.get(0).toString());
+            Map<String, Object> group = group(partition, info, goal);
             if (moving.containsKey(partition) || goal.size() < replicas.size()) group.put("becomes", names(goal));
             Long bytes = disks.size(partition, info);
             if (bytes != null) group.put("bytes", bytes);
@@ -109,6 +107,13 @@ final class Looks {
         if (count > 0) answer.put("hidden", count);
         if (contract >= 3) rules.add(answer, node, disks.volumes(), hidden.names());
         return answer;
+    }
+
+    /** The keys that every group has, apart from `members`. */
+    static Map<String, Object> group(TopicPartition partition, TopicPartitionInfo info, List<Integer> goal) {
+        return Json.object(
+            "key", List.of(partition.topic()), "partition", partition.partition(), "wants", goal.size(), "votes", "none",
+            "leader", hasLeader(info) ? info.leader().idString() : null, "prefers", goal.get(0).toString());
     }
 
     /** The replicas that a partition will have, the preferred leader first. */
@@ -164,7 +169,7 @@ final class Looks {
 
     static List<Integer> numbers(Collection<Node> nodes) { return nodes.stream().map(Node::id).collect(Collectors.toList()); }
 
-    private static List<String> names(List<Integer> replicas) {
+    static List<String> names(List<Integer> replicas) {
         return replicas.stream().map(String::valueOf).collect(Collectors.toList());
     }
 }

@@ -124,6 +124,9 @@ final class Minimums {
 
     private static int number(ConfigEntry entry) { return Integer.parseInt(entry.value().trim()); }
 
+    /** How many topics the last look needed and got no answer for. The next one asks for them again. */
+    int unanswered() { return unanswered.size(); }
+
     /** The topics whose settings ACLs hide. */
     Set<String> denied() { return denied; }
 

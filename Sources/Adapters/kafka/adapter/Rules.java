@@ -16,7 +16,7 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** The keys of contract 3 that describe the cluster and the own broker. */
 final class Rules {
-    private static final int MOST_UNSEEN = 20;
+    static final int MOST_UNSEEN = 20;
 
     private final Connection connection;
     private final Controllers controllers = new Controllers();

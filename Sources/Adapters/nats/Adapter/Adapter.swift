@@ -5,7 +5,14 @@ package struct Adapter {
 
     /// - Parameter users: the path of the file of users.
     package init(users: String, host: any Host) throws(Failure) {
-        servers = Servers(users: try UsersFile(path: users, bytes: try host.read(users)), host: host)
+        try self.init(users: try host.read(users), from: users, host: host)
+    }
+
+    /// - Parameters:
+    ///   - users: the content of a file of users.
+    ///   - source: where it comes from, for messages.
+    package init(users: [UInt8], from source: String, host: any Host) throws(Failure) {
+        servers = Servers(users: try UsersFile(path: source, bytes: users), host: host)
         lookout = Lookout(servers)
     }
 
@@ -21,6 +28,7 @@ package struct Adapter {
 
     private mutating func answer(_ request: JSON) throws(Failure) -> JSONValue {
         switch request["do"].text {
+        case "look" where request["overview"].isTrue: try Overview(servers).value
         case "look": try lookout.look(contract: request["contract"].number ?? 1, isFresh: request["fresh"].isTrue)
         case "change": try StreamChange(request, servers: servers).begin().value
         case "hand-over": ["answers": .array(try HandOver(request, servers: servers).begin().map(\.value))]

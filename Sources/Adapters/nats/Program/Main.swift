@@ -1,19 +1,26 @@
 import Glibc
 import NATSAdapter
 
-/// The adapter for NATS, which is installed as `lib/muster/nats`. Its argument is the file of users.
+/// The adapter for NATS, which is installed as `lib/muster/nats`. Its argument is the file of users. Without one, it
+/// logs in with the address in `NATS_URL`.
 @main
 enum Main {
     static func main() {
         // A server that has closed its connection must not kill the process.
         signal(SIGPIPE, SIG_IGN)
-        guard CommandLine.arguments.count >= 2 else {
+        let address = getenv("NATS_URL").map { Array(String(cString: $0).utf8) }
+        guard CommandLine.arguments.count >= 2 || address != nil else {
             end(
                 "usage: nats FILE, where FILE has the users to log in as; it reads one JSON request per line", status: 2
             )
         }
         do throws(Failure) {
-            var adapter = try Adapter(users: CommandLine.arguments[1], host: SystemHost())
+            var adapter =
+                if let file = CommandLine.arguments.dropFirst().first {
+                    try Adapter(users: file, host: SystemHost())
+                } else {
+                    try Adapter(users: address ?? [], from: "NATS_URL", host: SystemHost())
+                }
             while let line = readLine() {
                 guard put(adapter.answer(Array(line.utf8)), to: STDOUT_FILENO) else { return }
             }

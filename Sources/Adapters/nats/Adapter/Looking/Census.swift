@@ -64,6 +64,12 @@ struct Census {
     /// The reports in the order of the servers' names.
     var ordered: [ServerReport] { reports.values.sorted { $0.name < $1.name } }
 
+    /// The cluster's name. A supercluster has none that all of its servers share.
+    func cluster(of connection: Connection) -> String? {
+        guard let name = connection.greeting.cluster else { return "\(connection.name) alone" }
+        return reports.values.allSatisfy { $0.cluster == name } ? name : nil
+    }
+
     /// How many replicas of consumers all servers hold.
     var consumerCount: UInt64 { reports.values.reduce(0) { $0 + min($1.consumerCount, UInt64(UInt32.max)) } }
 }

@@ -34,7 +34,7 @@ struct Look {
         let unseen = unseen
         return [
             ("checks", true),
-            ("cluster", JSONValue(cluster)),
+            ("cluster", JSONValue(census.cluster(of: connection))),
             ("nodes", nodes.map(JSONValue.texts) ?? .absent),
             ("forget", meta == nil ? .absent : "nats server cluster peer-remove {node}"),
             ("rack", JSONValue(own?.rack)),
@@ -44,12 +44,6 @@ struct Look {
             ("unseen", .texts(unseen).only(if: !unseen.isEmpty)),
             ("watched", .array(watched)),
         ]
-    }
-
-    /// The cluster's name. A supercluster has none that all of its servers share.
-    private var cluster: String? {
-        guard let name = connection.greeting.cluster else { return "\(connection.name) alone" }
-        return census.reports.values.allSatisfy { $0.cluster == name } ? name : nil
     }
 
     private var alarm: String? {

@@ -38,8 +38,11 @@ struct WatchedGroup {
     }
 
     /// The consumers with a replica on the server beside the agent, in order.
-    static func consumers(in census: Census, own: String, users: UsersFile, names: inout ServerNames) -> [WatchedGroup]
-    {
+    ///
+    /// - Parameter isForAll: whether those of the other servers count, too.
+    static func consumers(
+        in census: Census, own: String, isForAll: Bool = false, users: UsersFile, names: inout ServerNames
+    ) -> [WatchedGroup] {
         var groups: [GroupKey: Group] = [:]
         for report in census.ordered {
             for (key, raft) in report.consumers where raft.leader == report.name || groups[key] == nil {
@@ -49,7 +52,7 @@ struct WatchedGroup {
                 if group.outranks(groups[key]) { groups[key] = group }
             }
         }
-        return groups.filter { $0.value.members[own] != nil }.sorted { $0.key < $1.key }.map { key, group in
+        return groups.filter { isForAll || $0.value.members[own] != nil }.sorted { $0.key < $1.key }.map { key, group in
             var group = group
             group.depose(own, unlessItReaches: UInt64(group.members.count / 2 + 1))
             let handsOver = group.members.count > 1 && users.accounts[key.account] != nil

@@ -1,0 +1,69 @@
+package import Cluster
+import MusterAPI
+
+/// What a look says about all nodes of the broker, if ``AdapterRequest/overview`` has asked for it.
+package struct BrokerOverview: Hashable, Decodable, Sendable {
+    /// One node that runs and can hold replicas.
+    package struct Node: Hashable, Decodable, Sendable {
+        /// Its rack, tags, room, alarms and failed disks.
+        package var rules: BrokerRules
+        /// Whether it leads nothing and takes no replicas now.
+        package var isDrained: Bool
+
+        package init(rules: BrokerRules = BrokerRules(), isDrained: Bool = false) {
+            self.rules = rules
+            self.isDrained = isDrained
+        }
+
+        private enum CodingKeys: String, CodingKey, CaseIterable {
+            case rack, tags, room, alarms, failedDisks, drained
+        }
+
+        /// Decodes a node; keys that it does not have are refused.
+        package init(from decoder: any Decoder) throws {
+            try decoder.refuseUnknownKeys(besides: CodingKeys.self)
+            let container = try decoder.container(keyedBy: CodingKeys.self)
+            self.init(isDrained: try container.decodeIfPresent(Bool.self, forKey: .drained) ?? false)
+            rules.rack = try container.decodeIfPresent(String.self, forKey: .rack)
+            rules.tags = try container.decodeSetIfPresent(forKey: .tags)
+            rules.room = try container.decodeIfPresent(BrokerCondition.Room.self, forKey: .room).map(
+                BrokerRules.Room.init)
+            rules.alarms = try container.decodeSetIfPresent(forKey: .alarms) ?? []
+            rules.failedDisks = try container.decodeSetIfPresent(forKey: .failedDisks) ?? []
+        }
+    }
+
+    /// The broker's name and version for people; nil if the adapter does not tell.
+    package var broker: String?
+    package var nodes: [String: Node]
+
+    private enum CodingKeys: String, CodingKey, CaseIterable {
+        case broker, nodes
+    }
+
+    /// Decodes an overview; keys that it does not have are refused.
+    package init(from decoder: any Decoder) throws {
+        try decoder.refuseUnknownKeys(besides: CodingKeys.self)
+        let container = try decoder.container(keyedBy: CodingKeys.self)
+        broker = try container.decodeIfPresent(String.self, forKey: .broker)
+        nodes = try container.decode([String: Node].self, forKey: .nodes)
+    }
+
+    /// Refuses impossible values.
+    package func check() throws(ContractViolation) {
+        try BrokerLook.check(texts: broker.map { [$0] } ?? [], most: 1, longest: 255, at: "overview.broker")
+        guard (1...BrokerDescription.mostHosts).contains(nodes.count) else {
+            throw ContractViolation("overview.nodes", "expected 1 to \(BrokerDescription.mostHosts) nodes")
+        }
+        for (name, node) in nodes.sorted(by: { $0.key < $1.key }) {
+            try BrokerLook.check(name: name, at: "overview.nodes")
+            var look = BrokerLook(node: name, groups: [])
+            look.rules = node.rules
+            do throws(ContractViolation) {
+                try look.checkHeading()
+            } catch {
+                throw ContractViolation("overview.nodes.\(name).\(error.place)", error.problem)
+            }
+        }
+    }
+}
