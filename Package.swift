@@ -174,8 +174,7 @@ let package = Package(
             "MusterCLITests",
             [
                 "MusterCLI", "MusterAPI", "Cluster", "PacketSecurity", "Placement", "PlacementFiles",
-                "SidecarConfiguration",
-                "Simulator",
+                "Sidecar", "SidecarConfiguration", "Simulator",
             ]),
         test("InputDiagnosticsTests", ["InputDiagnostics"]),
         test("NATSAdapterTests", ["NATSAdapter"]),

@@ -9,6 +9,7 @@ struct MusterCommand: AsyncParsableCommand {
         discussion: """
             EXAMPLES
               muster demo                         watch replicas move off a dead node
+              muster inspect                      what is at risk in your cluster; needs no agent
               muster init                         set up the agent beside a broker
               muster agent --config muster.yaml   run the agent
               muster status                       what is wrong, and what to do about it
@@ -35,8 +36,8 @@ struct MusterCommand: AsyncParsableCommand {
             """,
         version: MusterVersion.current,
         subcommands: [
-            InitCommand.self, AgentCommand.self, StatusCommand.self, HealthCommand.self, DoctorCommand.self,
-            MembersCommand.self,
+            InspectCommand.self, InitCommand.self, AgentCommand.self, StatusCommand.self, HealthCommand.self,
+            DoctorCommand.self, MembersCommand.self,
             PartitionsCommand.self, TopicsCommand.self, PlanCommand.self, ScaleCommand.self,
             EventsCommand.self, DrainCommand.self, CordonCommand.self, UncordonCommand.self, MaintenanceCommand.self,
             OkToStopCommand.self, ReplaceCommand.self, LeaveCommand.self, RemoveCommand.self, ReloadCommand.self,

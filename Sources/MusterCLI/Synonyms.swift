@@ -21,6 +21,7 @@ enum Synonyms {
                     "recommission", "unmaintenance", "undecommission", "unreplace", "rejoin",
                 ]
             ),
+            ("inspect", ["analyze", "analyse", "audit", "assess", "scan", "survey", "risks", "dry-run"]),
             ("init", ["setup", "configure", "config", "install", "wizard", "bootstrap"]),
             ("cordon", ["taint", "freeze", "disable", "deactivate", "quarantine", "suspend", "ineligible"]),
             ("drain", ["empty", "evict", "evacuate", "vacate", "offload"]),

@@ -40,7 +40,7 @@ package struct Look: Hashable, Codable, Sendable {
         func member(_ name: String) -> Member? { members.first { $0.name == name } }
 
         /// Whether a member holds everything, as far as this look tells.
-        func isInSync(_ name: String) -> Bool { member(name)?.lag == 0 }
+        package func isInSync(_ name: String) -> Bool { member(name)?.lag == 0 }
     }
 
     /// One member of a group.
@@ -106,5 +106,5 @@ package struct Look: Hashable, Codable, Sendable {
     }
 
     /// Whether the look tells how the other members of a group are.
-    func knowsMembers(of group: Group) -> Bool { heading.relays || group.leader == heading.node }
+    package func knowsMembers(of group: Group) -> Bool { heading.relays || group.leader == heading.node }
 }

@@ -88,7 +88,7 @@ enum PlacementTable {
         String(repeating: "█", count: (count * 24 + most / 2) / most)
     }
 
-    private static func moves(_ result: PlanResult, rows: Int, isColoured: Bool) -> String {
+    static func moves(_ result: PlanResult, rows: Int, isColoured: Bool) -> String {
         var table = Table([
             .init("WAVE", isNumber: true), "PARTITION", "WHY", "ADD", "REMOVE", "LEADER", .init("DATA", isNumber: true),
             "REASON",

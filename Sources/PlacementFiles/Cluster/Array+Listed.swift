@@ -1,6 +1,6 @@
 extension [String] {
     /// The first elements for a sentence, and how many more there are: `r1, r2 and 3 more`.
-    func listed(most: Int = 10) -> String {
+    package func listed(most: Int = 10) -> String {
         prefix(most).joined(separator: ", ") + (count > most ? " and \(count - most) more" : "")
     }
 }

@@ -119,7 +119,7 @@ extension ClusterFile {
     }
 
     /// Makes the broker that Kafka has elected the first replica, if the preferred leader is dead or has lost its replica.
-    mutating func followElections() {
+    package mutating func followElections() {
         let dead = Set(nodes.lazy.filter { $0.state == .dead }.map(\.id))
         for index in partitions.indices {
             guard let first = partitions[index].replicas.first,

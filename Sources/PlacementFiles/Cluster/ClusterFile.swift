@@ -32,13 +32,13 @@ package struct ClusterFile: Hashable, Sendable {
     /// By node: the bytes that it holds beside its replicas of ``partitions``.
     package var otherBytes: [String: UInt64] = [:]
     /// By node: the paths of its failed disks.
-    var failedDisks: [String: [String]] = [:]
+    package var failedDisks: [String: [String]] = [:]
     /// The nodes whose replica of a partition lies on a failed disk.
-    var lostReplicas: [PartitionID: [String]] = [:]
+    package var lostReplicas: [PartitionID: [String]] = [:]
     /// By topic: how many replicas must be in sync for writes.
     var leastInSync: [String: Int] = [:]
     /// The broker that leads a partition, if it is not the preferred leader.
-    var substitutes: [PartitionID: String] = [:]
+    package var substitutes: [PartitionID: String] = [:]
 
     package init(nodes: [Node], partitions: [Partition], rules: [PlacementRule] = []) {
         self.nodes = nodes

@@ -69,6 +69,21 @@ package struct BrokerInquiry: Sendable {
         await ask { program throws(Failure) in try describe(&program) }
     }
 
+    /// Asks for the state of the broker's whole cluster. It sends no other request.
+    package func survey() async -> Result<ClusterSurvey, Failure> {
+        await ask { program throws(Failure) in
+            let look = try ask(&program, .overview, as: BrokerLook.self)
+            if let reason = look.failure { throw failure(reason) }
+            do throws(ContractViolation) {
+                var survey = try ClusterSurvey(look)
+                survey.look.rules.unseen = look.rules.unseen.map(shown)
+                return survey
+            } catch {
+                throw failure("the program's answer is not understood: \(error)")
+            }
+        }
+    }
+
     // MARK: - One program
 
     private func ask<Answer: Sendable>(

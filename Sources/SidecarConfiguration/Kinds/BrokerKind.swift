@@ -43,7 +43,9 @@ private enum Kafka {
             return arguments
         },
         secrets: KafkaInstallation.secrets, running: KafkaInstallation.running, installed: KafkaInstallation.installed,
-        needs: KafkaInstallation.add)
+        needs: KafkaInstallation.add,
+        remoteInspection: "muster inspect --driver-kafka-bootstrap k1:9092",
+        inspectionVariables: ["MUSTER_KAFKA_HEAP": "2g"])
 }
 
 // MARK: - RabbitMQ
@@ -72,7 +74,8 @@ private enum RabbitMQ {
         hostOfNode: { $0.split(separator: "@").last.map(String.init) },
         credential: .init(
             name: "erlang.cookie", title: "Erlang's cookie", setting: "driver.rabbitmq.cookie",
-            usualPath: RabbitMQInstallation.usualCookie))
+            usualPath: RabbitMQInstallation.usualCookie),
+        remoteInspection: "muster inspect --driver-rabbitmq-node rabbit@mq1 --driver-rabbitmq-cookie FILE")
 }
 
 // MARK: - NATS
@@ -87,7 +90,9 @@ private enum NATS {
         installed: { host in
             ["/etc/nats-server.conf", "/etc/nats/nats-server.conf"].contains { host.read($0) != nil } ? broker : nil
         },
-        needs: NATSInstallation.add, ownFiles: ["driver.nats.users"])
+        needs: NATSInstallation.add, ownFiles: ["driver.nats.users"],
+        remoteInspection: "NATS_URL=nats://sys:PASSWORD@n1:4222 muster inspect",
+        loginVariable: NATSInstallation.loginVariable)
 
     private static let users = "/etc/muster/nats-users"
 

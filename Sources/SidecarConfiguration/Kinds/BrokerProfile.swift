@@ -44,6 +44,15 @@ package struct BrokerProfile: Sendable {
     /// The settings that name files which only the agent reads.
     package var ownFiles: [String] = []
     package var credential: Credential?
+
+    // MARK: - muster inspect
+
+    /// A command line that inspects the broker from another host.
+    package var remoteInspection: String
+    /// Variables that let the adapter describe a large cluster at once.
+    package var inspectionVariables: [String: String] = [:]
+    /// The variable with an address and a login that the adapter uses if it gets no arguments; nil if there is none.
+    package var loginVariable: String?
 }
 
 extension BrokerKind {

@@ -2,6 +2,9 @@ import Foundation
 
 /// Finds the files and the secrets that NATS's file of users names.
 enum NATSInstallation {
+    /// As NATS's own tools name it.
+    static let loginVariable = "NATS_URL"
+
     static func add(to needs: inout AdapterNeeds, beside broker: LocalBroker, on host: HostView) {
         guard let file = host.given("driver.nats.users") else { return }
         needs.files.append(file)
@@ -14,7 +17,8 @@ enum NATSInstallation {
 
     /// The passwords and tokens, as they are written and as they are meant.
     static func secrets(of adapter: HostView.Program, read: (String) -> String?) -> [String] {
-        addresses(in: adapter.arguments.last.flatMap(read) ?? "").flatMap { address -> [String] in
+        let users = [adapter.environment[loginVariable], adapter.arguments.last.flatMap(read)].compactMap(\.self)
+        return users.flatMap(addresses).flatMap { address -> [String] in
             guard let end = address.lastIndex(of: "@") else { return [] }
             // Without a user's name, all of it is a token.
             let secret = String(address[..<end].split(separator: ":", maxSplits: 1).last ?? "")

@@ -1,9 +1,9 @@
 import InputDiagnostics
 
 /// Text and numbers for HTML and SVG.
-enum Markup {
+package enum Markup {
     /// Escapes a text for use between tags and in attributes.
-    static func escape(_ text: String) -> String {
+    package static func escape(_ text: String) -> String {
         var result = ""
         for scalar in text.printable.unicodeScalars {
             switch scalar {

@@ -52,6 +52,8 @@ struct InitCommand: AsyncParsableCommand {
     private static let environmentFile = "driver.adapter.environment_file"
 
     private var isShown: Bool { output == "-" }
+    /// The name of the configuration in errors.
+    private var file: String { isShown ? "muster.yaml" : output }
 
     func validate() throws {
         if newKey, key != nil { throw ValidationError("--key and --new-key cannot be given together") }
@@ -66,7 +68,8 @@ struct InitCommand: AsyncParsableCommand {
         let host = HostView.current()
         let broker = try InitCommand.addBroker(to: &draft, on: host)
         let kind = broker?.kind
-        let needs = try broker.map { try addNeeds(beside: $0, to: &draft, on: host) } ?? AdapterNeeds()
+        let needs = try broker.map { try Self.addNeeds(beside: $0, to: &draft, on: host, file: file) } ?? AdapterNeeds()
+        for warning in needs.warnings { Terminal.say("warning: \(warning)") }
         let description = try await describe(kind, draft, variables: needs.variables)
         let ownHost = description.flatMap { kind?.profile.hostOfNode($0.node) }
         let plan = InitPlan(hosts: description?.hosts ?? [], name: draft.value("node.name")) { host in
@@ -76,7 +79,7 @@ struct InitCommand: AsyncParsableCommand {
         try plan.fill(
             &draft, broker: description?.broker ?? kind?.title, rack: description?.rack, hasToken: files.hasToken,
             host: ProcessInfo.processInfo.hostName, address: HostPlace.address)
-        let configuration = try parse(draft)
+        let configuration = try Self.parse(draft, file: file)
         let names = needs.variables.keys.sorted()
         guard !isShown else {
             if !names.isEmpty {
@@ -140,14 +143,14 @@ struct InitCommand: AsyncParsableCommand {
         }
     }
 
-    private func parse(_ draft: ConfigurationDraft) throws -> AgentConfiguration {
+    private static func parse(_ draft: ConfigurationDraft, file: String) throws -> AgentConfiguration {
         try AgentConfiguration(
-            parsing: draft.text, file: isShown ? "muster.yaml" : output,
+            parsing: draft.text, file: file,
             environment: ProcessInfo.processInfo.environment.filter { $0.key == "MUSTER_ADAPTERS" })
     }
 
     /// Reads a draft in which only the broker's settings are certain.
-    private func parse(completing draft: ConfigurationDraft) throws -> AgentConfiguration {
+    static func parse(completing draft: ConfigurationDraft, file: String) throws -> AgentConfiguration {
         var draft = draft
         for (path, text) in [
             ("cluster.name", "x"), ("node.name", "x"), ("node.advertise", "127.0.0.1:7946"), ("security.keyring", "x"),
@@ -155,7 +158,7 @@ struct InitCommand: AsyncParsableCommand {
         ] {
             draft.propose(path, text, "")
         }
-        return try parse(draft)
+        return try parse(draft, file: file)
     }
 
     // MARK: - The broker
@@ -202,16 +205,15 @@ struct InitCommand: AsyncParsableCommand {
     }
 
     /// Finds what the broker's adapter needs on this host, and adds the settings for that to the draft.
-    private func addNeeds(
-        beside broker: LocalBroker, to draft: inout ConfigurationDraft, on host: HostView
+    static func addNeeds(
+        beside broker: LocalBroker, to draft: inout ConfigurationDraft, on host: HostView, file: String
     ) throws -> AdapterNeeds {
         var host = host
         host.given = { [draft] in draft.value($0) }
-        let names = try parse(completing: draft).adapter?.environment ?? []
+        let names = try parse(completing: draft, file: file).adapter?.environment ?? []
         var needs = AdapterNeeds(beside: broker, variables: names, on: host)
         if draft.has(Self.environmentFile) { needs.variables = [:] }
         for setting in needs.settings { draft.propose(setting.path, setting.text, setting.comment) }
-        for warning in needs.warnings { Terminal.say("warning: \(warning)") }
         return needs
     }
 
@@ -223,7 +225,7 @@ struct InitCommand: AsyncParsableCommand {
     {
         guard let kind else { return nil }
         let isKnown = ["node.name", "node.seeds", "cluster.voters"].allSatisfy(draft.has)
-        var configuration = try parse(completing: draft)
+        var configuration = try Self.parse(completing: draft, file: file)
         configuration.adapter?.variables.merge(variables) { given, _ in given }
         guard let inquiry = BrokerInquiry(configuration, environment: ["PATH": HostView.servicePath]) else {
             return nil

@@ -206,7 +206,9 @@ struct PlanChoice: ParsableArguments {
     }
 
     /// Plans for a cluster.
-    func plan(for cluster: ClusterFile) throws -> PlanResult {
+    ///
+    /// - Parameter policy: replaces that of the options.
+    func plan(for cluster: ClusterFile, policy: Policy? = nil) throws -> PlanResult {
         var frozen: [PlanSelection.Frozen] = []
         for text in freeze {
             do throws(ClusterEventError) {
@@ -228,7 +230,7 @@ struct PlanChoice: ParsableArguments {
             maximumMoves: maxMoves, maximumBytes: maxBytes, frozen: frozen)
         do {
             return try PlanResult(
-                cluster, policy: policy, selection: selection,
+                cluster, policy: policy ?? self.policy, selection: selection,
                 limits: Waves.Limits(partitions: waveSize, incoming: maxIn ?? .max, outgoing: maxOut ?? .max))
         } catch {
             throw CommandFailure("\(error)")

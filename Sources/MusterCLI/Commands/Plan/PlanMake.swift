@@ -1,5 +1,4 @@
 import ArgumentParser
-import Cluster
 import Glibc
 import Placement
 import PlacementFiles
@@ -46,17 +45,6 @@ extension PlanCommand {
         @Flag(help: "Show all moves in the table, not only the first 40.")
         var all = false
 
-        /// The commands that carry out the files of a plan.
-        private static func advice(_ wave: KafkaWaves.Wave, in directory: String) -> String {
-            let file = ShellWord.quoted(directory + "/" + KafkaWaves.name(of: wave.number) + ".json")
-            return """
-                for each wave, one after the other, with your --bootstrap-server:
-                  kafka-reassign-partitions.sh --reassignment-json-file \(file) --execute --throttle 50000000
-                  kafka-reassign-partitions.sh --reassignment-json-file \(file) --verify     # again, until all is complete
-                  kafka-leader-election.sh --election-type preferred --path-to-json-file \(file)
-                """
-        }
-
         func run() async throws {
             let result = try choice.plan(for: input.read())
             var hasMoves = !result.moves.isEmpty
@@ -66,11 +54,7 @@ extension PlanCommand {
                 // Moves that Kafka makes by itself are no reason to plan again.
                 if let kafka { hasMoves = !kafka.waves.isEmpty }
                 if let omission = kafka?.omission { Terminal.say("muster: \(omission)") }
-                if let kafka, let kafkaDir {
-                    let files = try kafka.write(to: kafkaDir)
-                    Terminal.say("wrote \(files) files to \(kafkaDir)")
-                    if let first = kafka.waves.first { Terminal.say(Self.advice(first, in: kafkaDir)) }
-                }
+                if let kafka, let kafkaDir { try WaveFiles.write(kafka, to: kafkaDir) }
                 switch output {
                 case .table:
                     Terminal.print(

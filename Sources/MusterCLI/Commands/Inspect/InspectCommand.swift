@@ -1,0 +1,100 @@
+import ArgumentParser
+import Foundation
+import Glibc
+import Placement
+import PlacementFiles
+import SidecarConfiguration
+
+/// `muster inspect`.
+struct InspectCommand: AsyncParsableCommand {
+    enum Format: String, CaseIterable, ExpressibleByArgument {
+        case table, json
+        /// What `muster plan --cluster` reads.
+        case cluster
+    }
+
+    static let configuration = CommandConfiguration(
+        commandName: "inspect",
+        abstract: "Show what is at risk in a cluster of \(BrokerKind.titles), and what Muster would move.",
+        discussion: """
+            Needs no agent, no key and no file. It only reads, and changes nothing in the broker. Without options it finds the \
+            broker on this host, as 'muster init' does.
+
+            EXAMPLES
+              muster inspect
+              \(BrokerKind.allCases.map(\.profile.remoteInspection).joined(separator: "\n  "))
+              muster inspect --html cluster.html
+              muster inspect --output cluster | muster plan --cluster - --drain 3
+
+            EXIT STATUS
+              0 the report is complete, whatever risks it names
+              1 the broker does not answer
+              2 wrong option
+              3 no broker is found
+            """)
+
+    @Option(name: [.short, .long], help: "The output format; 'cluster' is for 'muster plan --cluster'.")
+    var output: Format = .table
+
+    @Flag(help: "The same as --output json.")
+    var json = false
+
+    @Option(help: ArgumentHelp("Also write the report as a page for the browser.", valueName: "file"))
+    var html: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "Write files for Kafka's tools into this directory: for each wave, a reassignment and its rollback.",
+            valueName: "path"))
+    var kafkaDir: String?
+
+    @Flag(help: "Show all failures and all moves, not only the first ones.")
+    var all = false
+
+    @OptionGroup(title: "The plan")
+    var choice: PlanChoice
+
+    @Argument(
+        parsing: .allUnrecognized,
+        help: ArgumentHelp(
+            "The driver's settings and --placement-manage, as options of 'muster agent'.", valueName: "setting"))
+    var settings: [String] = []
+
+    func run() async throws {
+        let source = try InspectionSource(settings: settings, on: .current())
+        if kafkaDir != nil, let kind = source.kind, kind != .kafka {
+            throw ValidationError("--kafka-dir is for Kafka, and this is \(kind.title)")
+        }
+        let cluster = try await source.read()
+        let format = json ? .json : output
+        if format == .cluster {
+            let (file, kept) = cluster.plannerInput()
+            if !kept.isEmpty {
+                let names = kept.map(\.description).listed(most: 3)
+                Terminal.say("muster: the file cannot say that these should stay as they are now: \(names)")
+            }
+            Terminal.print(file.json)
+            if html == nil, kafkaDir == nil { return }
+        }
+        let inspection = try Inspection(cluster, choice: choice)
+        switch format {
+        case .table:
+            Terminal.print(
+                InspectionTable(inspection, showsAll: all, isColoured: Terminal.hasColour(STDOUT_FILENO)).text)
+        case .json: Terminal.print(try OutputFormat.json(inspection))
+        case .cluster: break
+        }
+        if let html {
+            try NewFile.write(InspectionPage(inspection, showsAll: all, time: Date()).html, to: html)
+            Terminal.say("wrote \(html)")
+        }
+        guard let kafkaDir else { return }
+        do throws(ClusterFileError) {
+            let waves = try KafkaWaves(inspection.plan)
+            if let omission = waves.omission { Terminal.say("muster: \(omission)") }
+            try WaveFiles.write(waves, to: kafkaDir)
+        } catch {
+            throw CommandFailure("\(error)")
+        }
+    }
+}

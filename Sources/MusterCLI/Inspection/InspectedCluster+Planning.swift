@@ -1,0 +1,90 @@
+import Cluster
+import MusterAPI
+import Placement
+import PlacementFiles
+import Sidecar
+
+extension InspectedCluster {
+    /// The cluster as the planner gets it, and the partitions that must stay as they are: those without a leader, those
+    /// that the broker is changing, and those whose tags no node has. Partitions that Muster does not manage are left out.
+    ///
+    /// - Complexity: O(replicas), and O(nodes) for each group that requires tags.
+    func plannerInput() -> (file: ClusterFile, kept: [PartitionID]) {
+        var file = ClusterFile(nodes: [], partitions: [])
+        var kept: [PartitionID] = []
+        var held: [String: UInt64] = [:]
+        var allowed: [[String]: [PlacementRule.Selector]] = [:]
+        let withFailedDisks = Set(nodes.filter { !$0.rules.failedDisks.isEmpty }.map(\.name))
+        for group in look.groups where managed.select(group.partition.topic) {
+            let id = group.partition
+            let replicas = replicas(of: group)
+            file.partitions.append(
+                Partition(id: id, replicationFactor: group.wants, replicas: replicas, bytes: group.bytes))
+            let lost = group.failed.filter(withFailedDisks.contains)
+            for name in replicas where !lost.contains(name) { held[name, default: 0].add(saturating: group.bytes) }
+            if !lost.isEmpty { file.lostReplicas[id] = lost }
+            if let leader = group.leader, leader != replicas.first { file.substitutes[id] = leader }
+            var stays = group.leader == nil || group.becomes != nil
+            if !group.requires.isEmpty {
+                let selectors = allowed[group.requires] ?? selectors(having: group.requires)
+                allowed[group.requires] = selectors
+                stays = stays || selectors.isEmpty
+                if !selectors.isEmpty {
+                    file.rules.append(PlacementRule(topic: id.topic, index: id.index, .within(selectors)))
+                }
+            }
+            if stays { kept.append(id) }
+        }
+        file.rules += kept.map { PlacementRule(topic: $0.topic, index: $0.index, .keep) }
+        let hasSizes = file.partitions.contains { $0.bytes > 0 }
+        for node in nodes where node.state != .quorumOnly {
+            var planned = Placement.Node(
+                id: node.name, domain: node.rules.rack.map { [$0] } ?? [], state: node.plannedState)
+            // No node is above its capacity, so nothing moves only because a disk is full.
+            if hasSizes, let spare = node.spare {
+                planned.capacity = min(held[node.name] ?? 0, BrokerContract.largestNumber - spare) + spare
+            }
+            file.nodes.append(planned)
+            if withFailedDisks.contains(node.name) { file.failedDisks[node.name] = node.rules.failedDisks }
+        }
+        file.followElections()
+        return (file, kept)
+    }
+
+    /// The members that a group has after the broker's own change, the one that should lead first.
+    private func replicas(of group: Look.Group) -> [String] {
+        var replicas = group.becomes ?? survey.orders[group.partition] ?? group.members.map(\.name)
+        if let first = group.prefers ?? group.leader, let place = replicas.firstIndex(of: first), place > 0 {
+            replicas.insert(replicas.remove(at: place), at: 0)
+        }
+        return replicas
+    }
+
+    /// The nodes that have some tags, or do not tell their tags.
+    private func selectors(having tags: [String]) -> [PlacementRule.Selector] {
+        let fitting = nodes.filter { node in
+            node.state != .quorumOnly && node.rules.tags.map { tags.allSatisfy($0.contains) } ?? true
+        }
+        return fitting.contains(where: \.holdsReplicas) ? fitting.map { .node($0.name) } : []
+    }
+}
+
+extension InspectedCluster.Node {
+    /// The bytes that moves may add to its disk; nil if its room is not known.
+    var spare: UInt64? { rules.room.flatMap { $0.capacity > 0 ? $0.spare : nil } }
+
+    /// Whether it runs, and its broker's state forbids new replicas.
+    var isClosed: Bool { state == .up && (!rules.alarms.isEmpty || !rules.failedDisks.isEmpty || spare == 0) }
+
+    fileprivate var plannedState: Placement.Node.State {
+        switch state {
+        case .down, .quorumOnly: .dead
+        case .drained: .maintenance
+        case .up: isClosed ? .cordoned : .up
+        }
+    }
+}
+
+extension UInt64 {
+    mutating func add(saturating other: UInt64) { self += Swift.min(other, .max - self) }
+}

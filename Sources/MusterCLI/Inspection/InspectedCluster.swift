@@ -1,0 +1,151 @@
+import Cluster
+import Foundation
+import MusterAPI
+import Placement
+import PlacementFiles
+import Sidecar
+import SidecarConfiguration
+
+/// A broker's nodes and groups, as one survey shows them.
+struct InspectedCluster {
+    struct Node {
+        enum State: String, Encodable {
+            case up, down, drained
+            /// It holds no replicas and only votes in the broker's own quorum, like a dedicated controller.
+            case quorumOnly = "quorum-only"
+        }
+
+        var name: String
+        var state: State
+        /// Its rack, tags, room, alarms and failed disks.
+        var rules: BrokerRules
+
+        /// Whether it runs, and can hold replicas.
+        var holdsReplicas: Bool { state == .up || state == .drained }
+    }
+
+    /// A group that Muster can move, or one that it only watches.
+    struct Group {
+        /// The broker's word for it, such as `partition` or `consumer`.
+        var kind: String
+        var name: String
+        var leader: String?
+        var members: [Look.Member]
+        /// How many members must be in sync for writes.
+        var needs: Int
+        /// How many members it should have.
+        var wants: Int
+        /// The member that the broker makes the leader again by itself.
+        var prefers: String?
+        /// Whether the broker is changing its members.
+        var isChanging = false
+
+        var isQuorum: Bool { kind == WatchedGroup.quorum }
+        var inSync: [String] { members.compactMap { $0.lag == 0 ? $0.name : nil } }
+    }
+
+    /// The broker's name for people.
+    let title: String
+    /// The broker's word for the groups that Muster can move.
+    let noun: String
+    let survey: ClusterSurvey
+    let managed: TopicPatterns
+    /// In the order of their racks and names.
+    private(set) var nodes: [Node] = []
+    /// The groups whose state the survey tells.
+    private(set) var groups: [Group] = []
+    /// What the survey does not show, as noun phrases.
+    private(set) var unseen: [String] = []
+
+    var look: Look { survey.look }
+
+    /// - Complexity: O(replicas)
+    init(_ survey: ClusterSurvey, kind: BrokerKind?, managed: TopicPatterns) {
+        (self.survey, self.managed) = (survey, managed)
+        title = survey.overview?.broker ?? kind?.title ?? "the broker"
+        noun = kind?.group ?? "partition"
+        // Members of a group whose state is not told. Nothing says that they are down.
+        var presumed: Set<String> = []
+        var untold = 0
+        func add(_ group: Group, isTold: Bool) {
+            guard !isTold else { return groups.append(group) }
+            presumed.formUnion(group.members.map(\.name))
+            untold += 1
+        }
+        for group in survey.look.groups {
+            add(Group(group, kind: noun), isTold: survey.look.knowsMembers(of: group))
+        }
+        for group in survey.look.watched {
+            add(Group(group), isTold: group.isRelayed || group.leader == survey.look.heading.node)
+        }
+        nodes = findNodes(presuming: presumed)
+        unseen = look.rules.unseen
+        let own = look.heading.node
+        if look.heading.hidden > 0 { unseen.append("\(Units.count(look.heading.hidden, "replica")) on \(own)") }
+        if untold > 0 { unseen.append("the state of \(Units.count(untold, "group")) that \(own) does not lead") }
+        if survey.overview == nil {
+            unseen.append("the racks, disks and further groups of other nodes than \(own): the adapter has no overview")
+        }
+    }
+
+    private func findNodes(presuming presumed: Set<String>) -> [Node] {
+        var names = Set(look.rules.nodes)
+        var (voting, holding, placed): (Set<String>, Set<String>, Set<String>) = ([], [], presumed)
+        for group in groups {
+            for member in group.members {
+                if group.isQuorum { names.insert(member.name) } else { placed.insert(member.name) }
+                guard member.lag != nil else { continue }
+                if group.isQuorum { voting.insert(member.name) } else { holding.insert(member.name) }
+            }
+        }
+        for group in look.groups { placed.formUnion(group.becomes ?? []) }
+        names.formUnion(placed)
+        // A node's controller may go on voting while its broker is down.
+        voting.subtract(placed)
+        var running = survey.overview?.nodes ?? [:]
+        if survey.overview == nil {
+            for name in holding.union(presumed) { running[name] = BrokerOverview.Node() }
+            running[look.heading.node] = BrokerOverview.Node(rules: look.rules, isDrained: look.heading.isDrained)
+        }
+        let nodes = names.union(running.keys).map { name in
+            guard let node = running[name] else {
+                return Node(name: name, state: voting.contains(name) ? .quorumOnly : .down, rules: BrokerRules())
+            }
+            return Node(name: name, state: node.isDrained ? .drained : .up, rules: node.rules)
+        }
+        return nodes.sorted { first, second in
+            let (one, other) = (first.rules.rack, second.rules.rack)
+            guard one != other else { return first.name.isNaturallyBefore(second.name) }
+            guard let one, let other else { return other == nil }
+            return one.isNaturallyBefore(other)
+        }
+    }
+
+    /// The racks of the nodes that have one.
+    var racks: [String: String] {
+        Dictionary(uniqueKeysWithValues: nodes.compactMap { node in node.rules.rack.map { (node.name, $0) } })
+    }
+}
+
+extension InspectedCluster.Group {
+    fileprivate init(_ group: Look.Group, kind: String) {
+        self.init(
+            kind: kind, name: group.partition.description, leader: group.leader, members: group.members,
+            needs: group.needs ?? group.voting.quorum(of: group.members.count), wants: group.wants,
+            prefers: group.prefers, isChanging: group.becomes != nil)
+    }
+
+    fileprivate init(_ group: WatchedGroup) {
+        self.init(
+            kind: group.id.kind, name: group.id.name, leader: group.leader, members: group.members,
+            needs: group.needs ?? group.members.count / 2 + 1, wants: group.members.count)
+    }
+}
+
+extension String {
+    /// Whether it comes first if numbers count by their value: `n2` before `n10`.
+    fileprivate func isNaturallyBefore(_ other: String) -> Bool {
+        let order = compare(other, options: .numeric)
+        return order == .orderedSame ? self < other : order == .orderedAscending
+    }
+}

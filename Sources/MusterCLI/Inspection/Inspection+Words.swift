@@ -1,0 +1,129 @@
+import Cluster
+import MusterAPI
+import Placement
+import PlacementFiles
+
+/// The sentences that the terminal and the page share.
+extension Inspection {
+    /// A measure of a node's load.
+    struct Measure {
+        var title: String
+        var value: KeyPath<Load, UInt64>
+
+        func text(_ number: UInt64) -> String { value == \.bytes ? Units.bytes(number) : "\(number)" }
+
+        static var all: [Measure] {
+            [
+                .init(title: "replicas", value: \.replicas), .init(title: "leaders", value: \.leaders),
+                .init(title: "data", value: \.bytes),
+            ]
+        }
+    }
+
+    /// The rate for the estimate of the plan's duration, in bytes per second.
+    private static let copyRate: UInt64 = 50 << 20
+
+    /// The severity of the worst risk; nil if there are only notes.
+    var severity: Risk.Severity? { risks.first { $0.severity != .note }?.severity }
+
+    /// `1 critical risk, 2 warnings`
+    var verdict: String {
+        let counts = [(Risk.Severity.critical, "critical risk"), (.warning, "warning")].compactMap { severity, noun in
+            let count = risks.count { $0.severity == severity }
+            return count == 0 ? nil : Units.count(count, noun)
+        }
+        return counts.isEmpty ? "no risk found" : counts.joined(separator: ", ")
+    }
+
+    /// `Kafka, 5 nodes in 3 racks, 48 partitions, 1.2 GiB`
+    var subject: String {
+        let racks = Set(nodes.compactMap(\.rack)).count
+        return "\(cluster.title), \(Units.count(nodes.count, "node"))"
+            + (racks == 0 ? "" : " in \(Units.count(racks, "rack"))")
+            + ", \(Units.count(cluster.look.groups.count, cluster.noun))"
+            + (bytes == 0 ? "" : ", \(Units.bytes(bytes))")
+    }
+
+    /// The rows of the table of outages: at most `most` harmful ones, and then all harmless nodes and racks together.
+    func outageRows(most: Int) -> [(subject: String, consequences: [String], isHarmless: Bool)] {
+        let harmful = outages.filter { !$0.isHarmless }
+        var rows = harmful.prefix(most).map { ("\($0.kind) \($0.name)", $0.consequences, false) }
+        if harmful.count > most { rows.append(("\(harmful.count - most) more", ["--all shows them"], false)) }
+        for kind in [Outage.Kind.node, .rack] where outages.contains(where: { $0.kind == kind && $0.isHarmless }) {
+            rows.append((harmful.contains { $0.kind == kind } ? "any other \(kind)" : "any \(kind)", ["nothing"], true))
+        }
+        return rows
+    }
+
+    /// What the plan does and what it costs, a sentence each.
+    var cost: [String] {
+        // There may be much to do that no move can do.
+        guard !plan.plan.moves.isEmpty else { return ["nothing to move"] }
+        var lines = [PlacementTable.summary(plan)]
+        var traffic: [String: (sent: UInt64, received: UInt64)] = [:]
+        for move in plan.moves {
+            for name in move.add {
+                traffic[name, default: (0, 0)].received.add(saturating: move.bytes)
+                if let leader = move.leaderBefore { traffic[leader, default: (0, 0)].sent.add(saturating: move.bytes) }
+            }
+        }
+        if let most = traffic.values.map({ max($0.sent, $0.received) }).max(), most > 0, bytes > 0 {
+            let seconds = max(1, Double(most) / Double(Self.copyRate))
+            lines.append(
+                "that is \(Units.decimal(100 * Double(plan.bytes) / Double(bytes), 1)) % of the data; the busiest node copies "
+                    + "\(Units.bytes(most)), which takes \(Units.duration(seconds)) at \(Units.bytes(Self.copyRate))/s")
+        }
+        return lines
+    }
+
+    /// What the plan leaves undone, and why.
+    var remarks: [String] {
+        var lines = plan.warnings.map(\.text)
+        lines += plan.refused.prefix(3).map { "cannot place \($0.partition): \($0.reason.text)" }
+        if plan.refused.count > 3 { lines.append("cannot place \(plan.refused.count - 3) more; --output json has all") }
+        if !kept.isEmpty {
+            lines.append(
+                "these stay as they are, because they have no leader, are being moved, or require tags that no node has: "
+                    + kept.map(\.description).listed(most: 3))
+        }
+        let closed = cluster.nodes.filter(\.isClosed).map(\.name)
+        if !closed.isEmpty {
+            lines.append(
+                "no new replicas go to nodes with an alarm, a failed disk or too little room: \(closed.listed())")
+        }
+        let unmanaged = cluster.look.groups.count - plan.cluster.partitions.count
+        if unmanaged > 0 { lines.append("placement.manage leaves out \(Units.count(unmanaged, cluster.noun))") }
+        return lines
+    }
+
+    /// The balance of the nodes that are up, now and after the plan.
+    var balance: [(title: String, now: String, planned: String)] {
+        let up = nodes.filter { $0.state == .up }
+        var rows = Measure.all.filter { $0.value != \.bytes || bytes > 0 }.map { measure in
+            func range(_ load: KeyPath<Node, Load>) -> String {
+                let values = up.map { $0[keyPath: load][keyPath: measure.value] }
+                let (least, most) = (values.min() ?? 0, values.max() ?? 0)
+                let texts = (least: measure.text(least), most: measure.text(most))
+                return texts.least == texts.most ? texts.most : "\(texts.least) to \(texts.most)"
+            }
+            return ("\(measure.title) per node", range(\.now), range(\.planned))
+        }
+        let scores: [(String, KeyPath<Score, Int>)] = [
+            ("missing replicas", \.missing), ("replicas above their rack's share", \.spreadExcess),
+        ]
+        for (title, value) in scores where plan.before[keyPath: value] + plan.after[keyPath: value] > 0 {
+            rows.append((title, "\(plan.before[keyPath: value])", "\(plan.after[keyPath: value])"))
+        }
+        return rows
+    }
+}
+
+extension BrokerRules.Room {
+    /// `42 %, 1.5 TiB left`; nil if the size is not known.
+    var text: String? { usedShare.map { "\(Int($0 * 100)) %, \(Units.bytes(left)) left" } }
+
+    /// Nil if there is enough space.
+    var severity: Risk.Severity? {
+        usedShare ?? 0 >= Risk.full ? .critical : usedShare ?? 0 >= Risk.filling ? .warning : nil
+    }
+}

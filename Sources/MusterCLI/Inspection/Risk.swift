@@ -1,0 +1,190 @@
+import Cluster
+import MusterAPI
+import Placement
+import PlacementFiles
+
+/// Something that is wrong in a cluster, or that one failure would turn into harm.
+struct Risk: Encodable, Equatable {
+    enum Severity: String, Encodable {
+        /// Applications are affected now, or are about to be.
+        case critical
+        /// The cluster works, with less protection than it should have.
+        case warning
+        case note
+    }
+
+    /// The kinds of risks, the worst first.
+    enum Rule: String, Encodable, CaseIterable {
+        case quorumDown = "quorum-down"
+        case noLeader = "no-leader"
+        case writesStopped = "writes-stopped"
+        case alarm
+        case diskFull = "disk-full"
+        case failedDisk = "failed-disk"
+        case nodeDown = "node-down"
+        case missingReplicas = "missing-replicas"
+        case behind
+        case nodeFailure = "node-failure"
+        case oneRack = "one-rack"
+        case rackFailure = "rack-failure"
+        case diskFilling = "disk-filling"
+        case oneReplica = "one-replica"
+        case unseen
+        case noRack = "no-rack"
+        case changing
+        case otherLeader = "other-leader"
+
+        var severity: Severity {
+            switch self {
+            case .quorumDown, .noLeader, .writesStopped, .alarm, .diskFull, .failedDisk: .critical
+            case .nodeDown, .missingReplicas, .behind, .nodeFailure, .oneRack, .rackFailure, .diskFilling, .oneReplica,
+                .unseen:
+                .warning
+            case .noRack, .changing, .otherLeader: .note
+            }
+        }
+    }
+
+    let severity: Severity
+    let rule: Rule
+    /// What it is, and what to do.
+    let text: String
+    /// The nodes that it concerns; for `rack-failure` the racks.
+    let nodes: [String]
+    let groups: GroupNames
+
+    init(_ rule: Rule, _ text: String, nodes: [String] = [], groups: GroupNames = GroupNames()) {
+        (severity, self.rule, self.text, self.nodes, self.groups) = (rule.severity, rule, text, nodes, groups)
+    }
+
+    /// The shares of a disk's usable space from which it counts as filling, and as full.
+    static let (filling, full) = (0.85, 0.95)
+
+    /// All risks of a cluster, the worst first.
+    ///
+    /// - Complexity: O(replicas)
+    static func all(in cluster: InspectedCluster, outages: [Outage]) -> [Risk] {
+        let risks =
+            ofGroups(in: cluster) + ofNodes(in: cluster) + of(outages)
+            + cluster.unseen.map { Risk(.unseen, "Muster cannot see \($0)") }
+        return Rule.allCases.flatMap { rule in risks.filter { $0.rule == rule } }
+    }
+
+    // MARK: - Groups
+
+    private static let groupTexts: [Rule: (fault: String, advice: String)] = [
+        .quorumDown: ("too few members in sync", "The broker elects and creates nothing; start the missing members"),
+        .noLeader: ("no leader", "Start the nodes that hold them"),
+        .writesStopped: ("too few replicas in sync for writes", "Start the missing nodes, or replace their replicas"),
+        .missingReplicas: ("replicas are missing", ""),
+        .behind: ("replicas are not in sync", "If this lasts, check the load and the network of their nodes"),
+        .oneRack: ("all replicas are in one rack", ""),
+        .oneReplica: ("only one replica", "A lost disk loses their data"),
+        .changing: ("the broker is moving replicas", ""),
+        .otherLeader: ("the preferred leader does not lead", ""),
+    ]
+
+    private static func ofGroups(in cluster: InspectedCluster) -> [Risk] {
+        var found: [Rule: GroupNames] = [:]
+        let racks = cluster.racks
+        let hasRacks = Set(racks.values).count > 1
+        // No group can have more replicas than there are nodes.
+        let most = cluster.nodes.count { $0.state != .quorumOnly }
+        for group in cluster.groups {
+            if let fault = fault(of: group, wanting: group.isQuorum ? group.wants : min(group.wants, most)) {
+                found[fault, default: GroupNames()].add(group)
+            }
+            if group.members.count == 1, group.wants == 1, !group.isQuorum {
+                found[.oneReplica, default: GroupNames()].add(group)
+            } else if hasRacks, group.members.count > 1, let rack = racks[group.members[0].name],
+                group.members.allSatisfy({ racks[$0.name] == rack })
+            {
+                found[.oneRack, default: GroupNames()].add(group)
+            }
+            if group.isChanging { found[.changing, default: GroupNames()].add(group) }
+            if let preferred = group.prefers, let leader = group.leader, leader != preferred,
+                group.inSync.contains(preferred)
+            {
+                found[.otherLeader, default: GroupNames()].add(group)
+            }
+        }
+        return found.compactMap { rule, groups in
+            groupTexts[rule].map {
+                Risk(rule, "\($0.fault): \(groups.text)" + ($0.advice.isEmpty ? "" : ". \($0.advice)"), groups: groups)
+            }
+        }
+    }
+
+    /// The worst thing that is wrong with a group's members.
+    private static func fault(of group: InspectedCluster.Group, wanting wanted: Int) -> Rule? {
+        let inSync = group.members.count { $0.lag == 0 }
+        if group.leader == nil || inSync < group.needs {
+            return group.isQuorum ? .quorumDown : group.leader == nil ? .noLeader : .writesStopped
+        }
+        if group.members.count(where: { $0.lag != nil }) < wanted { return .missingReplicas }
+        // During a move the new replicas are behind, and the old ones stand in for them.
+        return inSync < wanted ? .behind : nil
+    }
+
+    // MARK: - Nodes
+
+    private static func ofNodes(in cluster: InspectedCluster) -> [Risk] {
+        var risks: [Risk] = []
+        func add(_ rule: Rule, _ fault: String, _ advice: String, _ detail: (InspectedCluster.Node) -> String?) {
+            let found = cluster.nodes.compactMap { node in detail(node).map { (name: node.name, detail: $0) } }
+            guard !found.isEmpty else { return }
+            let names = found.map { $0.detail.isEmpty ? $0.name : "\($0.name) (\($0.detail))" }
+            let subject = (found.count == 1 ? "node " : "nodes ") + names.listed(most: 5)
+            risks.append(Risk(rule, "\(fault): \(subject). \(advice)", nodes: found.map(\.name)))
+        }
+        func fullness(in range: Range<Double>) -> (InspectedCluster.Node) -> String? {
+            { node in
+                guard let room = node.rules.room, let share = room.usedShare, range.contains(share) else { return nil }
+                return "\(Units.bytes(room.left)) left"
+            }
+        }
+        add(.alarm, "the broker has an alarm", "Clear its cause") {
+            $0.rules.alarms.isEmpty ? nil : $0.rules.alarms.listed(most: 3)
+        }
+        add(.diskFull, "disks are \(Int(full * 100)) % full or more", "Free space now", fullness(in: full..<2))
+        add(.diskFilling, "disks are \(Int(filling * 100)) % full or more", "Add space", fullness(in: filling..<full))
+        add(.failedDisk, "disks have failed", "Replace them, and restart the broker") {
+            $0.rules.failedDisks.isEmpty ? nil : $0.rules.failedDisks.listed(most: 3)
+        }
+        add(.nodeDown, "down", "Start them, or replace their replicas and remove them from the broker's cluster") {
+            $0.state == .down ? "" : nil
+        }
+        if !cluster.racks.isEmpty {
+            add(.noRack, "no rack is known", "The failure of a rack is judged without them") {
+                $0.state != .down && $0.rules.rack == nil ? "" : nil
+            }
+        } else if cluster.nodes.count > 1 {
+            risks.append(Risk(.noRack, "the broker names no racks, so only failures of single nodes are judged"))
+        }
+        return risks
+    }
+
+    private static func of(_ outages: [Outage]) -> [Risk] {
+        [(Outage.Kind.node, Rule.nodeFailure), (.rack, .rackFailure)].compactMap { kind, rule in
+            let all = outages.filter { $0.kind == kind }
+            let harmful = all.filter { !$0.isHarmless }.map(\.name)
+            guard !harmful.isEmpty else { return nil }
+            return Risk(
+                rule,
+                "the failure of one \(kind) would stop something: \(harmful.count) of "
+                    + "\(Units.count(all.count, kind.rawValue)) (\(harmful.listed(most: 5)))",
+                nodes: harmful)
+        }
+    }
+}
+
+extension BrokerRules.Room {
+    /// The bytes that can be written before the broker's own limit strikes.
+    var left: UInt64 { free - min(free, reserve) }
+
+    /// How much of the space below that limit is used, from 0 to 1; nil if the size is not known.
+    var usedShare: Double? {
+        guard capacity > 0 else { return nil }
+        return left == 0 ? 1 : 1 - Double(left) / Double(capacity - reserve)
+    }
+}
