@@ -9,7 +9,7 @@ run: {warmup: 40s, until: 160s}
 nodes:
   count: 6
   racks: 3
-  own: {n4: {domain: r9}}
+  own: {n2: {domain: r9}}
   config: {recover_after: 20s, stabilize: 2s, renew: 1s}
 voters: [n1, n2, n3]
 topics:
@@ -18,12 +18,12 @@ brokers: {like: kafka, tell_racks: true}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:
-  - {at: 20s, for: 15s, agent-stop: n4}
-  - {at: 55s, direct: {cordon: n4}}
+  - {at: 20s, for: 15s, agent-stop: n2}
+  - {at: 55s, direct: {cordon: n5}}
   - {at: 60s, broker-crash: n3}
 expect:
   never:
     - {plan: copies, by: all, from: 0s, to: 60s}
   eventually:
-    - {says: n4 is in r9, within: 10s}
+    - {says: n2 is in r9, within: 10s}
     - {partitions: replicated, within: 70s, after: 85s}

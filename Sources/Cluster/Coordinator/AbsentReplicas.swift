@@ -63,9 +63,9 @@ struct AbsentReplicas: Codable {
             var absent: [Item] = []
             for (place, id) in (group.voters + group.learners).enumerated() {
                 guard let entry = roster[id], entry.isPresent, entry.hasReported, row.holder(id) == nil,
-                    // The leader speaks for a new member until that one's agent has looked again.
-                    // But it cannot tell a replica on a failed disk from one that is behind.
-                    roster.condition(of: id, in: group, row) >= (entry.hasFailedDisk ? .behind : .unknown)
+                    // The leader speaks for a new member until that one's agent has looked again. But it cannot tell a
+                    // replica on a failed disk from one that is behind.
+                    entry.hasFailedDisk || roster.condition(of: id, in: group, row) >= .unknown
                 else { continue }
                 let since = item(row.id, at: id)?.since ?? now
                 absent.append(Item(partition: row.id, member: id, since: since, isVoter: place < group.voters.count))
