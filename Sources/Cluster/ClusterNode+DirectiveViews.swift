@@ -60,6 +60,14 @@ extension ClusterNode {
         return roster.id(named: name).flatMap { replication.state.attributes(of: $0) }?.troubles.unreported ?? 0
     }
 
+    /// Whether a node's agent has not said yet what its broker holds, and no other agent can tell. Such a broker may have
+    /// run for long without an agent.
+    private func isUnheard(_ name: String) -> Bool {
+        guard foreign != nil, let id = roster.id(named: name), isPresent(id) else { return false }
+        let state = replication.state
+        return state.isBrokerAbsent(id) ? !knowsBroker(of: id) : !state.hasFullReport(of: id)
+    }
+
     /// How many of some members the groups still name.
     private static func count(_ members: [MemberID], in partitions: [PartitionView]) -> Int {
         var named: Set<MemberID> = []
@@ -82,7 +90,7 @@ extension ClusterNode {
             view.left = partitions.count { partition in
                 partition.replicas.contains { membership.member($0.member)?.name == name }
             }
-            view.left = max(view.left, unreportedGroups(of: name))
+            view.left = max(view.left, unreportedGroups(of: name), isUnheard(name) ? 1 : 0)
             if view.left == 0 { view.state = .done }
         case .maintenance(let name, _):
             if record.remaining(at: now) == 0 {

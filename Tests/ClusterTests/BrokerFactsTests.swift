@@ -78,6 +78,24 @@ import Testing
         #expect(heirs.count == 40 && (10...30).contains(heirs.count { $0 == "r2" }))
     }
 
+    /// The broker may have run for long without an agent, and then no reported group names its node.
+    @Test func aDrainIsNotDoneBeforeTheBrokerHasAnswered() {
+        let harness = Harness(count: 3)
+        harness.hasBrokers = false
+        harness.start()
+        harness.nodes[0].brain.foreign = ForeignBroker(
+            local: harness.nodes[0].id, memory: ForeignMemory(), changeTimeout: .seconds(30))
+        harness.run(for: .seconds(5))
+        harness.command(.direct(.drain(node: "c", within: nil)), 0)
+        #expect(harness.view(of: 0).directives.map(\.state) == [.active])
+        harness.command(.brokerAbsent, 2)
+        harness.run(for: .seconds(2))
+        #expect(harness.view(of: 0).directives.map(\.state) == [.active])
+        harness.command(.report([]), 2)
+        harness.run(for: .seconds(2))
+        #expect(harness.view(of: 0).directives.map(\.state) == [.done])
+    }
+
     @Test func aDrainThatDoesNotFitIsRefusedUnlessACapacityIsSet() throws {
         let harness = try ReplacementTests.settled(seed: 170)
         var rules = BrokerRules()

@@ -119,7 +119,7 @@ extension ClusterNode {
         return answer
     }
 
-    private func knowsBroker(of id: MemberID) -> Bool {
+    func knowsBroker(of id: MemberID) -> Bool {
         foreign?.names.name(of: id) != nil || foreign?.memory.identities.contains { $0.member == id } ?? false
     }
 

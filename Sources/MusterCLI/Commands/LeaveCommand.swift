@@ -71,7 +71,10 @@ struct LeaveCommand: AsyncParsableCommand {
     /// Moves the node's replicas to other nodes.
     private func empty(_ status: Status, _ client: MusterClient) async throws {
         let members = try await client.members()
-        guard let own = members.first(where: { $0.name == status.name }), own.replicas > 0 else { return }
+        // A broker that has not reported yet may hold anything.
+        guard let own = members.first(where: { $0.name == status.name }),
+            own.replicas > 0 || status.broker?.state == .waiting
+        else { return }
         guard status.coordination.coordinator != nil else {
             return Terminal.say(
                 "there is no coordinator to move replicas: \(own.name) leaves with \(Units.count(own.replicas, "replica"))"
