@@ -9,11 +9,12 @@ import Testing
     @Test func theySurviveTheWire() throws {
         var attributes = NodeAttributes(tags: [.init(key: "a", value: "b")])
         attributes.facts = BrokerFacts(
-            room: 1 << 60, rack: "eu-1", cluster: .max, tags: ["a,b", "ssd"], unmoved: "stream ä")
+            room: 1 << 60, rack: "eu-1", cluster: .max, tags: ["node:n1", "ssd"], unmoved: "stream ä")
         guard case .attributes(let read) = try StatePayload(.attributes, from: attributes.encoded()) else {
             throw WireError.badValue
         }
         #expect(read.facts == attributes.facts && read.tags == attributes.tags)
+        #expect(BrokerFacts(tags: ["a,b"]).lesserLabels.isEmpty)
     }
 
     @Test(

@@ -83,6 +83,7 @@ import Testing
         bench.watched = [
             Self.watched("fine", ["r1": 0, "r2": 0, "r3": nil]), Self.watched("lost", ["r1": 0, "r2": nil]),
         ]
+        (bench.heading.isOfOtherCluster, bench.rules.cluster) = (true, "far")
         bench.look([])
         var attributes = NodeAttributes()
         attributes.troubles.complaints = bench.ledger.complaints
@@ -90,7 +91,7 @@ import Testing
             throw WireError.badValue
         }
         #expect(heard.troubles.complaints.map(\.kind) == BrokerComplaint.Kind.allCases && heard.tags.isEmpty)
-        let texts = ["disk, memory", "/data/b", String(repeating: "ä", count: 50), "consumer lost"]
+        let texts = ["disk, memory", "/data/b", String(repeating: "ä", count: 50), "consumer lost", "far"]
         #expect(heard.troubles.complaints.map(\.text) == texts)
     }
 

@@ -32,7 +32,7 @@ public struct NodeAttributes: Hashable, Codable, Sendable {
     /// What its broker says about the node. Ignored in comparisons.
     package var facts: BrokerFacts {
         get { storedFacts ?? BrokerFacts() }
-        set { storedFacts = newValue }
+        set { storedFacts = newValue == BrokerFacts() ? nil : newValue }
     }
 
     /// What only the node itself can notice. Ignored in comparisons.

@@ -33,7 +33,11 @@ package struct BrokerFacts: Hashable, Codable, Sendable {
 
     /// The facts that are left out first if the node's attributes do not fit into a packet.
     var lesserLabels: [NodeAttributes.Tag] {
-        Self.labels([(.tags, tags?.joined(separator: "\n")), (.unmoved, unmoved)])
+        // A tag with a comma would be read as two. Then the tags stay unknown, and the broker's refusals tell.
+        let list = tags.flatMap {
+            $0.contains { $0.utf8.contains(UInt8(ascii: ",")) } ? nil : $0.joined(separator: ",")
+        }
+        return Self.labels([(.tags, list), (.unmoved, unmoved)])
     }
 
     private static func labels(_ values: [(Key, String?)]) -> [NodeAttributes.Tag] {
@@ -47,7 +51,7 @@ package struct BrokerFacts: Hashable, Codable, Sendable {
         case .room: room = UInt64(label.value)
         case .rack: rack = Member.plainName(label.value)
         case .cluster: cluster = UInt64(label.value, radix: 16)
-        case .tags: tags = label.value.split(separator: "\n").map(String.init)
+        case .tags: tags = label.value.split(separator: ",").map(String.init)
         case .unmoved: unmoved = label.value.printable(atMost: Self.longestText)
         }
         return true
