@@ -8,7 +8,9 @@ DOCC ?= $(SWIFT:%swift=%docc)
 BUILD_OPTIONS ?=
 # The build for tests and scenarios. Only the modules that compute much are optimised, with assertions on. See MUSTER_EXTRAS in
 # Package.swift.
-TESTED := MUSTER_EXTRAS=tests $(SWIFT) build --scratch-path .build/tested -debug-info-format none $(BUILD_OPTIONS)
+TESTED := MUSTER_EXTRAS=tests $(SWIFT) build --scratch-path .build/tested -debug-info-format none --disable-index-store $(BUILD_OPTIONS)
+# The build for demonstrations and for single modules' tests. Debug information and the index would only make it slower.
+QUICK := $(SWIFT) build -debug-info-format none --disable-index-store $(BUILD_OPTIONS)
 # The build for installation. It is optimised and contains Swift's libraries, so that it runs on hosts without Swift. libsodium and OpenSSL are
 # linked dynamically, so that the system can update them.
 RELEASED := $(SWIFT) build $(BUILD_OPTIONS) -c release -debug-info-format none --static-swift-stdlib
@@ -63,17 +65,17 @@ image: dist
 	@Sources/Packaging/image
 
 demo: setup
-	$(SWIFT) build $(BUILD_OPTIONS) --product muster
-	$(if $(filter nats,$(BROKER)),$(SWIFT) build $(BUILD_OPTIONS) --product muster-nats)
+	$(QUICK) --product muster
+	$(if $(filter nats,$(BROKER)),$(QUICK) --product muster-nats)
 	@$(if $(BROKER),/usr/bin/python3 -B Sources/Adapters/demo $(BROKER) --muster .build/debug/muster,.build/debug/muster demo) \
 		$(if $(JSON),--json)
 
 ifdef ONLY
 # One module's tests, built like the demonstration. They run slower, but only changed files are compiled.
 test: setup
-	$(if $(filter $(ONLY),SimulatorTests SystemTests),$(SWIFT) build $(BUILD_OPTIONS) --product muster)
-	$(if $(filter $(ONLY),SystemTests),$(SWIFT) build $(BUILD_OPTIONS) --product muster-nats)
-	MUSTER_TESTS=$(ONLY) $(SWIFT) build $(BUILD_OPTIONS) --product musterPackageTests
+	$(if $(filter $(ONLY),SimulatorTests SystemTests),$(QUICK) --product muster)
+	$(if $(filter $(ONLY),SystemTests),$(QUICK) --product muster-nats)
+	MUSTER_TESTS=$(ONLY) $(QUICK) --product musterPackageTests
 	@Tests/Tools/run .build/debug '^$(ONLY)\.'
 else
 test: setup
