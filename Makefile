@@ -31,9 +31,12 @@ SECONDS ?= 60
 
 # `make mutants`: how many seeds to try for each seeded bug.
 SEEDS_PER_MUTANT ?= 20
+# `make torture`: what draws the faults. ROUNDS changes how many rounds of them there are.
+SEED ?= 1
 
 .PHONY: setup setup-lint build dist image demo test bench check-release check-package check-dist check-image check-kubernetes \
-	check-prometheus check-page check-api check-rabbitmq check-nats check-kafka check-lint soak mutants fuzz fuzz-corpus lint format docs clean
+	check-prometheus check-page check-api check-rabbitmq check-nats check-kafka check-lint check-torture torture \
+	soak mutants fuzz fuzz-corpus lint format docs clean
 
 # Installs those of the given system packages that are missing.
 define install
@@ -149,6 +152,24 @@ check-nats: setup
 	$(TESTED) --product muster
 	$(TESTED) --product muster-nats
 	@Tests/Integration/check-nats .build/tested/debug/muster $(VERSION)
+
+# Five real brokers with agents, faults, an operator, and a judge of the five promises: see config/manual/promises.md. BROKER is nats,
+# rabbitmq, or kafka with KAFKA_HOME. Needs root, or user namespaces.
+torture: setup
+	$(if $(BROKER),,$(error name a broker: make torture BROKER=nats))
+	$(SWIFT) build $(BUILD_OPTIONS) --product muster
+	$(if $(filter nats,$(BROKER)),$(SWIFT) build $(BUILD_OPTIONS) --product muster-nats)
+	@/usr/bin/python3 -B Tests/Integration/Torture $(BROKER) --seed $(SEED) $(if $(ROUNDS),--rounds $(ROUNDS))
+
+# Tests the judge, and runs one round with NATS: a broker dies beside its agent, and the operator stops what Muster allows. If this machine
+# was too busy for a verdict (status 6), the round runs once more.
+check-torture: setup
+	@SUDO="$(SUDO)" Sources/Adapters/demo/install nats
+	$(TESTED) --product muster
+	$(TESTED) --product muster-nats
+	@/usr/bin/python3 -B Tests/Integration/Torture/test_judge.py
+	@round() { /usr/bin/python3 -B Tests/Integration/Torture nats --seed 9 --rounds 1 --muster .build/tested/debug/muster; }; \
+		round || { [ $$? = 6 ] && round; }
 
 # Checks that `make lint` rejects bad Python, shell and Java, and additions to its exemptions.
 check-lint: setup-lint

@@ -12,8 +12,8 @@ import time
 from pathlib import Path
 from types import FrameType
 
-from agents import Agents
-from broker import Broker
+from agents import Agents, Settings
+from broker import find
 from children import Failure, stop
 from observer import Observer
 from traffic import Traffic
@@ -22,6 +22,12 @@ NODES = ["n1", "n2", "n3", "n4", "n5"]
 LATE, KILLED, EMPTIED = "n5", "n3", "n4"
 # Seconds that each part may take. A machine that is busy needs many times what it usually takes.
 PATIENCE = 300
+SETTINGS: Settings = {
+    "cluster": {"expected_members": len(NODES) - 1, "gossip_interval": "100ms"},
+    "membership": {"probe_interval": "400ms", "probe_timeout": "150ms", "suspicion_multiplier": 3, "join_interval": "200ms"},
+    "placement": {"recover_after": "5s", "stabilize": "1s", "renew_interval": "500ms", "stall_after": "20s"},
+    # All adapters start at once here, and no machine may have a core for each.
+    "driver": {"adapter": {"interval": "1s", "look_timeout": "90s", "change_timeout": "90s", "expire_after": "2m"}}}
 SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 
 
@@ -36,23 +42,11 @@ class Story:
         print(f"{time.monotonic() - self.began:5.1f}s  {text}", file=self.output, flush=True)
 
 
-def make(name: str, directory: Path, program: Path) -> Broker:
-    """The broker with a name, without any node yet. Only its own module needs what is installed for it."""
-    if name == "nats":
-        from nats import NATS
-        return NATS(directory, NODES, program)
-    if name == "kafka":
-        from kafka import Kafka
-        return Kafka(directory, NODES)
-    from rabbitmq import RabbitMQ
-    return RabbitMQ(directory, NODES)
-
-
 def run(name: str, program: Path, directory: Path, is_short: bool, story: Story) -> dict[str, object]:
     """The whole story. Returns its figures."""
     tell, first = story.tell, [node for node in NODES if node != LATE]
-    broker = make(name, directory, program)
-    agents = Agents(program, directory, broker, len(first))
+    broker = find(name)(directory, NODES, program)
+    agents = Agents(program, directory, broker, SETTINGS)
     traffic = Traffic(broker, 1_000 if is_short else 20_000)
     try:
         tell(f"starting {broker.title} on {', '.join(first)}, all on 127.0.0.1, files in {directory}")
@@ -128,7 +122,7 @@ def run(name: str, program: Path, directory: Path, is_short: bool, story: Story)
     finally:
         for number in SIGNALS:
             signal.signal(number, signal.SIG_IGN)       # the end is not to be interrupted
-        traffic.is_over.set()
+        traffic.interrupt()
         stop([*agents.children.values(), *broker.everything()])
 
 
@@ -139,7 +133,7 @@ def interrupt(number: int, frame: FrameType | None) -> None:
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=(__doc__ or "").partition("\n")[0])
-    parser.add_argument("broker", choices=["kafka", "nats", "rabbitmq"])
+    parser.add_argument("broker", help="kafka, nats or rabbitmq")
     parser.add_argument("--muster", type=Path, required=True, help="the program muster")
     parser.add_argument("--json", action="store_true", help="end with one line of JSON; the story goes to standard error")
     parser.add_argument("--short", action="store_true", help="smaller messages, and less waiting")

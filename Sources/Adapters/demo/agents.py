@@ -9,58 +9,68 @@ from pathlib import Path
 from broker import Broker
 from children import Child, Failure, free_ports, plain_environment
 
+Settings = dict[str, dict[str, object]]
+
 
 class Agents:
     """The agents of a cluster, which have the names of the nodes beside them."""
 
-    def __init__(self, program: Path, directory: Path, broker: Broker, first: int) -> None:
+    def __init__(self, program: Path, directory: Path, broker: Broker, settings: Settings) -> None:
+        """`settings` has the keys of each section of the configuration that differ from the defaults."""
         self.program = program
         self.directory = directory
         self.broker = broker
-        self.first = first
+        self.settings = settings
+        self.voters = broker.names[:3]
         self.children: dict[str, Child] = {}
-        self.ports = dict(zip(broker.names, free_ports(socket.SOCK_DGRAM, len(broker.names))))
+        ports = zip(broker.names, free_ports(socket.SOCK_DGRAM, len(broker.names)), strict=True)
+        self.addresses = {name: f"{broker.hosts.address(name)}:{port}" for name, port in ports}
         self.run("keys", "generate", str(directory / "keyring.json"))
 
     def start(self, name: str) -> None:
-        """Starts an agent as the broker's `muster.yaml` describes it, but in more of a hurry."""
-        voters = list(self.ports)[:3]
-        seeds = [f'"127.0.0.1:{self.ports[voter]}"' for voter in voters if voter != name]
+        """Starts an agent as the broker's `muster.yaml` describes it."""
+        hosts = self.broker.hosts
+        sections: Settings = {
+            "cluster": {"name": "demo", "voters": self.voters},
+            "node": {
+                "name": name, "bind": self.addresses[name], "seeds": [self.addresses[voter] for voter in self.voters if voter != name],
+                "state_directory": str(hosts.state(name))},
+            "security": {"keyring": "keyring.json"},
+            "api": {"socket": self.path(name)},
+            "driver": self.broker.driver(name)}
         configuration = self.directory / f"{name}.yaml"
-        configuration.write_text(f"""\
-cluster: {{name: demo, voters: [{", ".join(voters)}], expected_members: {self.first}, gossip_interval: 100ms}}
-node:
-  name: {name}
-  bind: 127.0.0.1:{self.ports[name]}
-  seeds: [{", ".join(seeds)}]
-  state_directory: {name}.state
-security: {{keyring: keyring.json}}
-api: {{socket: {name}.sock}}
-membership: {{probe_interval: 400ms, probe_timeout: 150ms, suspicion_multiplier: 3, join_interval: 200ms}}
-placement: {{recover_after: 5s, stabilize: 1s, renew_interval: 500ms, stall_after: 20s}}
-driver: {json.dumps(self.broker.driver(name))}
-""")
+        configuration.write_text("".join(
+            f"{title}: {json.dumps(sections.get(title, {}) | self.settings.get(title, {}))}\n" for title in sections | self.settings))
         self.children[name] = Child(
-            [self.program, "agent", "--config", configuration, "--stop-with-input"], self.directory / f"{name}.log",
-            self.broker.environment)
+            [*hosts.enter(name), self.program, "agent", "--config", configuration, "--stop-with-input"],
+            self.directory / f"{name}.log", self.broker.environment)
 
-    def socket(self, name: str) -> str:
-        """Where an agent answers operators, which it does soon after its start."""
-        path, deadline = str(self.directory / f"{name}.sock"), time.monotonic() + 60
+    def path(self, name: str) -> str:
+        """Where an agent answers operators."""
+        return str(self.directory / f"{name}.sock")
+
+    def wait(self, name: str) -> None:
+        """Waits until an agent answers operators, which it does soon after its start."""
+        deadline = time.monotonic() + 60
         while time.monotonic() < deadline:
             self.children[name].check()
             with socket.socket(socket.AF_UNIX) as probe, contextlib.suppress(OSError):
-                probe.connect(path)
-                break
+                probe.connect(self.path(name))
+                return
             time.sleep(0.1)
-        return path
 
-    def run(self, *arguments: str, at: str | None = None, allowed: tuple[int, ...] = (0,)) -> str:
-        """Runs `muster` to its end, as an operator beside an agent would, and returns what it printed."""
-        where = ["--socket", self.socket(at)] if at else []
-        result = subprocess.run(
-            [self.program, *arguments, *where], env=plain_environment(), capture_output=True, text=True, timeout=400)
-        if result.returncode not in allowed:
+    def attempt(self, *arguments: str, at: str | None = None, seconds: float = 400) -> subprocess.CompletedProcess[str]:
+        """Runs `muster` to its end, as an operator beside an agent would."""
+        where = ["--socket", self.path(at)] if at else []
+        return subprocess.run(
+            [self.program, *arguments, *where], env=plain_environment(), stdin=subprocess.DEVNULL, capture_output=True, text=True,
+            timeout=seconds)
+
+    def run(self, *arguments: str, at: str | None = None) -> None:
+        """Runs a command that has to succeed."""
+        if at:
+            self.wait(at)
+        result = self.attempt(*arguments, at=at)
+        if result.returncode != 0:
             said = (result.stderr or result.stdout).strip()
             raise Failure(f"muster {' '.join(arguments)} ended with status {result.returncode}: {said[-2000:]}")
-        return result.stdout

@@ -56,17 +56,17 @@ def free_ports(kind: socket.SocketKind, count: int) -> list[int]:
     raise Failure(f"{count} free ports are needed on 127.0.0.1, and there are {len(ports)}")
 
 
-def is_listening(port: int) -> bool:
-    """Whether a process accepts connections on a port of 127.0.0.1."""
+def is_listening(port: int, address: str = "127.0.0.1") -> bool:
+    """Whether a process accepts connections on a port."""
     with socket.socket() as probe:
         probe.settimeout(1)
-        return probe.connect_ex(("127.0.0.1", port)) == 0
+        return probe.connect_ex((address, port)) == 0
 
 
-def wait_for_port(child: Child, port: int, what: str, seconds: float) -> None:
+def wait_for_port(child: Child, port: int, what: str, seconds: float, address: str = "127.0.0.1") -> None:
     """Waits until a child listens."""
     deadline = time.monotonic() + seconds
-    while not is_listening(port):
+    while not is_listening(port, address):
         child.check()
         if time.monotonic() > deadline:
             raise Failure(f"{what} does not listen after {seconds:.0f} s; see {child.log}")

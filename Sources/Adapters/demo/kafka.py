@@ -1,60 +1,69 @@
-"""Kafka brokers on loopback, with one controller (KRaft) that no agent stands beside."""
+"""Kafka brokers. The first three are its controllers, too (KRaft)."""
+import contextlib
 import os
 import shutil
 import socket
+import struct
 import subprocess
 import time
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
 from pathlib import Path
+from typing import Any
 
 from confluent_kafka import Consumer, KafkaError, KafkaException, Message, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
 
-from broker import ADAPTERS, Broker, Key, Publisher
-from children import Child, Failure, free_ports, wait_for_port
+from broker import ADAPTERS, TIMEOUT, Broker, Key, Publisher, Report, View
+from children import Child, Failure, free_ports
 
-CONTROLLER = "controller"
+# Requests that the client library lacks, or sends to a broker of its own choice: their keys and versions.
+METADATA, DESCRIBE_QUORUM, UNREGISTER_BROKER = (3, 7), (55, 0), (64, 0)
+NOT_REGISTERED = 102
 
 
 class Kafka(Broker):
     """Brokers n1 and so on, with the numbers 1 and so on. KAFKA_HOME has their programs."""
 
     title, kind = "Kafka", "partitions"
-    errors = (KafkaException,)
+    errors = (KafkaException, OSError)
     queues = [(topic, str(number)) for topic, count in [("orders", 6), ("payments", 4), ("audit.2026", 1)] for number in range(count)]
     later = [("refunds", "0"), ("refunds", "1")]
     # As many topics have it: Kafka needs no majority, and neither does a repair.
     two_replicas = {"payments"}
+    two_looks, failover = 15, 25
 
-    def __init__(self, directory: Path, names: list[str]) -> None:
-        super().__init__(directory, names)
+    def set_up(self) -> None:
         self.home = Path(os.environ.get("KAFKA_HOME", "/opt/kafka"))
         if not (self.home / "bin/kafka-run-class.sh").exists():
             raise Failure(f"{self.home} has no Kafka: set KAFKA_HOME to its folder, the one with bin and libs")
+        ports = iter(free_ports(socket.SOCK_STREAM, len(self.names) + 3))
+        self.ports, self.controllers = ({name: next(ports) for name in names} for names in (self.names, self.names[:3]))
+        self.numbers = {name: number for number, name in enumerate(self.names, 1)}
+        self.offsets: dict[Key, int] = {}
+
+    def pack(self, muster: Path | None) -> None:
         if not shutil.which("javac"):
             raise Failure("javac is not in PATH")
-        subprocess.run([ADAPTERS / "kafka/build", directory / "adapter"], check=True)
-        self.environment["MUSTER_ADAPTERS"] = str(directory / "adapter")
-        nodes = [*names, CONTROLLER]
-        self.ports = dict(zip(nodes, free_ports(socket.SOCK_STREAM, len(nodes))))
-        self.numbers = {name: number for number, name in enumerate(nodes, 1)}
-        self.start(CONTROLLER)
-        self.controller = self.children.pop(CONTROLLER)
-        wait_for_port(self.controller, self.ports[CONTROLLER], "Kafka's controller", 300)
+        subprocess.run([ADAPTERS / "kafka/build", self.adapters], check=True)
+
+    def address(self, name: str) -> str:
+        return f"{self.hosts.address(name)}:{self.ports[name]}"
 
     def start(self, name: str) -> None:
-        home, number, is_broker = self.directory / name, self.numbers[name], name != CONTROLLER
-        home.mkdir()
+        home, votes = self.directory / name, name in self.controllers
+        home.mkdir(exist_ok=True)
+        controllers = {each: f"{self.hosts.address(each)}:{port}" for each, port in self.controllers.items()}
         settings = home / "server.properties"
         settings.write_text(f"""\
-process.roles={"broker" if is_broker else "controller"}
-node.id={number}
-controller.quorum.voters={self.numbers[CONTROLLER]}@127.0.0.1:{self.ports[CONTROLLER]}
+process.roles=broker{",controller" if votes else ""}
+node.id={self.numbers[name]}
+controller.quorum.voters={",".join(f"{self.numbers[each]}@{address}" for each, address in controllers.items())}
 controller.listener.names=CONTROLLER
-listeners={"PLAINTEXT" if is_broker else "CONTROLLER"}://127.0.0.1:{self.ports[name]}
+listeners=PLAINTEXT://{self.address(name)}{f",CONTROLLER://{controllers[name]}" if votes else ""}
 listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT
-log.dirs={home}/data
+log.dirs={self.hosts.disk(name)}
+offsets.topic.num.partitions=1
 auto.create.topics.enable=false
 num.network.threads=1
 num.io.threads=2
@@ -62,15 +71,16 @@ background.threads=2
 log.cleaner.enable=false
 """)
         # The shell becomes the broker, so that its process id is the broker's.
-        run = 'bin=$1; "$bin/kafka-storage.sh" format -t "$2" -c "$3" && exec "$bin/kafka-run-class.sh" kafka.Kafka "$3"'
+        run = '[ -e "$4" ] || "$1/kafka-storage.sh" format -t "$2" -c "$3" && exec "$1/kafka-run-class.sh" kafka.Kafka "$3"'
         self.children[name] = Child(
-            ["sh", "-c", run, "sh", self.home / "bin", "MusterDemonstration0AA", settings], home / "output.log", self.environment | {
+            [*self.hosts.enter(name), "sh", "-c", run, "sh", self.home / "bin", "MusterDemonstration0AA", settings,
+                self.hosts.disk(name) / "meta.properties"], home / "output.log", self.environment | {
                 "KAFKA_HEAP_OPTS": "-Xmx256m -Xms64m", "KAFKA_JVM_PERFORMANCE_OPTS": "-XX:+UseSerialGC -XX:TieredStopAtLevel=1",
                 "KAFKA_JMX_OPTS": "-Djava.net.preferIPv4Stack=true", "LOG_DIR": str(home)})
 
     def wait(self, name: str) -> None:
-        wait_for_port(self.children[name], self.ports[name], f"Kafka on {name}", 300)
-        client, deadline = self.admin(), time.monotonic() + 300
+        super().wait(name)
+        client, deadline = AdminClient(self.settings(name)), time.monotonic() + 300
         while self.numbers[name] not in client.list_topics(timeout=30).brokers:
             if time.monotonic() > deadline:
                 raise Failure(f"Kafka's controller does not let {name} in")
@@ -78,40 +88,95 @@ log.cleaner.enable=false
 
     def adapter(self, name: str) -> list[str]:
         return [
-            str(self.directory / "adapter/kafka"), "--home", str(self.home), "--broker", str(self.numbers[name]),
-            "--bootstrap", f"127.0.0.1:{self.ports[name]}"]
+            str(self.adapters / "kafka"), "--home", str(self.home), "--broker", str(self.numbers[name]), "--bootstrap", self.address(name)]
 
     def driver(self, name: str) -> dict[str, object]:
-        return {
-            "kind": "kafka", "kafka": {"bootstrap": [f"127.0.0.1:{self.ports[name]}"], "home": str(self.home)},
-            # All of them start at once here, and no machine may have a core for each.
-            "adapter": {"interval": "1s", "look_timeout": "90s", "change_timeout": "90s", "expire_after": "2m"}}
+        return {"kind": "kafka", "kafka": {"bootstrap": [self.address(name)], "home": str(self.home)}}
 
     def node(self, name: str) -> str:
         return self.names[int(name) - 1]
 
-    def settings(self, first: int = 0) -> dict[str, object]:
-        """For a client that begins with some broker."""
-        addresses = [f"127.0.0.1:{self.ports[name]}" for name in self.children]
-        first %= len(addresses)
-        return {"bootstrap.servers": ",".join(addresses[first:] + addresses[:first]), "log_level": 0}
+    def settings(self, *names: str) -> dict[str, object]:
+        """For a client that begins with these brokers."""
+        return {"bootstrap.servers": ",".join(map(self.address, names)), "log_level": 0}
 
-    def admin(self) -> AdminClient:
-        return AdminClient(self.settings())
+    def needs(self, topic: str) -> int:
+        """A topic's `min.insync.replicas`. It has one replica more."""
+        return 1 if topic in self.two_replicas else 2
+
+    def create(self, names: list[str], queues: list[Key], seconds: float) -> None:
+        wishes = [
+            NewTopic(topic, count, self.needs(topic) + 1, config={"min.insync.replicas": str(self.needs(topic))})
+            for topic, count in Counter(topic for topic, _ in queues).items()]
+        admin = AdminClient(self.settings(*names))      # if it is closed, Kafka forgets what it was asked for
+        for wish in admin.create_topics(wishes, request_timeout=seconds).values():
+            wish.result(seconds + 1)
 
     def declare(self, queues: list[Key]) -> None:
-        counts = Counter(topic for topic, _ in queues)
-        wishes = [NewTopic(topic, count, 2 if topic in self.two_replicas else 3) for topic, count in counts.items()]
-        admin = self.admin()        # if it is closed, Kafka forgets what it was asked for
-        for wish in admin.create_topics(wishes).values():
-            wish.result(60)
+        self.create(list(self.children), queues, 60)
 
-    def publisher(self, queue: Key, first: int) -> Publisher:
-        return Sender(Producer(self.settings(first) | {
-            "acks": "all", "enable.idempotence": True, "linger.ms": 0, "message.timeout.ms": 60_000}), queue)
+    def spare(self, name: str) -> Key:
+        return name, "0"
+
+    def create_at(self, node: str, queue: Key) -> None:
+        self.create([node], [queue], TIMEOUT)
+
+    def delete_at(self, node: str, queue: Key) -> None:
+        admin = AdminClient(self.settings(node))
+        try:
+            admin.delete_topics([queue[0]], request_timeout=TIMEOUT)[queue[0]].result(TIMEOUT + 1)
+        except KafkaException as error:
+            if error.args[0].code() != KafkaError.UNKNOWN_TOPIC_OR_PART:
+                raise
+
+    def forget(self, name: str, at: str) -> None:
+        answer = ask(self.hosts.address(at), self.ports[at], UNREGISTER_BROKER, struct.pack(">xix", self.numbers[name]), TIMEOUT)
+        if (error := answer.take("x4xh")[0]) not in (0, NOT_REGISTERED):
+            raise OSError(f"Kafka answers with error {error}")
+
+    def report(self, name: str) -> Report:
+        answer, views = ask(self.hosts.address(name), self.ports[name], METADATA, struct.pack(">i?", -1, False), 1), {}
+        for _ in range(answer.take("4xi")[0]):      # the brokers: number, host, port, rack
+            answer.take("i"), answer.text(), answer.take("i"), answer.text()
+        answer.text()
+        for _ in range(answer.take("4xi")[0]):
+            answer.take("h")
+            topic = answer.text()
+            for _ in range(answer.take("xi")[0]):
+                index, leader, epoch = answer.take("2xiii")
+                members, in_sync, _offline = ([self.node(each) for each in answer.take(f"{answer.take('i')[0]}i")] for _ in range(3))
+                if name in members:
+                    views[topic, str(index)] = View(
+                        self.node(leader) if leader > 0 else None, sorted(members), sorted(in_sync), self.needs(topic) + 1,
+                        self.needs(topic), epoch)
+        return Report(views, name in self.controllers and self.leads_quorum(name))
+
+    def leads_quorum(self, name: str) -> bool:
+        """Only the active controller describes the quorum without an error."""
+        topic = b"\x13__cluster_metadata"
+        request = b"\0\x02" + topic + struct.pack(">Bixxx", 2, 0)
+        answer = ask(self.hosts.address(name), self.controllers[name], DESCRIBE_QUORUM, request, 1)
+        return answer.take("xh") == (0,) and answer.take(f"x{len(topic)}xx4xh") == (0,)
+
+    def publisher(self, node: str, queue: Key) -> Publisher:
+        return Sender(Producer(self.settings(node) | {
+            "acks": "all", "enable.idempotence": True, "linger.ms": 0, "message.timeout.ms": TIMEOUT * 1000}), queue)
+
+    def consumer(self, *names: str) -> Consumer:
+        return Consumer(self.settings(*names) | {"group.id": "demo", "enable.auto.commit": False})
+
+    def consume(self, node: str, queue: Key) -> Generator[int | None, None, None]:
+        with contextlib.closing(self.consumer(node)) as consumer:
+            consumer.assign([TopicPartition(queue[0], int(queue[1]), self.offsets.get(queue, 0))])
+            heard = time.monotonic()
+            while time.monotonic() - heard < 2 * TIMEOUT:
+                if (message := consumer.poll(1)) and not message.error():
+                    yield int(message.value().partition(b":")[0])
+                    heard, self.offsets[queue] = time.monotonic(), message.offset() + 1
+                yield None
 
     def read(self, queue: Key, expected: int) -> Iterator[int]:
-        consumer = Consumer(self.settings() | {"group.id": "demo", "enable.auto.commit": False})
+        consumer = self.consumer(*self.children)
         place = TopicPartition(queue[0], int(queue[1]), 0)
         _, end = consumer.get_watermark_offsets(place, timeout=30)
         consumer.assign([place])
@@ -125,8 +190,31 @@ log.cleaner.enable=false
                 yield int(message.value().partition(b":")[0])
         consumer.close()
 
-    def everything(self) -> list[Child]:
-        return [*super().everything(), self.controller]
+
+class Answer:
+    """The bytes of a broker's answer that are not read yet."""
+
+    def __init__(self, data: bytes) -> None:
+        self.data = data
+
+    def take(self, form: str) -> tuple[Any, ...]:
+        size = struct.calcsize(f">{form}")
+        if len(self.data) < size:
+            raise ConnectionError("the broker's answer is cut short")
+        head, self.data = self.data[:size], self.data[size:]
+        return struct.unpack(f">{form}", head)
+
+    def text(self) -> str:
+        return str(self.take(f"{max(0, self.take('h')[0])}s")[0].decode())
+
+
+def ask(host: str, port: int, kind: tuple[int, int], body: bytes, seconds: float) -> Answer:
+    """Sends one request to this very node. The bodies of newer requests and answers begin with the end of their header, a zero."""
+    request = struct.pack(">hhih", *kind, 0, -1) + body
+    with socket.create_connection((host, port), seconds) as connection, connection.makefile("rb") as stream:
+        connection.sendall(struct.pack(">i", len(request)) + request)
+        size, _ = Answer(stream.read(8)).take("ii")
+        return Answer(stream.read(size - 4))
 
 
 class Sender(Publisher):
@@ -149,4 +237,4 @@ class Sender(Publisher):
             raise KafkaException(errors[0])
 
     def close(self) -> None:
-        self.producer.flush(10)
+        self.producer.purge()

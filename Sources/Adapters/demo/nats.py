@@ -1,53 +1,74 @@
-"""NATS servers with JetStream on loopback."""
+"""NATS servers with JetStream."""
 import base64
+import contextlib
+import hashlib
+import http.client
 import json
 import secrets
 import socket
 import time
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
 from pathlib import Path
 
-from broker import Broker, Key, Publisher
-from children import Child, Failure, free_ports, wait_for_port
+from broker import TIMEOUT, Broker, Key, Publisher, Report, View
+from children import Child, Failure, free_ports
 from nats_client import Message, Server
+
+NO_SUCH_SERVER, NO_SUCH_STREAM = 10044, 10059
+
+
+def peer_id(name: str) -> str:
+    """What Raft calls a server."""
+    digits = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
+    return "".join(digits[byte % len(digits)] for byte in hashlib.sha256(name.encode()).digest()[:8])
+
+
+def is_in_sync(peer: Message) -> bool:
+    """NATS denies `current` also while an entry is merely on its way."""
+    return bool(peer["current"] or not peer.get("offline") and peer.get("lag", 0) <= 2 and 0 < peer["active"] < 10**9)
 
 
 class NATS(Broker):
     """Servers n1 and so on, with two accounts for applications."""
 
     title, kind = "NATS", "streams"
-    errors = (OSError,)
+    errors = (OSError, http.client.HTTPException)
     queues = [("SHOP", name) for name in ("orders", "payments", "invoices-eu", "carts", "stock", "returns")] + [
         ("AUDIT", name) for name in ("orders", "y2026", "Aufträge")]
     later = [("SHOP", "refunds")]
+    two_looks, failover = 7, 20
 
-    def __init__(self, directory: Path, names: list[str], muster: Path) -> None:
-        """The adapter is the program `muster-nats` beside the program `muster`."""
-        super().__init__(directory, names)
-        self.program = muster.with_name("muster-nats")
-        if not self.program.exists():
-            raise Failure(f"{self.program} is missing: swift build --product muster-nats")
-        ports = free_ports(socket.SOCK_STREAM, 2 * len(names))
-        self.ports = dict(zip(names, ports))
-        self.routes = dict(zip(names, ports[len(names):]))
+    def set_up(self) -> None:
+        ports = iter(free_ports(socket.SOCK_STREAM, 3 * len(self.names)))
+        self.ports, self.routes, self.monitors = ({name: next(ports) for name in self.names} for _ in range(3))
+        self.program = self.adapters / "nats"
         self.password = secrets.token_hex()
         self.accounts = list(dict.fromkeys(account for account, _ in self.queues))
 
+    def pack(self, muster: Path | None) -> None:
+        """The adapter is the program `muster-nats` beside the program `muster`."""
+        if not muster or not muster.with_name("muster-nats").exists():
+            raise Failure(f"muster-nats is missing beside {muster}: swift build --product muster-nats")
+        self.program = muster.with_name("muster-nats")
+        (self.adapters / "nats").symlink_to(self.program)
+
     def address(self, account: str, name: str) -> str:
         """For the user of an account. Both have the same name."""
-        return f"nats://{account}:{self.password}@127.0.0.1:{self.ports[name]}"
+        return f"nats://{account}:{self.password}@{self.hosts.address(name)}:{self.ports[name]}"
 
     def configuration(self, name: str) -> str:
         user = f'users: [{{user: "%s", password: "{self.password}"}}]'
         accounts = "\n".join(f"  {account} {{ jetstream: enabled, {user % account} }}" for account in self.accounts)
         # Since 2.11 JetStream begins only with all servers that are named here, and the last one comes late.
-        routes = ", ".join(f'"nats://127.0.0.1:{self.routes[name]}"' for name in self.names[:-1])
+        routes = ", ".join(f'"nats://{self.hosts.address(name)}:{self.routes[name]}"' for name in self.names[:-1])
+        host = self.hosts.address(name)
         return f"""\
 server_name: {name}
 server_tags: ["node:{name}"]
-listen: "127.0.0.1:{self.ports[name]}"
-jetstream {{ store_dir: "{self.directory}/{name}" }}
-cluster {{ name: demo, listen: "127.0.0.1:{self.routes[name]}", routes: [{routes}] }}
+listen: "{host}:{self.ports[name]}"
+http: "{host}:{self.monitors[name]}"
+jetstream {{ store_dir: "{self.hosts.disk(name)}" }}
+cluster {{ name: demo, listen: "{host}:{self.routes[name]}", routes: [{routes}] }}
 accounts {{
   SYS {{ {user % "SYS"} }}
 {accounts}
@@ -62,12 +83,13 @@ system_account: SYS
         users.write_text("\n".join([
             self.address("SYS", name), *(f"{account} {self.address(account, name)}" for account in self.accounts)]))
         self.children[name] = Child(
-            ["nats-server", "-c", configuration], self.directory / f"{name}.server.log",
+            [*self.hosts.enter(name), "nats-server", "-c", configuration], self.directory / f"{name}.server.log",
             self.environment | {"PATH": f"{self.environment['PATH']}:/usr/sbin"})
 
     def wait(self, name: str) -> None:
-        wait_for_port(self.children[name], self.ports[name], f"NATS on {name}", 30)
+        super().wait(name)
         server, deadline = Server(self.address("SYS", name)), time.monotonic() + 30
+        self.names_leaders = [int(part) for part in server.info["version"].split(".")[:2]] >= [2, 11]
         while time.monotonic() < deadline:
             answer = server.ask(f"$SYS.REQ.SERVER.{server.info['server_id']}.JSZ", {})
             if answer.get("data", {}).get("meta_cluster", {}).get("leader"):
@@ -78,29 +100,85 @@ system_account: SYS
     def adapter(self, name: str) -> list[str]:
         return [str(self.program), str(self.directory / f"{name}.users")]
 
+    def driver(self, name: str) -> dict[str, object]:
+        return {"kind": "nats", "nats": {"users": str(self.directory / f"{name}.users")}}
+
     def connect(self, account: str, first: int = 0) -> Server:
         """A connection to the first server that answers, from some server on."""
-        names = list(self.children)
         for attempt in range(300):
             try:
-                return Server(self.address(account, names[(first + attempt) % len(names)]))
+                return Server(self.address(account, self.turn(first + attempt)))
             except OSError:
                 time.sleep(0.1)
         raise Failure("no NATS server takes connections")
 
-    def declare(self, queues: list[Key]) -> None:
-        for account, name in queues:
-            server, wish = self.connect(account), {"name": name, "subjects": [name], "num_replicas": 3, "storage": "file"}
-            for _ in range(30):         # a server that has just come is not counted on at once
-                answer = server.ask(f"$JS.API.STREAM.CREATE.{name}", wish)
-                if "error" not in answer:
-                    break
-                time.sleep(0.5)
-            else:
-                raise Failure(f"NATS does not create {name}: {answer}")
+    def request_at(self, node: str, account: str, subject: str, request: Message, *tolerated: int) -> None:
+        """Sends one request to JetStream. Throws if it is refused, except with the tolerated codes."""
+        with Server(self.address(account, node), seconds=1) as server:
+            error = server.ask(f"$JS.API.{subject}", request, TIMEOUT).get("error")
+        if error and error.get("err_code") not in tolerated:
+            raise OSError(error)
 
-    def publisher(self, queue: Key, first: int) -> Publisher:
-        return Connection(self.connect(queue[0], first), queue[1])
+    def declare(self, queues: list[Key]) -> None:
+        for queue in queues:
+            for attempt in range(30):       # a server that has just come is not counted on at once
+                try:
+                    self.create_at(self.turn(attempt), queue)
+                    break
+                except OSError as error:
+                    problem = error
+                    time.sleep(0.5)
+            else:
+                raise Failure(f"NATS does not create {queue[1]}: {problem}")
+
+    def spare(self, name: str) -> Key:
+        return "SHOP", name
+
+    def create_at(self, node: str, queue: Key) -> None:
+        account, name = queue
+        self.request_at(node, account, f"STREAM.CREATE.{name}", {"name": name, "subjects": [name], "num_replicas": 3, "storage": "file"})
+
+    def delete_at(self, node: str, queue: Key) -> None:
+        self.request_at(node, queue[0], f"STREAM.DELETE.{queue[1]}", {}, NO_SUCH_STREAM)
+
+    def forget(self, name: str, at: str) -> None:
+        # Servers that restarted after the node's end know only its id.
+        self.request_at(at, "SYS", "SERVER.REMOVE", {"peer": name, "peer_id": peer_id(name)}, NO_SUCH_SERVER)
+
+    def report(self, name: str) -> Report:
+        with contextlib.closing(http.client.HTTPConnection(self.hosts.address(name), self.monitors[name], timeout=1)) as monitor:
+            monitor.request("GET", "/jsz?accounts=true&streams=true&config=true")
+            data = json.load(monitor.getresponse())
+        names, views = {peer_id(each): each for each in self.names}, {}
+        for account in data.get("account_details") or []:
+            for stream in account.get("stream_detail") or []:
+                cluster, wants = stream.get("cluster") or {}, stream["config"]["num_replicas"]
+                peers = {names[peer["peer"]]: is_in_sync(peer) for peer in cluster.get("replicas") or []} | {name: True}
+                views[account["name"], stream["name"]] = View(
+                    cluster.get("leader"), sorted(peers), sorted(peer for peer in peers if peers[peer]), wants, wants // 2 + 1)
+        # A server that has run out of room switches JetStream off, and deletes what it could not finish.
+        return Report(views, (data.get("meta_cluster") or {}).get("leader") == name, is_full=data.get("disabled", False))
+
+    def publisher(self, node: str, queue: Key) -> Publisher:
+        return Connection(Server(self.address(queue[0], node), seconds=1), queue[1])
+
+    def consume(self, node: str, queue: Key) -> Generator[int | None, None, None]:
+        account, name = queue
+        wish = {"stream_name": name, "config": {"durable_name": "reader", "ack_policy": "explicit"}}
+        self.request_at(node, account, f"CONSUMER.DURABLE.CREATE.{name}.reader", wish)
+        pull = json.dumps({"batch": 100, "expires": 10**9}).encode()
+        with Server(self.address(account, node), seconds=1) as server:
+            heard = time.monotonic()
+            while time.monotonic() - heard < 2 * TIMEOUT:
+                server.send(b"PUB $JS.API.CONSUMER.MSG.NEXT.%s.reader %s.pull %d" % (name.encode(), server.inbox.encode(), len(pull)), pull)
+                until = time.monotonic() + 1
+                with contextlib.suppress(TimeoutError):
+                    while True:
+                        if data := server.message(until - time.monotonic())[1]:
+                            heard = time.monotonic()
+                            yield json.loads(data)["number"]
+                            server.send(b"PUB %s 0" % server.reply, b"")
+                yield None
 
     def read(self, queue: Key, expected: int) -> Iterator[int]:
         server = self.connect(queue[0])
@@ -111,7 +189,7 @@ system_account: SYS
             time.sleep(0.5)
         sequences = range(state["first_seq"], state["last_seq"] + 1)
         server.subscribe("_INBOX.read.*")
-        for batch in (sequences[start:start + 200] for start in range(0, len(sequences), 200)):
+        for batch in (sequences[start:start + 20] for start in range(0, len(sequences), 20)):
             yield from self.read_batch(server, queue[1], set(batch))
 
     @staticmethod
@@ -156,7 +234,7 @@ class Connection(Publisher):
         self.name = name
 
     def publish(self, number: int, body: bytes) -> None:
-        answer = self.server.ask(self.name, {"number": number, "body": body.decode()}, 3)
+        answer = self.server.ask(self.name, {"number": number, "body": body.decode()}, TIMEOUT)
         if "error" in answer:
             raise OSError(answer["error"])
 

@@ -15,14 +15,17 @@ Message = dict[str, Any]
 class Server:
     """A connection to a server."""
 
-    def __init__(self, url: str, tls: ssl.SSLContext | None = None, sign: Callable[[str], Message] | None = None) -> None:
+    def __init__(
+        self, url: str, tls: ssl.SSLContext | None = None, sign: Callable[[str], Message] | None = None, seconds: float = 5,
+    ) -> None:
         """Logs in as the user in `url`, or with what `sign` makes of the server's challenge."""
         parts = urllib.parse.urlsplit(url)
         self.buffer = bytearray()
         self.inbox = f"_INBOX.{secrets.token_hex(8)}"
         self.numbers = itertools.count()
-        deadline = time.monotonic() + 5
-        self.socket = socket.create_connection((parts.hostname, parts.port or 4222), 5)
+        self.reply = b""        # the subject for an answer to the last message
+        deadline = time.monotonic() + seconds
+        self.socket = socket.create_connection((parts.hostname, parts.port or 4222), seconds)
         try:
             self.info: Message = json.loads(self.line(deadline).removeprefix(b"INFO "))
             if tls:
@@ -77,7 +80,7 @@ class Server:
         deadline = time.monotonic() + seconds
         while (words := self.line(deadline).split())[0] != b"MSG":
             pass
-        size = int(words[-1])
+        size, self.reply = int(words[-1]), words[3] if len(words) == 5 else b""
         while len(self.buffer) < size + 2:
             self.receive(time.monotonic() + 5)
         data = bytes(self.buffer[:size])

@@ -1,38 +1,87 @@
-"""RabbitMQ nodes on loopback, with an epmd, a home and a cookie of their own."""
+"""RabbitMQ nodes, with an epmd, a home and a cookie of their own."""
 import contextlib
 import json
 import secrets
 import shutil
 import socket
+import subprocess
+import threading
 import time
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
 from pathlib import Path
+from typing import Any
 
 import pika
 from pika.adapters.blocking_connection import BlockingChannel
+from pika.adapters.utils.connection_workflow import AMQPConnectorException
 
-from broker import ADAPTERS, Broker, Key, Publisher
+from broker import ADAPTERS, TIMEOUT, Broker, Key, Publisher, Report, View
 from children import Child, Failure, free_ports, wait_for_port
 
 USER = "demo"
+# Erlang: a hidden node that reads names of nodes from each line, has these nodes describe their Raft servers, and prints a line of JSON.
+# A node that boots is asked nothing else, for that can hang its boot.
+WITNESS = """
+State = fun(Name) ->
+    Status = lists:nth(5, element(4, sys:get_status(Name, 700))),
+    Details = case lists:last(Status) of {data, [{"State", {_, Deeper}}]} -> Deeper; _ -> Status end,
+    element(2, lists:keyfind(ra_server_state, 1, Details))
+end,
+View = fun(Queue) ->
+    {resource, Host, queue, Name} = amqqueue:get_name(Queue),
+    #{cluster := Cluster, commit_index := Commit} = Raft = State(element(1, amqqueue:get_pid(Queue))),
+    Peers = [{Node, case Peer of #{voter_status := #{membership := Kind}} when Kind =/= voter -> -1; #{match_index := Has} -> Has end}
+        || {{_, Node}, Peer} <- maps:to_list(Cluster)],
+    Leader = case Raft of #{leader_id := {_, Node}} -> Node; _ -> null end,
+    #{key => [Host, Name], leader => Leader, commit => Commit, peers => maps:from_list(Peers),
+      term => maps:get(current_term, Raft, maps:get(term, Raft, 0))}
+end,
+Report = fun() ->
+    true = rabbit:is_running(),
+    List = case erlang:function_exported(rabbit_amqqueue, list_durable, 0) of true -> list_durable; false -> list end,
+    Queues = [Queue || Queue <- rabbit_amqqueue:List(), amqqueue:get_type(Queue) =:= rabbit_quorum_queue,
+        is_pid(whereis(element(1, amqqueue:get_pid(Queue))))],
+    HasKhepri = (catch rabbit_khepri:is_enabled()) =:= true,
+    iolist_to_binary(rabbit_json:encode(#{
+        views => [Seen || Queue <- Queues, Seen <- [catch View(Queue)], is_map(Seen)],
+        leads => not HasKhepri orelse ra_leaderboard:lookup_leader(rabbitmq_metadata) =:= {rabbitmq_metadata, node()},
+        full => lists:keymember({resource_limit, disk, node()}, 1, rabbit_alarm:get_alarms())}))
+end,
+ok = io:setopts([binary, {encoding, latin1}]),
+(fun Serve() ->
+    Line = case file:read_line(standard_io) of {ok, Text} -> Text; _ -> halt() end,
+    Asked = [erpc:send_request(binary_to_atom(Node), Report) || Node <- string:lexemes(Line, " \\n")],
+    Deadline = erlang:monotonic_time(millisecond) + 1000,
+    Answers = [try erpc:receive_response(Request, max(0, Deadline - erlang:monotonic_time(millisecond))) catch _:_ -> "null" end
+        || Request <- Asked],
+    ok = file:write(standard_io, ["[", lists:join(",", Answers), "]\\n"]),
+    Serve()
+end)().
+"""
 
 
 class RabbitMQ(Broker):
     """Nodes n1@localhost and so on. All but the first one join the first one. Their programs are those that PATH names."""
 
     title, kind = "RabbitMQ", "quorum queues"
-    errors = (pika.exceptions.AMQPError, OSError)
+    errors = (pika.exceptions.AMQPError, AMQPConnectorException, OSError)
     queues = [
         ("/", "orders"), ("/", "payments"), ("/", "invoices.eu"), ("/", "mail:retry"), ("/", "audit/2026"),
         ("/", "Kunden-Aufträge"), ("/", "$(reboot) \"'; {}"), ("shop/eu", "orders"), ("shop/eu", "carts"), ("shop/eu", "x" * 255),
         ("shop/eu", "注文")]
     later = [("/", "refunds"), ("shop/eu", "returns")]
+    two_looks, failover = 9, 25
+    reserve, keeps_consumed, full_disk_blocks_all = 50_000_000, False, True
 
-    def __init__(self, directory: Path, names: list[str]) -> None:
-        super().__init__(directory, names)
-        ports = free_ports(socket.SOCK_STREAM, 2 * len(names) + 1)
-        self.ports = dict(zip(names, ports))
-        self.distribution_ports = dict(zip(names, ports[len(names):]))
+    def set_up(self) -> None:
+        directory = self.directory
+        ports = iter(free_ports(socket.SOCK_STREAM, 2 * len(self.names) + 1))
+        self.ports, self.distribution_ports = ({name: next(ports) for name in self.names} for _ in range(2))
+        self.epmd_port = next(ports)
+        self.epmds: dict[str, Child] = {}
+        self.witness: subprocess.Popen[bytes] | None = None
+        self.commits: dict[tuple[str, Key], int] = {}
+        self.lock = threading.Lock()
         self.password = secrets.token_hex()
         self.cookie = directory / ".erlang.cookie"
         self.cookie.write_text(secrets.token_hex())
@@ -40,7 +89,7 @@ class RabbitMQ(Broker):
         # Packages put a script in PATH that changes the user. It is a link to the folder that has the program itself.
         self.server = self.program("rabbitmq-server").resolve().parent / "rabbitmq-server"
         self.escript = self.program("escript")
-        self.environment |= {"HOME": str(directory), "ERL_EPMD_ADDRESS": "127.0.0.1", "ERL_EPMD_PORT": str(ports[-1])}
+        self.environment |= {"HOME": str(directory), "ERL_EPMD_ADDRESS": "127.0.0.1", "ERL_EPMD_PORT": str(self.epmd_port)}
         # What an operator would do with rabbitmqctl, which takes seconds for each command.
         hosts = dict.fromkeys(host for host, _ in self.queues)
         (directory / "definitions.json").write_text(json.dumps({
@@ -48,8 +97,9 @@ class RabbitMQ(Broker):
             "vhosts": [{"name": host} for host in hosts],
             "permissions": [
                 {"user": USER, "vhost": host, "configure": ".*", "write": ".*", "read": ".*"} for host in hosts]}))
-        self.epmd = Child(["epmd"], directory / "epmd.log", self.environment)
-        wait_for_port(self.epmd, ports[-1], "epmd", 10)
+
+    def pack(self, muster: Path | None) -> None:
+        (self.adapters / "rabbitmq").symlink_to(ADAPTERS / "rabbitmq/adapter.escript")
 
     def program(self, name: str) -> Path:
         """Where a program is. Not everybody has /usr/sbin in PATH."""
@@ -58,45 +108,57 @@ class RabbitMQ(Broker):
             raise Failure(f"{name} is not in PATH")
         return Path(found)
 
+    def full_name(self, name: str) -> str:
+        return f"{name}@{self.hosts.hostname(name)}"
+
     def start(self, name: str) -> None:
-        home = self.directory / name
-        home.mkdir()
+        home, address, is_first = self.directory / name, self.hosts.address(name), not self.children
+        home.mkdir(exist_ok=True)
+        if address not in self.epmds:
+            self.epmds[address] = Child(
+                [*self.hosts.enter(name), "epmd"], home / "epmd.log", self.environment | {"ERL_EPMD_ADDRESS": address})
+            wait_for_port(self.epmds[address], self.epmd_port, "epmd", 10, address)
         (home / "rabbitmq.conf").write_text(f"""\
-listeners.tcp.1 = 127.0.0.1:{self.ports[name]}
+listeners.tcp.1 = {address}:{self.ports[name]}
 cluster_formation.peer_discovery_backend = classic_config
-cluster_formation.classic_config.nodes.1 = {self.names[0]}@localhost
-load_definitions = {self.directory}/definitions.json
-""")
+cluster_formation.classic_config.nodes.1 = {self.full_name(self.names[0])}
+""" + (f"load_definitions = {self.directory}/definitions.json\n" if is_first else ""))
         (home / "enabled_plugins").write_text("[].")
-        self.children[name] = Child([self.server], home / "output.log", self.environment | {
-            "RABBITMQ_NODENAME": f"{name}@localhost",
+        self.children[name] = Child([*self.hosts.enter(name), self.server], home / "output.log", self.environment | {
+            "RABBITMQ_NODENAME": self.full_name(name),
             "RABBITMQ_DIST_PORT": str(self.distribution_ports[name]),
             "RABBITMQ_CONF_ENV_FILE": "/dev/null",
             "RABBITMQ_CONFIG_FILE": str(home / "rabbitmq.conf"),
             "RABBITMQ_ENABLED_PLUGINS_FILE": str(home / "enabled_plugins"),
-            "RABBITMQ_MNESIA_BASE": str(home / "data"),
+            "RABBITMQ_MNESIA_BASE": str(self.hosts.disk(name)),
             "RABBITMQ_LOG_BASE": str(home / "log"),
             "RABBITMQ_GENERATED_CONFIG_DIR": str(home / "generated"),
-            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": "+S 1:1 +SDio 4 -kernel inet_dist_use_interface {127,0,0,1}",
+            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS":
+                "+S 1:1 +SDio 4 +sbwt none +sbwtdcpu none +sbwtdio none "
+                f"-kernel inet_dist_use_interface {{{address.replace('.', ',')}}}",
             "detached": "1",        # the shell becomes the node, so that its process id is the node's
         })
-        if name == self.names[0]:
+        if is_first:
             self.wait(name)         # the others need somebody to join
 
-    def wait(self, name: str) -> None:
-        wait_for_port(self.children[name], self.ports[name], f"RabbitMQ on {name}", 120)
-
     def adapter(self, name: str) -> list[str]:
-        return [str(self.escript), str(ADAPTERS / "rabbitmq" / "adapter.escript"), f"{name}@localhost", str(self.cookie)]
+        return [str(self.escript), str(self.adapters / "rabbitmq"), self.full_name(name), str(self.cookie)]
+
+    def driver(self, name: str) -> dict[str, object]:
+        return {"kind": "rabbitmq", "rabbitmq": {"node": self.full_name(name), "cookie": str(self.cookie)}}
+
+    def channel(self, node: str, host: str) -> BlockingChannel:
+        connection = pika.BlockingConnection(pika.ConnectionParameters(
+            self.hosts.address(node), self.ports[node], virtual_host=host, socket_timeout=1, stack_timeout=TIMEOUT,
+            credentials=pika.PlainCredentials(USER, self.password)))
+        with within(connection, TIMEOUT):
+            return connection.channel()
 
     def connect(self, host: str, first: int = 0) -> BlockingChannel:
         """A channel to the first node that answers, from some node on."""
-        ports = [self.ports[name] for name in self.children]
         for attempt in range(300):
             try:
-                return pika.BlockingConnection(pika.ConnectionParameters(
-                    "127.0.0.1", ports[(first + attempt) % len(ports)], virtual_host=host, heartbeat=10, socket_timeout=3,
-                    blocked_connection_timeout=30, credentials=pika.PlainCredentials(USER, self.password))).channel()
+                return self.channel(self.turn(first + attempt), host)
             except self.errors:
                 time.sleep(0.1)
         raise Failure("no RabbitMQ node takes connections")
@@ -107,14 +169,84 @@ load_definitions = {self.directory}/definitions.json
             channel.queue_declare(name, durable=True, arguments={"x-queue-type": "quorum"})
             channel.connection.close()
 
-    def publisher(self, queue: Key, first: int) -> Publisher:
-        return Channel(self.connect(queue[0], first), queue[1])
+    def spare(self, name: str) -> Key:
+        return "/", name
+
+    def create_at(self, node: str, queue: Key) -> None:
+        with contextlib.closing(Channel(self.channel(node, queue[0]), queue[1])) as link, within(link.connection, 2 * TIMEOUT):
+            link.channel.queue_declare(queue[1], durable=True, arguments={"x-queue-type": "quorum"})
+
+    def delete_at(self, node: str, queue: Key) -> None:
+        with contextlib.closing(Channel(self.channel(node, queue[0]), queue[1])) as link, within(link.connection, 2 * TIMEOUT):
+            link.channel.queue_delete(queue[1])
+
+    def forget(self, name: str, at: str) -> None:
+        command: list[str | Path] = [
+            *self.hosts.enter(at), self.server.with_name("rabbitmqctl"), "-n", self.full_name(at), "forget_cluster_node",
+            self.full_name(name)]
+        try:
+            result = subprocess.run(
+                command, env=self.environment | {"RABBITMQ_CONF_ENV_FILE": "/dev/null"}, stdin=subprocess.DEVNULL, capture_output=True,
+                text=True, timeout=60)
+        except subprocess.TimeoutExpired as error:
+            raise TimeoutError(error) from None
+        if result.returncode != 0 and "not in the cluster" not in result.stderr + result.stdout:
+            raise OSError(result.stderr + result.stdout)
+
+    def empty(self, name: str, at: str) -> None:
+        """RabbitMQ takes back a node without its data only as a new one."""
+        self.forget(name, at)
+
+    def report(self, name: str) -> Report:
+        if report := self.reports([name]).get(name):
+            return report
+        raise TimeoutError(f"{name} does not answer")
+
+    def reports(self, names: list[str]) -> dict[str, Report]:
+        """One Erlang node asks all. It ends when its input does."""
+        with self.lock:
+            self.witness = self.witness or subprocess.Popen(
+                [self.escript.with_name("erl"), "-noshell", "+S", "1:1", "+sbwt", "none", "+sbwtdcpu", "none", "+sbwtdio", "none",
+                    "-sname", "witness@localhost", "-dist_listen", "false", "-start_epmd", "false", "-kernel", "logger_level", "none",
+                    "-eval", WITNESS],
+                env=self.environment | {"ERL_CRASH_DUMP_SECONDS": "0"}, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+            assert self.witness.stdin and self.witness.stdout
+            self.witness.stdin.write(" ".join(map(self.full_name, names)).encode() + b"\n")
+            self.witness.stdin.flush()
+            answers = zip(names, json.loads(self.witness.stdout.readline()), strict=True)
+            return {
+                name: Report(dict(self.view(name, view) for view in answer["views"]), answer["leads"], answer["full"])
+                for name, answer in answers if answer}
+
+    def view(self, name: str, raft: dict[str, Any]) -> tuple[Key, View]:
+        """A member is in sync if it votes, and has what was committed when this node was asked before."""
+        key = raft["key"][0], raft["key"][1]
+        due, self.commits[name, key] = min(self.commits.get((name, key), 0), raft["commit"]), raft["commit"]
+        peers = {peer.partition("@")[0]: index for peer, index in raft["peers"].items()}
+        in_sync = sorted(peer for peer in peers if peer == name or peers[peer] >= due)
+        return key, View(raft["leader"] and raft["leader"].partition("@")[0], sorted(peers), in_sync, 3, 2, raft["term"])
+
+    def publisher(self, node: str, queue: Key) -> Publisher:
+        return Channel(self.channel(node, queue[0]), queue[1])
+
+    def consume(self, node: str, queue: Key) -> Generator[int | None, None, None]:
+        with contextlib.closing(Channel(self.channel(node, queue[0]), queue[1])) as link:
+            while True:
+                with within(link.connection, TIMEOUT):
+                    method, _, body = link.channel.basic_get(queue[1])
+                    if method:
+                        yield int(body.partition(b":")[0])
+                        link.channel.basic_ack(method.delivery_tag)
+                if not method:
+                    time.sleep(1)
+                    yield None
 
     def read(self, queue: Key, expected: int) -> Iterator[int]:
         channel = self.connect(queue[0])
         channel.basic_qos(prefetch_count=1000)
-        count = max(expected, channel.queue_declare(queue[1], passive=True).method.message_count)
-        for number, (method, _, body) in enumerate(channel.consume(queue[1], inactivity_timeout=10), 1):
+        with within(channel.connection, 60):
+            count = max(expected, channel.queue_declare(queue[1], passive=True).method.message_count)
+        for number, (method, _, body) in enumerate(channel.consume(queue[1], inactivity_timeout=10) if count else [], 1):
             if method is None:
                 break
             yield int(body.partition(b":")[0])
@@ -125,7 +257,19 @@ load_definitions = {self.directory}/definitions.json
         channel.connection.close()
 
     def everything(self) -> list[Child]:
-        return [*super().everything(), self.epmd]
+        return [*super().everything(), *self.epmds.values()]
+
+
+@contextlib.contextmanager
+def within(connection: pika.BlockingConnection, seconds: float) -> Iterator[None]:
+    """Breaks a connection whose calls take longer. pika's blocking calls have no timeout, and run none of its public timers."""
+    inner = connection._impl
+    timer = inner.ioloop.call_later(seconds, lambda: inner._terminate_stream(pika.exceptions.AMQPConnectionError("no answer")))
+    try:
+        yield
+    finally:
+        if not connection.is_closed:
+            inner.ioloop.remove_timeout(timer)
 
 
 class Channel(Publisher):
@@ -133,13 +277,16 @@ class Channel(Publisher):
 
     def __init__(self, channel: BlockingChannel, name: str) -> None:
         self.channel = channel
+        self.connection = channel.connection
         self.name = name
-        channel.confirm_delivery()
+        with within(self.connection, TIMEOUT):
+            channel.confirm_delivery()
 
     def publish(self, number: int, body: bytes) -> None:
-        self.channel.basic_publish(
-            "", self.name, b"%d:%s" % (number, body), pika.BasicProperties(delivery_mode=2), mandatory=True)
+        with within(self.connection, TIMEOUT):
+            self.channel.basic_publish("", self.name, b"%d:%s" % (number, body), pika.BasicProperties(delivery_mode=2), mandatory=True)
 
     def close(self) -> None:
-        with contextlib.suppress(pika.exceptions.AMQPError):
-            self.channel.connection.close()
+        if self.connection.is_open:
+            with contextlib.suppress(pika.exceptions.AMQPError), within(self.connection, 0.5):
+                self.connection.close()

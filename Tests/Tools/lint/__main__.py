@@ -32,7 +32,7 @@ def install_tools() -> None:
 
 
 def needs_types(path: str) -> bool:
-    return not path.startswith("Tests/") or path.startswith("Tests/Tools/")
+    return not path.startswith("Tests/") or path.startswith(("Tests/Tools/", "Tests/Integration/Torture/")) and "/test_" not in path
 
 
 def has_types(files: list[str]) -> bool:

@@ -1,0 +1,155 @@
+"""Bad days for Muster beside a real broker: a seed draws faults and an operator's tasks, and a judge checks the five promises.
+
+`make torture BROKER=nats SEED=7` runs it. The last line is JSON. The status is 0 if all promises hold, 5 if one is broken, 6 if this
+machine was too busy to tell, and 8 if the cluster could not be set up. config/manual/promises.md has the rules.
+"""
+import argparse
+import json
+import os
+import shlex
+import shutil
+import signal
+import subprocess
+import sys
+import threading
+import time
+import traceback
+from collections import Counter
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[3]
+sys.path.insert(1, str(ROOT / "Sources/Adapters/demo"))
+
+import judge  # noqa: E402
+import page  # noqa: E402
+from children import Failure  # noqa: E402
+from director import Director  # noqa: E402
+from history import History  # noqa: E402
+from plan import draw  # noqa: E402
+
+ROUNDS = 5
+# No run takes this long, unless the harness itself hangs.
+SECONDS_PER_ROUND = 600
+
+
+def isolate(seconds: float) -> int:
+    """Runs this command again as the first process of new namespaces. When it ends, the kernel ends all that it has started."""
+    user = ["--map-root-user"] if os.geteuid() else []
+    inner = subprocess.Popen(
+        ["setpriv", "--pdeathsig", "KILL", "unshare", *user, "--net", "--mount", "--pid", "--mount-proc", "--kill-child",
+            sys.executable, "-B", *sys.argv, "--isolated"],
+        env=os.environ | {"PATH": f"{os.environ['PATH']}:/usr/sbin:/sbin"}, stdin=subprocess.DEVNULL, start_new_session=True)
+    for number in (signal.SIGTERM, signal.SIGHUP):
+        signal.signal(number, signal.default_int_handler)
+    try:
+        return inner.wait(seconds)
+    except subprocess.TimeoutExpired:
+        print(f"error: the run has not ended after {seconds:.0f} s", file=sys.stderr)
+        return 8
+    except KeyboardInterrupt:
+        return 130
+    finally:
+        inner.kill()
+        inner.wait()
+
+
+def repetition(options: argparse.Namespace) -> str:
+    """The command that draws the same faults again."""
+    if options.adapters or not options.muster.resolve().is_relative_to(ROOT / ".build"):
+        return shlex.join([sys.executable, "-B", *(word for word in sys.argv if word != "--isolated")])
+    words = [f"BROKER={options.broker}", f"SEED={options.seed}"] + [f"ROUNDS={options.rounds}"] * (options.rounds != ROUNDS)
+    if options.broker == "kafka" and "KAFKA_HOME" in os.environ:
+        words.append(f"KAFKA_HOME={os.environ['KAFKA_HOME']}")
+    return shlex.join(["make", "torture", *words])
+
+
+def conclude(options: argparse.Namespace, folder: Path, history: History) -> int:
+    """Prints the verdict, and writes the page."""
+    breaches, is_conclusive = judge.breaches(history), judge.is_conclusive(history)
+    (folder / "run.html").write_text(page.render(f"{options.broker}, seed {options.seed}", history, breaches))
+    for breach in breaches:
+        print(f"BROKEN  {breach}")
+    for name, text, _ in judge.unfinished(history):
+        print(f"at the end, {name}: {text}")
+    if breaches:
+        print(f"logs and recordings: {folder}/logs\nto repeat it: {repetition(options)}")
+    else:
+        print("all five promises hold" if is_conclusive else "no promise is broken, but this machine starved the nodes for too long")
+    print(f"the run in time: {folder}/run.html")
+    attempts = [attempt for messages in history.messages.values() for attempt in messages.attempts]
+    print(json.dumps({
+        "broker": options.broker, "seed": options.seed, "holds": is_conclusive and not breaches, "seconds": round(history.end),
+        "faults": Counter(fault.kind for fault in history.faults if fault.is_drawn), "orders": len(history.orders),
+        "stops": len(history.stops), "acknowledged": sum(is_confirmed for _, _, is_confirmed in attempts),
+        "failed": sum(not is_confirmed for _, _, is_confirmed in attempts), "lost": sum(each.lost for each in history.messages.values()),
+        "starved_seconds": round(judge.starved_seconds(history, history.begin, history.end)),
+        "broken": [vars(breach) for breach in breaches]}))
+    return 5 if breaches else 0 if is_conclusive else 6
+
+
+def give_up(failure: threading.ExceptHookArgs) -> None:
+    """Without one of its applications or witnesses, a run would blame Muster or pass in error."""
+    traceback.print_exception(failure.exc_value)
+    print(json.dumps({"holds": False, "error": repr(failure.exc_value)}), flush=True)
+    os._exit(8)
+
+
+def run(options: argparse.Namespace, folder: Path) -> int:
+    logs = folder / "logs"
+    shutil.rmtree(logs, ignore_errors=True)
+    logs.mkdir(parents=True)
+    try:
+        director = Director(options.broker, options.seed, options.muster.resolve(), options.adapters and options.adapters.resolve(), logs)
+        (logs / "start").write_text(f"Second 0 of the run is {time.strftime('%FT%TZ', time.gmtime())}.\n")
+        history = director.run(draw(options.seed, options.rounds))
+    except (Failure, subprocess.SubprocessError) as error:
+        print(f"error: {error}\nlogs: {logs}", file=sys.stderr)
+        print(json.dumps({"broker": options.broker, "seed": options.seed, "holds": False, "error": str(error)}))
+        return 8
+    history.save(folder / "history.json")
+    if judge.breaches(history) or options.keep:
+        for node in director.cluster.working("agent"):
+            director.cluster.keep_recording(node)
+    else:
+        shutil.rmtree(logs, ignore_errors=True)
+    return conclude(options, folder, history)
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("broker", help="kafka, nats or rabbitmq")
+    parser.add_argument("--seed", type=int, required=True)
+    parser.add_argument("--rounds", type=int, default=ROUNDS, choices=range(1, 101), metavar="N", help=f"default: {ROUNDS}")
+    parser.add_argument("--muster", type=Path, default=ROOT / ".build/debug/muster", help="the program muster")
+    parser.add_argument("--adapters", type=Path, help="a folder of adapters, such as /usr/lib/muster; default: those of this tree")
+    parser.add_argument("--output", type=Path, default=ROOT / ".build/torture", help="gets a folder for the run")
+    parser.add_argument("--keep", action="store_true", help="keep logs and recordings even if all promises hold")
+    parser.add_argument("--plan", action="store_true", help="only print what the seed draws")
+    parser.add_argument("--again", action="store_true", help="only judge the history of an earlier run")
+    parser.add_argument("--isolated", action="store_true", help=argparse.SUPPRESS)
+    options = parser.parse_args()
+    folder = options.output.resolve() / f"{Path(options.broker).name}-{options.seed}"
+    if options.plan:
+        print(*draw(options.seed, options.rounds), sep="\n")
+        return 0
+    if options.again:
+        if not (folder / "history.json").exists():
+            parser.error(f"{folder} has no history.json")
+        return conclude(options, folder, History.load(folder / "history.json"))
+    if not options.muster.is_file():
+        parser.error(f"{options.muster} is missing: swift build --product muster")
+    # Anywhere else, the mounts and routes of a run would be those of the machine.
+    if options.isolated and os.getpid() == 1:
+        if worker := os.fork():     # the first process inherits all orphans
+            while (ended := os.wait())[0] != worker:
+                pass
+            return os.waitstatus_to_exitcode(ended[1])
+        threading.excepthook = give_up
+        status = run(options, folder)
+        sys.stdout.flush()
+        os._exit(status)        # no thread of a client library may hold up the end
+    return isolate(SECONDS_PER_ROUND * (options.rounds + 1))
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,227 @@
+"""A run from its start to its end: the cluster, the applications, the rounds, and the calm after them."""
+import contextlib
+import itertools
+import random
+import shutil
+import signal
+import threading
+import time
+from functools import partial
+from pathlib import Path
+
+import judge
+from agents import Agents, Settings
+from broker import Key, find
+from children import Failure
+from cluster import Cluster, parts, title
+from history import History, Messages
+from network import Network
+from plan import JOINER, NODES, Blow, Round
+from tasks import Operator
+from traffic import Application, Traffic
+from witness import Witness
+
+# Only waits differ from the defaults.
+SETTINGS: Settings = {
+    "cluster": {"expected_members": len(NODES) - 1},
+    "placement": {"recover_after": "15s", "stall_after": "40s", "flap_window": "30s", "flap_quiet": "20s", "report_patience": "30s"}}
+# The megabytes in the largest groups. The others begin empty, and applications consume three of them.
+MEGABYTES = [16, 8, 8, 4, 4, 1]
+# What a small disk has free: several times what applications write in a round, and less than the large groups.
+SMALL_BYTES = 3_000_000
+# Seconds after the last fault in which all has to end.
+CALM = 180
+
+
+class Director:
+    def __init__(self, name: str, seed: int, program: Path, adapters: Path | None, logs: Path) -> None:
+        self.chance = random.Random(seed)
+        self.network = Network(logs, NODES)
+        self.broker = find(name)(self.network.directory, NODES, program, self.network, adapters)
+        self.traffic = Traffic(self.broker, lambda: min(4_000, int(50 * random.paretovariate(1.2))), pause=0.4)
+        self.cluster = Cluster(self.network, self.broker, Agents(program, self.network.directory, self.broker, SETTINGS), self.traffic)
+        self.history = self.cluster.history
+        self.is_calm = threading.Event()
+        self.unforgotten: list[str] = []
+
+    def run(self, rounds: list[Round]) -> History:
+        cluster = self.cluster
+        witness = self.begin(rounds[0])
+        self.history.begin = cluster.now()
+        operator = Operator(cluster, witness)
+        churn = threading.Thread(target=witness.repeat, args=(self.churn, 0), daemon=True)
+        churn.start()
+        for number, round in enumerate(rounds, 1):
+            cluster.tell(f"round {number}: {round}")
+            self.strike(round.blows)
+            deadline = cluster.now() + round.seconds
+            time.sleep(round.delay)
+            operator.carry_out(round)
+            time.sleep(max(0, deadline - cluster.now()))
+            self.heal()
+            operator.debts += [(f"remove {blow.nodes[0]}", None) for blow in round.blows if blow.kind == "lose"]
+            cluster.wait(operator.pay, 5)
+            # The next faults may meet Muster's moves, but no group that is still short of replicas.
+            cluster.wait(self.is_whole, 60)
+            self.forget()
+        self.is_calm.set()
+        self.history.calm = cluster.now()
+        cluster.tell("no more faults")
+        while not (operator.pay() & self.forget() & self.has_ended()) and cluster.now() < self.history.calm + CALM:
+            time.sleep(2)
+        self.history.end = cluster.now()
+        witness.stop()
+        self.read_back()
+        return self.history
+
+    def begin(self, first: Round) -> Witness:
+        """Starts brokers, applications and agents, and lets the first plan end."""
+        cluster, nodes = self.cluster, NODES[:-1]
+        cluster.tell(f"starting {self.broker.title} on {', '.join(nodes)}")
+        for node in nodes:
+            cluster.start("broker", node)
+        for node in nodes:
+            self.broker.wait(node)
+        self.history.habits = cluster.habits()
+        queues = self.broker.queues + self.broker.later
+        self.broker.declare(queues)
+        for rank, queue in enumerate(self.chance.sample(queues, len(queues))):
+            megabytes = MEGABYTES[rank] if rank < len(MEGABYTES) else 0
+            self.traffic.add(Application(queue, megabytes * 1_000_000), consumes=0 <= rank - len(MEGABYTES) < 3)
+            self.history.messages[title(queue)] = Messages([])
+        if not cluster.wait(lambda: all(each.confirmed and not each.ballast for each in self.traffic.applications), 180):
+            raise Failure(f"{self.broker.title} takes no messages, although nothing has happened to it")
+        witness = Witness(cluster)
+        if not cluster.wait(self.is_whole, 120):
+            raise Failure(f"{self.broker.title} does not get its groups in sync, although nothing has happened to it")
+        absent = [blow.nodes[0] for blow in first.blows if blow.kind == "no-agent" and blow.nodes[0] in nodes]
+        for node in nodes:
+            if node not in absent:
+                cluster.start("agent", node)
+        cluster.agents.wait(nodes[0])
+        if not absent:
+            cluster.wait(lambda: cluster.order("plan wait --timeout 60s", nodes[0]), 180)
+        return witness
+
+    def churn(self) -> None:
+        """An application creates a group, writes to it, and deletes it half a minute later."""
+        cluster, broker = self.cluster, self.broker
+        queue = broker.spare(f"brief-{cluster.now():.0f}")
+        if not self.is_calm.is_set():
+            if cluster.retry(lambda node: broker.create_at(node, queue), 5):
+                cluster.retry(partial(self.write_once, queue), 5)
+            cluster.spares.append(queue)
+        for second in range(30):
+            for each in list(cluster.spares):
+                if (each != queue or second == 29 or self.is_calm.is_set()) and cluster.retry(partial(broker.delete_at, queue=each), 0):
+                    cluster.spares.remove(each)
+            if self.is_calm.is_set():
+                return time.sleep(1)
+            time.sleep(1)
+
+    def write_once(self, queue: Key, node: str) -> None:
+        with contextlib.closing(self.broker.publisher(node, queue)) as publisher:
+            publisher.publish(0, b".")
+
+    def strike(self, blows: tuple[Blow, ...]) -> None:
+        cluster, network = self.cluster, self.network
+        for blow in blows:
+            if blow.kind == "join":
+                fault = cluster.fault("join", "broker", JOINER)
+                cluster.start("broker", JOINER)
+                cluster.wait(partial(self.broker.is_up, JOINER), 120)
+                fault.end = cluster.now()
+            elif blow.kind in ("kill", "stop", "wipe", "lose") and blow.part != "broker":
+                cluster.keep_recording(blow.nodes[0])
+        for blow in blows:
+            kind, node = blow.kind, blow.nodes[0]
+            if kind in ("wipe", "lose") and not self.is_whole():
+                cluster.tell(f"{node} may have the last complete replica of a group, so it is only killed")
+                kind = "kill"
+            if kind != "join":
+                cluster.fault(kind, blow.part, *blow.nodes)
+            if kind in ("kill", "stop", "wipe", "lose"):
+                for part in parts(blow.part):
+                    cluster.end(part, node, signal.SIGTERM if kind == "stop" else signal.SIGKILL)
+            if blow.kind == "lose":
+                self.history.gone.append(node)
+                self.unforgotten.append(node)
+            elif kind == "wipe":
+                network.wipe(node)
+                if blow.part == "both":
+                    shutil.rmtree(network.state(node), ignore_errors=True)
+            elif kind == "pause":
+                for part in parts(blow.part):
+                    cluster.pause(part, node)
+            elif kind in ("small", "fill"):
+                network.shrink(node, self.broker.reserve + SMALL_BYTES if kind == "small" else self.broker.reserve // 2)
+            elif blow.part == "link":
+                for other in [each for each in NODES if each != node] if kind == "isolate" else blow.nodes[1:]:
+                    network.cut(node, other)
+                    if kind != "cut-one-way":
+                        network.cut(other, node)
+        if {blow.kind for blow in blows if blow.nodes == (JOINER,)} & {"join", "no-agent"} == {"join"}:
+            cluster.start("agent", JOINER)
+
+    def heal(self) -> None:
+        """Ends all faults but the loss of a node."""
+        cluster, history = self.cluster, self.history
+        cluster.tell("healing")
+        self.network.mend()
+        cluster.resume()
+        faults = [fault for fault in cluster.faults_under_way() if fault.kind != "lose"]
+        for fault in faults:
+            if fault.part == "disk":
+                node = fault.nodes[0]
+                self.network.resize(node)
+                # A broker that could not write may have given up for good.
+                if not self.broker.reserve and any(node in look.full + look.alarms for look in history.looks if look.time > fault.begin):
+                    faults.append(cluster.fault("stop", "broker", node, is_drawn=False))
+                    cluster.end("broker", node)
+        nodes = [node for node in self.broker.children if node not in history.gone]
+        wiped = [fault.nodes[0] for fault in faults if fault.kind == "wipe"]
+        for group in ([node for node in nodes if node not in wiped], wiped):
+            for node in group:
+                if node in wiped:
+                    cluster.retry(partial(self.broker.empty, node), 30)
+                for part in parts("both"):
+                    if not cluster.works(part, node):
+                        cluster.start(part, node)
+            for node in group:
+                cluster.wait(lambda: self.broker.is_up(node) or not cluster.works("broker", node), 120)  # noqa: B023
+        for fault in faults:
+            fault.end = cluster.now()
+
+    def forget(self) -> bool:
+        """Takes lost nodes out of the broker's cluster, once Muster has replaced their replicas. Returns whether none is left."""
+        groups = self.history.looks[-1].groups
+        held = set(itertools.chain(*(groups[name].members for name in self.history.messages if name in groups)))
+        self.unforgotten = [
+            node for node in self.unforgotten if node in held or not self.cluster.retry(partial(self.broker.forget, node), 10)]
+        return not self.unforgotten
+
+    def is_whole(self) -> bool:
+        look = self.history.looks[-1]
+        return not look.silent and not judge.troubles(look, self.history) and look.groups.keys() >= self.history.messages.keys()
+
+    def has_ended(self) -> bool:
+        """Whether both the brokers and Muster are at rest."""
+        cluster, history = self.cluster, self.history
+        at = (cluster.working("agent") or NODES)[0]
+        history.last_words = [cluster.ask("status", at), cluster.ask("plan wait --timeout 2s", at)]
+        return not any(answer.status for answer in history.last_words) and not judge.unfinished(history)
+
+    def read_back(self) -> None:
+        cluster = self.cluster
+        errors: tuple[type[Exception], ...] = (Failure, *self.broker.errors)
+        self.traffic.stop()
+        cluster.tell(f"reading back {self.traffic.confirmed} acknowledged messages")
+        for application in self.traffic.applications:
+            messages = self.history.messages[title(application.queue)]
+            messages.attempts = [
+                (round(begin - cluster.began, 3), round(end - cluster.began, 3), is_confirmed)
+                for begin, end, is_confirmed in application.attempts]
+            try:
+                messages.lost = len(self.traffic.missing(application)[0])
+            except errors as error:
+                messages.unread = str(error) or repr(error)

@@ -1,0 +1,140 @@
+"""All that is known of a run. The judge and the page read nothing else. Times are seconds since the run began."""
+import json
+from dataclasses import asdict, dataclass, field
+from pathlib import Path
+
+from broker import View
+
+NEVER = 1e9
+
+
+@dataclass(frozen=True)
+class Habits:
+    """What the judge has to know of the broker. ``Broker`` explains each."""
+
+    two_looks: float
+    failover: float
+    names_leaders: bool
+    full_disk_blocks_all: bool
+
+
+@dataclass
+class Fault:
+    """What was done to some nodes. The kind `starve` is a node that this machine left without a processor."""
+
+    kind: str
+    part: str
+    """broker, agent, both, link or disk."""
+    nodes: list[str]
+    begin: float
+    end: float = NEVER
+    is_drawn: bool = True
+    """False for what the operator or the machine did."""
+
+    @property
+    def hits_broker(self) -> bool:
+        return self.part in ("broker", "both")
+
+    def __str__(self) -> str:
+        return f"{self.kind} {self.part} {' '.join(self.nodes)}"
+
+
+@dataclass(frozen=True)
+class Look:
+    """What all brokers said when they were asked at once."""
+
+    time: float
+    groups: dict[str, View]
+    down: list[str] = field(default_factory=list)
+    """The nodes whose broker does not run."""
+    silent: list[str] = field(default_factory=list)
+    """The nodes whose broker runs and did not answer. That says nothing about their replicas."""
+    alarms: list[str] = field(default_factory=list)
+    """The nodes that say that their disk is full."""
+    full: list[str] = field(default_factory=list)
+    """The nodes whose disk is full."""
+    has_quorum: bool = True
+
+
+@dataclass(frozen=True)
+class Answer:
+    """A command of Muster, or `/readyz`, and what came of it. The status 0 is a yes."""
+
+    command: str
+    at: str
+    begin: float
+    end: float
+    status: int
+    text: str = ""
+
+
+@dataclass
+class Stop:
+    """A broker that the operator stopped because Muster said that it can stop."""
+
+    node: str
+    time: float
+    look: Look
+    """Taken between the yes and the stop."""
+    could_create: bool | None = None
+    """Whether a group could be created afterwards; None if that was not tried."""
+
+
+@dataclass(frozen=True)
+class Event:
+    """A process that started, or that ended although nothing told it to."""
+
+    kind: str
+    """start or exit."""
+    part: str
+    node: str
+    time: float
+    text: str = ""
+
+
+@dataclass
+class Messages:
+    """What became of the writes to one of the groups that exist throughout the run."""
+
+    attempts: list[tuple[float, float, bool]]
+    """When each began and ended, and whether it was acknowledged."""
+    lost: int = 0
+    unread: str = ""
+    """Why the group could not be read in the end."""
+
+
+@dataclass
+class History:
+    habits: Habits
+    faults: list[Fault] = field(default_factory=list)
+    looks: list[Look] = field(default_factory=list)
+    answers: list[Answer] = field(default_factory=list)
+    orders: list[Answer] = field(default_factory=list)
+    """The operator's commands."""
+    stops: list[Stop] = field(default_factory=list)
+    events: list[Event] = field(default_factory=list)
+    messages: dict[str, Messages] = field(default_factory=dict)
+    gone: list[str] = field(default_factory=list)
+    """The nodes that are lost for good."""
+    begin: float = 0
+    """When the first round began."""
+    calm: float = NEVER
+    """When the last fault had ended."""
+    last_words: list[Answer] = field(default_factory=list)
+    """`status` and `plan wait` at the end."""
+    end: float = 0
+
+    def save(self, path: Path) -> None:
+        path.write_text(json.dumps(asdict(self)))
+
+    @staticmethod
+    def load(path: Path) -> "History":
+        data = json.loads(path.read_text())
+        looks = [*data["looks"], *(stop["look"] for stop in data["stops"])]
+        for look in looks:
+            look["groups"] = {name: View(**view) for name, view in look["groups"].items()}
+        lists = {"faults": Fault, "looks": Look, "answers": Answer, "orders": Answer, "last_words": Answer, "events": Event}
+        data |= {key: [kind(**each) for each in data[key]] for key, kind in lists.items()}
+        data["stops"] = [Stop(**stop | {"look": Look(**stop["look"])}) for stop in data["stops"]]
+        data["messages"] = {name: Messages(**each) for name, each in data["messages"].items()}
+        return History(**data | {"habits": Habits(**data["habits"])})

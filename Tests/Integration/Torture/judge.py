@@ -1,0 +1,300 @@
+"""Checks the five promises against a history. What is true comes from the brokers and the applications. Muster's answers are only judged.
+
+A node that this machine starved counts as hit by a fault for that time. So a busy machine excuses only what it has measurably done.
+"""
+import bisect
+import itertools
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+
+from broker import View
+from history import Answer, Fault, History, Look
+
+LOST, GREEN, CAN_STOP, HARM, ENDS = "Nothing is lost", "Green is true", '"Can stop" is true', "No harm", "It ends"
+# The seconds that an application may go without an acknowledgement: enough to time out on two nodes, and then to meet an election.
+HICCUP = 12
+# In so many seconds a group may change its leader so often, and once more for each fault or order that begins or ends.
+WINDOW, ELECTIONS = 30, 3
+# The seconds for which nothing must have changed at the end.
+QUIET = 10
+# A run in which the machine starved nodes for a larger share of the time proves too little to pass.
+MOST_STARVED = 0.2
+
+
+@dataclass(frozen=True)
+class Breach:
+    promise: str
+    second: float
+    group: str | None
+    text: str
+
+    def __str__(self) -> str:
+        return f"{self.promise}: at {self.second:.0f} s{f', {self.group}' if self.group else ''}: {self.text}"
+
+
+def breaches(history: History) -> list[Breach]:
+    judge = Judge(history)
+    found = [*judge.losses(), *judge.false_greens(), *judge.false_stops(), *judge.outages(), *judge.elections(), *judge.filled_disks(),
+        *judge.exits(), *judge.ending()]
+    return sorted(found, key=lambda breach: breach.second)
+
+
+def troubles(look: Look, history: History) -> set[tuple[str | None, str]]:
+    """What the brokers say is wrong, with the group that it concerns."""
+    found: set[tuple[str | None, str]] = {(None, f"{node} has a disk alarm") for node in look.alarms}
+    for name in history.messages.keys() & look.groups.keys():
+        view = look.groups[name]
+        if view.leader is None:
+            found.add((name, "it has no leader"))
+        if len(view.in_sync) < view.wants:
+            found |= {(name, f"{node} is not in sync") for node in view.members if node not in view.in_sync}
+            if len(view.members) < view.wants:
+                found.add((name, "it lacks a replica"))
+    return found
+
+
+def unfinished(history: History) -> list[tuple[str, str, list[str]]]:
+    """The groups that were not whole and at rest in the last looks: each with what is wrong, and the nodes that may be the cause."""
+    looks = [look for look in history.looks if look.time >= history.looks[-1].time - QUIET]
+    found = []
+    for name in history.messages:
+        views = [look.groups[name] for look in looks if name in look.groups]
+        if not views:
+            found.append((name, "no broker has it", list[str]()))
+            continue
+        last = views[-1]
+        behind = [node for node in last.members if not any(node in view.in_sync for view in views[-3:])]
+        if len(last.members) != last.wants or set(last.members) & set(history.gone):
+            found.append((name, f"it is on {' '.join(last.members)}", []))
+        elif any((view.members, view.leader) != (last.members, last.leader) for view in views):
+            found.append((name, "it still changes", []))
+        elif behind:
+            found.append((name, f"{' '.join(behind)} not in sync" if last.leader else "it has no leader", behind))
+    return found
+
+
+def starved_seconds(history: History, begin: float, end: float, only_brokers: bool = False) -> float:
+    """For how long between two times the machine starved some node."""
+    total = 0.0
+    for fault in sorted(history.faults, key=lambda fault: fault.begin):
+        if fault.kind == "starve" and (fault.hits_broker or not only_brokers) and (until := min(end, fault.end)) > max(begin, fault.begin):
+            total, begin = total + until - max(begin, fault.begin), until
+    return total
+
+
+def is_starved(history: History, since: float) -> bool:
+    return starved_seconds(history, since, history.end) > MOST_STARVED * (history.end - since)
+
+
+def is_conclusive(history: History) -> bool:
+    """Whether the machine gave the nodes enough time: since the first round, and in the calm if something has not ended."""
+    has_ended = not unfinished(history) and not any(answer.status for answer in history.last_words)
+    return not is_starved(history, history.begin) and (has_ended or not is_starved(history, history.calm))
+
+
+class Judge:
+    def __init__(self, history: History) -> None:
+        self.history = history
+        self.habits = history.habits
+        self.times = [look.time for look in history.looks]
+        # A small disk is a fault from when it is full. What has filled it is judged by itself.
+        self.faults = [fault for fault in history.faults if fault.kind != "small"] + [
+            replace(fault, kind="fill", begin=full.time - 1)
+            for fault in history.faults if fault.kind == "small" and (full := self.first_full(fault))]
+
+    def looks(self, begin: float, end: float) -> list[Look]:
+        """From the last look before one time to the first look after another."""
+        return self.history.looks[max(0, bisect.bisect_left(self.times, begin) - 1):bisect.bisect_right(self.times, end) + 1]
+
+    def views(self, name: str, begin: float, end: float) -> list[View]:
+        return [look.groups[name] for look in self.looks(begin, end) if name in look.groups]
+
+    def first_full(self, fault: Fault) -> Look | None:
+        return next((look for look in self.looks(fault.begin, fault.end) if fault.nodes[0] in look.full + look.alarms), None)
+
+    def gaps(self, name: str) -> list[tuple[float, float]]:
+        """The times between a group's acknowledgements."""
+        times = [end for _, end, is_confirmed in self.history.messages[name].attempts if is_confirmed]
+        return list(itertools.pairwise([*times, max([self.history.end, *times])]))
+
+    # Nothing is lost
+
+    def losses(self) -> Iterator[Breach]:
+        for name, messages in self.history.messages.items():
+            if messages.lost:
+                yield Breach(LOST, self.history.end, name, f"{messages.lost} acknowledged messages are gone")
+            if messages.unread:
+                yield Breach(LOST, self.history.end, name, f"its messages cannot be read: {messages.unread}")
+
+    # Green is true
+
+    def false_greens(self) -> Iterator[Breach]:
+        """Tells a false answer once for as long as it is repeated."""
+        told: dict[str, float] = {}
+        for answer in sorted([*self.history.answers, *self.history.orders], key=lambda answer: answer.end):
+            if answer.status == 0 and (lie := self.contradiction(answer)):
+                if answer.end - told.get(answer.command, -WINDOW) >= WINDOW:
+                    yield Breach(GREEN, answer.end, lie[0], f"`{answer.command}` on {answer.at} says yes, although {lie[1]}")
+                told[answer.command] = answer.end
+
+    def contradiction(self, answer: Answer) -> tuple[str | None, str] | None:
+        """What the brokers said against a yes, in every look from two of Muster's looks before it until after it."""
+        # A command that waits decides when it ends. The others may have decided when they began.
+        waits = "wait" in answer.command and not answer.command.endswith("--timeout 1s")
+        since = (max(answer.begin, answer.end - 2) if waits else answer.begin) - self.habits.two_looks
+        since -= starved_seconds(self.history, since - self.habits.two_looks, answer.end)
+        looks, words = self.looks(since, answer.end), answer.command.split()
+        if looks[0].time > since or looks[-1].time <= answer.end:
+            return None
+        if words[0] == "/readyz":       # it promises only that the broker has reported since the agent started
+            starts = [each.time for each in self.history.events if (each.kind, each.part, each.node) == ("start", "agent", answer.at)]
+            started = max((start for start in starts if start < answer.begin), default=0)
+            is_down = all(answer.at in look.down for look in self.looks(min(since, started), answer.end))
+            return (None, "its broker has not run since the agent started") if is_down else None
+        if words[0] in ("drain", "replace") and "--wait" in words:
+            lasting = [
+                {(name, f"{words[1]} still has a replica") for name in self.history.messages
+                    if name in look.groups and words[1] in look.groups[name].members} for look in looks]
+            return min(set.intersection(*lasting), default=None)
+        if words[0] == "health" or words[:2] == ["plan", "wait"]:
+            found = set.intersection(*(troubles(look, self.history) for look in looks))
+            return min((each for each in found if each[0] or words[0] == "health"), key=str, default=None)
+        return None
+
+    # "Can stop" is true
+
+    def false_stops(self) -> Iterator[Breach]:
+        for stop in self.history.stops:
+            # A fault that begins later is no concern of this answer.
+            until = min([fault.begin for fault in self.history.faults if fault.is_drawn and fault.begin > stop.time] + [self.history.end])
+            said = f"{stop.node} stopped after a yes"
+            for name in self.history.messages:
+                view = stop.look.groups.get(name)
+                if not view or stop.node not in view.members:
+                    continue
+                earlier = self.views(name, stop.time - 1, stop.time - 1)[0:1]
+                others = {node for each in [view, *earlier] for node in each.in_sync} - {stop.node, *stop.look.down}
+                others -= {node for fault in self.history.faults for node in fault.nodes
+                    if fault.kind == "pause" and fault.hits_broker and fault.begin < stop.time < fault.end}
+                # Only a group that worked until the stop can be harmed by it.
+                begin, end = max(
+                    ((max(begin, stop.time), min(end, until)) for begin, end in self.gaps(name) if -2 < begin - stop.time < HICCUP),
+                    key=lambda gap: gap[1] - gap[0], default=(0, 0))
+                seconds = end - begin - starved_seconds(self.history, begin, end, only_brokers=True)
+                if seconds > HICCUP or seconds > 2 and len(others) < view.needs:
+                    rest = " ".join(sorted(others)) or "no other member"
+                    yield Breach(CAN_STOP, stop.time, name, f"{said}, with {rest} in sync, and writes failed for {end - begin:.0f} s")
+                elif view.leader == stop.node and all(each.leader == stop.node for each in earlier):
+                    yield Breach(CAN_STOP, stop.time, name, f"{said}, while it was the leader")
+            had_quorum = any(look.has_quorum for look in [stop.look, *self.looks(stop.time - 1, stop.time - 1)[:1]])
+            starved = starved_seconds(self.history, stop.time, stop.time + self.habits.failover, only_brokers=True)
+            if stop.could_create is False and had_quorum and starved < self.habits.failover - HICCUP:
+                yield Breach(CAN_STOP, stop.time, None, f"{said}, and then no group could be created")
+
+    # No harm
+
+    def recent_faults(self, time: float) -> list[Fault]:
+        """The faults from which brokers may still be recovering. An agent's fault excuses nothing."""
+        return [fault for fault in self.faults if fault.begin <= time <= fault.end + self.habits.failover and fault.part != "agent"]
+
+    def is_crippled(self, name: str, time: float) -> bool:
+        """Whether faults keep a group from working, however well Muster does."""
+        faults = self.recent_faults(time)
+        hit = {node for fault in faults if fault.hits_broker for node in fault.nodes}
+        for fault in faults:
+            if not fault.hits_broker or fault.kind == "starve":
+                if fault.kind == "fill" and self.habits.full_disk_blocks_all:
+                    return True
+                if any(set(fault.nodes) & set(view.members) for view in self.views(name, fault.begin, min(time, fault.end))):
+                    return True
+            # The members are those of the time when the fault began. To put a replica on a node that is known to be down is harm.
+            elif views := self.views(name, fault.begin, fault.begin + self.habits.two_looks):
+                if len(set(views[0].in_sync) - hit) < views[0].needs and set(views[0].members) & hit:
+                    return True
+                if any(len(set(view.members) - hit) < view.needs for view in views):
+                    return True
+        return bool(faults) and not all(look.has_quorum for look in self.looks(time - self.habits.failover, time)) and any(
+            set(view.members) & hit for view in self.views(name, time, time))
+
+    def is_failing_over(self, name: str, time: float) -> bool:
+        """Whether a member of the group has just gone or come."""
+        return any(
+            0 <= time - edge <= self.habits.failover and any(set(fault.nodes) & set(view.members) for view in self.views(name, edge, edge))
+            for fault in self.recent_faults(time) for edge in (fault.begin, fault.end))
+
+    def outages(self) -> Iterator[Breach]:
+        for name in self.history.messages:
+            for begin, end in self.gaps(name):
+                if end - begin > HICCUP:
+                    seconds = [begin + second for second in range(int(end - begin))]
+                    own = [time for time in seconds if time >= self.times[0]
+                        and not self.is_crippled(name, time) and not self.is_failing_over(name, time)]
+                    if len(own) > HICCUP:
+                        yield Breach(HARM, begin, name, f"it refused writes for {end - begin:.0f} s, {len(own)} s of them without a fault")
+
+    def changes_of_leader(self, name: str) -> list[float]:
+        """When a group changed its leader. Where leaders step down until the right one wins, a series with a new winner counts once."""
+        leaders = [(look.time, leader) for look in self.history.looks if name in look.groups and (leader := look.groups[name].leader)]
+        changes = [(time, old, new) for (_, old), (time, new) in itertools.pairwise(leaders) if old != new]
+        times, series = [], list[tuple[float, str, str]]()
+        for time, old, new in changes:
+            if series and time - series[-1][0] > 5:
+                series = []
+            series.append((time, old, new))
+            times.append(time)
+            if not self.habits.names_leaders and len(series) > 1 and all(new != each[1] for each in series):
+                times[-len(series):], series = [time], []
+        return times
+
+    def elections(self) -> Iterator[Breach]:
+        faults = [fault for fault in self.history.faults if fault.kind != "starve"]
+        reasons = [time for fault in faults for time in (fault.begin, fault.end)] + [order.begin for order in self.history.orders]
+        for name in sorted({name for look in self.history.looks for name in look.groups}):
+            times = [time for time in self.changes_of_leader(name) if not self.is_crippled(name, time)]
+            for begin in times:
+                count = sum(begin <= time <= begin + WINDOW for time in times)
+                if count > ELECTIONS + sum(begin - self.habits.two_looks <= time <= begin + WINDOW for time in reasons):
+                    yield Breach(HARM, begin, name, f"it changed its leader {count} times in {WINDOW} s")
+                    break
+
+    def filled_disks(self) -> Iterator[Breach]:
+        """A small disk has room for all that applications write. So it is full only if Muster had a replica copied to it."""
+        for fault in [fault for fault in self.history.faults if fault.kind == "small"]:
+            node, looks = fault.nodes[0], self.looks(fault.begin, fault.end)
+            if full := self.first_full(fault):
+                # A copy that began before Muster could know of the disk is not its fault.
+                known = fault.begin + (0 if self.is_new(node, fault) else self.habits.two_looks)
+                for name in self.history.messages:
+                    holds = [(look.time, node in look.groups[name].members) for look in looks if name in look.groups]
+                    if any(known < time <= full.time + 2 and has and not had for (_, had), (time, has) in itertools.pairwise(holds)):
+                        yield Breach(HARM, full.time, name, f"its copy filled the disk of {node}")
+                        break
+
+    def is_new(self, node: str, fault: Fault) -> bool:
+        """Whether a node got its first agent only after a fault began."""
+        return all(event.time >= fault.begin for event in self.history.events if (event.part, event.node) == ("agent", node))
+
+    def exits(self) -> Iterator[Breach]:
+        for event in self.history.events:
+            is_excused = event.part == "broker" and any(
+                event.node in fault.nodes and fault.part == "disk" and fault.begin <= event.time <= fault.end + self.habits.failover
+                for fault in self.history.faults)
+            if event.kind == "exit" and not is_excused:
+                yield Breach(HARM, event.time, None, f"the {event.part} on {event.node} ended with {event.text}")
+
+    # It ends
+
+    def ending(self) -> Iterator[Breach]:
+        history = self.history
+        if is_starved(history, history.calm):       # then the run does not pass either
+            return
+        status, wait = history.last_words
+        late = f"{history.end - history.calm:.0f} s after the last fault"
+        groups = unfinished(history)
+        for name, text, causes in groups:
+            if not (status.status and any(re.search(rf"\b{node}\b", status.text.partition("\n")[0]) for node in causes)):
+                yield Breach(ENDS, history.end, name, f"{late} {text}, and `status` names no cause")
+        if not groups and (failed := next((answer for answer in (status, wait) if answer.status), None)):
+            said = failed.text.splitlines()[0 if failed is status else -1] if failed.text else ""
+            yield Breach(ENDS, history.end, None, f"{late} all groups are whole, and `{failed.command}` ends with {failed.status}: {said}")

@@ -1,0 +1,342 @@
+"""The judge, on made-up histories: each promise is broken once, and each excuse is tried at its edge. `make check-torture` runs this."""
+import sys
+import tempfile
+import unittest
+from dataclasses import replace
+from pathlib import Path
+
+sys.path.insert(1, str(Path(__file__).resolve().parents[3] / "Sources/Adapters/demo"))
+
+import page  # noqa: E402
+import plan  # noqa: E402
+from broker import Report, View  # noqa: E402
+from history import Answer, Event, Fault, Habits, History, Look, Messages, Stop  # noqa: E402
+from judge import CAN_STOP, ENDS, GREEN, HARM, LOST, breaches, is_conclusive  # noqa: E402
+from witness import merge  # noqa: E402
+
+WHOLE = View("n1", ["n1", "n2", "n3"], ["n1", "n2", "n3"], wants=3, needs=2)
+
+
+class Day(unittest.TestCase):
+    """200 seconds in which nothing happens to the group `orders`, until a test says so."""
+
+    def setUp(self):
+        self.history = History(
+            Habits(two_looks=7, failover=20, names_leaders=True, full_disk_blocks_all=False),
+            looks=[Look(second, {"orders": WHOLE}) for second in range(201)],
+            messages={"orders": Messages([(tick / 4, tick / 4 + 0.01, True) for tick in range(800)])},
+            calm=180, end=200, last_words=[Answer("status", "n1", 199, 200, 0), Answer("plan wait", "n1", 199, 200, 0)])
+
+    def group(self, begin, end, **changes):
+        for look in self.history.looks[begin:end]:
+            look.groups["orders"] = replace(look.groups["orders"], **changes)
+
+    def brokers(self, begin, end, **changes):
+        self.history.looks[begin:end] = [replace(look, **changes) for look in self.history.looks[begin:end]]
+
+    def outage(self, begin, end):
+        messages = self.history.messages["orders"]
+        messages.attempts = [(start, stop, is_confirmed and not begin <= start < end) for start, stop, is_confirmed in messages.attempts]
+
+    def fault(self, kind, part, nodes, begin, end):
+        self.history.faults.append(Fault(kind, part, nodes.split(), begin, end, is_drawn=kind != "starve"))
+
+    def answer(self, command, time, status=0, at="n1"):
+        self.history.answers.append(Answer(command, at, time, time + 0.1, status))
+
+    def stop(self, node, time, could_create=True):
+        self.history.faults.append(Fault("stop", "broker", [node], time, time + 30, is_drawn=False))
+        self.history.stops.append(Stop(node, time, self.history.looks[time], could_create))
+
+    def expect(self, *expected):
+        found = breaches(self.history)
+        self.assertEqual([(breach.promise, round(breach.second), breach.group) for breach in found], list(expected), found)
+
+
+class NothingIsLost(Day):
+    def test_a_quiet_day_holds(self):
+        self.answer("health", 50)
+        self.expect()
+
+    def test_no_fault_excuses_a_lost_message(self):
+        self.fault("wipe", "broker", "n1", 50, 60)
+        self.history.messages["orders"].lost = 1
+        self.expect((LOST, 200, "orders"))
+
+    def test_a_group_that_cannot_be_read_is_lost(self):
+        self.history.messages["orders"].unread = "no answer"
+        self.expect((LOST, 200, "orders"))
+
+
+class GreenIsTrue(Day):
+    def setUp(self):
+        super().setUp()
+        self.group(50, 90, in_sync=["n1", "n2"])
+
+    def test_a_yes_after_two_looks_is_false_and_told_once(self):
+        for second in range(58, 80):
+            self.answer("health", second)
+        self.answer("plan wait --timeout 1s", 70)
+        self.expect((GREEN, 58, "orders"), (GREEN, 70, "orders"))
+
+    def test_a_yes_within_two_looks_and_a_no_are_true(self):
+        self.answer("health", 57)
+        self.answer("health", 70, status=5)
+        self.expect()
+
+    def test_muster_may_learn_good_news_before_the_judge(self):
+        self.answer("health", 89.5)
+        self.expect()
+
+    def test_different_members_that_lag_in_turn_are_no_lasting_trouble(self):
+        self.group(55, 90, in_sync=["n1", "n3"])
+        self.answer("health", 60)
+        self.expect()
+
+    def test_a_starved_agent_gets_the_time_that_it_lost_and_no_more(self):
+        self.fault("starve", "agent", "n1", 52, 56)
+        self.answer("health", 61)
+        self.expect()
+        self.answer("health", 63)
+        self.expect((GREEN, 63, "orders"))
+
+    def test_a_new_replica_beside_enough_old_ones_is_no_trouble(self):
+        self.group(50, 90, members=["n1", "n2", "n3", "n4"], in_sync=WHOLE.members)
+        self.answer("health", 70)
+        self.expect()
+
+    def test_an_alarm_contradicts_health_only(self):
+        self.brokers(100, 130, alarms=["n4"])
+        self.answer("health", 120)
+        self.answer("plan wait", 120)
+        self.expect((GREEN, 120, None))
+
+    def test_a_drain_is_not_done_while_the_node_has_a_replica(self):
+        self.answer("drain n4 --wait", 20)
+        self.answer("drain n3", 25)
+        self.answer("drain n3 --wait", 30)
+        self.expect((GREEN, 30, "orders"))
+
+    def test_an_agent_is_not_ready_before_its_broker_ever_ran(self):
+        self.brokers(100, 140, down=["n4"])
+        self.answer("/readyz", 120, at="n4")
+        self.expect()
+        self.history.events.append(Event("start", "agent", "n4", 110))
+        self.expect((GREEN, 120, None))
+
+
+class CanStopIsTrue(Day):
+    def test_a_short_pause_of_writes_is_no_failure(self):
+        self.stop("n3", 50)
+        self.outage(50, 55)
+        self.expect()
+
+    def test_an_earlier_fault_is_no_excuse(self):
+        self.fault("pause", "broker", "n2", 40, 80)
+        self.stop("n3", 50)
+        self.outage(50, 80)
+        self.expect((CAN_STOP, 50, "orders"))
+
+    def test_a_quick_restart_does_not_hide_a_lost_majority(self):
+        self.group(40, 60, in_sync=["n1", "n3"])
+        self.stop("n3", 50)
+        self.outage(50, 54)
+        self.expect((CAN_STOP, 50, "orders"))
+
+    def test_a_later_fault_is_an_excuse(self):
+        self.stop("n3", 50)
+        self.fault("kill", "broker", "n2", 55, 80)
+        self.outage(55, 80)
+        self.expect()
+
+    def test_a_group_that_was_down_before_is_not_harmed(self):
+        self.fault("kill", "broker", "n1 n2", 40, 80)
+        self.stop("n3", 50)
+        self.outage(40, 80)
+        self.expect()
+
+    def test_a_leader_cannot_stop(self):
+        self.stop("n1", 50)
+        self.expect((CAN_STOP, 50, "orders"))
+
+    def test_the_quorum_must_survive_if_it_was_there(self):
+        self.stop("n4", 50, could_create=False)
+        self.expect((CAN_STOP, 50, None))
+        self.history.stops.clear()
+        self.brokers(90, 110, has_quorum=False)
+        self.stop("n4", 100, could_create=False)
+        self.expect()
+
+
+class NoHarm(Day):
+    def test_an_outage_needs_a_fault_of_a_member(self):
+        self.outage(50, 70)
+        self.fault("kill", "broker", "n4", 49, 80)
+        self.fault("kill", "agent", "n1", 49, 80)
+        self.expect((HARM, 50, "orders"))
+        self.fault("kill", "broker", "n1", 49, 80)
+        self.expect()
+
+    def test_one_lost_member_excuses_only_the_failover(self):
+        self.fault("kill", "broker", "n1", 50, 120)
+        self.outage(50, 100)
+        self.expect((HARM, 50, "orders"))
+
+    def test_a_lost_majority_excuses_all_of_its_time(self):
+        self.fault("kill", "broker", "n1", 50, 120)
+        self.fault("pause", "broker", "n2", 50, 120)
+        self.outage(50, 135)
+        self.expect()
+
+    def test_a_replica_that_is_sent_to_a_dead_node_is_no_excuse(self):
+        self.fault("kill", "broker", "n4", 20, 120)
+        self.fault("kill", "broker", "n3", 20, 120)
+        self.group(60, 130, members=["n1", "n3", "n4"])
+        self.outage(60, 100)
+        self.expect((HARM, 60, "orders"))
+
+    def test_a_starved_member_is_an_excuse_and_a_starved_run_does_not_pass(self):
+        self.outage(50, 70)
+        self.fault("starve", "broker", "n1", 49, 66)
+        self.expect()
+        self.assertTrue(is_conclusive(self.history))
+        self.fault("starve", "broker", "n2", 60, 80)
+        self.assertTrue(is_conclusive(self.history))
+        self.fault("starve", "agent", "n2", 100, 110)
+        self.assertFalse(is_conclusive(self.history))
+
+    def test_a_full_disk_excuses_other_groups_only_where_it_blocks_all(self):
+        self.fault("fill", "disk", "n4", 50, 90)
+        self.outage(50, 90)
+        self.expect((HARM, 50, "orders"))
+        self.history.habits = replace(self.history.habits, full_disk_blocks_all=True)
+        self.expect()
+
+    def flap(self, times):
+        for number in range(times):
+            self.group(60 + 2 * number, 201, leader=["n2", "n1"][number % 2])
+
+    def test_a_dead_follower_does_not_excuse_a_storm_of_elections(self):
+        self.fault("kill", "broker", "n3", 55, 120)
+        self.flap(4)
+        self.expect()
+        self.flap(5)
+        self.expect((HARM, 60, "orders"))
+
+    def test_a_cut_link_does(self):
+        self.fault("cut", "link", "n1 n2", 55, 120)
+        self.flap(10)
+        self.expect()
+
+    def test_step_downs_count_once_if_a_new_member_wins_and_the_broker_cannot_name_it(self):
+        self.history.habits = replace(self.history.habits, names_leaders=False)
+        self.flap(8)
+        self.expect((HARM, 60, "orders"))
+        self.group(76, 201, leader="n3")
+        self.expect()
+        self.history.habits = replace(self.history.habits, names_leaders=True)
+        self.expect((HARM, 60, "orders"))
+
+    def test_a_copy_must_not_fill_a_disk_that_muster_could_know(self):
+        self.history.events.append(Event("start", "agent", "n4", 0))
+        self.fault("small", "disk", "n4", 50, 100)
+        self.group(60, 201, members=["n1", "n2", "n4"], in_sync=["n1", "n2", "n4"])
+        self.expect()
+        self.brokers(63, 100, full=["n4"])
+        self.expect((HARM, 63, "orders"))
+        self.history.faults[0].begin = 55
+        self.expect()
+        self.history.events[0] = Event("start", "agent", "n4", 56)
+        self.expect((HARM, 63, "orders"))
+
+    def test_only_its_own_full_disk_may_end_a_broker(self):
+        self.history.events.append(Event("exit", "broker", "n4", 60, "status 1"))
+        self.fault("fill", "disk", "n3", 50, 90)
+        self.expect((HARM, 60, None))
+        self.fault("fill", "disk", "n4", 50, 90)
+        self.expect()
+
+
+class ItEnds(Day):
+    def status(self, text):
+        self.history.last_words[0] = Answer("status", "n1", 199, 200, 5, text)
+
+    def test_status_has_to_name_the_node_that_hangs(self):
+        self.group(150, 201, in_sync=["n1", "n2"])
+        self.expect((ENDS, 200, "orders"))
+        self.status("not healthy: the broker of n2 is silent\nmembers n1 n2 n3")
+        self.expect((ENDS, 200, "orders"))
+        self.status("not healthy: the broker of n3 is silent")
+        self.expect()
+
+    def test_no_words_excuse_a_replica_on_a_lost_node(self):
+        self.history.gone.append("n3")
+        self.group(150, 201, in_sync=["n1", "n2"])
+        self.status("not healthy: n3 is dead")
+        self.expect((ENDS, 200, "orders"))
+
+    def test_a_starved_calm_that_does_not_end_is_no_breach_and_no_pass(self):
+        self.fault("starve", "agent", "n3", 185, 195)
+        self.assertTrue(is_conclusive(self.history))
+        self.status("not healthy: the broker of n3 is silent")
+        self.expect()
+        self.assertFalse(is_conclusive(self.history))
+
+    def test_a_group_must_be_at_rest(self):
+        self.group(195, 201, leader="n2")
+        self.expect((ENDS, 200, "orders"))
+
+    def test_muster_must_be_at_rest_if_the_brokers_are(self):
+        self.history.last_words[1] = Answer("plan wait", "n1", 199, 200, 2, "1 move to go")
+        self.expect((ENDS, 200, None))
+
+
+class Records(Day):
+    def test_a_saved_history_is_the_same(self):
+        self.stop("n1", 50)
+        with tempfile.TemporaryDirectory() as folder:
+            self.history.save(path := Path(folder) / "history.json")
+            self.assertEqual(breaches(History.load(path)), breaches(self.history))
+            self.assertEqual(History.load(path).stops, self.history.stops)
+
+    def test_the_page_shows_a_breach_and_no_markup_from_a_name(self):
+        self.history.messages["<b>"] = Messages([(1, 2, False)], lost=1)
+        text = page.render("nats", self.history, breaches(self.history))
+        self.assertIn("Nothing is lost: at 200 s, &lt;b&gt;", text)
+        self.assertNotIn("<b>", text)
+
+
+class Merging(unittest.TestCase):
+    def merged(self, silent=(), **views):
+        return merge({node: Report({("", "orders"): view} if view else {}, False) for node, view in views.items()}, list(silent))["orders"]
+
+    def test_a_leader_is_not_believed_about_a_member_that_is_down_or_empty(self):
+        self.assertEqual(self.merged(n1=WHOLE, n2=None).in_sync, ["n1"])
+        self.assertEqual(self.merged(n1=WHOLE, silent=["n2"]).in_sync, ["n1", "n2"])
+
+    def test_followers_are_not_believed_about_a_leader_that_is_down(self):
+        self.assertIsNone(self.merged(n2=WHOLE, n3=WHOLE).leader)
+        self.assertEqual(self.merged(n2=WHOLE, n3=WHOLE, silent=["n1"]), WHOLE)
+
+    def test_a_later_epoch_wins(self):
+        later = replace(WHOLE, leader="n2", in_sync=["n2", "n3"], epoch=1)
+        self.assertEqual(self.merged(n1=WHOLE, n2=later, n3=later), later)
+
+
+class Drawing(unittest.TestCase):
+    def test_a_seed_repeats_and_seeds_draw_everything(self):
+        self.assertEqual(plan.draw(7, 6)[:2], plan.draw(7, 2))
+        rounds = [each for seed in range(100) for each in plan.draw(seed, 6)]
+        self.assertEqual({blow.kind for each in rounds for blow in each.blows}, {*plan.FAULTS, "no-agent"})
+        self.assertEqual({each.task for each in rounds}, set(plan.TASKS))
+
+    def test_data_is_destroyed_only_on_one_node_at_a_time_and_on_no_voter(self):
+        for each in [each for seed in range(500) for each in plan.draw(seed, 20)]:
+            for blow in each.blows:
+                if blow.kind in ("wipe", "lose"):
+                    self.assertEqual(each.blows, (blow,))
+                    self.assertNotIn(blow.nodes[0], plan.VOTERS)
+
+
+if __name__ == "__main__":
+    unittest.main()
