@@ -264,7 +264,12 @@ cluster_formation.classic_config.nodes.1 = {self.full_name(self.names[0])}
 def within(connection: pika.BlockingConnection, seconds: float) -> Iterator[None]:
     """Breaks a connection whose calls take longer. pika's blocking calls have no timeout, and run none of its public timers."""
     inner = connection._impl
-    timer = inner.ioloop.call_later(seconds, lambda: inner._terminate_stream(pika.exceptions.AMQPConnectionError("no answer")))
+
+    def expire() -> None:
+        if not inner.is_closed:     # it may have closed in the same turn of the loop
+            inner._terminate_stream(pika.exceptions.AMQPConnectionError("no answer"))
+
+    timer = inner.ioloop.call_later(seconds, expire)
     try:
         yield
     finally:
