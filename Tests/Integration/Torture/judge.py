@@ -292,7 +292,11 @@ class Judge:
         status, wait = history.last_words
         late = f"{history.end - history.calm:.0f} s after the last fault"
         groups = unfinished(history)
+        # Muster leaves the groups of a broker that never had an agent alone, and has to say so.
+        unmanaged = {node for node in history.gone if status.status and re.search(rf"no-agent: .*\b{node}\b", status.text)}
         for name, text, causes in groups:
+            if any(unmanaged & set(view.members) for view in self.views(name, history.end, history.end)):
+                continue
             if not (status.status and any(re.search(rf"\b{node}\b", status.text.partition("\n")[0]) for node in causes)):
                 yield Breach(ENDS, history.end, name, f"{late} {text}, and `status` names no cause")
         if not groups and (failed := next((answer for answer in (status, wait) if answer.status), None)):

@@ -269,11 +269,15 @@ class ItEnds(Day):
         self.status("not healthy: the broker of n3 is silent")
         self.expect()
 
-    def test_no_words_excuse_a_replica_on_a_lost_node(self):
+    def test_a_replica_on_a_lost_node_is_excused_only_if_that_never_had_an_agent(self):
         self.history.gone.append("n3")
         self.group(150, 201, in_sync=["n1", "n2"])
         self.status("not healthy: n3 is dead")
         self.expect((ENDS, 200, "orders"))
+        self.status("not healthy\nwarning  no-agent: no agent runs beside n4")
+        self.expect((ENDS, 200, "orders"))
+        self.status("not healthy\nwarning  no-agent: no agent runs beside n3")
+        self.expect()
 
     def test_a_starved_calm_that_does_not_end_is_no_breach_and_no_pass(self):
         self.fault("starve", "agent", "n3", 185, 195)
