@@ -24,6 +24,8 @@ LATE, KILLED, EMPTIED = "n5", "n3", "n4"
 PATIENCE = 300
 SETTINGS: Settings = {
     "cluster": {"expected_members": len(NODES) - 1, "gossip_interval": "100ms"},
+    # Otherwise nothing would move on a machine whose disk is 85 % full.
+    "node": {"capacity": "1TiB"},
     "membership": {"probe_interval": "400ms", "probe_timeout": "150ms", "suspicion_multiplier": 3, "join_interval": "200ms"},
     "placement": {"recover_after": "5s", "stabilize": "1s", "renew_interval": "500ms", "stall_after": "20s"},
     # All adapters start at once here, and no machine may have a core for each.
