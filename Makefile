@@ -154,7 +154,7 @@ check-nats: setup
 	@Tests/Integration/check-nats .build/tested/debug/muster $(VERSION)
 
 # Five real brokers with agents, faults, an operator, and a judge of the five promises: see config/manual/promises.md. BROKER is nats,
-# rabbitmq, or kafka with KAFKA_HOME. Needs root, or user namespaces.
+# rabbitmq, or kafka with KAFKA_HOME. Needs root.
 torture: setup
 	$(if $(BROKER),,$(error name a broker: make torture BROKER=nats))
 	$(SWIFT) build $(BUILD_OPTIONS) --product muster
