@@ -46,6 +46,14 @@ import Testing
         #expect(answer.isYes == isBrokerGone)
     }
 
+    @Test func aDeadControllerWithoutAnAgentIsNamed() {
+        var bench = LedgerBench()
+        bench.watched = [Self.watched("controllers", ["r1": 0, "r2": 0, "r3": 0, "r4": nil, "9": nil])]
+        bench.watched[0].id.kind = WatchedGroup.quorum
+        bench.look([])
+        #expect(bench.ledger.complaints.map(\.text) == ["quorum controllers, which misses 9"])
+    }
+
     @Test func aFollowerDoesNotVouchForOthers() {
         var bench = LedgerBench()
         bench.watched = [Self.watched("followed", ["r1": 0, "r2": 0, "r3": 0])]

@@ -8,12 +8,21 @@ extension ForeignBroker {
     /// - Complexity: O(watched groups)
     var complaints: [BrokerComplaint] {
         guard isAnswering, let look else { return [] }
-        let down = look.watched.filter { $0.isKnown(to: look.heading.node) && $0.inSync.count < $0.needed }
+        let down = look.watched.lazy.filter { $0.isKnown(to: look.heading.node) }.compactMap(shortage)
         let others = [
-            BrokerComplaint(.watchedGroup, about: down.map(\.id.description)),
+            BrokerComplaint(.watchedGroup, about: Array(down)),
             BrokerComplaint(.otherCluster, about: look.heading.isOfOtherCluster ? [look.rules.cluster ?? ""] : []),
         ]
         return look.rules.complaints + others.compactMap(\.self)
+    }
+
+    /// A watched group in words, if it does not work, or if it is the broker's quorum and misses a member without an agent.
+    /// Nothing else would tell of such a member.
+    private func shortage(in group: WatchedGroup) -> String? {
+        guard group.inSync.count >= group.needed else { return group.id.description }
+        guard group.id.kind == WatchedGroup.quorum else { return nil }
+        let missed = NameList(group.members.filter { $0.lag == nil && names[$0.name] == nil }.map(\.name))
+        return missed.count > 0 ? "\(group.id), which misses \(missed.text)" : nil
     }
 
     /// How many replicas of a partition must be in sync for writes; nil if the broker does not tell.

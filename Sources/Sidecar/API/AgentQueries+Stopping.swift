@@ -33,15 +33,16 @@ extension StopRecord {
             node: node, safe: answer.isYes, leaders: answer.led.count, endangered: answer.endangered.count,
             unprotected: answer.unprotected.count)
         var reasons: [String] = []
+        let stalled =
+            answer.stalled.prefix(1).map { StopRecord.some($0, of: answer.stalled.count) }
+            + StopRecord.list(answer.stalledWatched)
+        let stalls =
+            stalled.joined(separator: ", ")
+            + " will refuse writes without it, because the broker needs all members in sync"
         guard !answer.isYesIfStallsAreAccepted else {
             if !answer.isYes {
                 onlyStalls = true
-                let stalled =
-                    answer.stalled.prefix(1).map { StopRecord.some($0, of: answer.stalled.count) }
-                    + StopRecord.list(answer.stalledWatched)
-                reasons.append(
-                    stalled.joined(separator: ", ")
-                        + " will refuse writes without it, because the broker needs all members in sync")
+                reasons.append(stalls)
             }
             let unprotected =
                 answer.unprotected.prefix(1).map { StopRecord.some($0, of: answer.unprotected.count) }
@@ -76,7 +77,10 @@ extension StopRecord {
         }
         reasons += StopRecord.list(answer.endangeredWatched).map { "\($0) would have too few members in sync" }
         if answer.isHandingOver { reasons += StopRecord.list(answer.ledWatched).map { "it leads \($0)" } }
-        reason = reasons.isEmpty ? "the other members must be informed first" : reasons.joined(separator: "; ")
+        if reasons.isEmpty { reasons.append("the other members must be informed first") }
+        // Waiting does not end this, so the operator learns it before any leader has moved.
+        if !stalled.isEmpty { reasons.append(stalls) }
+        reason = reasons.joined(separator: "; ")
     }
 
     /// `consumer orders/billing, quorum meta group and 4 more`; nothing if there are none.
