@@ -97,6 +97,22 @@ import Testing
         #expect(harness.view(of: 0).directives.map(\.state) == [.done])
     }
 
+    @Test func theViewChangesOnceTheBrokerForgetsANode() {
+        let harness = Harness(count: 1, voters: ["a"])
+        func changesView(_ input: ForeignInput) -> Bool {
+            var effects = ClusterEffects()
+            harness.nodes[0].brain.take(input, at: harness.now, into: &effects)
+            return effects.viewChanged
+        }
+        var look = Look(.init(node: "1"), groups: [])
+        look.rules.nodes = ["1", "3"]
+        _ = changesView(.attach(ForeignMemory(), changeTimeout: .seconds(30)))
+        for _ in 0..<2 { _ = changesView(.look(look, beganAt: harness.now, clock: 1)) }
+        #expect(!changesView(.look(look, beganAt: harness.now, clock: 1)))
+        look.rules.nodes = ["1"]
+        #expect(changesView(.look(look, beganAt: harness.now, clock: 1)))
+    }
+
     @Test func aDrainThatDoesNotFitIsRefusedUnlessACapacityIsSet() throws {
         let harness = try ReplacementTests.settled(seed: 170)
         var rules = BrokerRules()

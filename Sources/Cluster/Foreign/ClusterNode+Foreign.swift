@@ -71,6 +71,7 @@ extension ClusterNode {
     private mutating func take(
         _ look: Look?, beganAt: Instant, clock: UInt64, at now: Instant, _ output: inout ForeignOutput
     ) {
+        let shown = (foreign?.look?.rules.nodes, foreign?.unmoved?.text)
         if let look {
             let (cluster, look) = (surroundings, isOfOtherCluster(look.rules) ? look.ofOtherCluster : look)
             output.rival = foreign?.take(look, beganAt: beganAt, clock: clock, in: cluster, at: now)
@@ -82,7 +83,8 @@ extension ClusterNode {
         for group in groups where group.member(look.heading.node) != nil {
             output.unreported.append((group.partition, foreign?.stranger(in: group) ?? ""))
         }
-        if groups != shownStrangers {
+        // The view shows these from the look itself.
+        if groups != shownStrangers || shown != (look.rules.nodes, foreign?.unmoved?.text) {
             shownStrangers = groups
             replication.noteChange(.progress)
         }
