@@ -8,9 +8,9 @@ DOCC ?= $(SWIFT:%swift=%docc)
 BUILD_OPTIONS ?=
 # The build for tests and scenarios. Only the modules that compute much are optimised, with assertions on. See MUSTER_EXTRAS in
 # Package.swift.
-TESTED := MUSTER_EXTRAS=tests $(SWIFT) build --scratch-path .build/tested -debug-info-format none --disable-index-store $(BUILD_OPTIONS)
-# The build for demonstrations and for single modules' tests. Debug information and the index would only make it slower.
-QUICK := $(SWIFT) build -debug-info-format none --disable-index-store $(BUILD_OPTIONS)
+TESTED := MUSTER_EXTRAS=tests $(SWIFT) build --scratch-path .build/tested -debug-info-format none $(BUILD_OPTIONS)
+# The build for demonstrations and for single modules' tests. Debug information would only make it slower.
+QUICK := $(SWIFT) build -debug-info-format none $(BUILD_OPTIONS)
 # The build for installation. It is optimised and contains Swift's libraries, so that it runs on hosts without Swift. libsodium and OpenSSL are
 # linked dynamically, so that the system can update them.
 RELEASED := $(SWIFT) build $(BUILD_OPTIONS) -c release -debug-info-format none --static-swift-stdlib
