@@ -34,7 +34,7 @@ import Testing
             (
                 group(#""key":["a"],"members":{"r1":0},"want":3"#),
                 "groups[0]: unknown key \"want\"; expected only becomes, bytes, failed, key, leader, members, needs, "
-                    + "partition, prefers, requires, votes, wants"
+                    + "order, partition, prefers, requires, votes, wants"
             ),
         ]
         for (text, expected) in cases { #expect(problem(text) == expected) }
@@ -77,7 +77,7 @@ import Testing
     /// The examples of the article are real messages: the agent writes these requests, and reads these answers.
     @Test func theArticleIsRight() throws {
         let examples = try PageExamples.read("Adapters.md")
-        #expect(examples.count == 10)
+        #expect(examples.count == 12)
         var change = BrokerChange(
             key: ["/", "orders"], now: ["r1@localhost", "r2@localhost", "r3@localhost"],
             replicas: ["r1@localhost", "r2@localhost", "r5@localhost"], leader: "r1@localhost",

@@ -60,7 +60,10 @@ import Testing
         ("[]", "the message: expected an object"),
         ("{\"cluster\":\"c\"", "line 1, column "),
         ("{}", "the message: the key \"cluster\" is missing"),
-        (report(more: ",\"ful\":true"), "the message: unknown key \"ful\"; expected only cluster, full, incarnation"),
+        (
+            report(more: ",\"ful\":true"),
+            "the message: unknown key \"ful\"; expected only cluster, condition, full, incarnation"
+        ),
         (report("7"), "replicas[0]: expected an object"),
         (
             report(replica(), replica(["partition": "\"t/2\"", "bytes": "-1"])),
