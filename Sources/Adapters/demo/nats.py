@@ -120,16 +120,17 @@ system_account: SYS
             raise OSError(error)
 
     def declare(self, queues: list[Key]) -> None:
-        for queue in queues:
-            for attempt in range(30):       # a server that has just come is not counted on at once
-                try:
-                    self.create_at(self.turn(attempt), queue)
-                    break
-                except OSError as error:
-                    problem = error
+        """Asks one server, and waits for its answer. A request that is repeated elsewhere may create the stream twice."""
+        for account, name in queues:
+            wish = {"name": name, "subjects": [name], "num_replicas": 3, "storage": "file"}
+            with self.connect(account) as server:
+                for _ in range(30):         # a server that has just come is not counted on at once
+                    answer = server.ask(f"$JS.API.STREAM.CREATE.{name}", wish)
+                    if "error" not in answer:
+                        break
                     time.sleep(0.5)
-            else:
-                raise Failure(f"NATS does not create {queue[1]}: {problem}")
+                else:
+                    raise Failure(f"NATS does not create {name}: {answer}")
 
     def spare(self, name: str) -> Key:
         return "SHOP", name
