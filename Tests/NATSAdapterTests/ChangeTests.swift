@@ -22,6 +22,24 @@ import Testing
         #expect(host.orders == [Self.move + #" {"server":"n1","tags":["node:n2"]}"#])
     }
 
+    @Test(arguments: [
+        ("2.9.10", true, ["STEPDOWN", "MOVE"]), ("2.10.25", true, ["STEPDOWN", "MOVE"]),
+        ("2.10.25", false, ["STEPDOWN"]),
+        ("2.10.26", true, ["MOVE"]),
+    ])
+    func aServerThatMayHaveResetTheLogGetsANewLeaderBeforeAMove(version: String, elects: Bool, orders: [String]) {
+        let (info, stepDown) = ("$JS.API.STREAM.INFO.s", "$JS.API.STREAM.LEADER.STEPDOWN.s")
+        host.greeting["version"] = version
+        host.reports = [report("n4")]
+        host.answers = [info: [["cluster": ["leader": "n1"]]], stepDown: [[:]], Self.move: [[:]]]
+        host.onRequest = { [unowned host] in
+            if $0 == stepDown, elects { host.answers[info] = [["cluster": ["leader": "n2"]]] }
+        }
+        let answer = change(["add": "n4"], now: ["n1", "n2", "n3"], to: ["n1", "n2", "n4"])
+        #expect(answer == (elects ? "{}" : #"{"refused":"NATS elects no other leader"}"#))
+        #expect(host.orders.compactMap { order in ["STEPDOWN", "MOVE"].first { order.contains($0) } } == orders)
+    }
+
     @Test func nothingMovesToAServerThatIsSilentOrLacksItsTag() {
         host.reports = [report("n22")]
         #expect(add() == #"{"refused":"n2 does not answer n1"}"#)

@@ -19,6 +19,8 @@ final class FakeHost: NATSAdapter.Host {
     /// The answers to `JSZ`, and those to other subjects.
     var reports: [Object] = []
     var answers: [String: [Object]] = [:]
+    /// What the server does when a request arrives, before it answers.
+    var onRequest: (_ subject: String) -> Void = { _ in }
     var isLocal = true
     var isRefusing = false
 
@@ -95,6 +97,7 @@ final class FakeSocket: Transport {
         let lines = text.components(separatedBy: "\r\n")
         let words = lines[0].components(separatedBy: " ")
         host.requests.append((words[1], lines[1]))
+        host.onRequest(words[1])
         for answer in words[1].hasSuffix("JSZ") ? host.reports : host.answers[words[1]] ?? [] {
             deliver(words[2], answer)
         }
@@ -126,11 +129,13 @@ func raft(_ leader: String?, _ peers: [Object] = [], _ more: Object = [:]) -> Ob
 }
 
 func stream(
-    _ cluster: Object, name: String = "s", end: Int = 7, wants: Int = 3, tags: [String] = [], consumers: [Object] = []
+    _ cluster: Object, name: String = "s", end: Int = 7, absent: Int = 0, retention: String = "limits", wants: Int = 3,
+    tags: [String] = [], consumers: [Object] = []
 ) -> Object {
     [
-        "name": name, "cluster": cluster, "state": ["last_seq": end, "bytes": 70], "consumer_detail": consumers,
-        "config": ["num_replicas": wants, "placement": ["tags": tags]] as Object,
+        "name": name, "cluster": cluster, "consumer_detail": consumers,
+        "state": ["last_seq": end, "messages": end - absent, "bytes": 70],
+        "config": ["num_replicas": wants, "retention": retention, "placement": ["tags": tags]] as Object,
     ]
 }
 

@@ -48,6 +48,41 @@ import Testing
         #expect(host.stream.json("members") == #"{"n1":0,"n2":0,"n3":0}"#)
     }
 
+    /// The members' lags when n1, n2 and n3 do not hold so many of 100 messages.
+    private func lags(absent: [Int], retention: String = "limits") -> String? {
+        host.reports = zip(["n1", "n2", "n3"], absent).map { name, absent in
+            let cluster = raft("n1", name == "n1" ? [peer("n2"), peer("n3")] : [])
+            return report(name, [stream(cluster, end: 100, absent: absent, retention: retention)])
+        }
+        return host.stream.json("members")
+    }
+
+    @Test(arguments: [
+        ([0, 0, 90], #"{"n1":0,"n2":0,"n3":90}"#, ["n3"]), ([95, 95, 5], #"{"n1":90,"n2":90,"n3":0}"#, ["n2"]),
+    ])
+    func aReplicaThatBeginsInTheMiddleIsBehindAndIsReplaced(absent: [Int], expected: String, failed: [String]) {
+        _ = lags(absent: absent)
+        #expect(lags(absent: absent) == expected && host.stream["failed"] as? [String] == failed)
+    }
+
+    @Test func aNewReplicaThatLacksMessagesIsBehindAtOnceAndFailedOnlyAtTheNextLook() {
+        lead(end: 7, others: 0)
+        _ = host.look()
+        host.reports = [
+            report("n1", [stream(raft("n1", [peer("n2")]))]), report("n2", [stream(raft("n1"), absent: 5)]),
+        ]
+        let first = host.stream
+        #expect(first.json("members") == #"{"n1":0,"n2":5}"# && first["failed"] == nil)
+        #expect(host.stream.json("failed") == #"["n2"]"#)
+    }
+
+    @Test func messagesThatAreJustBeingRemovedPutNoReplicaBehind() {
+        for absent in [[10, 10, 10], [20, 23, 21], [30, 28, 35]] {
+            #expect(lags(absent: absent) == #"{"n1":0,"n2":0,"n3":0}"#)
+        }
+        for _ in 0..<2 { #expect(lags(absent: [50, 50, 40], retention: "interest") == #"{"n1":0,"n2":0,"n3":0}"#) }
+    }
+
     @Test(arguments: [(7, true, "7"), (0, true, "1"), (7, false, "null")])
     func aNewReplicaIsBehindIfItsServerAnswers(end: Int, answers: Bool, lag: String) {
         let cluster = raft("n1", [peer("n2", current: false, active: 0)])

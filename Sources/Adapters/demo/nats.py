@@ -120,7 +120,6 @@ system_account: SYS
             raise OSError(error)
 
     def declare(self, queues: list[Key]) -> None:
-        """Asks one server, and waits for its answer. A request that is repeated elsewhere may create the stream twice."""
         for account, name in queues:
             wish = {"name": name, "subjects": [name], "num_replicas": 3, "storage": "file"}
             with self.connect(account) as server:
@@ -146,10 +145,15 @@ system_account: SYS
         # Servers that restarted after the node's end know only its id.
         self.request_at(at, "SYS", "SERVER.REMOVE", {"peer": name, "peer_id": peer_id(name)}, NO_SUCH_SERVER)
 
-    def report(self, name: str) -> Report:
+    def monitor(self, name: str) -> Message:
+        """What a server says of its JetStream and its streams."""
         with contextlib.closing(http.client.HTTPConnection(self.hosts.address(name), self.monitors[name], timeout=1)) as monitor:
             monitor.request("GET", "/jsz?accounts=true&streams=true&config=true")
-            data = json.load(monitor.getresponse())
+            data: Message = json.load(monitor.getresponse())
+        return data
+
+    def report(self, name: str) -> Report:
+        data = self.monitor(name)
         names, views = {peer_id(each): each for each in self.names}, {}
         for account in data.get("account_details") or []:
             for stream in account.get("stream_detail") or []:

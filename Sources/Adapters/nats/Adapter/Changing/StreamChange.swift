@@ -51,6 +51,12 @@ struct StreamChange {
         guard target.hasJetStream else { return .refused("JetStream is off on \(coming)") }
         // Otherwise NATS would choose any server that has this tag by mistake.
         guard !target.lacksNodeTag else { return .refused("\(coming) lacks the tag \(target.nodeTag)") }
+        if system.greeting.resetsLogsAfterMoves, present.count > 1, let account = try servers.account(key.account) {
+            // A new replica would get only what was written since a reset. A new leader takes a snapshot unless it has
+            // one, and a copy from a snapshot is complete.
+            let outcome = try elect(through: account) { $0 != $1 } ?? .refused("NATS elects no other leader")
+            guard outcome == .begun else { return outcome }
+        }
         let answer = try system.ask(Subject.move(key), ["server": .text(going), "tags": .texts(["node:\(coming)"])])
         guard answer["error"]["err_code"].number == Self.unknownServer else { return Outcome(answer) }
 
@@ -102,7 +108,6 @@ struct StreamChange {
 
     // MARK: - The leader
 
-    /// Makes leaders step down until the right one leads. Before 2.11 NATS lets no client choose.
     private func lead(_ name: String) throws(Failure) -> Outcome {
         guard let account = try servers.account(key.account) else {
             return servers.noUser(of: key.account, to: "change the leader")
@@ -112,12 +117,25 @@ struct StreamChange {
         guard try report(of: name, through: system) != nil else { return silence(of: name, system) }
         let wish: JSONValue =
             account.greeting.letsClientsChooseLeaders ? ["placement": ["preferred": .text(name)]] : [:]
+        return try elect(through: account, wish) { leader, _ in leader == name }
+            ?? .refused("NATS elects others than \(name)")
+    }
+
+    /// Makes leaders step down until a wanted one leads. Before 2.11 NATS lets no client choose.
+    ///
+    /// - Returns: nil if none does in time.
+    private func elect(
+        through account: Connection, _ wish: JSONValue = [:],
+        isWanted: (_ leader: String, _ first: String) -> Bool
+    ) throws(Failure) -> Outcome? {
         let deadline = servers.host.now + .seconds(15)
-        var former: String?
+        var (first, former): (String?, String?) = (nil, nil)
         while servers.host.now < deadline {
             let about = try account.ask(Subject.info(key))
             let leader = about["cluster"]["leader"].text
-            guard !about["error"].exists, leader != name else { return Outcome(about) }
+            first = first ?? leader
+            if about["error"].exists { return Outcome(about) }
+            if let leader, let first, isWanted(leader, first) { return .begun }
             // A leader that has stepped down is still named for a moment.
             if let leader, leader != former {
                 let outcome = Outcome(try account.ask(Subject.stepDown(key), wish))
@@ -126,7 +144,7 @@ struct StreamChange {
             }
             servers.host.sleep(for: .milliseconds(200))
         }
-        return .refused("NATS elects others than \(name)")
+        return nil
     }
 
     // MARK: - Questions

@@ -9,8 +9,8 @@ struct Lookout {
     private var connection: Connection?
     private var names = ServerNames()
     private var listing: Listing?
-    /// The last message of each stream in the last listing.
-    private var ends: [GroupKey: UInt64] = [:]
+    /// What the replicas of each stream held in the last listing.
+    private var holdings: [GroupKey: Holdings] = [:]
     /// The servers that NATS was asked to move replicas away from.
     private var leaving: [GroupKey: String] = [:]
     /// Since when a move has only had to remove members that are not reached.
@@ -71,8 +71,8 @@ struct Lookout {
         listing = nil
         noteMoves(in: connection.takeNotices())
         let census = try ask(listsConsumers ? .consumers : .streams(), through: connection)
-        var streams = StreamGroup.all(in: census, own: own, names: &names, ends: ends, leaving: leaving)
-        ends = streams.mapValues(\.end)
+        var streams = StreamGroup.all(in: census, own: own, names: &names, earlier: holdings, leaving: leaving)
+        holdings = streams.mapValues(\.holdings)
         leaving = leaving.filter { streams[$0.key] != nil }
         releaseStuckMoves(in: &streams)
         let consumers =

@@ -5,6 +5,8 @@ struct ServerReport {
         var raft: RaftView
         /// The sequence number of its last message.
         var end: UInt64
+        /// How many messages up to ``end`` it does not hold; nil if each replica removes acknowledged messages by itself.
+        var absent: UInt64?
         var bytes: UInt64
         var wants: UInt64
         /// The tags of the stream's placement, in lower case. One that begins with `!` excludes servers.
@@ -16,6 +18,7 @@ struct ServerReport {
             let (cluster, state, configuration) = (stream["cluster"], stream["state"], stream["config"])
             raft = RaftView(cluster, of: server)
             end = state["last_seq"].number ?? 0
+            if configuration["retention"].text == "limits" { absent = end - min(end, state["messages"].number ?? 0) }
             bytes = state["bytes"].number ?? 0
             wants = configuration["num_replicas"].number ?? 1
             placement = configuration["placement"]["tags"].texts.map { $0.lowercased() }

@@ -3,27 +3,28 @@ struct StreamGroup {
     var group: Group
     var wants: UInt64
     var bytes: UInt64
-    /// The sequence number of the leader's last message.
-    var end: UInt64
+    var holdings: Holdings
     /// The tags of its placement.
     var placement: [String]
     /// The members after the move that NATS is making, in order.
     var becomes: [String]?
+    /// The members that lack earlier messages for good. Agents replace them like replicas on a failed disk.
+    var incomplete: [String] = []
 
     /// All streams of which a server has answered.
     ///
     /// - Parameters:
     ///   - own: the server beside the agent.
-    ///   - ends: the last message of each stream at the previous look. Later messages may be on their way.
+    ///   - earlier: what the replicas held at the previous look. Later messages may be on their way.
     ///   - leaving: the servers that NATS was asked to move replicas away from.
     static func all(
-        in census: Census, own: String, names: inout ServerNames, ends: [GroupKey: UInt64] = [:],
+        in census: Census, own: String, names: inout ServerNames, earlier: [GroupKey: Holdings] = [:],
         leaving: [GroupKey: String] = [:]
     ) -> [GroupKey: StreamGroup] {
         var streams: [GroupKey: StreamGroup] = [:]
         for report in census.ordered {
             for (key, copy) in report.streams where copy.raft.leader == report.name || streams[key] == nil {
-                let settled = min(copy.end, ends[key] ?? copy.end)
+                let settled = min(copy.end, earlier[key]?.end ?? copy.end)
                 // The leader says which servers it reaches. Each server says how much it holds.
                 let group = Group(copy.raft, of: report.name, names: &names) { name, peer in
                     guard let other = census.reports[name] else { return nil }
@@ -33,7 +34,11 @@ struct StreamGroup {
                 }
                 guard group.outranks(streams[key]?.group) else { continue }
                 var stream = StreamGroup(
-                    group: group, wants: copy.wants, bytes: copy.bytes, end: copy.end, placement: copy.placement)
+                    group: group, wants: copy.wants, bytes: copy.bytes,
+                    holdings: Holdings(of: key, end: copy.end, in: census), placement: copy.placement)
+                if let before = earlier[key] {
+                    stream.incomplete = stream.holdings.markIncomplete(in: &stream.group, earlier: before)
+                }
                 stream.noteMove(to: copy.destination.map { names.name(of: $0) }, from: leaving[key], in: census)
                 streams[key] = stream
             }
@@ -51,7 +56,7 @@ struct StreamGroup {
             becomes = Set(destination).sorted()
             for name in destination where group.members[name] == nil {
                 let isReached = group.leader != nil && census.reports[name] != nil
-                group.members.updateValue(isReached ? max(1, end) : nil, forKey: name)
+                group.members.updateValue(isReached ? max(1, holdings.end) : nil, forKey: name)
             }
         } else if let leaver, group.members[leaver] != nil, group.members.count - 1 == wants {
             becomes = group.members.keys.filter { $0 != leaver }.sorted()
@@ -73,6 +78,7 @@ struct StreamGroup {
         return .object(
             [("key", .texts(key.parts)), ("wants", .number(wants)), ("bytes", .number(bytes))] + group.fields + [
                 ("becomes", becomes.map(JSONValue.texts) ?? .absent),
+                ("failed", .texts(incomplete).only(if: contract >= 3 && !incomplete.isEmpty)),
                 ("requires", .texts(requires).only(if: contract >= 3 && !requires.isEmpty)),
             ])
     }

@@ -27,7 +27,13 @@ struct Greeting {
     }
 
     /// Whether a client can say which server should lead next: since version 2.11.
-    var letsClientsChooseLeaders: Bool {
-        !version.split { !$0.isNumber }.compactMap { Int($0) }.lexicographicallyPrecedes([2, 11])
+    var letsClientsChooseLeaders: Bool { !isOlder(than: [2, 11]) }
+
+    /// Whether the end of a move can make the server reset the stream's Raft log. Before 2.10.26 it skips a message that
+    /// shares an entry of the log with the removal of the old replica.
+    var resetsLogsAfterMoves: Bool { isOlder(than: [2, 10, 26]) }
+
+    private func isOlder(than other: [Int]) -> Bool {
+        version.split { !$0.isNumber }.compactMap { Int($0) }.lexicographicallyPrecedes(other)
     }
 }
