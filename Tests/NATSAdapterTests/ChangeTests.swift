@@ -40,6 +40,14 @@ import Testing
         #expect(host.orders.compactMap { order in ["STEPDOWN", "MOVE"].first { order.contains($0) } } == orders)
     }
 
+    @Test func aMoveThatIsUnderWayCausesNoElection() {
+        let cluster = raft("n2", ["n1", "n3", "n4"].map { peer($0) })
+        host.reports = [report("n4")]
+        host.answers["$JS.API.STREAM.INFO.s"] = [["cluster": cluster]]
+        #expect(change(["add": "n4"], now: ["n1", "n2", "n3"], to: ["n1", "n2", "n4"]) == "{}")
+        #expect(host.orders == ["$JS.API.STREAM.INFO.s {}"])
+    }
+
     @Test func nothingMovesToAServerThatIsSilentOrLacksItsTag() {
         host.reports = [report("n22")]
         #expect(add() == #"{"refused":"n2 does not answer n1"}"#)

@@ -52,6 +52,9 @@ struct StreamChange {
         // Otherwise NATS would choose any server that has this tag by mistake.
         guard !target.lacksNodeTag else { return .refused("\(coming) lacks the tag \(target.nodeTag)") }
         if system.greeting.resetsLogsAfterMoves, present.count > 1, let account = try servers.account(key.account) {
+            // The agent of the new leader may repeat the change. A further election would disturb the copy.
+            let about = try account.ask(Subject.info(key))
+            if about["cluster"]["replicas"].elements.count >= present.count { return .begun }
             // A new replica would get only what was written since a reset. A new leader takes a snapshot unless it has
             // one, and a copy from a snapshot is complete.
             let outcome = try elect(through: account) { $0 != $1 } ?? .refused("NATS elects no other leader")
