@@ -324,6 +324,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case fillsToTheLimit = "fills-to-the-limit"
     /// A planned copy starts although its target has lost the room for it since.
     case startsWithoutRoom = "starts-without-room"
+    /// Balancing takes all of a broker's room, and leaves none for repairs.
+    case balancesToTheBrim = "balances-to-the-brim"
     /// A copy goes on although its target has run out of room.
     case copiesToFullDisks = "copies-to-full-disks"
     /// A replica that is larger than its broker says is copied to the same full disk again and again.
@@ -332,6 +334,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case ignoresBrokersRacks = "ignores-brokers-racks"
     /// An agent that restarts beside a dead broker has forgotten the broker's rack.
     case forgetsRacks = "forgets-racks"
+    /// A broker that shuts down and no longer tells its rack is in no rack.
+    case forgetsRacksAtShutdown = "forgets-racks-at-shutdown"
     /// Replicas are balanced although `node.domain` contradicts the brokers' racks.
     case balancesAcrossRacks = "balances-across-racks"
     /// Plans do not know which tags a group requires.
@@ -346,10 +350,24 @@ package enum Mutant: String, CaseIterable, Sendable {
     case leavesInSilence = "leaves-in-silence"
     /// No warning says that the broker still counts a node that has left.
     case forgetsInSilence = "forgets-in-silence"
+    /// A node counts as drained before its agent has said what its broker holds.
+    case drainsTheUnheard = "drains-the-unheard"
     /// A node can stop although a group that Muster only watches needs it, such as the broker's own quorum.
     case ignoresWatchedGroups = "ignores-watched-groups"
     /// A node can stop although a group then has fewer replicas in sync than its broker needs for writes.
     case ignoresMinimums = "ignores-minimums"
+    /// A dead member of the broker's quorum counts as healthy if it has no agent.
+    case overlooksControllers = "overlooks-controllers"
+    /// A watched group that does not work counts as healthy.
+    case overlooksDownGroups = "overlooks-down-groups"
+    /// A node can stop although the broker's own quorum needs all its members.
+    case stopsTheLastQuorum = "stops-the-last-quorum"
+    /// A node can stop because a watched group without a leader shows no member as reached.
+    case stopsBesideElections = "stops-beside-elections"
+    /// A node can stop while it leads a watched group that it could hand over.
+    case keepsWatchedLeads = "keeps-watched-leads"
+    /// A node can stop although its adapter knows of something that it cannot see.
+    case stopsBesideTheUnseen = "stops-beside-the-unseen"
 
     // In the ledger of brokers that do not know Muster: each takes one of its refusals away.
 

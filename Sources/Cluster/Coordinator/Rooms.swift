@@ -64,9 +64,10 @@ struct Rooms: Equatable, Codable {
     func easilyHold(_ moves: [Move], reserving part: UInt32) -> Bool {
         var rest = self
         guard moves.allSatisfy({ rest.take($0.bytes, on: $0.add) == nil }) else { return false }
-        return moves.lazy.filter(\.isBalance).flatMap(\.add).compactMap(place(of:)).allSatisfy { place in
-            rest.rooms[place].free >= rooms[place].whole / 1_000 * UInt64(part)
-        }
+        return Mutant.balancesToTheBrim.isActive
+            || moves.lazy.filter(\.isBalance).flatMap(\.add).compactMap(place(of:)).allSatisfy { place in
+                rest.rooms[place].free >= rooms[place].whole / 1_000 * UInt64(part)
+            }
     }
 
     /// The planner's nodes with these rooms as capacities. No node is above its capacity, so nothing moves only because a

@@ -19,8 +19,10 @@ extension ForeignBroker {
     /// A watched group in words, if it does not work, or if it is the broker's quorum and misses a member without an agent.
     /// Nothing else would tell of such a member.
     private func shortage(in group: WatchedGroup) -> String? {
-        guard group.inSync.count >= group.needed else { return group.id.description }
-        guard group.id.kind == WatchedGroup.quorum else { return nil }
+        guard group.inSync.count >= group.needed else {
+            return Mutant.overlooksDownGroups.isActive ? nil : group.id.description
+        }
+        guard group.id.kind == WatchedGroup.quorum, !Mutant.overlooksControllers.isActive else { return nil }
         let missed = NameList(group.members.filter { $0.lag == nil && names[$0.name] == nil }.map(\.name))
         return missed.count > 0 ? "\(group.id), which misses \(missed.text)" : nil
     }
@@ -46,21 +48,21 @@ extension ForeignBroker {
         for group in look.watched {
             // A member that is not reached contributes nothing. But without a leader no member counts as reached.
             guard let member = group.members.first(where: { $0.name == name }),
-                member.lag != nil || group.leader == nil && !isBrokerGone
+                member.lag != nil || group.leader == nil && !isBrokerGone && !Mutant.stopsBesideElections.isActive
             else { continue }
             // A member without an agent, such as a dedicated controller, counts as the broker shows it.
             let others = group.isKnown(to: look.heading.node) ? group.inSync.filter { $0 != name } : []
             let staying = others.count { names[$0].map(isStaying) ?? true }
             if group.needed >= group.members.count {
                 // Without its quorum the broker elects and creates nothing, also on the nodes that stay.
-                if group.id.kind == WatchedGroup.quorum, names.known.count > 1 {
+                if group.id.kind == WatchedGroup.quorum, names.known.count > 1, !Mutant.stopsTheLastQuorum.isActive {
                     answer.stalledWatched.append(group.id)
                 } else {
                     answer.unprotectedWatched.append(group.id)
                 }
             } else if staying < group.needed {
                 answer.endangeredWatched.append(group.id)
-            } else if group.leader == name, group.handsOver {
+            } else if group.leader == name, group.handsOver, !Mutant.keepsWatchedLeads.isActive {
                 answer.ledWatched.append(group.id)
             }
         }

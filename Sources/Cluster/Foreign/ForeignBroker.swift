@@ -190,7 +190,8 @@ struct ForeignBroker: Codable {
         let speaking = members.map(\.member.id).filter { cluster.evidence.signs(of: $0).isSpeaking }
         let isAllStale = names != self.names || speaking != self.speaking || look.heading != self.look?.heading
         // A broker that is shutting down may not tell its rack any more.
-        let rack = look.rules.rack.map(Member.plainName) ?? (look.heading.isDrained ? self.rack : nil)
+        let keepsRack = look.heading.isDrained && !Mutant.forgetsRacksAtShutdown.isActive
+        let rack = look.rules.rack.map(Member.plainName) ?? (keepsRack ? self.rack : nil)
         if names != self.names || rack != self.rack { isUnsaved = true }
         self.rack = rack
         entries = entries(for: look)

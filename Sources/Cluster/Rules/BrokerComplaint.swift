@@ -27,7 +27,10 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
     }
 
     /// What the complaint keeps Muster from judging, as a noun phrase; nil if nothing.
-    var unseen: String? { kind == .unseen ? text : kind == .otherCluster ? "the other cluster \(text)" : nil }
+    var unseen: String? {
+        guard !Mutant.stopsBesideTheUnseen.isActive else { return nil }
+        return kind == .unseen ? text : kind == .otherCluster ? "the other cluster \(text)" : nil
+    }
 
     /// What is wrong with a node, and what to do.
     func sentence(about node: String) -> String {

@@ -20,6 +20,8 @@ enum BrokerFault: String, CaseIterable, Hashable, Sendable {
     case replicasSwell = "replicas-swell"
     /// One of its disks fails, with every second replica that it does not lead.
     case diskFails = "disk-fails"
+    /// Its adapter lacks a right, and says that it cannot see everything.
+    case partlySeen = "partly-seen"
     /// It forms a cluster of its own.
     case otherCluster = "other-cluster"
 

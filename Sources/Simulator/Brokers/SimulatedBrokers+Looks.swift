@@ -65,16 +65,6 @@ extension SimulatedBrokers {
         return look
     }
 
-    /// The brokers' own quorum, as the broker of `node` sees it.
-    private func quorum(from node: Int, at time: UInt64, _ reach: Reach) -> WatchedGroup {
-        let members = model.quorum.map { Look.Member(name: names[$0], lag: hears(node, $0, at: time, reach) ? 0 : nil) }
-        var quorum = WatchedGroup(
-            WatchedGroup.ID(kind: WatchedGroup.quorum, key: ["controllers"], name: "controllers"),
-            leader: members.first { $0.lag == 0 }?.name, members: members.sorted { $0.name < $1.name })
-        quorum.isRelayed = true
-        return quorum
-    }
-
     /// Begins or ends a fault of a node's broker.
     mutating func set(_ fault: BrokerFault, _ isOn: Bool, at node: Int) {
         processes[node].faults.removeAll { $0 == fault }

@@ -12,9 +12,11 @@ extension SimulatedBrokers {
         var rules = BrokerRules()
         rules.cluster = faults.contains(.otherCluster) ? names[node] : "brokers"
         (rules.nodes, rules.forget) = (names.sorted(), "forget {node}")
-        if model.tellsRacks { rules.rack = racks[node] }
+        // A broker that shuts down may be missing from the list in which it finds its rack.
+        if model.tellsRacks, processes[node].drainedSince == nil { rules.rack = racks[node] }
         if !model.taggedTopics.isEmpty { rules.tags = model.taggedNodes.contains(node) ? [Self.tag] : [] }
         if faults.contains(.alarm) { rules.alarms = ["disk"] }
+        if faults.contains(.partlySeen) { rules.unseen = ["an account"] }
         if faults.contains(.diskFails) { rules.failedDisks = ["/data/b"] }
         if var room = processes[node].disk {
             room.free -= room.capacity / 100 * (faults.compactMap(\.diskPercent).max() ?? 0)

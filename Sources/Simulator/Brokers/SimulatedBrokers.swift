@@ -66,6 +66,8 @@ struct SimulatedBrokers {
     private var isPassedOver: [Bool]
     /// The brokers, by node.
     var processes: [Process]
+    /// The node that last gave up the lead of the brokers' own quorum.
+    var formerQuorumLeader: Int?
 
     let model: Scenario.BrokerModel
     let ids: [MemberID]

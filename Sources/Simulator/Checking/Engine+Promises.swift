@@ -30,11 +30,14 @@ extension Engine {
     /// Whether a node says that the cluster is healthy.
     func isGreen(at node: Int) -> Bool { ClusterHealth(nodes[node].view(at: hosts[node].clock(at: now))).isGreen }
 
-    /// Whether a text is part of a node's faults, warnings or holds, or of the groups that Muster does not move.
+    /// Whether a text is part of a node's faults, warnings, holds or drains, or of the groups that Muster does not move.
     func says(_ text: String, at node: Int) -> Bool {
         let view = nodes[node].view(at: hosts[node].clock(at: now))
         let reasons = ClusterHealth(view).faults + view.warnings + view.coordination.holds.map(\.reason)
-        return (reasons.map(\.text) + view.members.compactMap { $0.attributes?.facts.unmoved }).contains {
+        let drains = view.directives.compactMap { order in
+            if case .drain(let name, _) = order.directive { "the drain of \(name) is \(order.state)" } else { nil }
+        }
+        return (reasons.map(\.text) + drains + view.members.compactMap { $0.attributes?.facts.unmoved }).contains {
             $0.contains(text)
         }
     }
@@ -73,11 +76,14 @@ extension Engine {
         )
     }
 
-    /// Whether a broker refuses the connections of its adapter, has an alarm or a failed disk, or has left its cluster.
+    /// Whether a broker refuses the connections of its adapter, has an alarm or a failed disk, is only partly seen, or has
+    /// left its cluster.
     private func isUnwell(_ node: Int) -> Bool {
         scenario.brokers.areForeign && hosts[node].isUp && hosts[node].pausedUntil <= now
             && (!hosts[node].isBrokerUp
-                || brokers.processes[node].faults.contains { [.alarm, .diskFails, .otherCluster].contains($0) })
+                || brokers.processes[node].faults.contains {
+                    [.alarm, .diskFails, .partlySeen, .otherCluster].contains($0)
+                })
     }
 
     /// Whether the brokers say that a group lacks its leader or a replica in sync.

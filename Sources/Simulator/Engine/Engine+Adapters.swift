@@ -83,7 +83,9 @@ extension Engine {
     /// Asks the node for changes, unless the adapter is busy.
     private mutating func takeTurns(at node: Int) {
         guard adapters[node].changing == nil else { return }
-        let turns = tell(.ready, node).turns.filter { if case .change = $0.outcome { true } else { false } }
+        let output = tell(.ready, node)
+        if !output.handOvers.isEmpty { brokers.formerQuorumLeader = node }
+        let turns = output.turns.filter { if case .change = $0.outcome { true } else { false } }
         guard !turns.isEmpty else { return }
         for turn in turns { watch(turn, at: node) }
         adapters[node].changing = (turns, now + adapterDelay(of: node))

@@ -44,6 +44,9 @@ extension Engine {
         if !answer.isShutdown, isKnown, let loss = loss(without: node) {
             observer.violate(.stopsUnnoticed, "\(hosts[node].name) stops, and \(loss)", at: now)
         }
+        if !answer.isShutdown, brokers.handsOverQuorum, brokers.quorumLeader(from: node, at: now, brokerReach) == node {
+            observer.violate(.stopsUnnoticed, "\(hosts[node].name) stops while it leads the brokers' quorum", at: now)
+        }
         stopBroker(node)
         nodes[node].stop(at: hosts[node].clock(at: now), into: &effects)
         drain(node)
