@@ -8,7 +8,7 @@ from typing import Any
 # The first import says where the others are.
 from foreign_brokers import Check, Failure
 from nats import NATS
-from nats_client import Message
+from nats_client import Message, Server
 
 KEY = ("SHOP", "orders")
 SMALL = 64 << 20
@@ -123,6 +123,20 @@ class RulesCheck(Check):
         expect("the last request", requests[-1], ({"drop": dead}, {}))
         expect("the dead server in the meta group", self.watched(staying[0], "meta group")["members"][dead], None)
         print("a repair ends although a consumer's only replica was on the dead server", flush=True)
+        self.come_back(dead, goal)
+
+    def come_back(self, name: str, members: list[str]) -> None:
+        """The replaced server starts with its old data. Then the stream needs as many members as NATS's Raft says."""
+        self.broker.start(name)
+        self.broker.wait(name)
+        time.sleep(5)
+        with Server(self.broker.address("SYS", members[0])) as server:
+            if [int(part) for part in server.info["version"].split(".")[:3]] < [2, 10, 26]:
+                return
+            groups = server.ask(f"$SYS.REQ.SERVER.{server.info['server_id']}.RAFTZ", {"account": KEY[0]})["data"][KEY[0]]
+        quorum = next(group["quorum_needed"] for title, group in groups.items() if title.startswith("S-"))
+        expect("what the stream needs", self.look(members[0])["groups"][0].get("needs", 2), quorum)
+        print(f"after the replaced server is back, the stream needs {quorum} of its 3 members", flush=True)
 
 
 def check_rules(directory: Path, program: Path) -> None:

@@ -48,6 +48,18 @@ import Testing
         #expect(host.stream.json("members") == #"{"n1":0,"n2":0,"n3":0}"#)
     }
 
+    @Test(arguments: [("2.10.27", 3, "3"), ("2.12.1", 2, nil), ("2.15.1", 3, nil)])
+    func aFormerMemberThatRaftStillCountsRaisesWhatAGroupNeeds(version: String, quorum: Int, needs: String?) {
+        func group(_ id: String) -> Object { raft("n1", [peer("n2"), peer("n3")], ["raft_group": id]) }
+        host.greeting["version"] = version
+        lead()
+        host.reports[0] = report("n1", [stream(group("S"), consumers: [consumer("billing", group("C"))])])
+        host.answers["$SYS.REQ.SERVER.ID1.RAFTZ"] = [
+            ["data": ["APP": ["S": ["quorum_needed": quorum], "C": ["quorum_needed": quorum]]]]
+        ]
+        #expect(host.stream.json("needs") == needs && host.watched.last?.json("needs") == needs)
+    }
+
     /// The members' lags when n1, n2 and n3 do not hold so many of 100 messages.
     private func lags(absent: [Int], retention: String = "limits") -> String? {
         host.reports = zip(["n1", "n2", "n3"], absent).map { name, absent in

@@ -65,6 +65,18 @@ package struct JSON {
         return elements
     }
 
+    /// The keys and values of an object; empty for any other value.
+    var members: [(key: String, value: JSON)] {
+        guard let index, firstByte == UInt8(ascii: "{") else { return [] }
+        var members: [(key: String, value: JSON)] = []
+        var member = index + 1
+        while member < document.tokens[index].next {
+            members.append((JSON(document, member).text ?? "", JSON(document, member + 1)))
+            member = Int(document.tokens[member + 1].next)
+        }
+        return members
+    }
+
     /// The strings in an array.
     var texts: [String] { elements.compactMap(\.text) }
 

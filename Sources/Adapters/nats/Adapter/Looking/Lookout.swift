@@ -75,8 +75,11 @@ struct Lookout {
         holdings = streams.mapValues(\.holdings)
         leaving = leaving.filter { streams[$0.key] != nil }
         releaseStuckMoves(in: &streams)
+        let quorums = try Quorums(of: contract >= 3 ? census.reports[own] : nil, through: connection)
+        for key in streams.keys where quorums[key] != nil { streams[key]?.needs = quorums[key] }
         let consumers =
-            listsConsumers ? WatchedGroup.consumers(in: census, own: own, users: servers.users, names: &names) : nil
+            listsConsumers
+            ? WatchedGroup.consumers(in: census, own: own, quorums: quorums, users: servers.users, names: &names) : nil
         let listing = Listing(
             streams: streams, consumers: consumers, of: census, greeting: connection.greeting, contract: contract,
             taken: taken)

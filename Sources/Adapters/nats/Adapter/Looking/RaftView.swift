@@ -30,11 +30,14 @@ struct RaftView {
         var hasJoined: Bool { isCurrent || silence > 0 }
     }
 
+    /// Raft's name for the group.
+    var id: String?
     var leader: String?
     var peers: [Peer]
 
     /// - Parameter server: the server whose view this is. It leads whatever has no group.
     init(_ cluster: JSON, of server: String) {
+        id = cluster["raft_group"].text
         leader = cluster.exists ? cluster["leader"].text : server
         peers = cluster["replicas"].elements.map(Peer.init)
     }

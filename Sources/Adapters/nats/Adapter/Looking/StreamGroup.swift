@@ -10,6 +10,8 @@ struct StreamGroup {
     var becomes: [String]?
     /// The members that lack earlier messages for good. Agents replace them like replicas on a failed disk.
     var incomplete: [String] = []
+    /// How many members must be in sync, if that is not their majority.
+    var needs: UInt64?
 
     /// All streams of which a server has answered.
     ///
@@ -78,6 +80,7 @@ struct StreamGroup {
         return .object(
             [("key", .texts(key.parts)), ("wants", .number(wants)), ("bytes", .number(bytes))] + group.fields + [
                 ("becomes", becomes.map(JSONValue.texts) ?? .absent),
+                ("needs", needs.map(JSONValue.number) ?? .absent),
                 ("failed", .texts(incomplete).only(if: contract >= 3 && !incomplete.isEmpty)),
                 ("requires", .texts(requires).only(if: contract >= 3 && !requires.isEmpty)),
             ])

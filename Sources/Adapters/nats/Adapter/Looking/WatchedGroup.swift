@@ -41,7 +41,8 @@ struct WatchedGroup {
     ///
     /// - Parameter isForAll: whether those of the other servers count, too.
     static func consumers(
-        in census: Census, own: String, isForAll: Bool = false, users: UsersFile, names: inout ServerNames
+        in census: Census, own: String, isForAll: Bool = false, quorums: Quorums? = nil, users: UsersFile,
+        names: inout ServerNames
     ) -> [WatchedGroup] {
         var groups: [GroupKey: Group] = [:]
         for report in census.ordered {
@@ -56,7 +57,8 @@ struct WatchedGroup {
             var group = group
             group.depose(own, unlessItReaches: UInt64(group.members.count / 2 + 1))
             let handsOver = group.members.count > 1 && users.accounts[key.account] != nil
-            return WatchedGroup(kind: consumerKind, key: key.parts, group: group, handsOver: handsOver)
+            return WatchedGroup(
+                kind: consumerKind, key: key.parts, group: group, needs: quorums?[key], handsOver: handsOver)
         }
     }
 

@@ -33,6 +33,9 @@ struct Greeting {
     /// shares an entry of the log with the removal of the old replica.
     var resetsLogsAfterMoves: Bool { isOlder(than: [2, 10, 26]) }
 
+    /// Whether the server may count a former member of a group as a voter, and can tell so. Earlier ones cannot tell.
+    var tellsStrayVoters: Bool { !isOlder(than: [2, 10, 26]) && isOlder(than: [2, 15]) }
+
     private func isOlder(than other: [Int]) -> Bool {
         version.split { !$0.isNumber }.compactMap { Int($0) }.lexicographicallyPrecedes(other)
     }
