@@ -40,6 +40,16 @@ import Testing
         #expect(host.orders.compactMap { order in ["STEPDOWN", "MOVE"].first { order.contains($0) } } == orders)
     }
 
+    @Test func aReplicaThatIsIncompleteIsReplacedWithoutAnElection() {
+        host.reports = [report("n4")]
+        host.answers = [
+            "$JS.API.STREAM.INFO.s": [["cluster": raft("n1", [peer("n2"), peer("n3")])]], Self.move: [[:]],
+        ]
+        #expect(
+            change(["add": "n4"], now: ["n1", "n2", "n3"], to: ["n1", "n2", "n4"], ["replacedIsDead": true]) == "{}")
+        #expect(host.orders.map { $0.hasPrefix(Self.move) } == [false, true])
+    }
+
     @Test func aMoveThatIsUnderWayCausesNoElection() {
         let cluster = raft("n2", ["n1", "n3", "n4"].map { peer($0) })
         host.reports = [report("n4")]

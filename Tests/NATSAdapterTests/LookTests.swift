@@ -58,10 +58,13 @@ import Testing
             ["data": ["APP": ["S": ["quorum_needed": quorum], "C": ["quorum_needed": quorum]]]]
         ]
         #expect(host.stream.json("needs") == needs && host.watched.last?.json("needs") == needs)
+        host.answers = [:]
+        #expect(host.stream.json("needs") == needs)
     }
 
     /// The members' lags when n1, n2 and n3 do not hold so many of 100 messages.
-    private func lags(absent: [Int], retention: String = "limits") -> String? {
+    private func lags(absent: [Int], retention: String = "limits", after pause: Duration = .seconds(2)) -> String? {
+        host.now += pause
         host.reports = zip(["n1", "n2", "n3"], absent).map { name, absent in
             let cluster = raft("n1", name == "n1" ? [peer("n2"), peer("n3")] : [])
             return report(name, [stream(cluster, end: 100, absent: absent, retention: retention)])
@@ -83,7 +86,9 @@ import Testing
         host.reports = [
             report("n1", [stream(raft("n1", [peer("n2")]))]), report("n2", [stream(raft("n1"), absent: 5)]),
         ]
+        host.now += .seconds(2)
         let first = host.stream
+        host.now += .seconds(2)
         #expect(first.json("members") == #"{"n1":0,"n2":5}"# && first["failed"] == nil)
         #expect(host.stream.json("failed") == #"["n2"]"#)
     }
@@ -92,6 +97,8 @@ import Testing
         for absent in [[10, 10, 10], [20, 23, 21], [30, 28, 35]] {
             #expect(lags(absent: absent) == #"{"n1":0,"n2":0,"n3":0}"#)
         }
+        // The timer of n1 fires a moment later.
+        for _ in 0..<3 { #expect(lags(absent: [35, 40, 40], after: .milliseconds(300)) == #"{"n1":0,"n2":0,"n3":0}"#) }
         for _ in 0..<2 { #expect(lags(absent: [50, 50, 40], retention: "interest") == #"{"n1":0,"n2":0,"n3":0}"#) }
     }
 

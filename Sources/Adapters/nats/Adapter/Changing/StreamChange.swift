@@ -51,15 +51,7 @@ struct StreamChange {
         guard target.hasJetStream else { return .refused("JetStream is off on \(coming)") }
         // Otherwise NATS would choose any server that has this tag by mistake.
         guard !target.lacksNodeTag else { return .refused("\(coming) lacks the tag \(target.nodeTag)") }
-        if system.greeting.resetsLogsAfterMoves, present.count > 1, let account = try servers.account(key.account) {
-            // The agent of the new leader may repeat the change. A further election would disturb the copy.
-            let about = try account.ask(Subject.info(key))
-            if about["cluster"]["replicas"].elements.count >= present.count { return .begun }
-            // A new replica would get only what was written since a reset. A new leader takes a snapshot unless it has
-            // one, and a copy from a snapshot is complete.
-            let outcome = try elect(through: account) { $0 != $1 } ?? .refused("NATS elects no other leader")
-            guard outcome == .begun else { return outcome }
-        }
+        if system.greeting.resetsLogsAfterMoves, let end = try renewSnapshot(beforeMoveFrom: going) { return end }
         let answer = try system.ask(Subject.move(key), ["server": .text(going), "tags": .texts(["node:\(coming)"])])
         guard answer["error"]["err_code"].number == Self.unknownServer else { return Outcome(answer) }
 
@@ -75,6 +67,24 @@ struct StreamChange {
             return .refused("\(coming) \(isExcluded ? "has" : "lacks") the tag \(name)")
         }
         return Outcome(try account.ask(Subject.removePeer(key), ["peer": .text(going)]))
+    }
+
+    /// Makes the leader step down, because its successor takes a snapshot unless it has one. Without a snapshot, a new
+    /// replica gets only what was written since the Raft log was reset.
+    ///
+    /// - Returns: nil if the move is to be asked for.
+    private func renewSnapshot(beforeMoveFrom going: String) throws(Failure) -> Outcome? {
+        guard present.count > 1, let account = try? servers.account(key.account) else { return nil }
+        let raft = RaftView(try account.ask(Subject.info(key))["cluster"], of: "")
+        // The agent of the new leader may repeat the change. A further election would disturb the copy.
+        guard raft.peers.count < present.count else { return .begun }
+        // A replica that is lost to the agent, although its leader hears it, is incomplete. It must not be elected.
+        let isIncomplete =
+            request["replacedIsDead"].isTrue
+            && raft.peers.contains { $0.name == going && !$0.isSilent && !$0.isOffline }
+        guard !isIncomplete else { return nil }
+        let outcome = try elect(through: account) { $0 != $1 } ?? .refused("NATS elects no other leader")
+        return outcome == .begun ? nil : outcome
     }
 
     /// NATS drops the old replica by itself, unless its server is dead and has the only replica of a consumer.
@@ -134,7 +144,10 @@ struct StreamChange {
         let deadline = servers.host.now + .seconds(15)
         var (first, former): (String?, String?) = (nil, nil)
         while servers.host.now < deadline {
-            let about = try account.ask(Subject.info(key))
+            // Amid an election no server may answer.
+            guard let about = try account.answer(to: try account.request(Subject.info(key)), within: .seconds(2)) else {
+                continue
+            }
             let leader = about["cluster"]["leader"].text
             first = first ?? leader
             if about["error"].exists { return Outcome(about) }

@@ -9,12 +9,14 @@ struct Lookout {
     private var connection: Connection?
     private var names = ServerNames()
     private var listing: Listing?
-    /// What the replicas of each stream held in the last listing.
-    private var holdings: [GroupKey: Holdings] = [:]
+    /// The last message of each stream in the last listing.
+    private var ends: [GroupKey: UInt64] = [:]
     /// The servers that NATS was asked to move replicas away from.
     private var leaving: [GroupKey: String] = [:]
     /// Since when a move has only had to remove members that are not reached.
     private var waitingSince: [GroupKey: Duration] = [:]
+    private var gaps = GapWatch()
+    private var quorums = Quorums()
     private var metaMembers: [String] = []
     private var consumerCount: UInt64?
     private var restsUntil = Duration.zero
@@ -71,12 +73,15 @@ struct Lookout {
         listing = nil
         noteMoves(in: connection.takeNotices())
         let census = try ask(listsConsumers ? .consumers : .streams(), through: connection)
-        var streams = StreamGroup.all(in: census, own: own, names: &names, earlier: holdings, leaving: leaving)
-        holdings = streams.mapValues(\.holdings)
+        var streams = StreamGroup.all(in: census, own: own, names: &names, ends: ends, leaving: leaving)
+        ends = streams.mapValues(\.end)
         leaving = leaving.filter { streams[$0.key] != nil }
+        gaps.mark(&streams, by: census, at: taken)
         releaseStuckMoves(in: &streams)
-        let quorums = try Quorums(of: contract >= 3 ? census.reports[own] : nil, through: connection)
-        for key in streams.keys where quorums[key] != nil { streams[key]?.needs = quorums[key] }
+        if contract >= 3, let report = census.reports[own] {
+            quorums.update(for: report, through: connection, isFresh: isFresh, at: taken)
+            for key in streams.keys where quorums[key] != nil { streams[key]?.needs = quorums[key] }
+        }
         let consumers =
             listsConsumers
             ? WatchedGroup.consumers(in: census, own: own, quorums: quorums, users: servers.users, names: &names) : nil

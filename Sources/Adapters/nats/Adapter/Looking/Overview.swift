@@ -16,7 +16,7 @@ struct Overview {
             servers.host.sleep(for: .milliseconds(100))
             census = try Census(detail, through: connection)
             names.meet(census)
-            streams = StreamGroup.all(in: census, own: own, names: &names, earlier: streams.mapValues(\.holdings))
+            streams = StreamGroup.all(in: census, own: own, names: &names, ends: streams.mapValues(\.end))
         }
         guard !census.reports.isEmpty else { throw Failure("no server has JetStream") }
         let meta = WatchedGroup.meta(in: census, own: own, known: [], names: &names)

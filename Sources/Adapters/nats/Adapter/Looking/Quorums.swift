@@ -3,25 +3,42 @@
 /// If a server that was replaced comes back with its old data, Raft counts it as a voter again. NATS does not list it as a
 /// member, and it never votes. So a group of three then needs all three.
 struct Quorums {
-    private var needs: [GroupKey: UInt64] = [:]
+    /// How long an answer is used, unless a look has to be fresh. It costs the server as much as a listing.
+    private static let lifetime = Duration.seconds(60)
 
-    init(of own: ServerReport?, through connection: Connection) throws(Failure) {
-        guard let own, connection.greeting.tellsStrayVoters else { return }
+    private var needs: [GroupKey: UInt64] = [:]
+    private var askedAt: Duration?
+
+    /// How many members must be in sync; nil if a majority is enough.
+    subscript(key: GroupKey) -> UInt64? { needs[key] }
+
+    /// Asks the server if that is due. If it does not answer, its last answer stands.
+    mutating func update(for own: ServerReport, through connection: Connection, isFresh: Bool, at now: Duration) {
+        // A move that began during the last question looks the same. So bad news is checked at each listing.
+        let isDue = isFresh || !needs.isEmpty || askedAt.map { now - $0 >= Self.lifetime } ?? true
+        guard connection.greeting.tellsStrayVoters, isDue else { return }
+        askedAt = now
+        if let latest = try? Self.ask(about: own, through: connection) { needs = latest }
+    }
+
+    private static func ask(about own: ServerReport, through connection: Connection) throws(Failure) -> [GroupKey:
+        UInt64]
+    {
         var groups: [String: (key: GroupKey, size: UInt64)] = [:]
         for (key, raft) in own.streams.map({ ($0.key, $0.value.raft) }) + own.consumers.map({ ($0.key, $0.value) }) {
-            if let id = raft.id, !raft.peers.isEmpty { groups[id] = (key, UInt64(raft.peers.count + 1)) }
+            let others = raft.peers.count { $0.name != own.name }
+            if let id = raft.id, others > 0 { groups[id] = (key, UInt64(others + 1)) }
         }
+        var needs: [GroupKey: UInt64] = [:]
+        let subject = Subject.server(connection.greeting.id, "RAFTZ")
         for account in Set(groups.values.map(\.key.account)).sorted() {
-            let answer = try connection.ask(
-                Subject.server(connection.greeting.id, "RAFTZ"), ["account": .text(account)])
+            let answer = try connection.ask(subject, ["account": .text(account)], within: .seconds(1))
             for (id, raft) in answer["data"].members.flatMap(\.value.members) {
                 guard let (key, size) = groups[id], let quorum = raft["quorum_needed"].number, quorum > size / 2 + 1
                 else { continue }
                 needs[key] = min(quorum, size)
             }
         }
+        return needs
     }
-
-    /// How many members must be in sync; nil if a majority is enough.
-    subscript(key: GroupKey) -> UInt64? { needs[key] }
 }

@@ -3,12 +3,13 @@ struct StreamGroup {
     var group: Group
     var wants: UInt64
     var bytes: UInt64
-    var holdings: Holdings
+    /// The sequence number of the leader's last message.
+    var end: UInt64
     /// The tags of its placement.
     var placement: [String]
     /// The members after the move that NATS is making, in order.
     var becomes: [String]?
-    /// The members that lack earlier messages for good. Agents replace them like replicas on a failed disk.
+    /// The followers that lack earlier messages for good. Agents replace them like replicas on a failed disk.
     var incomplete: [String] = []
     /// How many members must be in sync, if that is not their majority.
     var needs: UInt64?
@@ -17,16 +18,16 @@ struct StreamGroup {
     ///
     /// - Parameters:
     ///   - own: the server beside the agent.
-    ///   - earlier: what the replicas held at the previous look. Later messages may be on their way.
+    ///   - ends: the last message of each stream at the previous look. Later messages may be on their way.
     ///   - leaving: the servers that NATS was asked to move replicas away from.
     static func all(
-        in census: Census, own: String, names: inout ServerNames, earlier: [GroupKey: Holdings] = [:],
+        in census: Census, own: String, names: inout ServerNames, ends: [GroupKey: UInt64] = [:],
         leaving: [GroupKey: String] = [:]
     ) -> [GroupKey: StreamGroup] {
         var streams: [GroupKey: StreamGroup] = [:]
         for report in census.ordered {
             for (key, copy) in report.streams where copy.raft.leader == report.name || streams[key] == nil {
-                let settled = min(copy.end, earlier[key]?.end ?? copy.end)
+                let settled = min(copy.end, ends[key] ?? copy.end)
                 // The leader says which servers it reaches. Each server says how much it holds.
                 let group = Group(copy.raft, of: report.name, names: &names) { name, peer in
                     guard let other = census.reports[name] else { return nil }
@@ -36,11 +37,7 @@ struct StreamGroup {
                 }
                 guard group.outranks(streams[key]?.group) else { continue }
                 var stream = StreamGroup(
-                    group: group, wants: copy.wants, bytes: copy.bytes,
-                    holdings: Holdings(of: key, end: copy.end, in: census), placement: copy.placement)
-                if let before = earlier[key] {
-                    stream.incomplete = stream.holdings.markIncomplete(in: &stream.group, earlier: before)
-                }
+                    group: group, wants: copy.wants, bytes: copy.bytes, end: copy.end, placement: copy.placement)
                 stream.noteMove(to: copy.destination.map { names.name(of: $0) }, from: leaving[key], in: census)
                 streams[key] = stream
             }
@@ -58,7 +55,7 @@ struct StreamGroup {
             becomes = Set(destination).sorted()
             for name in destination where group.members[name] == nil {
                 let isReached = group.leader != nil && census.reports[name] != nil
-                group.members.updateValue(isReached ? max(1, holdings.end) : nil, forKey: name)
+                group.members.updateValue(isReached ? max(1, end) : nil, forKey: name)
             }
         } else if let leaver, group.members[leaver] != nil, group.members.count - 1 == wants {
             becomes = group.members.keys.filter { $0 != leaver }.sorted()

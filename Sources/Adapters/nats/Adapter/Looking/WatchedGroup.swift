@@ -41,7 +41,7 @@ struct WatchedGroup {
     ///
     /// - Parameter isForAll: whether those of the other servers count, too.
     static func consumers(
-        in census: Census, own: String, isForAll: Bool = false, quorums: Quorums? = nil, users: UsersFile,
+        in census: Census, own: String, isForAll: Bool = false, quorums: Quorums = Quorums(), users: UsersFile,
         names: inout ServerNames
     ) -> [WatchedGroup] {
         var groups: [GroupKey: Group] = [:]
@@ -58,7 +58,7 @@ struct WatchedGroup {
             group.depose(own, unlessItReaches: UInt64(group.members.count / 2 + 1))
             let handsOver = group.members.count > 1 && users.accounts[key.account] != nil
             return WatchedGroup(
-                kind: consumerKind, key: key.parts, group: group, needs: quorums?[key], handsOver: handsOver)
+                kind: consumerKind, key: key.parts, group: group, needs: quorums[key], handsOver: handsOver)
         }
     }
 
