@@ -76,6 +76,16 @@ import Testing
         #expect(!answer.isYesIfStallsAreAccepted)
     }
 
+    @Test func aConsumerThatNeedsAllItsMembersStopsOnlyWithConsent() {
+        var bench = LedgerBench()
+        bench.watched = [Self.watched("billing", ["r1": 0, "r2": 0, "r3": 0])]
+        bench.watched[0].needs = 3
+        bench.look([])
+        var answer = StopAnswer()
+        bench.ledger.judgeWatched(stopOf: .fixture(1), isStaying: { _ in true }, into: &answer)
+        #expect(!answer.isYes && answer.isYesIfStallsAreAccepted)
+    }
+
     @Test func aStallNeedsTheOperatorsConsent() {
         var answer = StopAnswer()
         answer.stalled = [LedgerBench.orders]

@@ -55,7 +55,9 @@ extension ForeignBroker {
             let staying = others.count { names[$0].map(isStaying) ?? true }
             if group.needed >= group.members.count {
                 // Without its quorum the broker elects and creates nothing, also on the nodes that stay.
-                if group.id.kind == WatchedGroup.quorum, names.known.count > 1, !Mutant.stopsTheLastQuorum.isActive {
+                let isQuorum = group.id.kind == WatchedGroup.quorum && names.known.count > 1
+                // A group that needs more than a majority was meant to survive this.
+                if isQuorum || group.needed > group.members.count / 2 + 1, !Mutant.stopsTheLastQuorum.isActive {
                     answer.stalledWatched.append(group.id)
                 } else {
                     answer.unprotectedWatched.append(group.id)
