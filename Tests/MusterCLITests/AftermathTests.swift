@@ -16,4 +16,9 @@ import Testing
                 "while the broker of n2 runs, its cluster may put new groups there"
             ])
     }
+
+    @Test func aBrokerThatWasNotEmptiedIsNotToBeStoppedYet() {
+        #expect(LeaveCommand.advice(isEmpty: true).hasPrefix("; stop its broker"))
+        #expect(LeaveCommand.advice(isEmpty: false).contains("only after 'muster plan wait'"))
+    }
 }

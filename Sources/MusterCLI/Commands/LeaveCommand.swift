@@ -48,7 +48,7 @@ struct LeaveCommand: AsyncParsableCommand {
         try await agent.withClient { client in
             let status = try await client.status()
             let aftermath = await Aftermath(of: status.name, client, namesArrivals: !now)
-            if !now { try await empty(status, client) }
+            let isEmpty = now ? false : try await empty(status, client)
             await aftermath?.tell(client)
             let deadline = ContinuousClock().now + .milliseconds(Int64(wait * 1000))
             try await client.leave()
@@ -57,8 +57,7 @@ struct LeaveCommand: AsyncParsableCommand {
                     _ = try await client.readiness()
                 } catch {
                     if case .noAgent = error {
-                        let next = "; stop its broker, and 'muster status' on another node tells how to remove it"
-                        Terminal.say("the agent has left" + (aftermath == nil ? "" : next))
+                        Terminal.say("the agent has left" + (aftermath == nil ? "" : Self.advice(isEmpty: isEmpty)))
                         return
                     }
                 }
@@ -68,24 +67,35 @@ struct LeaveCommand: AsyncParsableCommand {
         }
     }
 
-    /// Moves the node's replicas to other nodes.
-    private func empty(_ status: Status, _ client: MusterClient) async throws {
+    /// What to do with a broker that goes on running.
+    static func advice(isEmpty: Bool) -> String {
+        isEmpty
+            ? "; stop its broker, and 'muster status' on another node tells how to remove it"
+            : "; its broker may still hold replicas, so stop it only after 'muster plan wait' on another node has succeeded"
+    }
+
+    /// Moves the node's replicas to other nodes. Returns whether none is left.
+    private func empty(_ status: Status, _ client: MusterClient) async throws -> Bool {
         let members = try await client.members()
         // A broker that has not reported yet may hold anything.
         guard let own = members.first(where: { $0.name == status.name }),
             own.replicas > 0 || status.broker?.state == .waiting
-        else { return }
+        else { return true }
         guard status.coordination.coordinator != nil else {
-            return Terminal.say(
+            Terminal.say(
                 "there is no coordinator to move replicas: \(own.name) leaves with \(Units.count(own.replicas, "replica"))"
             )
+            return false
         }
         let drain = Directing(client: client, request: DirectiveRequest(.drain, node: own.name))
         let (failure, isTaken) = try await drain.carryOut(within: within ?? LeaveCommand.patience)
         // Ends the drain, so that the node gets replicas if it ever joins again.
         if isTaken { try? await client.direct(DirectiveRequest(.uncordon, node: own.name)) }
-        guard let failure else { return }
-        guard failure.status == Exit.refused else { return Terminal.say("\(own.name) leaves: \(failure.message)") }
+        guard let failure else { return true }
+        guard failure.status == Exit.refused else {
+            Terminal.say("\(own.name) leaves: \(failure.message)")
+            return false
+        }
         // No other node can hold them. If the node left anyway, partitions would lack replicas for good.
         throw CommandFailure(
             "\(own.name) stays: \(failure.message); to leave anyway, run 'muster leave --now'",
