@@ -120,16 +120,16 @@ system_account: SYS
             raise OSError(error)
 
     def declare(self, queues: list[Key]) -> None:
-        for account, name in queues:
-            wish = {"name": name, "subjects": [name], "num_replicas": 3, "storage": "file"}
-            with self.connect(account) as server:
-                for _ in range(30):         # a server that has just come is not counted on at once
-                    answer = server.ask(f"$JS.API.STREAM.CREATE.{name}", wish)
-                    if "error" not in answer:
-                        break
+        for queue in queues:
+            deadline = time.monotonic() + 60
+            while True:
+                try:
+                    self.create_at(self.turn(0), queue)
+                    break
+                except OSError as error:    # a server that has just come is not counted on at once, and an election drops requests
+                    if time.monotonic() > deadline:
+                        raise Failure(f"NATS does not create {queue[1]}: {error}") from error
                     time.sleep(0.5)
-                else:
-                    raise Failure(f"NATS does not create {name}: {answer}")
 
     def spare(self, name: str) -> Key:
         return "SHOP", name

@@ -102,7 +102,7 @@ def run(options: argparse.Namespace, folder: Path) -> int:
         director = Director(options.broker, options.seed, options.muster.resolve(), options.adapters and options.adapters.resolve(), logs)
         (logs / "start").write_text(f"Second 0 of the run is {time.strftime('%FT%TZ', time.gmtime())}.\n")
         history = director.run(draw(options.seed, options.rounds))
-    except (Failure, subprocess.SubprocessError) as error:
+    except (Failure, OSError, subprocess.SubprocessError) as error:
         print(f"error: {error}\nlogs: {logs}", file=sys.stderr)
         print(json.dumps({"broker": options.broker, "seed": options.seed, "holds": False, "error": str(error)}))
         return 8
