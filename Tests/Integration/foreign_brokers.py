@@ -54,6 +54,15 @@ class Check(ABC):
         self.broker.declare(self.broker.queues)
         self.observer = Observer(self.broker, self.broker.names[0], print)
 
+    def hold_to_contract(self, program: Path) -> None:
+        """Runs `muster adapter check` on the adapter beside the first node."""
+        self.wait("the groups", lambda: self.observer.are_whole(self.broker.names))
+        command = [str(program), "adapter", "check", "--", *self.broker.adapter(self.broker.names[0])]
+        result = subprocess.run(command, env=self.broker.environment, capture_output=True, text=True, timeout=180)
+        if result.returncode != 0:
+            raise Failure(f"muster adapter check ends with status {result.returncode}:\n{result.stdout}{result.stderr}")
+        print("the adapter passes muster adapter check", flush=True)
+
     def stop(self) -> None:
         if hasattr(self, "observer"):
             self.observer.stop()
@@ -107,6 +116,7 @@ def main(check: type[Check], versions: Mapping[str, Install]) -> int:
                 nodes = check(Path(directory))
                 try:
                     nodes.start()
+                    nodes.hold_to_contract(program)
                     nodes.run()
                 finally:
                     nodes.stop()
