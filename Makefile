@@ -33,6 +33,9 @@ SECONDS ?= 60
 SEEDS_PER_MUTANT ?= 20
 # `make torture`: what draws the faults. ROUNDS changes how many rounds of them there are.
 SEED ?= 1
+# The start of a command that uses the nats-server of VERSION: 2.9, 2.10, newest, or system for the one in PATH.
+WITH_NATS = $(if $(filter system,$(VERSION)),,nats=$$(python3 -B Tests/Integration/nats_versions.py $(or $(VERSION),newest)) && \
+	export PATH="$$nats:$$PATH" &&)
 
 .PHONY: setup setup-lint build dist image demo test bench check-release check-package check-dist check-image check-kubernetes \
 	check-prometheus check-page check-api check-rabbitmq check-nats check-kafka check-lint check-torture torture \
@@ -157,19 +160,19 @@ check-nats: setup
 # rabbitmq, or kafka with KAFKA_HOME. Needs root.
 torture: setup
 	$(if $(BROKER),,$(error name a broker: make torture BROKER=nats))
-	$(SWIFT) build $(BUILD_OPTIONS) --product muster
-	$(if $(filter nats,$(BROKER)),$(SWIFT) build $(BUILD_OPTIONS) --product muster-nats)
-	@/usr/bin/python3 -B Tests/Integration/Torture $(BROKER) --seed $(SEED) $(if $(ROUNDS),--rounds $(ROUNDS))
+	$(QUICK) --product muster
+	$(if $(filter nats,$(BROKER)),$(QUICK) --product muster-nats)
+	@$(if $(filter nats,$(BROKER)),$(WITH_NATS)) \
+		/usr/bin/python3 -B Tests/Integration/Torture $(BROKER) --seed $(SEED) $(if $(ROUNDS),--rounds $(ROUNDS))
 
 # Tests the judge, and runs one round with NATS: a broker dies beside its agent, and the operator stops what Muster allows. If this machine
 # was too busy for a verdict (status 6), the round runs once more.
 check-torture: setup
-	@SUDO="$(SUDO)" Sources/Adapters/demo/install nats
 	$(TESTED) --product muster
 	$(TESTED) --product muster-nats
 	@/usr/bin/python3 -B Tests/Integration/Torture/test_judge.py
 	@round() { /usr/bin/python3 -B Tests/Integration/Torture nats --seed 9 --rounds 1 --muster .build/tested/debug/muster; }; \
-		round || { [ $$? = 6 ] && round; }
+		$(WITH_NATS) round || { [ $$? = 6 ] && round; }
 
 # Checks that `make lint` rejects bad Python, shell and Java, and additions to its exemptions.
 check-lint: setup-lint
