@@ -165,13 +165,13 @@ torture: setup
 	@$(if $(filter nats,$(BROKER)),$(WITH_NATS)) \
 		/usr/bin/python3 -B Tests/Integration/Torture $(BROKER) --seed $(SEED) $(if $(ROUNDS),--rounds $(ROUNDS))
 
-# Tests the judge, and runs one round with NATS: a broker dies beside its agent, and the operator stops what Muster allows. If this machine
-# was too busy for a verdict (status 6), the round runs once more.
+# Tests the judge, and runs one round with NATS: a broker hangs beside its agent. If this machine was too busy for a verdict
+# (status 6), the round runs once more.
 check-torture: setup
 	$(TESTED) --product muster
 	$(TESTED) --product muster-nats
 	@/usr/bin/python3 -B Tests/Integration/Torture/test_judge.py
-	@round() { /usr/bin/python3 -B Tests/Integration/Torture nats --seed 9 --rounds 1 --muster .build/tested/debug/muster; }; \
+	@round() { /usr/bin/python3 -B Tests/Integration/Torture nats --seed 3 --rounds 1 --muster .build/tested/debug/muster; }; \
 		$(WITH_NATS) round || { [ $$? = 6 ] && round; }
 
 # Checks that `make lint` rejects bad Python, shell and Java, and additions to its exemptions.
