@@ -10,7 +10,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Any
+from typing import Any, Self
 
 ROOT = Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(ROOT / "Sources/Adapters/demo")]
@@ -53,6 +53,15 @@ class Check(ABC):
             self.broker.wait(name)
         self.broker.declare(self.broker.queues)
         self.observer = Observer(self.broker, self.broker.names[0], print)
+
+    @contextmanager
+    def running(self) -> Iterator[Self]:
+        """Starts the nodes, and stops them in the end."""
+        try:
+            self.start()
+            yield self
+        finally:
+            self.stop()
 
     def hold_to_contract(self, program: Path) -> None:
         """Runs `muster adapter check` on the adapter beside the first node."""
@@ -113,13 +122,9 @@ def main(check: type[Check], versions: Mapping[str, Install]) -> int:
             folder = versions[version](ROOT / f".build/{broker}-{version}")
             os.environ["PATH"] = f"{folder}:{path}" if folder else path
             with tempfile.TemporaryDirectory(prefix=f"muster-{broker}.", ignore_cleanup_errors=True) as directory:
-                nodes = check(Path(directory))
-                try:
-                    nodes.start()
+                with check(Path(directory)).running() as nodes:
                     nodes.hold_to_contract(program)
                     nodes.run()
-                finally:
-                    nodes.stop()
             demonstration = [sys.executable, "-B", ROOT / "Sources/Adapters/demo", broker, "--muster", program, "--short"]
             if subprocess.run(demonstration).returncode != 0:
                 raise Failure("the demonstration failed")

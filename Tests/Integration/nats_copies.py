@@ -60,12 +60,3 @@ class CopiesCheck(Check):
         with contextlib.suppress(Failure):
             self.observer.wait("the copy", lambda: self.observer.are_whole([*group.members.keys() - {old}, new]), [], 30)
         return new
-
-
-def check_copies(directory: Path, program: Path) -> None:
-    check = CopiesCheck(directory, program)
-    try:
-        check.start()
-        check.run()
-    finally:
-        check.stop()

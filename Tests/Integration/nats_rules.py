@@ -137,12 +137,3 @@ class RulesCheck(Check):
         quorum = next(group["quorum_needed"] for title, group in groups.items() if title.startswith("S-"))
         expect("what the stream needs", self.look(members[0])["groups"][0].get("needs", 2), quorum)
         print(f"after the replaced server is back, the stream needs {quorum} of its 3 members", flush=True)
-
-
-def check_rules(directory: Path, program: Path) -> None:
-    check = RulesCheck(directory, program)
-    try:
-        check.start()
-        check.run()
-    finally:
-        check.stop()
