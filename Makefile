@@ -38,7 +38,7 @@ WITH_NATS = $(if $(filter system,$(VERSION)),,nats=$$(python3 -B Tests/Integrati
 	export PATH="$$nats:$$PATH" &&)
 
 .PHONY: setup setup-lint build dist image demo test bench check-release check-package check-dist check-image check-kubernetes \
-	check-prometheus check-page check-api check-rabbitmq check-nats check-kafka check-lint check-torture torture \
+	check-prometheus check-page check-api check-rabbitmq check-nats check-kafka check-pace check-lint check-torture torture \
 	soak mutants fuzz fuzz-corpus lint format docs clean
 
 # Installs those of the given system packages that are missing.
@@ -148,6 +148,13 @@ check-kafka:
 	@SUDO="$(SUDO)" Sources/Adapters/demo/install kafka
 	$(if $(KAFKA_HOME),$(TESTED) --product muster)
 	@Tests/Integration/check-kafka .build/tested/debug/muster
+
+# Drains a real Kafka broker while an application writes. AGAINST and AGAINST_ADAPTERS name an earlier Muster to compare with.
+check-pace: setup
+	@SUDO="$(SUDO)" Sources/Adapters/demo/install kafka
+	$(QUICK) --product muster
+	@Tests/Integration/check-pace .build/debug/muster $(if $(AGAINST),--against $(AGAINST)) \
+		$(if $(AGAINST_ADAPTERS),--against-adapters $(AGAINST_ADAPTERS))
 
 # Runs the adapter and the short demonstration with nats-server 2.9, 2.10 and the newest version that Debian has. VERSION=2.9, 2.10 or
 # newest selects one.

@@ -8,7 +8,6 @@ import json
 import os
 import shlex
 import shutil
-import signal
 import subprocess
 import sys
 import threading
@@ -25,32 +24,12 @@ import page  # noqa: E402
 from children import Failure  # noqa: E402
 from director import Director  # noqa: E402
 from history import History  # noqa: E402
+from isolation import isolated  # noqa: E402
 from plan import draw  # noqa: E402
 
 ROUNDS = 5
 # No run takes this long, unless the harness itself hangs.
 SECONDS_PER_ROUND = 600
-
-
-def isolate(seconds: float) -> int:
-    """Runs this command again as the first process of new namespaces. When it ends, the kernel ends all that it has started."""
-    user = ["--map-root-user"] if os.geteuid() else []
-    inner = subprocess.Popen(
-        ["setpriv", "--pdeathsig", "KILL", "unshare", *user, "--net", "--mount", "--pid", "--mount-proc", "--kill-child",
-            sys.executable, "-B", *sys.argv, "--isolated"],
-        env=os.environ | {"PATH": f"{os.environ['PATH']}:/usr/sbin:/sbin"}, stdin=subprocess.DEVNULL, start_new_session=True)
-    for number in (signal.SIGTERM, signal.SIGHUP):
-        signal.signal(number, signal.default_int_handler)
-    try:
-        return inner.wait(seconds)
-    except subprocess.TimeoutExpired:
-        print(f"error: the run has not ended after {seconds:.0f} s", file=sys.stderr)
-        return 8
-    except KeyboardInterrupt:
-        return 130
-    finally:
-        inner.kill()
-        inner.wait()
 
 
 def repetition(options: argparse.Namespace) -> str:
@@ -138,17 +117,8 @@ def main() -> int:
         return conclude(options, folder, History.load(folder / "history.json"))
     if not options.muster.is_file():
         parser.error(f"{options.muster} is missing: swift build --product muster")
-    # Anywhere else, the mounts and routes of a run would be those of the machine.
-    if options.isolated and os.getpid() == 1:
-        if worker := os.fork():     # the first process inherits all orphans
-            while (ended := os.wait())[0] != worker:
-                pass
-            return os.waitstatus_to_exitcode(ended[1])
-        threading.excepthook = give_up
-        status = run(options, folder)
-        sys.stdout.flush()
-        os._exit(status)        # no thread of a client library may hold up the end
-    return isolate(SECONDS_PER_ROUND * (options.rounds + 1))
+    threading.excepthook = give_up
+    return isolated(lambda: run(options, folder), SECONDS_PER_ROUND * (options.rounds + 1))
 
 
 if __name__ == "__main__":

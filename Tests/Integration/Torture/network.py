@@ -60,6 +60,13 @@ class Network(Hosts):
     def state(self, name: str) -> Path:
         return Path(f"/run/{name}.state")
 
+    def limit_output(self, is_limited: bool) -> None:
+        """Limits what each node sends, or nothing. Until then, what it receives is limited."""
+        for name in self.names:
+            run(
+                f"tc qdisc replace dev {name} root pfifo limit 10000",
+                f"tc -n {name} qdisc replace dev eth0 root {f'tbf {LINK}' if is_limited else 'pfifo limit 10000'}")
+
     def cut(self, source: str, target: str) -> None:
         """Drops all packets in one direction, without a word to the sender."""
         self.cuts.append(f"from {self.address(source)} to {self.address(target)} blackhole priority {len(self.cuts) + 1}")
