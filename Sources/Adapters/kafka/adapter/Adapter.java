@@ -53,11 +53,11 @@ public final class Adapter {
             Map<String, Object> request = Json.read(line);
             switch (String.valueOf(request.get("do"))) {
                 case "look":
-                    if (Boolean.TRUE.equals(request.get("overview"))) return new Overview(connection).look();
                     long contract = request.get("contract") instanceof Long ? (Long) request.get("contract") : 1;
-                    return looks.look(contract, Boolean.TRUE.equals(request.get("fresh")));
-                case "change": return begin(List.of(request)).get(0);
-                case "changes": return Map.of("answers", begin(Json.objects(request.get("changes"))));
+                    if (Boolean.TRUE.equals(request.get("overview"))) return new Overview(connection).look(contract);
+                    return looks.look(contract, Boolean.TRUE.equals(request.get("fresh")), Throttle.of(request));
+                case "change": return begin(List.of(request), Throttle.of(request)).get(0);
+                case "changes": return Map.of("answers", begin(Json.objects(request.get("changes")), Throttle.of(request)));
                 case "hand-over":
                     Map<String, Object> refusal = Map.of("refused", "Kafka cannot make its active controller step down");
                     return Map.of("answers", Collections.nCopies(Json.asList(request.get("groups")).size(), refusal));
@@ -71,9 +71,9 @@ public final class Adapter {
     }
 
     /** Begins changes. There is an answer to each, whatever goes wrong. */
-    private List<Map<String, Object>> begin(List<Map<String, Object>> requests) {
+    private List<Map<String, Object>> begin(List<Map<String, Object>> requests, Throttle throttle) {
         try {
-            return changes.begin(requests);
+            return changes.begin(requests, throttle);
         } catch (Exception problem) {
             return Collections.nCopies(requests.size(), failed(problem));
         }

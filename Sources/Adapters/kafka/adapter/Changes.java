@@ -13,6 +13,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.NoReassignmentInProgressException;
@@ -40,11 +41,7 @@ final class Changes {
         final List<Integer> becomes;
 
         Change(Map<String, Object> request) {
-            List<?> key = Json.asList(request.get("key"));
-            if (key.size() != 1 || !(request.get("partition") instanceof Long)) {
-                throw new IllegalArgumentException("expected a topic in \"key\", and its \"partition\"");
-            }
-            partition = new TopicPartition((String) key.get(0), ((Long) request.get("partition")).intValue());
+            partition = partition(request);
             cancels = request.get("next") instanceof Map && Boolean.TRUE.equals(((Map<?, ?>) request.get("next")).get("cancel"));
             goal = cancels ? List.of() : numbers(request.get("replicas"));
             now = numbers(request.get("now"));
@@ -56,13 +53,23 @@ final class Changes {
         }
     }
 
-    /** Begins what can be begun, with one call for all. Returns an answer to each request. */
-    List<Map<String, Object>> begin(List<Map<String, Object>> requests) throws Exception {
+    /** The partition that a request, or a part of one, names. */
+    static TopicPartition partition(Map<String, Object> group) {
+        List<?> key = Json.asList(group.get("key"));
+        if (key.size() != 1 || !(group.get("partition") instanceof Long)) {
+            throw new IllegalArgumentException("expected a topic in \"key\", and its \"partition\"");
+        }
+        return new TopicPartition((String) key.get(0), ((Long) group.get("partition")).intValue());
+    }
+
+    /** Begins what can be begun, with one call for all. `throttle` may be null. Returns an answer to each request. */
+    List<Map<String, Object>> begin(List<Map<String, Object>> requests, Throttle throttle) throws Exception {
         List<Change> changes = requests.stream().map(Change::new).collect(Collectors.toList());
         Admin admin = connection.admin();
         // Without the controller, changes under way are unknown, and none can begin.
         KafkaFuture<Map<TopicPartition, PartitionReassignment>> reassignments = admin.listPartitionReassignments().reassignments();
-        Set<Integer> alive = new HashSet<>(Looks.numbers(connection.brokers()));
+        List<Node> brokers = connection.brokers();
+        Set<Integer> alive = new HashSet<>(Looks.numbers(brokers));
         Set<String> topics = changes.stream().map(change -> change.partition.topic()).collect(Collectors.toSet());
         Map<TopicPartition, TopicPartitionInfo> partitions = Looks.partitions(admin, topics);
         Map<TopicPartition, PartitionReassignment> moving = reassignments.get();
@@ -90,6 +97,7 @@ final class Changes {
         if (!cancelled.isEmpty()) elections.end(cancelled.keySet());
         refusals.putAll(alter(admin, cancelled));
         lists.keySet().removeAll(refusals.keySet());
+        if (throttle != null && !lists.isEmpty()) throttle.set(admin, connection.own(brokers).id());
         refusals.putAll(alter(admin, lists));
         led.removeAll(refusals.keySet());
         elections.begin(led);

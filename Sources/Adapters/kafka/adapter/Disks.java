@@ -18,7 +18,7 @@ import org.apache.kafka.common.TopicPartitionInfo;
 /** Which replicas the own broker holds, how large they are, and how far they are behind. */
 final class Disks {
     /** A new size is news that the agent spreads. So the sizes are renewed only this often, unless the own broker copies something. */
-    private static final long GOOD_FOR = TimeUnit.SECONDS.toNanos(30);
+    static final long GOOD_FOR = TimeUnit.SECONDS.toNanos(30);
     private static final long PATIENCE = TimeUnit.SECONDS.toNanos(4);
 
     private final Volumes volumes = new Volumes();
@@ -26,6 +26,7 @@ final class Disks {
     private Set<TopicPartition> held = Set.of();
     private Map<Integer, Map<TopicPartition, ReplicaInfo>> logs = Map.of();
     private long last = System.nanoTime() - GOOD_FOR;
+    private boolean areNew;
 
     /**
      * Asks the own broker; and if it copies partitions, also their leaders, which know how large they get.
@@ -57,7 +58,8 @@ final class Disks {
         }
         held = logs.get(own).keySet();
         boolean isCopying = logs.size() > 1 || this.logs.size() > 1;        // also once more after the end
-        if (!isCopying && System.nanoTime() - last < GOOD_FOR) return;
+        areNew = isCopying || System.nanoTime() - last >= GOOD_FOR;
+        if (!areNew) return;
         this.logs = logs;
         last = System.nanoTime();
     }
@@ -75,6 +77,12 @@ final class Disks {
 
     /** The replicas that the own broker holds now. */
     Set<TopicPartition> held() { return held; }
+
+    /** Whether the last reading has renewed the sizes. */
+    boolean areNew() { return areNew; }
+
+    /** When the sizes were renewed, by `System.nanoTime`. */
+    long renewed() { return last; }
 
     Volumes volumes() { return volumes; }
 

@@ -33,7 +33,7 @@ final class Json {
     }
 
     @SuppressWarnings("unchecked")
-    private static Map<String, Object> asObject(Object value) {
+    static Map<String, Object> asObject(Object value) {
         if (value instanceof Map) return (Map<String, Object>) value;
         throw new IllegalArgumentException("expected a JSON object");
     }

@@ -40,7 +40,9 @@ final class Looks {
     private final Connection connection;
     private final Disks disks = new Disks();
     private final HiddenTopics hidden = new HiddenTopics();
+    private final Writes writes = new Writes();
     private final Rules rules;
+    private final Throttles throttles;
     /** The partitions that are being reassigned, by Muster or by other tools; null until the controller has answered. */
     private Map<TopicPartition, PartitionReassignment> moving;
     /** Since when the controller has not answered; null if it answered the last look. */
@@ -51,10 +53,12 @@ final class Looks {
     Looks(Connection connection) {
         this.connection = connection;
         rules = new Rules(connection);
+        throttles = new Throttles(connection);
+        rules.minimums().share(throttles.settings()::take);
     }
 
-    /** Answers a look. An agent refuses the keys of a later `contract` than its own. */
-    Map<String, Object> look(long contract, boolean isFresh) throws Exception {
+    /** Answers a look. An agent refuses the keys of a later `contract` than its own. `throttle` may be null. */
+    Map<String, Object> look(long contract, boolean isFresh, Throttle throttle) throws Exception {
         Admin admin = connection.admin();
         KafkaFuture<Set<String>> topics = admin.listTopics(new ListTopicsOptions().listInternal(true)).names();
         List<Node> brokers = connection.brokers();
@@ -67,9 +71,11 @@ final class Looks {
             rules.readCluster(admin);
             rules.minimums().read(admin, topics.get(), alive, isFresh);
         }
+        if (contract >= 4) writes.read(admin, own, partitions, disks);
         // The last questions: without a controller, its broker answers nothing else on this connection until that has timed out.
         readReassignments(admin);
         if (contract >= 3) rules.controllers().read(admin, silentSince == null);
+        if (contract >= 4 && silentSince == null) throttles.keep(admin, own, throttle, copies(partitions), topics.get(), alive, isFresh);
 
         Map<TopicPartition, Integer> factors = new HashMap<>();
         List<Object> groups = new ArrayList<>();
@@ -82,6 +88,7 @@ final class Looks {
             Long bytes = disks.size(partition, info);
             if (bytes != null) group.put("bytes", bytes);
             Set<Integer> whole = new HashSet<>(numbers(info.isr()));
+            if (contract >= 4 && whole.contains(own)) group.put("written", writes.written(partition));
             Map<String, Object> members = Json.object();
             for (int replica : replicas) {
                 Long lag = null;
@@ -106,7 +113,14 @@ final class Looks {
         long count = hidden.count(admin, disks.held(), topics.get());
         if (count > 0) answer.put("hidden", count);
         if (contract >= 3) rules.add(answer, node, disks.volumes(), hidden.names());
+        if (contract >= 4) answer.put("throttles", throttles.arePossible());
         return answer;
+    }
+
+    /** The partitions that are being reassigned, each with the broker that sends its copies. */
+    private Set<ThrottleSettings.Entry> copies(Map<TopicPartition, TopicPartitionInfo> partitions) {
+        return moving.keySet().stream().filter(partition -> partitions.containsKey(partition) && hasLeader(partitions.get(partition)))
+            .map(partition -> new ThrottleSettings.Entry(partition, partitions.get(partition).leader().id())).collect(Collectors.toSet());
     }
 
     /** The keys that every group has, apart from `members`. */
@@ -164,6 +178,8 @@ final class Looks {
         }
         return partitions;
     }
+
+    static long deadline(int seconds) { return System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds); }
 
     static boolean hasLeader(TopicPartitionInfo info) { return info.leader() != null && !info.leader().isEmpty(); }
 

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -39,6 +40,10 @@ final class Minimums {
     /** The topics whose number the last look needed and did not get. */
     private final Set<String> unanswered = new TreeSet<>();
     private long last = System.nanoTime();
+    private BiConsumer<ConfigResource, Config> reader = (resource, settings) -> {};
+
+    /** Passes on all settings of each broker and topic that it reads. */
+    void share(BiConsumer<ConfigResource, Config> reader) { this.reader = reader; }
 
     /** Asks for new topics and for brokers that are back, and from time to time for all. */
     void read(Admin admin, Set<String> listed, Set<Integer> alive, boolean isFresh) throws InterruptedException {
@@ -58,7 +63,7 @@ final class Minimums {
             due.add(new ConfigResource(ConfigResource.Type.TOPIC, topic));
             if (isFresh || !topics.containsKey(topic)) unanswered.add(topic);
         }
-        long deadline = deadline(isFresh ? FRESH_PATIENCE_SECONDS : Looks.PATIENCE_SECONDS);
+        long deadline = Looks.deadline(isFresh ? FRESH_PATIENCE_SECONDS : Looks.PATIENCE_SECONDS);
         for (int first = 0; first < due.size() && deadline - System.nanoTime() > 0; first += AT_ONCE) {
             readTopics(admin, due.subList(first, Math.min(first + AT_ONCE, due.size())), deadline);
         }
@@ -71,10 +76,10 @@ final class Minimums {
             if (asked.add(broker)) due.add(new ConfigResource(ConfigResource.Type.BROKER, broker.toString()));
         }
         if (due.isEmpty()) return;
-        long deadline = deadline(Looks.PATIENCE_SECONDS);
+        long deadline = Looks.deadline(Looks.PATIENCE_SECONDS);
         for (Map.Entry<ConfigResource, KafkaFuture<Config>> answer : admin.describeConfigs(due).values().entrySet()) {
             try {
-                ConfigEntry entry = entry(answer.getValue(), deadline);
+                ConfigEntry entry = entry(answer, deadline);
                 if (entry != null) brokers.put(Integer.valueOf(answer.getKey().name()), number(entry));
             } catch (ExecutionException | TimeoutException problem) {
                 // Then the topic's answer stands. It has the number of the broker that gave it.
@@ -86,7 +91,7 @@ final class Minimums {
         for (Map.Entry<ConfigResource, KafkaFuture<Config>> answer : admin.describeConfigs(due).values().entrySet()) {
             String topic = answer.getKey().name();
             try {
-                topics.put(topic, entry(answer.getValue(), deadline));
+                topics.put(topic, entry(answer, deadline));
                 denied.remove(topic);
             } catch (ExecutionException | TimeoutException problem) {
                 boolean isDenied = problem.getCause() instanceof TopicAuthorizationException;
@@ -100,11 +105,11 @@ final class Minimums {
         }
     }
 
-    private static long deadline(int seconds) { return System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds); }
-
-    private static ConfigEntry entry(KafkaFuture<Config> answer, long deadline)
+    private ConfigEntry entry(Map.Entry<ConfigResource, KafkaFuture<Config>> answer, long deadline)
         throws InterruptedException, ExecutionException, TimeoutException {
-        return answer.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS).get(SETTING);
+        Config settings = answer.getValue().get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        reader.accept(answer.getKey(), settings);
+        return settings.get(SETTING);
     }
 
     /**

@@ -40,25 +40,28 @@ final class Overview {
     private final Map<Integer, Map<TopicPartition, ReplicaInfo>> logs = new HashMap<>();
     private final Set<Integer> withFailedDisks = new HashSet<>();
     private Map<TopicPartition, PartitionReassignment> moving = Map.of();
+    private Map<TopicPartition, Long> traffic = Map.of();
 
     Overview(Connection connection) {
         this.connection = connection;
         rules = new Rules(connection);
     }
 
-    Map<String, Object> look() throws Exception {
+    Map<String, Object> look(long contract) throws Exception {
         Admin admin = connection.admin();
         Set<String> topics = admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
         List<Node> brokers = connection.brokers();
         if (brokers.isEmpty()) throw new IllegalStateException("Kafka lists no broker");
         List<Map.Entry<TopicPartition, TopicPartitionInfo>> partitions = new ArrayList<>(Looks.partitions(admin, topics).entrySet());
         readDisks(admin, brokers);
+        Traffic samples = new Traffic(admin, contract >= 4 ? sizes(partitions) : Map.of());
         HiddenTopics hidden = new HiddenTopics();
         Set<TopicPartition> unlisted = new HashSet<>();
         logs.values().forEach(held -> held.keySet().stream().filter(each -> !topics.contains(each.topic())).forEach(unlisted::add));
         hidden.count(admin, unlisted, topics);
         rules.readCluster(admin);
         readMinimums(admin, topics, new HashSet<>(Looks.numbers(brokers)));
+        traffic = samples.measure(admin);
         readController(admin);
 
         // Each group is made when it is written: a hundred thousand at once would not fit into the memory.
@@ -104,6 +107,17 @@ final class Overview {
         }
         if (silent.isEmpty()) return;
         unseen.add("the disks of broker " + silent.get(0) + (silent.size() > 1 ? " and " + (silent.size() - 1) + " more" : "") + cause);
+    }
+
+    /** The sizes of the leaders' replicas, as far as they are known. */
+    private Map<TopicPartition, Long> sizes(List<Map.Entry<TopicPartition, TopicPartitionInfo>> partitions) {
+        Map<TopicPartition, Long> sizes = new HashMap<>();
+        for (Map.Entry<TopicPartition, TopicPartitionInfo> each : partitions) {
+            if (!Looks.hasLeader(each.getValue())) continue;
+            ReplicaInfo log = logs.getOrDefault(each.getValue().leader().id(), Map.of()).get(each.getKey());
+            if (log != null) sizes.put(each.getKey(), log.size());
+        }
+        return sizes;
     }
 
     /** One look has too little time for many thousand topics. So it goes on while Kafka answers. */
@@ -153,6 +167,7 @@ final class Overview {
         }
         group.put("members", members);
         if (bytes >= 0) group.put("bytes", bytes);
+        if (traffic.containsKey(partition)) group.put("traffic", traffic.get(partition));
         if (!failed.isEmpty()) group.put("failed", failed);
         Integer needs = rules.minimums().needs(partition.topic(), replicas);
         if (needs != null) group.put("needs", needs);

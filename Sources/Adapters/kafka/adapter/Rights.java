@@ -46,7 +46,7 @@ final class Rights {
     /** The replicas on the disks of all brokers: a new broker holds none yet of the topics that will be hidden from it. */
     private static Set<TopicPartition> replicas(Admin admin, List<Integer> brokers) throws InterruptedException {
         Set<TopicPartition> replicas = new HashSet<>();
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(Looks.PATIENCE_SECONDS);
+        long deadline = Looks.deadline(Looks.PATIENCE_SECONDS);
         for (KafkaFuture<Map<String, LogDirDescription>> answer : admin.describeLogDirs(brokers).descriptions().values()) {
             try {
                 replicas.addAll(Disks.replicas(answer.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)).keySet());

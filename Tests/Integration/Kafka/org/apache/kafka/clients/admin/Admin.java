@@ -24,9 +24,12 @@ public interface Admin {
     DescribeMetadataQuorumResult describeMetadataQuorum();      // since 3.3
     ListTopicsResult listTopics(ListTopicsOptions options);
     DescribeTopicsResult describeTopics(Collection<String> topics);
+    DescribeTopicsResult describeTopics(Collection<String> topics, DescribeTopicsOptions options);
+    ListOffsetsResult listOffsets(Map<TopicPartition, OffsetSpec> offsets);
     DescribeLogDirsResult describeLogDirs(Collection<Integer> brokers);
     ListPartitionReassignmentsResult listPartitionReassignments();
     AlterPartitionReassignmentsResult alterPartitionReassignments(Map<TopicPartition, Optional<NewPartitionReassignment>> reassignments);
+    AlterConfigsResult incrementalAlterConfigs(Map<ConfigResource, Collection<AlterConfigOp>> changes);
     ElectLeadersResult electLeaders(ElectionType type, Set<TopicPartition> partitions);
     void close(Duration timeout);
 }

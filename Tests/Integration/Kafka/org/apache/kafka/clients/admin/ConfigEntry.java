@@ -3,12 +3,20 @@ package org.apache.kafka.clients.admin;
 /** A setting. */
 public class ConfigEntry {
     /** Where its value comes from. */
-    public enum ConfigSource { DYNAMIC_TOPIC_CONFIG, STATIC_BROKER_CONFIG }
+    public enum ConfigSource {
+        DYNAMIC_TOPIC_CONFIG, DYNAMIC_BROKER_CONFIG, DYNAMIC_DEFAULT_BROKER_CONFIG, STATIC_BROKER_CONFIG, DEFAULT_CONFIG, UNKNOWN
+    }
 
+    final String name;
     private final String value;
     private final ConfigSource source;
 
-    ConfigEntry(String value, ConfigSource source) {
+    public ConfigEntry(String name, String value) { this(name, value, ConfigSource.UNKNOWN); }
+
+    ConfigEntry(String value, ConfigSource source) { this(null, value, source); }
+
+    private ConfigEntry(String name, String value, ConfigSource source) {
+        this.name = name;
         this.value = value;
         this.source = source;
     }

@@ -47,20 +47,23 @@ import org.apache.kafka.common.security.JaasConfig;
  * nothing: the test says when a replica has everything.
  *
  * <p>The first line has the brokers that are there, the controller's state, how often it was asked for something, and the brokers that
- * have died unnoticed. The second one has further facts, as NAME=VALUE. Each further one is a partition: topic, number, replicas, those in
- * sync, leader, those that come, those that go, its bytes, the bytes of a replica that is not in sync, and its topic's state: "listed",
- * "denied" by ACLs, or "deleted" but still on disk. All topics allow unclean elections.
+ * have died unnoticed. The second one has further facts, as NAME=VALUE. The third one has the {@link FileThrottles}. The fourth one
+ * names the changes so far, in their order. Each further one is a partition: topic, number, replicas, those in sync, leader, those that
+ * come, those that go, its bytes, the bytes of a replica that is not in sync, and its topic's state: "listed", "denied" by ACLs, or
+ * "deleted" but still on disk. All topics allow unclean elections.
  *
  * <p>The facts, whose lists have commas: `registered` brokers; `voters`, as {@link QuorumInfo} reads them; `minimum.TOPIC` and
  * `minimum.BROKER`; `disks.BROKER`, each as PATH:STATE:TOTAL:USABLE, and then the topics that it holds, if it is not the first; the
- * rights that are `denied`; `version`, which is 3.1 for brokers that know no later request.
+ * rights that are `denied`; `version`, which is 3.1 for brokers that know no later request; `offsets.TOPIC`, the first one and the end;
+ * a `policy` that refuses all changes of settings.
  */
 final class FileCluster implements Admin {
     private final Path file = Path.of(System.getProperty("cluster"));
     private List<Integer> brokers, silent;
     private boolean hasController;
     private int calls;
-    private String factsLine;
+    private String factsLine, changes;
+    private FileThrottles throttles;
     private final Properties facts = new Properties();
     private final Map<TopicPartition, Partition> partitions = new HashMap<>();
 
@@ -144,8 +147,10 @@ final class FileCluster implements Admin {
         factsLine = lines[1];
         facts.clear();
         facts.load(new StringReader(factsLine.replace(' ', '\n')));
+        throttles = new FileThrottles(lines[2]);
+        changes = lines[3];
         partitions.clear();
-        for (String line : Arrays.copyOfRange(lines, 2, lines.length)) {
+        for (String line : Arrays.copyOfRange(lines, 4, lines.length)) {
             String[] words = line.split(" ");
             Partition partition = new Partition();
             partition.replicas = numbers(words[2]);
@@ -163,7 +168,7 @@ final class FileCluster implements Admin {
 
     private String text() {
         StringBuilder text = new StringBuilder(text(brokers) + (hasController ? " up " : " away ") + calls + " " + text(silent) + "\n");
-        text.append(factsLine).append('\n');
+        text.append(factsLine).append('\n').append(throttles).append('\n').append(changes).append('\n');
         partitions.forEach((name, each) -> text.append(String.join(
             " ", name.topic(), "" + name.partition(), text(each.replicas), text(each.isr), "" + each.leader, text(each.adding),
             text(each.removing), "" + each.bytes, "" + each.copied, each.state)).append('\n'));
@@ -207,7 +212,9 @@ final class FileCluster implements Admin {
             if (options.includesFenced) needLaterVersion();
             return nodes(options.includesFenced ? registered() : brokers);
         });
-        Set<AclOperation> rights = isDenied("Alter") ? Set.of(AclOperation.DESCRIBE) : Set.of(AclOperation.values());
+        Set<AclOperation> rights = new HashSet<>(Set.of(AclOperation.values()));
+        if (isDenied("Alter")) rights.remove(AclOperation.ALTER);
+        if (isDenied("AlterConfigs")) rights.remove(AclOperation.ALTER_CONFIGS);
         return new DescribeClusterResult(
             answer, answer.then(facts.getProperty("id", "file"), null), answer.then(options.includesOperations ? rights : null, null));
     }
@@ -227,12 +234,31 @@ final class FileCluster implements Admin {
         return new DescribeConfigsResult(each(resources, resource -> {
             boolean isTopic = resource.type() == ConfigResource.Type.TOPIC;
             if (isTopic && isDenied("DescribeConfigs")) return answer.then(null, new TopicAuthorizationException(resource.name()));
+            if (!isTopic && !answers(resource)) return answer.then(null, new TimeoutException("no answer"));
             String own = facts.getProperty("minimum." + resource.name());
             if ("-".equals(own)) return answer.then(null, new TimeoutException("no answer"));
             ConfigEntry entry = new ConfigEntry(
                 own != null ? own : isTopic ? facts.getProperty("minimum." + brokers.get(0), "1") : "1",
                 isTopic && own != null ? ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG : ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG);
-            return answer.then(new Config(Map.of("min.insync.replicas", entry)), null);
+            Map<String, ConfigEntry> entries = new HashMap<>(Map.of("min.insync.replicas", entry));
+            entries.put(FileThrottles.name(resource), throttles.describe(resource));
+            return answer.then(new Config(entries), null);
+        }));
+    }
+
+    /** The settings of a broker are read and changed through that broker. */
+    private boolean answers(ConfigResource broker) {
+        return brokers.contains(Integer.valueOf(broker.name())) && !silent.contains(Integer.valueOf(broker.name()));
+    }
+
+    @Override
+    public ListOffsetsResult listOffsets(Map<TopicPartition, OffsetSpec> asked) {
+        Result<Void> answer = (Result<Void>) this.<Void>ask(false, () -> null);
+        return new ListOffsetsResult(each(asked.keySet(), name -> {
+            int leader = partitions.containsKey(name) ? partitions.get(name).leader : -1;
+            if (leader < 0 || silent.contains(leader)) return answer.then(null, new TimeoutException("no answer"));
+            String offset = fact("offsets." + name.topic(), "0,10").get(asked.get(name).isLatest ? 1 : 0);
+            return answer.then(new ListOffsetsResult.ListOffsetsResultInfo(Long.parseLong(offset)), null);
         }));
     }
 
@@ -247,7 +273,12 @@ final class FileCluster implements Admin {
     }
 
     @Override
-    public DescribeTopicsResult describeTopics(Collection<String> topics) {
+    public DescribeTopicsResult describeTopics(Collection<String> topics) { return describeTopics(topics, new DescribeTopicsOptions()); }
+
+    @Override
+    public DescribeTopicsResult describeTopics(Collection<String> topics, DescribeTopicsOptions options) {
+        Function<String, Set<AclOperation>> rights = topic -> !options.includesOperations ? null
+            : isDenied("AlterConfigs." + topic) ? Set.of(AclOperation.DESCRIBE) : Set.of(AclOperation.values());
         Map<String, List<TopicPartitionInfo>> found = new HashMap<>();
         Set<String> denied = new HashSet<>();
         KafkaFuture<Void> answer = ask(false, () -> {
@@ -258,7 +289,7 @@ final class FileCluster implements Admin {
             return null;
         });
         return new DescribeTopicsResult(each(topics, topic -> ((Result<Void>) answer).then(
-            found.containsKey(topic) ? new TopicDescription(found.get(topic)) : null,
+            found.containsKey(topic) ? new TopicDescription(found.get(topic), rights.apply(topic)) : null,
             denied.contains(topic) ? new TopicAuthorizationException(topic) : new UnknownTopicOrPartitionException(topic))));
     }
 
@@ -307,6 +338,7 @@ final class FileCluster implements Admin {
         Map<TopicPartition, RuntimeException> problems = new HashMap<>();
         KafkaFuture<Void> answer = ask(true, () -> {
             authorize("Alter");
+            changes += " replicas";
             wishes.forEach((name, wish) -> {
                 Partition partition = partitions.get(name);
                 List<Integer> goal = wish.map(NewPartitionReassignment::targetReplicas).orElse(null);
@@ -328,6 +360,22 @@ final class FileCluster implements Admin {
         });
         return new AlterPartitionReassignmentsResult(
             each(wishes.keySet(), name -> ((Result<Void>) answer).then(null, problems.get(name))));
+    }
+
+    @Override
+    public AlterConfigsResult incrementalAlterConfigs(Map<ConfigResource, Collection<AlterConfigOp>> wishes) {
+        return new AlterConfigsResult(each(wishes.keySet(), resource -> ask(true, () -> {
+            changes += " settings";
+            if (resource.type() == ConfigResource.Type.BROKER) {
+                if (!answers(resource)) throw new TimeoutException("no answer");
+                authorize("AlterConfigs");
+            } else if (isDenied("AlterConfigs." + resource.name())) {
+                throw new TopicAuthorizationException(resource.name());
+            }
+            if (facts.containsKey("policy")) throw new ApiException("the policy forbids it");
+            wishes.get(resource).forEach(change -> throttles.alter(resource, change));
+            return null;
+        })));
     }
 
     @Override

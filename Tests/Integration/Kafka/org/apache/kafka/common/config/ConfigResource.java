@@ -15,4 +15,12 @@ public final class ConfigResource {
 
     public Type type() { return type; }
     public String name() { return name; }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ConfigResource && type == ((ConfigResource) other).type && name.equals(((ConfigResource) other).name);
+    }
+
+    @Override
+    public int hashCode() { return name.hashCode(); }
 }

@@ -1,0 +1,173 @@
+package muster.kafka;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.RetriableException;
+
+/**
+ * Kafka's throttles for leaders, as they were last read: a rate for each broker, and a list of replicas for each topic.
+ *
+ * <p>Kafka stores no owner, so Muster's values carry a mark. Its rates end in 6878. Its entries have two zeros before the broker's
+ * number, as in 7:003. Kafka reads that as 7:3, but adds and removes entries as texts: it never takes another tool's 7:3 for Muster's.
+ */
+final class ThrottleSettings {
+    private static final String RATE = "leader.replication.throttled.rate";
+    private static final String LIST = "leader.replication.throttled.replicas";
+    private static final long MARK = 6878, MARK_EVERY = 10_000;
+    private static final Pattern MARKED = Pattern.compile("(0|[1-9][0-9]{0,8}):00(0|[1-9][0-9]{0,9})");
+
+    private final Map<Integer, Long> rates = new HashMap<>();
+    private final Set<Integer> foreignRates = new HashSet<>();
+    private final Map<String, Set<Entry>> entries = new HashMap<>();
+    private final Map<String, List<String>> foreignEntries = new HashMap<>();
+
+    /** One of Muster's entries: the broker's rate holds for the partition while that broker leads it. */
+    static final class Entry {
+        final TopicPartition partition;
+        final int broker;
+
+        Entry(TopicPartition partition, int broker) {
+            this.partition = partition;
+            this.broker = broker;
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Entry && partition.equals(((Entry) other).partition) && broker == ((Entry) other).broker;
+        }
+
+        @Override
+        public int hashCode() { return 31 * partition.hashCode() + broker; }
+
+        @Override
+        public String toString() { return partition.partition() + ":00" + broker; }
+    }
+
+    /** The next lower rate that has the mark, or the lowest one. */
+    static long marked(long rate) { return Math.max(0, rate - MARK) / MARK_EVERY * MARK_EVERY + MARK; }
+
+    static ConfigResource broker(int number) { return new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(number)); }
+
+    static ConfigResource topic(String name) { return new ConfigResource(ConfigResource.Type.TOPIC, name); }
+
+    /** Muster's rates, by broker. */
+    Map<Integer, Long> rates() { return rates; }
+
+    Set<Entry> entries() { return entries.values().stream().flatMap(Set::stream).collect(Collectors.toSet()); }
+
+    /** Names a throttle of others that a rate of this broker would replace or change; null if there is none. */
+    String foreign(int broker) {
+        if (foreignRates.contains(broker)) return RATE + " of broker " + broker;
+        Pattern its = Pattern.compile("\\*|.*:0*" + broker);
+        return foreignEntries.keySet().stream().filter(topic -> foreignEntries.get(topic).stream().anyMatch(its.asMatchPredicate()))
+            .min(String::compareTo).map(topic -> LIST + " of topic " + topic).orElse(null);
+    }
+
+    /** Forgets the topics that were deleted. */
+    void retain(Set<String> topics) {
+        entries.keySet().retainAll(topics);
+        foreignEntries.keySet().retainAll(topics);
+    }
+
+    /** Notes the settings of a broker or a topic. */
+    void take(ConfigResource resource, Config settings) {
+        if (resource.type() == ConfigResource.Type.BROKER) takeRate(Integer.valueOf(resource.name()), settings.get(RATE));
+        else takeList(resource.name(), settings.get(LIST));
+    }
+
+    private void takeRate(Integer broker, ConfigEntry rate) {
+        rates.remove(broker);
+        foreignRates.remove(broker);
+        if (rate == null || rate.source() == ConfigEntry.ConfigSource.DEFAULT_CONFIG) return;
+        String value = String.valueOf(rate.value());
+        boolean isMarked = value.matches("[0-9]{0,14}" + MARK);
+        if (isMarked && rate.source() == ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG) rates.put(broker, Long.valueOf(value));
+        else foreignRates.add(broker);
+    }
+
+    private void takeList(String topic, ConfigEntry list) {
+        entries.remove(topic);
+        foreignEntries.remove(topic);
+        if (list == null || list.value() == null || list.value().isBlank()) return;
+        for (String text : list.value().trim().split("\\s*,\\s*")) {
+            Matcher marked = MARKED.matcher(text);
+            if (marked.matches() && Long.parseLong(marked.group(2)) <= Integer.MAX_VALUE) {
+                Entry entry = new Entry(new TopicPartition(topic, Integer.parseInt(marked.group(1))), Integer.parseInt(marked.group(2)));
+                entries.computeIfAbsent(topic, name -> new HashSet<>()).add(entry);
+            } else {
+                foreignEntries.computeIfAbsent(topic, name -> new ArrayList<>()).add(text);
+            }
+        }
+    }
+
+    /** Reads these again. Returns those that Kafka has answered for: only they may be written. */
+    Set<ConfigResource> read(Admin admin, Set<ConfigResource> resources) throws InterruptedException {
+        Set<ConfigResource> answered = new HashSet<>();
+        if (resources.isEmpty()) return answered;
+        long deadline = Looks.deadline(Looks.PATIENCE_SECONDS);
+        for (Map.Entry<ConfigResource, KafkaFuture<Config>> answer : admin.describeConfigs(resources).values().entrySet()) {
+            try {
+                take(answer.getKey(), answer.getValue().get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
+                answered.add(answer.getKey());
+            } catch (ExecutionException | TimeoutException problem) {
+                // The next look asks again.
+            }
+        }
+        return answered;
+    }
+
+    /** Changes that go to Kafka in one call, with at most one for each broker and topic. */
+    static final class Edits {
+        private final Map<ConfigResource, Collection<AlterConfigOp>> edits = new HashMap<>();
+
+        void setRate(int broker, long rate) { put(broker(broker), RATE, Long.toString(rate), AlterConfigOp.OpType.SET); }
+
+        void removeRate(int broker) { put(broker(broker), RATE, "", AlterConfigOp.OpType.DELETE); }
+
+        /** The controller changes the list, so that no entry is lost that another agent adds at the same time. */
+        void change(Collection<Entry> entries, AlterConfigOp.OpType how) {
+            entries.stream()
+                .collect(Collectors.groupingBy(entry -> entry.partition.topic(), Collectors.mapping(Entry::toString, Collectors.toList())))
+                .forEach((topic, texts) -> put(topic(topic), LIST, texts.stream().sorted().collect(Collectors.joining(",")), how));
+        }
+
+        /** The first change of a list wins. The other one waits for the next look. */
+        private void put(ConfigResource resource, String name, String value, AlterConfigOp.OpType how) {
+            edits.putIfAbsent(resource, List.of(new AlterConfigOp(new ConfigEntry(name, value), how)));
+        }
+
+        /** Sends the changes of these brokers and topics. Returns why Kafka has refused one; null if it has not. */
+        Throwable send(Admin admin, Set<ConfigResource> known) throws InterruptedException {
+            edits.keySet().retainAll(known);
+            if (edits.isEmpty()) return null;
+            Throwable refusal = null;
+            long deadline = Looks.deadline(Looks.PATIENCE_SECONDS);
+            for (KafkaFuture<Void> answer : admin.incrementalAlterConfigs(edits).values().values()) {
+                try {
+                    answer.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+                } catch (ExecutionException | TimeoutException problem) {
+                    if (problem instanceof ExecutionException && !(problem.getCause() instanceof RetriableException)) refusal = problem;
+                }
+            }
+            return refusal;
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package muster.kafka;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import muster.kafka.ThrottleSettings.Entry;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.common.config.ConfigResource;
+
+/** With each look, gives the own broker the throttle that the agent asks for, and removes Muster's throttles that serve no copy. */
+final class Throttles {
+    /**
+     * How long a throttle must have been idle before it is removed. A change sets it just before its reassignment, in another process.
+     * That of another broker is left to the agent there, if it has one.
+     */
+    private static final long OWN_GRACE = TimeUnit.SECONDS.toNanos(2), OTHERS_GRACE = TimeUnit.SECONDS.toNanos(20);
+
+    private final Connection connection;
+    private final ThrottleSettings settings = new ThrottleSettings();
+    private final ThrottleRights rights = new ThrottleRights();
+    /** Since when entries, and the rates of brokers, have been idle. */
+    private final Map<Entry, Long> idleEntries = new HashMap<>();
+    private final Map<Integer, Long> idleRates = new HashMap<>();
+    private int own;
+    /** Why the own broker gets no throttle; null if it does. */
+    private String obstacle = "Kafka has not answered yet";
+
+    Throttles(Connection connection) { this.connection = connection; }
+
+    /** {@link Minimums} passes on all settings that it reads. So forgotten throttles are found within a minute, without a further call. */
+    ThrottleSettings settings() { return settings; }
+
+    boolean arePossible() { return obstacle == null; }
+
+    /**
+     * @param wish null if the agent knows of no copy. Then the throttles of reassignments under way stay as they are.
+     * @param copies the partitions that are being reassigned, each with its leader.
+     */
+    void keep(Admin admin, int own, Throttle wish, Set<Entry> copies, Set<String> topics, Set<Integer> alive, boolean isFresh)
+        throws InterruptedException {
+        this.own = own;
+        settings.retain(topics);
+        rights.read(admin, topics, isFresh);
+        Set<ConfigResource> known = settings.read(admin, due(wish, copies, alive));
+        note(settings.foreign(own));
+
+        Set<Entry> needed = new HashSet<>(copies);
+        if (wish != null || settings.foreign(own) != null) needed.removeIf(entry -> entry.broker == own);
+        ThrottleSettings.Edits edits = new ThrottleSettings.Edits();
+        if (wish != null && settings.foreign(own) == null) needed.addAll(wish.entries(own));
+        if (wish != null && arePossible() && known.contains(ThrottleSettings.broker(own))) wish.add(edits, settings, own);
+        edits.change(overdue(idleEntries, settings.entries(), needed, entry -> entry.broker), AlterConfigOp.OpType.SUBTRACT);
+        Set<Integer> senders = needed.stream().map(entry -> entry.broker).collect(Collectors.toSet());
+        overdue(idleRates, settings.rates().keySet(), senders, broker -> broker).forEach(edits::removeRate);
+        if (!rights.mayWrite()) return;
+        Throwable refusal = edits.send(admin, known);
+        if (refusal == null) return;
+        rights.refused(connection.explain(refusal));
+        note(settings.foreign(own));
+    }
+
+    /** The brokers and topics whose throttles this look may change. */
+    private Set<ConfigResource> due(Throttle wish, Set<Entry> copies, Set<Integer> alive) {
+        Set<ConfigResource> due = wish == null ? new HashSet<>() : wish.resources(own);
+        Set<Entry> entries = settings.entries();
+        entries.removeIf(entry -> entry.broker != own && copies.contains(entry));
+        copies.stream().filter(entry -> entry.broker == own).forEach(entries::add);
+        for (Entry entry : entries) {
+            due.add(ThrottleSettings.topic(entry.partition.topic()));
+            if (alive.contains(entry.broker)) due.add(ThrottleSettings.broker(entry.broker));
+        }
+        // Only a broker itself answers for its settings.
+        Set<Integer> brokers = new HashSet<>(settings.rates().keySet());
+        copies.stream().filter(entry -> entry.broker != own).forEach(entry -> brokers.remove(entry.broker));
+        brokers.stream().filter(alive::contains).forEach(broker -> due.add(ThrottleSettings.broker(broker)));
+        return due;
+    }
+
+    /** Notes since when each throttle has been idle, and returns those whose time is over. */
+    private <T> Set<T> overdue(Map<T, Long> since, Set<T> present, Set<T> needed, ToIntFunction<T> broker) {
+        long now = System.nanoTime();
+        since.keySet().retainAll(present);
+        present.forEach(each -> since.putIfAbsent(each, now));
+        since.keySet().removeAll(needed);
+        return since.keySet().stream().filter(each -> now - since.get(each) >= (broker.applyAsInt(each) == own ? OWN_GRACE : OTHERS_GRACE))
+            .collect(Collectors.toSet());
+    }
+
+    /** The agent logs what the adapter prints. */
+    private void note(String foreign) {
+        String now = foreign != null ? "another tool has set " + foreign : rights.obstacle();
+        if (now != null && !Objects.equals(now, obstacle)) System.err.println("copies from this broker get no throttle: " + now);
+        obstacle = now;
+    }
+}

@@ -1,0 +1,64 @@
+package org.apache.kafka.clients.admin;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.ApiException;
+
+/**
+ * The leaders' throttles of a {@link FileCluster}: one line of NAME=VALUE. A name is a topic, a broker's number, or `default` for the
+ * rate of all brokers.
+ */
+final class FileThrottles {
+    private static final String RATE = "leader.replication.throttled.rate", LIST = "leader.replication.throttled.replicas";
+
+    private final Map<String, String> values = new TreeMap<>();
+
+    FileThrottles(String line) {
+        for (String word : line.split(" ")) {
+            if (word.contains("=")) values.put(word.split("=")[0], word.substring(word.indexOf('=') + 1));
+        }
+    }
+
+    static String name(ConfigResource resource) { return resource.type() == ConfigResource.Type.TOPIC ? LIST : RATE; }
+
+    /** Null for a broker without a rate: Kafka lists that setting only if it is set. */
+    ConfigEntry describe(ConfigResource resource) {
+        String own = values.get(resource.name());
+        if (resource.type() == ConfigResource.Type.TOPIC) {
+            return own == null
+                ? new ConfigEntry("", ConfigEntry.ConfigSource.DEFAULT_CONFIG)
+                : new ConfigEntry(own, ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG);
+        }
+        if (own != null) return new ConfigEntry(own, ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG);
+        String all = values.get("default");
+        return all == null ? null : new ConfigEntry(all, ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG);
+    }
+
+    /** The controller compares the entries of a list as texts, and keeps a list that has become empty. */
+    void alter(ConfigResource resource, AlterConfigOp change) {
+        if (!change.entry.name.equals(name(resource))) throw new ApiException("no such setting");
+        List<String> given = List.of(change.entry.value().split(","));
+        List<String> list = new ArrayList<>(List.of(values.getOrDefault(resource.name(), "").split(",")));
+        list.remove("");
+        if (change.type == AlterConfigOp.OpType.DELETE) {
+            values.remove(resource.name());
+            return;
+        }
+        if (change.type == AlterConfigOp.OpType.SET) list.clear();
+        for (String text : given) {
+            if (change.type == AlterConfigOp.OpType.SUBTRACT) list.remove(text);
+            else if (!list.contains(text)) list.add(text);
+        }
+        if (list.contains("*") && list.size() > 1) throw new ApiException("* must stand alone");
+        values.put(resource.name(), String.join(",", list));
+    }
+
+    @Override
+    public String toString() {
+        return values.isEmpty() ? "#" : values.entrySet().stream().map(Object::toString).collect(Collectors.joining(" "));
+    }
+}

@@ -1,0 +1,130 @@
+"""Tests of check-kafka: the adapter beside broker 1 sets and removes Muster's throttles, and no others."""
+import time
+
+from kafka_stand_in import CARTS, ORDERS, Adapter, Cluster, Json, Partition, expect, move, wait
+
+# A little more than the seconds for which an idle throttle of the own broker stays.
+GRACE = 2.2
+OWN = {"1": "4996878", "orders": "0:001"}
+
+
+def throttle(rate: int = 5_000_000, *names: tuple[str, int]) -> Json:
+    return {"throttle": {"bytesPerSecond": rate, "groups": [{"key": [topic], "partition": number} for topic, number in names or [ORDERS]]}}
+
+
+def look(cluster: Cluster, adapter: Adapter, request: Json | None = None) -> tuple[bool, dict[str, str], list[str]]:
+    """Returns the look's `throttles`, Kafka's throttles after it, and what was changed since the last call."""
+    answer = adapter.rules(contract=4, **request or {})
+    with cluster.change():
+        changes, cluster.changes = cluster.changes, []
+        return answer["throttles"], cluster.throttles, changes
+
+
+def settle(cluster: Cluster, adapter: Adapter, request: Json | None = None) -> dict[str, str]:
+    """Kafka's throttles after the own idle ones have had their time."""
+    look(cluster, adapter, request)
+    time.sleep(GRACE)
+    return look(cluster, adapter, request)[1]
+
+
+def copying(leader: int = 1) -> Partition:
+    return Partition([1, 2, 4, 3], [1, 2, 3], leader, [4], [3])
+
+
+def sets_throttles(cluster: Cluster, adapter: Adapter) -> None:
+    """a throttle is set before its copy begins, follows the agent's rate, and is written only if it differs"""
+    expect("the keys for contract 3", {"throttles"} & adapter.rules().keys(), set())
+    expect("a look without copies", look(cluster, adapter), (True, {}, []))
+    expect("the answer", adapter.ask(move(ORDERS, [1, 2, 3], [1, 2, 4]) | throttle()), {})
+    expect("a look after the change", look(cluster, adapter, throttle()), (True, OWN, ["settings", "settings", "replicas"]))
+    expect("the same again", look(cluster, adapter, throttle()), (True, OWN, []))
+    expect("another rate", look(cluster, adapter, throttle(8_000_000)), (True, OWN | {"1": "7996878"}, ["settings"]))
+    with cluster.change():
+        cluster.partitions["orders", 1] = Partition([1, 2], [1, 2], 1)
+        cluster.throttles["orders"] += ",7:002"
+    request = {"do": "changes", "changes": [move(("orders", 1), [1, 2], [1, 4])]} | throttle(1, ORDERS, ("orders", 1))
+    expect("the answers", adapter.ask(request), {"answers": [{}]})
+    with cluster.change():
+        expect("a second copy, beside that of another agent", cluster.throttles, {"1": "6878", "orders": "0:001,7:002,1:001"})
+    expect("a copy that is no longer named", settle(cluster, adapter, throttle())["orders"], "0:001,7:002")
+    expect("a rate of 0", adapter.ask({"do": "look", "contract": 4} | throttle(0)), {"failed": 'expected "bytesPerSecond" above 0'})
+    cluster.reset()
+    look(cluster, adapter)
+    look(cluster, adapter)
+    cluster.count()
+    adapter.rules()
+    calls = cluster.count()
+    look(cluster, adapter)
+    expect("the further calls of an idle look for contract 4", cluster.count() - calls, 0)
+
+
+def removes_own(cluster: Cluster, adapter: Adapter) -> None:
+    """an agent that knows of no copy keeps the throttles of reassignments, until they end or another broker leads"""
+    with cluster.change():
+        cluster.partitions |= {ORDERS: copying(), ("orders", 1): copying()}
+        cluster.throttles = {"1": "4996878", "orders": "0:001,1:001,2:001"}
+    expect("the first look, which may meet a change", look(cluster, adapter)[2], [])
+    expect("the throttles of two copies", settle(cluster, adapter), {"1": "4996878", "orders": "0:001,1:001"})
+    with cluster.change():
+        cluster.partitions["orders", 1].leader = 2
+    expect("those after a change of leader", settle(cluster, adapter), OWN)
+    cancel = move(ORDERS, [1, 2, 3, 4], [1, 2, 3]) | {"becomes": ["1", "2", "4"], "next": {"cancel": True}}
+    expect("the answer to a cancel", adapter.ask(cancel), {})
+    expect("those after it", settle(cluster, adapter), {"orders": ""})
+    expect("the next look", look(cluster, adapter), (True, {"orders": ""}, []))
+
+
+def removes_orphans(cluster: Cluster, adapter: Adapter) -> None:
+    """the idle throttles of other agents are removed later, and the rate of a dead broker when it is back"""
+    left = {"2": "16878", "3": "26878", "4": "1000000", "5": "36878", "orders": "0:003,0:3,0:005", "carts": "0:002"}
+    with cluster.change():
+        cluster.partitions[CARTS] = Partition([2, 4, 3], [2, 3], 2, [4], [3])
+        cluster.throttles = dict(left)
+    look(cluster, adapter)
+    with cluster.change():
+        cluster.brokers.remove(5)
+    expect("the throttles while their agents may still act", settle(cluster, adapter), left)
+    del left["3"]
+    wait("the idle throttles to go", lambda: look(cluster, adapter)[1] == left | {"orders": "0:3"})
+    with cluster.change():
+        cluster.brokers.append(5)
+    del left["5"]
+    expect("the throttles when broker 5 is back", look(cluster, adapter)[1], left | {"orders": "0:3"})
+
+
+def respects_foreign(cluster: Cluster, adapter: Adapter) -> None:
+    """a broker that another tool throttles gets no throttle from Muster"""
+    for foreign in ({"1": "1000000"}, {"default": "16878"}, {"orders": "*"}, {"orders": "5:1"}, {"carts": "*"}):
+        cluster.reset()
+        with cluster.change():
+            cluster.throttles = dict(foreign)
+        expect(f"a look beside {foreign}", look(cluster, adapter, throttle() | {"fresh": True}), (False, foreign, []))
+        if "carts" not in foreign:      # a change reads only its own topics
+            expect("the answer", adapter.ask(move(ORDERS, [1, 2, 3], [1, 2, 4]) | throttle()), {})
+            expect(f"a change beside {foreign}", look(cluster, adapter)[1:], (foreign, ["replicas"]))
+    with cluster.change():
+        cluster.partitions[ORDERS], cluster.throttles = copying(), {"2": "1000000", "orders": "0:2,0:11"}
+    expect("a look beside those of other brokers", look(cluster, adapter, throttle() | {"fresh": True})[:2], (
+        True, {"1": "4996878", "2": "1000000", "orders": "0:2,0:11,0:001"}))
+    with cluster.change():
+        cluster.throttles |= {"1": "2000000", "orders": "0:1,0:001"}
+    expect("the throttles after an operator took over", settle(cluster, adapter, throttle()), {
+        "1": "2000000", "2": "1000000", "orders": "0:1"})
+
+
+def does_without(cluster: Cluster, adapter: Adapter) -> None:
+    """without the right to set throttles a look says so, and checks, looks and moves go on"""
+    for denied in ("AlterConfigs", "AlterConfigs.carts"):
+        cluster.tell({"denied": denied})
+        expect(f"a look without {denied}", look(cluster, adapter, throttle() | {"fresh": True}), (False, {}, []))
+        expect("the check", adapter.ask({"do": "check", "contract": 4}), {"problems": []})
+    cluster.tell({"policy": "on"})
+    expect("a look that is refused", look(cluster, adapter, throttle() | {"fresh": True}), (False, {}, ["settings", "settings"]))
+    expect("the next one", look(cluster, adapter, throttle()), (False, {}, []))
+    expect("the answer", adapter.ask(move(ORDERS, [1, 2, 3], [1, 2, 4]) | throttle()), {})
+    expect("the reassignment", cluster[ORDERS], copying())
+    cluster.tell({})
+    expect("a look with the right", look(cluster, adapter, throttle() | {"fresh": True})[:2], (True, OWN))
+
+
+TESTS = [sets_throttles, removes_own, removes_orphans, respects_foreign, does_without]
