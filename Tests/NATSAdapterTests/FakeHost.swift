@@ -130,12 +130,13 @@ func raft(_ leader: String?, _ peers: [Object] = [], _ more: Object = [:]) -> Ob
 
 func stream(
     _ cluster: Object, name: String = "s", end: Int = 7, absent: Int = 0, retention: String = "limits", wants: Int = 3,
-    tags: [String] = [], consumers: [Object] = []
+    tags: [String] = [], consumers: [Object] = [], bytes: Int = 70, mirror: Object? = nil
 ) -> Object {
     [
         "name": name, "cluster": cluster, "consumer_detail": consumers,
-        "state": ["last_seq": end, "messages": end - absent, "bytes": 70],
-        "config": ["num_replicas": wants, "retention": retention, "placement": ["tags": tags]] as Object,
+        "state": ["last_seq": end, "messages": end - absent, "bytes": bytes],
+        "config": ["num_replicas": wants, "retention": retention, "placement": ["tags": tags]]
+            .merging(mirror.map { ["mirror": $0] } ?? [:]) { $1 } as Object,
     ]
 }
 

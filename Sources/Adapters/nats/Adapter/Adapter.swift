@@ -27,9 +27,10 @@ package struct Adapter {
     }
 
     private mutating func answer(_ request: JSON) throws(Failure) -> JSONValue {
-        switch request["do"].text {
-        case "look" where request["overview"].isTrue: try Overview(servers).value
-        case "look": try lookout.look(contract: request["contract"].number ?? 1, isFresh: request["fresh"].isTrue)
+        let contract = request["contract"].number ?? 1
+        return switch request["do"].text {
+        case "look" where request["overview"].isTrue: try Overview(servers, contract: contract).value
+        case "look": try lookout.look(contract: contract, isFresh: request["fresh"].isTrue)
         case "change": try StreamChange(request, servers: servers).begin().value
         case "hand-over": ["answers": .array(try HandOver(request, servers: servers).begin().map(\.value))]
         case "describe": try Description(servers).value

@@ -64,6 +64,9 @@ struct Census {
     /// The reports in the order of the servers' names.
     var ordered: [ServerReport] { reports.values.sorted { $0.name < $1.name } }
 
+    /// The replicas of a stream on the servers that have answered.
+    func copies(of key: GroupKey) -> [ServerReport.Stream] { reports.values.compactMap { $0.streams[key] } }
+
     /// The cluster's name. A supercluster has none that all of its servers share.
     func cluster(of connection: Connection) -> String? {
         guard let name = connection.greeting.cluster else { return "\(connection.name) alone" }

@@ -16,6 +16,7 @@ struct Lookout {
     /// Since when a move has only had to remove members that are not reached.
     private var waitingSince: [GroupKey: Duration] = [:]
     private var gaps = GapWatch()
+    private var figures = Figures()
     private var quorums = Quorums()
     private var metaMembers: [String] = []
     private var consumerCount: UInt64?
@@ -77,6 +78,7 @@ struct Lookout {
         ends = streams.mapValues(\.end)
         leaving = leaving.filter { streams[$0.key] != nil }
         gaps.mark(&streams, by: census, at: taken)
+        figures.update(&streams, by: census, isFresh: isFresh, at: taken)
         releaseStuckMoves(in: &streams)
         if contract >= 3, let report = census.reports[own] {
             quorums.update(for: report, through: connection, isFresh: isFresh, at: taken)

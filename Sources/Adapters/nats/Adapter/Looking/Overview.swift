@@ -1,22 +1,31 @@
 /// One look at all servers, from any host. It needs only the user of the system account, and no tags.
 struct Overview {
+    /// The least time between the two listings that show the traffic.
+    private static let trafficSpan = Duration.seconds(1)
+
     let value: JSONValue
 
-    init(_ servers: Servers) throws(Failure) {
+    init(_ servers: Servers, contract: UInt64) throws(Failure) {
         let connection = try servers.system()
         let own = connection.name
         let listsConsumers = try Census(.totals, through: connection).consumerCount <= Lookout.mostConsumers
         let detail: Census.Detail = listsConsumers ? .consumers : .streams()
         var names = ServerNames()
+        let start = servers.host.now
         var census = try Census(detail, through: connection)
         names.meet(census)
         var streams = StreamGroup.all(in: census, own: own, names: &names)
         // Only a second listing tells a replica that is behind from one to which messages are on their way.
-        if !streams.values.allSatisfy(\.isWhole) {
-            servers.host.sleep(for: .milliseconds(100))
+        let measures = contract >= 4
+        if measures || !streams.values.allSatisfy(\.isWhole) {
+            servers.host.sleep(for: measures ? Self.trafficSpan : .milliseconds(100))
+            let (first, led, span) = (census, streams.filter { $0.value.group.leader != nil }, servers.host.now - start)
             census = try Census(detail, through: connection)
             names.meet(census)
             streams = StreamGroup.all(in: census, own: own, names: &names, ends: streams.mapValues(\.end))
+            for key in led.keys where measures && streams[key]?.group.leader != nil {
+                streams[key]?.traffic = Self.traffic(of: key, from: first, to: census, in: span)
+            }
         }
         guard !census.reports.isEmpty else { throw Failure("no server has JetStream") }
         let meta = WatchedGroup.meta(in: census, own: own, known: [], names: &names)
@@ -33,6 +42,14 @@ struct Overview {
             "unseen": .texts(unseen).only(if: !unseen.isEmpty),
             "overview": ["broker": .text("NATS \(connection.greeting.version)"), "nodes": .object(nodes)],
         ]
+    }
+
+    /// The bytes per second that were written to a stream between two listings.
+    private static func traffic(of key: GroupKey, from first: Census, to second: Census, in span: Duration) -> UInt64 {
+        var counter = WriteCounter()
+        for census in [first, second] { counter.note(census.copies(of: key)) }
+        let milliseconds = UInt64(max(span, trafficSpan) / .milliseconds(1))
+        return milliseconds.dividingFullWidth(counter.total.multipliedFullWidth(by: 1000)).quotient
     }
 
     /// Only a server's own host can measure its disk. So the room is that of `max_file_store`.

@@ -7,8 +7,11 @@ struct ServerReport {
         var end: UInt64
         /// How many messages up to ``end`` it does not hold; nil if each replica removes acknowledged messages by itself.
         var absent: UInt64?
+        /// How many messages it holds, and their size.
+        var messages: UInt64
         var bytes: UInt64
         var wants: UInt64
+        var isMirror: Bool
         /// The tags of the stream's placement, in lower case. One that begins with `!` excludes servers.
         var placement: [String]
         /// The servers that it is being moved to. NATS says so since 2.15.
@@ -18,9 +21,11 @@ struct ServerReport {
             let (cluster, state, configuration) = (stream["cluster"], stream["state"], stream["config"])
             raft = RaftView(cluster, of: server)
             end = state["last_seq"].number ?? 0
-            if configuration["retention"].text == "limits" { absent = end - min(end, state["messages"].number ?? 0) }
+            messages = state["messages"].number ?? 0
+            if configuration["retention"].text == "limits" { absent = end - min(end, messages) }
             bytes = state["bytes"].number ?? 0
             wants = configuration["num_replicas"].number ?? 1
+            isMirror = configuration["mirror"].exists
             placement = configuration["placement"]["tags"].texts.map { $0.lowercased() }
             if cluster["desired"]["origin"]["replicas"].number == wants {
                 destination = cluster["desired"]["replicas"].elements.map(RaftView.Peer.init)

@@ -13,6 +13,10 @@ struct StreamGroup {
     var incomplete: [String] = []
     /// How many members must be in sync, if that is not their majority.
     var needs: UInt64?
+    /// A counter of the bytes that were written to it, for a look.
+    var written: UInt64?
+    /// The bytes that are written to it per second, for an overview.
+    var traffic: UInt64?
 
     /// All streams of which a server has answered.
     ///
@@ -80,6 +84,8 @@ struct StreamGroup {
                 ("needs", needs.map(JSONValue.number) ?? .absent),
                 ("failed", .texts(incomplete).only(if: contract >= 3 && !incomplete.isEmpty)),
                 ("requires", .texts(requires).only(if: contract >= 3 && !requires.isEmpty)),
+                ("written", written.map(JSONValue.number)?.only(if: contract >= 4) ?? .absent),
+                ("traffic", traffic.map(JSONValue.number) ?? .absent),
             ])
     }
 }
