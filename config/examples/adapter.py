@@ -8,12 +8,15 @@ list, or an object with more keys of a look. There, `of` has the keys that diffe
 
     {"groups": [...], "cluster": "shop", "watched": [...], "of": {"r1": {"alarms": ["disk"], "problems": ["r1 has no tag"]}}}
 
+A group's `written` counts the bytes that were written to it. The program that writes to the group raises it.
+
 For a real broker, put the calls of its own administration into look(), overview(), change() and hand_over().
 """
 import fcntl
 import json
 import pathlib
 import sys
+import time
 from typing import Any
 
 FILE, NODE = pathlib.Path(sys.argv[1]), sys.argv[2]
@@ -25,15 +28,36 @@ def look(broker: Json, contract: int) -> Json:
         if group["members"].get(NODE):
             group["members"][NODE] //= 2
     if contract < 3:  # an earlier agent refuses later keys
-        return {"node": NODE, "groups": [without(group, "needs", "requires", "failed") for group in broker["groups"]]}
-    return {"node": NODE, "checks": True} | without(broker | broker.get("of", {}).get(NODE, {}), "of", "problems")
+        return {"node": NODE, "groups": [without(group, "needs", "requires", "failed", "written") for group in broker["groups"]]}
+    groups = [group if contract >= 4 and group.get("leader") else without(group, "written") for group in broker["groups"]]
+    return {"node": NODE, "checks": True} | without(broker | broker.get("of", {}).get(NODE, {}), "of", "problems") | {"groups": groups}
 
 
-def overview(broker: Json) -> Json:
+def overview(broker: Json, traffic: dict[str, int]) -> Json:
     facts = broker.get("of", {})
     reached = {NODE, *facts} | {node for group in broker["groups"] for node, lag in group["members"].items() if lag is not None}
     nodes = {node: without(facts.get(node, {}), "problems", "unseen") for node in sorted(reached)}
-    return {"node": NODE, "relays": True, "overview": {"nodes": nodes}} | without(broker, "of", "problems")
+    groups = [
+        without(group, "written") | ({"traffic": traffic[name(group)]} if name(group) in traffic else {}) for group in broker["groups"]]
+    return {"node": NODE, "relays": True, "overview": {"nodes": nodes}} | without(broker, "of", "problems") | {"groups": groups}
+
+
+def measure_traffic() -> dict[str, int]:
+    """The bytes that are written to each group in one second. The file is not locked meanwhile."""
+    before = counters()
+    time.sleep(1 if before else 0)
+    return {group: max(0, written - before[group]) for group, written in counters().items() if group in before}
+
+
+def counters() -> dict[str, int]:
+    with open(FILE) as file:
+        fcntl.flock(file, fcntl.LOCK_SH)
+        content = json.load(file)
+    return {name(group): group["written"] for group in (content if isinstance(content, list) else content["groups"]) if "written" in group}
+
+
+def name(group: Json) -> str:
+    return json.dumps([group["key"], group.get("partition")])
 
 
 def without(values: Json, *keys: str) -> Json:
@@ -66,10 +90,10 @@ def hand_over(broker: Json, wanted: Json) -> Json:
     return {}
 
 
-def answer(broker: Json, request: Json) -> Json:
+def answer(broker: Json, request: Json, traffic: dict[str, int]) -> Json:
     match request["do"]:
         case "look" if request.get("overview"):
-            return overview(broker)
+            return overview(broker, traffic)
         case "look":
             return look(broker, request.get("contract", 1))
         case "change":
@@ -82,10 +106,12 @@ def answer(broker: Json, request: Json) -> Json:
 
 
 for line in sys.stdin:
+    request = json.loads(line)
+    traffic = measure_traffic() if request.get("overview") and request.get("contract", 1) >= 4 else {}
     with open(FILE, "r+") as file:
         fcntl.flock(file, fcntl.LOCK_EX)
         content = json.load(file)
-        result = answer({"groups": content} if isinstance(content, list) else content, json.loads(line))
+        result = answer({"groups": content} if isinstance(content, list) else content, request, traffic)
         file.seek(0)
         file.write(json.dumps(content))
         file.truncate()
