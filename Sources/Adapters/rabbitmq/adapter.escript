@@ -14,6 +14,8 @@
 -define(QUORUMS, #{<<"Khepri">> => rabbitmq_metadata, <<"stream coordinator">> => rabbit_stream_coordinator}).
 %% For how many milliseconds a look uses the free space and the settings that an earlier one has read.
 -define(KEPT_FOR, 4000).
+%% The size of a message, in bytes, until its queue shows one.
+-define(NOMINAL_SIZE, 1024).
 
 main([]) -> main([""]);
 main(["" | Rest]) -> main(["rabbit" | Rest]);
@@ -41,19 +43,19 @@ main([Given, CookieFile]) ->
         process_flag(min_heap_size, 1000000),       % words: a look at 1,000 queues then needs few collections
         spawn(fun() -> sweep(Node) end),
         ok = io:setopts([binary, {encoding, latin1}]),
-        serve(Node, 0, #{})
+        serve(Node, open_port({fd, 1, 1}, [out, binary]), 0, #{})       % `standard_io` would convert each answer twice
     catch
         throw:Reason -> io:format(standard_error, "~ts: ~ts~n", [Name, Reason]), halt(1);
         _:Reason -> io:format(standard_error, "~ts: ~0tp~n", [Name, Reason]), halt(1)
     end.
 
-serve(Node, Turn, Memory) ->
+serve(Node, Output, Turn, Memory) ->
     case file:read_line(standard_io) of
         eof -> ok;
         {ok, Line} ->
             runs(Node, 1) orelse throw("does not run any more"),
             {Answer, Next} = case call(Node, rabbit_json, decode, [Line]) of
-                #{<<"do">> := <<"look">>, <<"overview">> := true} -> {overview(Node), Memory};
+                #{<<"do">> := <<"look">>, <<"overview">> := true} = Look -> {overview(Node, contract(Look)), Memory};
                 #{<<"do">> := <<"look">>} = Look -> look(Node, Look, Turn, Memory);
                 #{<<"do">> := <<"describe">>} -> {describe(Node), Memory};
                 #{<<"do">> := <<"change">>} = Change -> {change(Node, Change), Memory};
@@ -61,8 +63,8 @@ serve(Node, Turn, Memory) ->
                 #{<<"do">> := <<"check">>} -> {#{problems => problems(Node)}, Memory};
                 _ -> {#{failed => <<"this version answers no such request">>}, Memory}
             end,
-            ok = file:write(standard_io, [json(Answer), $\n]),
-            serve(Node, Turn + 1, Next)
+            port_command(Output, [json(Answer), $\n]),
+            serve(Node, Output, Turn + 1, Next)
     end.
 
 %% Takes a module from the node. Only RabbitMQ's own `amqqueue` can read its records of queues, which differ between versions.
@@ -84,7 +86,7 @@ json(Text) -> [$", << <<(escape(Byte))/binary>> || <<Byte>> <= Text >>, $"].
 escape(Byte) when Byte < 32; Byte =:= $"; Byte =:= $\\ -> iolist_to_binary(io_lib:format("\\u~4.16.0b", [Byte]));
 escape(Byte) -> <<Byte>>.
 
-written(Value) -> {json, iolist_to_binary(json(Value))}.
+encoded(Value) -> {json, iolist_to_binary(json(Value))}.
 
 text(Format, Values) -> unicode:characters_to_binary(io_lib:format(Format, Values)).
 
@@ -146,7 +148,7 @@ working(Node, Nodes) -> call(Node, rabbit_maintenance, filter_out_drained_nodes_
 processes(Node, Nodes) ->
     Asked = [{N, erpc:send_request(Node, erpc, call, [N, erlang, registered, [], 2000])} || N <- Nodes],
     Deadline = deadline(2000),
-    [{N, maps:from_keys(Names, true)} || {N, Request} <- Asked, Names <- [catch response(Request, Deadline)], is_list(Names)].
+    [{N, Names} || {N, Request} <- Asked, Names <- [catch response(Request, Deadline)], is_list(Names)].
 
 response(Request, Deadline) -> erpc:receive_response(Request, max(0, Deadline - erlang:monotonic_time(millisecond))).
 
@@ -158,26 +160,32 @@ answer(Request, Deadline) -> try response(Request, Deadline) catch _:_ -> none e
 %% What all parts of a look start from: the nodes that are not in maintenance mode, and the processes of those that answer.
 survey(Node, IsFresh, Turn) ->
     Connected = lists:sort([Node | call(Node, erlang, nodes, [])]),
-    #{node => Node, fresh => IsFresh, turn => Turn, up => working(Node, Connected), processes => processes(Node, Connected)}.
+    #{node => Node, fresh => IsFresh, turn => Turn, time => deadline(0), up => working(Node, Connected),
+      processes => processes(Node, Connected)}.
 
 %% The nodes that run a process of this name.
-running(#{processes := Processes}, Name) -> [N || {N, Names} <- Processes, is_map_key(Name, Names)].
+running(#{processes := Processes}, Name) -> [N || {N, Names} <- Processes, lists:member(Name, Names)].
 
-%% A queue whose replicas had everything is asked again every 16th time, when its record or the nodes that run its replicas (`Now`)
-%% have changed, or for a fresh look. Until then its JSON is kept, too.
-is_at_rest(#{fresh := IsFresh, turn := Turn}, Name, Now, Memory) ->
+%% What is remembered of a queue, with its record and the nodes that run its replicas (`Now`). If these have changed, it may not be whole.
+recall(Name, Now, Memory) ->
     case Memory of
-        #{Name := #{now := Now, whole := true}} -> not IsFresh andalso (Turn + erlang:phash2(Name)) rem 16 > 0;
-        _ -> false
+        #{Name := #{now := Now} = Seen} -> Seen;
+        _ -> (maps:get(Name, Memory, #{}))#{now => Now, whole => false}
     end.
 
+%% A whole queue is asked again every 16th time, or for a fresh look. Until then its JSON is kept, too, however much is written to it.
+is_at_rest(#{fresh := IsFresh, turn := Turn}, Name, #{whole := IsWhole}) ->
+    IsWhole andalso not IsFresh andalso (Turn + erlang:phash2(Name)) rem 16 > 0.
+
 %% An agent refuses the keys of a later contract than its own.
-look(Node, Look, Turn, Memory) ->
+contract(Request) -> maps:get(<<"contract">>, Request, 1).
+
+look(Node, Look, Turn, Earlier) ->
     #{up := Up} = Survey = survey(Node, maps:get(<<"fresh">>, Look, false), Turn),
-    {Managed, Others} = lists:partition(fun is_quorum_queue/1, all_queues(Node)),
-    Groups = groups(Survey, Managed, maps:get(groups, Memory, #{})),
+    #{groups := Known, others := Others} = Memory = take_stock(Survey, all_queues(Node), contract(Look) >= 4, Earlier),
+    Groups = groups(Survey, Known),
     Answer = #{node => Node, drained => not lists:member(Node, Up), groups => [Group || #{group := Group} <- maps:values(Groups)]},
-    case maps:get(<<"contract">>, Look, 1) of
+    case contract(Look) of
         Contract when Contract < 2 -> {Answer, Memory#{groups => Groups}};
         2 -> {Answer#{relays => true}, Memory#{groups => Groups}};
         _ ->
@@ -186,14 +194,17 @@ look(Node, Look, Turn, Memory) ->
     end.
 
 %% A look with the facts of all nodes that run RabbitMQ. They are asked through this node: the adapter may not reach them.
-overview(Node) ->
+overview(Node, Contract) ->
     #{up := Up} = Survey = survey(Node, true, 0),
     Ask = fun(N, Module, Function, Arguments) -> erpc:send_request(Node, erpc, call, [N, Module, Function, Arguments, 2000]) end,
     Asked = [{N, Ask(N, ra_env, data_dir, []), Ask(N, rabbit_disk_monitor, get_disk_free_limit, [])} || N <- running(Survey, rabbit)],
     Deadline = deadline(2000),
     Measured = [{N, answer(Limit, Deadline), case answer(Directory, Deadline) of none -> none; Path -> Ask(N, os, cmd, [df(Path)]) end}
         || {N, Directory, Limit} <- Asked],
-    Look = settled_look(Node, #{}, -1),
+    Look = case settled_look(Node, #{}, -1) of
+        {Settled, _} when Contract < 4 -> Settled;
+        {_, Memory} -> look_with_traffic(Node, Memory)
+    end,
     Alarms = call(Node, rabbit_alarm, get_alarms, []),
     Last = deadline(2000),
     Nodes = [{N, maps:from_list(
@@ -209,38 +220,69 @@ settled_look(Node, Memory, Before) ->
     {Look, #{groups := Groups, watched := Watched, quorums := Quorums} = Next} = look(Node, #{<<"contract">> => 3}, 0, Memory),
     All = lists:flatmap(fun maps:values/1, [Groups, Watched, Quorums]),
     case length([whole || #{whole := true} <- All]) of
-        Count when Count =:= length(All); Count =< Before -> Look;
+        Count when Count =:= length(All); Count =< Before -> {Look, Next};
         Count -> timer:sleep(100), settled_look(Node, Next, Count)
     end.
 
+%% Asks the leaders again after a second, and gives each queue the bytes per second since their last answers.
+look_with_traffic(Node, #{groups := Before} = Memory) ->
+    timer:sleep(1000),
+    {Look, #{groups := Groups}} = settled_look(Node, Memory#{groups => maps:map(fun(_, Seen) -> Seen#{whole => false} end, Before)}, -1),
+    Look#{groups => [case {Before, Seen} of
+        {#{Name := #{meter := #{total := First, time := Start}}}, #{meter := #{total := Last, time := End}}} when End > Start ->
+            Facts#{traffic => (Last - First) * 1000 div (End - Start)};
+        _ -> Facts
+    end || {Name, #{facts := Facts} = Seen} <- maps:to_list(Groups)]}.
+
 %% Quorum queues
 
+%% Sorts the queues into the quorum queues and the others. That is needed only if a record, a node or a node's processes have changed.
+%% `Counts` says whether a quorum queue shows the bytes that were written to it.
+take_stock(#{up := Up, processes := Processes}, Queues, Counts, #{stock := {Queues, Up, Processes, Counts}} = Memory) -> Memory;
+take_stock(#{up := Up, processes := Processes}, Queues, Counts, Memory) ->
+    {Managed, Others} = lists:partition(fun is_quorum_queue/1, Queues),
+    Sets = [{N, maps:from_keys(Names, true)} || {N, Names} <- Processes],
+    Groups = [begin
+        {Name, {Ra, Leader}} = {amqqueue:get_name(Q), amqqueue:get_pid(Q)},
+        Running = [N || {N, Names} <- Sets, is_map_key(Ra, Names), N =:= Leader orelse lists:member(N, Up)],
+        {Name, recall(Name, {Q, Running, Counts}, maps:get(groups, Memory, #{}))}
+    end || Q <- Managed],
+    Memory#{stock => {Queues, Up, Processes, Counts}, groups => maps:from_list(Groups), others => Others}.
+
 %% The leaders are asked all at once, and have 1.5 s together.
-groups(#{node := Node, up := Up} = Survey, Queues, Memory) ->
+groups(#{node := Node, fresh := IsFresh, time := Time} = Survey, Known) ->
     Sizes = {call(Node, application, get_env, [rabbit, quorum_cluster_size, 3]),
         call(Node, application, get_env, [rabbit, quorum_membership_reconciliation_target_group_size, 0])},
-    Asked = [begin
-        {Name, {Ra, Leader} = Server} = {amqqueue:get_name(Q), amqqueue:get_pid(Q)},
-        Running = [N || N <- running(Survey, Ra), N =:= Leader orelse lists:member(N, Up)],
-        {Name, Q, Running, case is_at_rest(Survey, Name, {Q, Running}, Memory) of
-            true -> at_rest;
-            false -> lists:member(Leader, Running) andalso erpc:send_request(Node, sys, get_status, [Server, 1500])
-        end}
-    end || Q <- Queues],
+    Due = [{Name, Before, amqqueue:get_pid(Q)}
+        || {Name, #{now := {Q, _, _}} = Before} <- maps:to_list(Known), not is_at_rest(Survey, Name, Before)],
+    Statuses = statuses(Node, [Server || not IsFresh, {_, #{whole := true}, Server} <- Due]),
+    Asked = [{Name, Before, case Statuses of
+        #{Server := Status} -> {status, Status};
+        _ -> lists:member(Leader, Running) andalso {request, erpc:send_request(Node, sys, get_status, [Server, 1500])}
+    end} || {Name, #{now := {_, Running, _}} = Before, {_, Leader} = Server} <- Due],
     Deadline = deadline(1500),
-    maps:from_list([{Name, case Request of
-        at_rest -> maps:get(Name, Memory);
-        _ ->
-            State = with_majority(state(Request, Deadline), Node, Running),
-            #{group := Group} = Seen = group(Q, wants(Q, Sizes), Running, State, maps:get(Name, Memory, #{})),
-            Seen#{now => {Q, Running}, group => written(Group)}
-    end} || {Name, Q, Running, Request} <- Asked]).
+    maps:merge(Known, maps:from_list([begin
+        State = with_majority(state(Request, Deadline), Node, Running),
+        #{facts := Facts} = Seen = group(Q, wants(Q, Sizes), Running, State, Before),
+        #{total := Total} = Meter = meter(State, Time, maps:get(meter, Before, #{total => 0, size => ?NOMINAL_SIZE})),
+        Group = case Counts andalso State =/= none of true -> Facts#{written => Total}; false -> Facts end,
+        {Name, Seen#{now => Now, meter => Meter, group => encoded(Group)}}
+    end || {Name, #{now := {Q, Running, Counts} = Now} = Before, Request} <- Asked])).
+
+%% The statuses of leaders that are likely to answer, with one request for each node, which costs less than one for each queue. If one
+%% leader fails or is slow, all leaders on its node are left out.
+statuses(Node, Servers) ->
+    Asked = [{Its, erpc:send_request(Node, erpc, call, [N, lists, zipwith, [fun sys:get_status/2, Its, [300 || _ <- Its]], 300])}
+        || {N, Its} <- maps:to_list(maps:groups_from_list(fun({_, Leader}) -> Leader end, Servers))],
+    Deadline = deadline(300),
+    maps:from_list([Pair || {Its, Request} <- Asked, [_ | _] = All <- [answer(Request, Deadline)], Pair <- lists:zip(Its, All)]).
 
 %% What a leader knows of its group; none if it does not answer, or does not lead.
 state(false, _) -> none;
-state(Request, Deadline) ->
+state({request, Request}, Deadline) -> state({status, answer(Request, Deadline)}, Deadline);
+state({status, Answer}, _) ->
     try
-        Status = lists:nth(5, element(4, response(Request, Deadline))),
+        Status = lists:nth(5, element(4, Answer)),
         Details = case lists:last(Status) of
             {data, [{"State", {_, Deeper}}]} -> Deeper;         % since RabbitMQ 4.0.6
             _ -> Status
@@ -285,7 +327,7 @@ group(Q, Wants, Running, State, Before) ->
                 #{nodes := #{} = Map} -> maps:keys(Map);        % since RabbitMQ 4.3
                 #{nodes := List} -> List
             end,
-            #{whole => false, group => Group#{leader => null, members => maps:from_list([{N, null} || N <- Nodes])}};
+            #{whole => false, facts => Group#{leader => null, members => maps:from_list([{N, null} || N <- Nodes])}};
         #{cluster := Cluster, commit_index := Commit, leader_id := {_, Leader}, machine := Machine} ->
             Servers = maps:keys(Cluster),
             Due = case Before of #{servers := Servers, commit := Then} -> Then; _ -> Commit end,
@@ -295,10 +337,34 @@ group(Q, Wants, Running, State, Before) ->
                 {true, false} -> max(1, Due - Has);
                 {true, true} -> max(0, Due - Has)
             end} || {{_, N}, #{match_index := Has} = Peer} <- maps:to_list(Cluster)]),
-            Bytes = maps:get(enqueue_message_bytes, Machine) + maps:get(checkout_message_bytes, Machine),
             #{whole => lists:usort(maps:values(Members)) =:= [0], servers => Servers, commit => Commit,
-              group => Group#{leader => Leader, bytes => Bytes, members => Members}}
+              facts => Group#{leader => Leader, bytes => held_bytes(Machine), members => Members}}
     end.
+
+held_bytes(#{enqueue_message_bytes := Ready, checkout_message_bytes := Delivered}) -> Ready + Delivered.
+
+%% Adds what was written to a queue since its leader's last answer to `total`. A replica's own count of bytes is exact, but compares
+%% only within one term. Otherwise each new message counts with `size`, the last known mean.
+meter(none, _, Meter) -> Meter;
+meter(#{machine := Machine} = State, Time, #{total := Total, size := Known} = Meter) ->
+    {Term, Bytes, Messages} = {maps:get(current_term, State, none), bytes_in(State), messages_in(State)},
+    New = max(0, Messages - maps:get(messages, Meter, Messages)),
+    {Growth, Size} = case {Meter, Machine} of
+        {#{term := Term, bytes := Then}, _} when is_integer(Then), is_integer(Bytes), Bytes >= Then ->
+            {Bytes - Then, case New of 0 -> Known; _ -> (Bytes - Then) div New end};
+        {_, #{num_messages := Held}} when Held > 0 -> {New * held_bytes(Machine) div Held, held_bytes(Machine) div Held};
+        _ -> {New * Known, Known}
+    end,
+    #{total => Total + Growth, size => Size, term => Term, bytes => Bytes, messages => Messages, time => Time}.
+
+%% The bytes that a replica has enqueued since its start. RabbitMQ 4.2 counts them to time its checkpoints.
+bytes_in(#{aux := {aux_v3, _, _, _, _, _, _, _, Bytes, _}}) -> Bytes;
+bytes_in(_) -> none.
+
+%% How many messages a queue has taken. Queues have priorities since RabbitMQ 4.0. Before that they reset this count again and again,
+%% so all commands count instead, acknowledgements too.
+messages_in(#{machine := #{release_cursor_enqueue_counter := Count, num_ready_messages_high := _}}) -> Count;
+messages_in(#{commit_index := Commit}) -> Commit.
 
 %% The keys of contract 3
 
@@ -420,7 +486,7 @@ watched(Group, Nodes, Leader, Indexes, Before) ->
     Members = maps:merge(maps:from_keys(Nodes, null), maps:from_list([{N, max(0, Due - Has)} || {N, Has} <- Indexes])),
     #{nodes => Nodes, leader => Leader, index => Index, in_sync => [N || {N, 0} <- maps:to_list(Members)],
       whole => lists:usort(maps:values(Members)) =:= [0],
-      group => written(Group#{leader => Leader, members => Members, relayed => true})}.
+      group => encoded(Group#{leader => Leader, members => Members, relayed => true})}.
 
 kind(Q) ->
     case amqqueue:get_type(Q) of
@@ -432,7 +498,7 @@ kind(Q) ->
 %% Classic queues and streams. All their members are asked at once. `Restarts` says whether RabbitMQ can give a stream another leader.
 watch(#{node := Node} = Survey, Queues, Restarts, Memory) ->
     Live = running(Survey, rabbit),
-    Asked = [{Name, Q, case is_at_rest(Survey, Name, {Q, Live}, Memory) of
+    Asked = [{Name, Q, case is_at_rest(Survey, Name, recall(Name, {Q, Live}, Memory)) of
         true -> at_rest;
         false ->
             [{N, Role, lists:member(N, Live) andalso erpc:send_request(Node, erpc, call, [N, Module, Function, [Argument], 1500])}
