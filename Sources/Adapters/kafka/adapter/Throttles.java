@@ -92,7 +92,7 @@ final class Throttles {
             .collect(Collectors.toSet());
     }
 
-    /** The agent logs what the adapter prints. */
+    /** Prints each new reason once. */
     private void note(String foreign) {
         String now = foreign != null ? "another tool has set " + foreign : rights.obstacle();
         if (now != null && !Objects.equals(now, obstacle)) System.err.println("copies from this broker get no throttle: " + now);
