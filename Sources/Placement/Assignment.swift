@@ -37,7 +37,9 @@ public struct Assignment: Sendable {
         _ topology: Topology, _ sorted: [Partition], _ ranks: [Int32], _ topics: Int, _ policy: Policy
     ) throws(PlacementError) -> Draft {
         var rules = RuleSets(policy.rules)
-        let catalog = try Catalog(sorted, ranks: ranks, topics: topics, nodes: topology.count, rules: &rules)
+        let catalog = try Catalog(
+            sorted, ranks: ranks, topics: topics, nodes: topology.count, rules: &rules,
+            unbalanced: policy.unbalancedTopics)
         rules.compile(topology)
         var start: [Int32] = [0]
         var holders: [Int32] = []

@@ -25,8 +25,10 @@ struct Catalog {
     let sizes: [Int64]
     /// The size of a replica of each partition. Clamped, so that sums do not overflow.
     let bytes: [UInt64]
-    /// The load of a replica of each partition on its node, at most 2^40.
-    let load: [Int64]
+    /// What is written to each partition. Clamped in the same way.
+    let traffic: [UInt64]
+    /// Whether each topic is left out of balancing; empty if none is.
+    let isUnbalanced: [Bool]
 
     /// The number of partitions.
     var count: Int { topic.count }
@@ -39,16 +41,16 @@ struct Catalog {
     ///
     /// - Throws: `PlacementError` about the first invalid partition in the order of names.
     init(
-        _ sorted: [Partition], ranks: [Int32], topics: Int, nodes: Int, rules: inout RuleSets
+        _ sorted: [Partition], ranks: [Int32], topics: Int, nodes: Int, rules: inout RuleSets, unbalanced: [String]
     ) throws(PlacementError) {
         var factor: [Int32] = []
         var kinds: [Int32] = []
         var bytes: [UInt64] = []
-        var load: [Int64] = []
+        var traffic: [UInt64] = []
         factor.reserveCapacity(sorted.count)
         kinds.reserveCapacity(sorted.count)
         bytes.reserveCapacity(sorted.count)
-        load.reserveCapacity(sorted.count)
+        traffic.reserveCapacity(sorted.count)
         var classes: [Class] = []
         var sizes: [Int64] = []
         var known: [Class: Int32] = [:]
@@ -75,7 +77,7 @@ struct Catalog {
             kinds.append(number)
             factor.append(Int32(partition.replicationFactor))
             bytes.append(min(partition.bytes, 1 << 48))
-            load.append(Int64(min(partition.load ?? partition.bytes, 1 << 40)))
+            traffic.append(min(partition.load ?? 0, 1 << 48))
             slots += max(min(partition.replicationFactor, nodes), partition.replicas.count)
             guard slots < 1 << 30 else { throw .tooManyReplicas }
         }
@@ -89,7 +91,19 @@ struct Catalog {
         // With this limit, no sum over all replicas overflows, even if each is counted twice and one more is added.
         let most = UInt64.max / UInt64(2 * slots + 2)
         self.bytes = bytes.map { min($0, most) }
-        self.load = load.map { min($0, Int64(most / 2)) }
+        self.traffic = traffic.map { min($0, most) }
+        isUnbalanced = Self.topics(of: sorted, ranks: ranks, matching: unbalanced)
+    }
+
+    /// Whether each topic fits any of some patterns; empty if none does.
+    private static func topics(of sorted: [Partition], ranks: [Int32], matching patterns: [String]) -> [Bool] {
+        if patterns.isEmpty { return [] }
+        let names = Set(patterns)
+        let starred = patterns.filter { $0.utf8.contains(UInt8(ascii: "*")) }
+        let fits = sorted.indices.filter { $0 == 0 || ranks[$0] != ranks[$0 - 1] }.map { first in
+            names.contains(sorted[first].id.topic) || starred.contains { $0.matches(sorted[first].id.topic) }
+        }
+        return fits.contains(true) ? fits : []
     }
 }
 

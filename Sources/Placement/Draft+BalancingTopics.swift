@@ -173,4 +173,17 @@ extension Draft {
             position.swapAt(a, b)
         }
     }
+
+    /// Whether the replicas in two slots can change places.
+    private func isExchangeable(_ a: Int, _ b: Int) -> Bool {
+        let (p, q) = (Int(slotPartition[a]), Int(slotPartition[b]))
+        guard p != q, !holds(p, slots[b]), !holds(q, slots[a]), permits(p, Int(slots[b])), permits(q, Int(slots[a])),
+            hasRoom(p, in: Int(topology.home[Int(slots[b])]), leaving: slots[a]),
+            hasRoom(q, in: Int(topology.home[Int(slots[a])]), leaving: slots[b])
+        else { return false }
+        guard topology.hasCapacities else { return true }
+        let (x, y) = (Int(slots[a]), Int(slots[b]))
+        return used[x] - catalog.bytes[p] + catalog.bytes[q] <= topology.capacity[x]
+            && used[y] - catalog.bytes[q] + catalog.bytes[p] <= topology.capacity[y]
+    }
 }

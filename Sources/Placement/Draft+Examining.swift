@@ -163,10 +163,23 @@ extension Draft {
 
     /// Whether a replica has to stay: it is pinned, its node gives up none, or the plan is for something else.
     @inline(__always)
-    func isFixed(_ partition: Int, _ node: Int) -> Bool {
+    func isBound(_ partition: Int, _ node: Int) -> Bool {
         !topology.receives[node]
             || (isConstrained
                 && (isPinned(partition, node) || isKept(partition) || isTolerated(partition, node)))
+    }
+
+    /// Whether a replica does not move for balance: it has to stay, or it exists and its topic is left out of balancing.
+    @inline(__always)
+    func isFixed(_ partition: Int, _ node: Int) -> Bool {
+        isBound(partition, node)
+            || isUnbalanced(partition) && hadReplica(of: partition, on: Int32(truncatingIfNeeded: node))
+    }
+
+    /// Whether a partition's topic is left out of balancing.
+    @inline(__always)
+    func isUnbalanced(_ partition: Int) -> Bool {
+        !catalog.isUnbalanced.isEmpty && catalog.isUnbalanced[Int(catalog.topic[partition])]
     }
 
     /// Whether a rule keeps a partition as it is.
@@ -201,5 +214,12 @@ extension Draft {
     func mayLead(_ partition: Int, _ node: Int) -> Bool {
         topology.receives[node]
             && (rules.isEmpty || rules.permitsLeader[ruleSet(partition) * topology.count + node] && !isKept(partition))
+            && !(isUnbalanced(partition) && hasSuitableLeader(partition, otherThan: node))
+    }
+
+    /// Whether the leader from before the plan is another node, and can stay the leader.
+    private func hasSuitableLeader(_ partition: Int, otherThan node: Int) -> Bool {
+        let former = leaderBefore(partition)
+        return Int(former) != node && leaderRank(partition, former) == 2 && holds(partition, former)
     }
 }

@@ -14,7 +14,7 @@ extension Draft {
     ///
     /// - Returns: The partitions for `keep`.
     mutating func begin() -> [Reduction] {
-        isConstrained = !rules.isEmpty || topology.hasCapacities
+        isConstrained = !rules.isEmpty || topology.hasCapacities || !catalog.isUnbalanced.isEmpty
         ledBefore = led
         for node in 0..<topology.count where topology.nodes[node].state == .maintenance {
             var partition = leaderLists.first[node]

@@ -5,6 +5,19 @@ extension Draft {
     /// because the assignment problem has integral solutions. A cordoned node keeps its leaders and gets no more,
     /// unless no other node can lead.
     mutating func lead() {
+        replaceLeaders()
+        guard purposes.leads, canImproveLeaders() else { return }
+        // If the leader changes anyway, another change costs nothing.
+        for changedOnly in [true, false] {
+            passDirectly(above: leaderShares.high, below: leaderShares.low, changedOnly: changedOnly)
+            passDirectly(above: leaderShares.high, below: leaderShares.high, changedOnly: changedOnly)
+            passDirectly(above: leaderShares.low, below: leaderShares.low, changedOnly: changedOnly)
+        }
+        passAlongPaths()
+    }
+
+    /// Gives a leader to each partition whose leader is gone or unsuitable.
+    mutating func replaceLeaders() {
         var leaderless: [Int32] = []
         for partition in pending.members {
             if frozen.contains(Int(partition)) { continue }
@@ -24,14 +37,6 @@ extension Draft {
             let node = bestLeader(of: partition, leaderShares)
             if node >= 0 { setLeader(of: partition, to: node) }
         }
-        guard purposes.leads, canImproveLeaders() else { return }
-        // If the leader changes anyway, another change costs nothing.
-        for changedOnly in [true, false] {
-            passDirectly(above: leaderShares.high, below: leaderShares.low, changedOnly: changedOnly)
-            passDirectly(above: leaderShares.high, below: leaderShares.high, changedOnly: changedOnly)
-            passDirectly(above: leaderShares.low, below: leaderShares.low, changedOnly: changedOnly)
-        }
-        passAlongPaths()
     }
 
     /// Removes an unsuitable leader if there is a better one.

@@ -76,7 +76,7 @@ extension Draft {
             var next = lists.first[node]
             while next >= 0 {
                 let partition = Int(slotPartition[Int(next)])
-                if !isFixed(partition, node) { candidates.append((catalog.bytes[partition], next)) }
+                if !isBound(partition, node) { candidates.append((catalog.bytes[partition], next)) }
                 next = lists.next(after: next)
             }
             candidates.sort { $0.bytes != $1.bytes ? $0.bytes > $1.bytes : $0.slot < $1.slot }

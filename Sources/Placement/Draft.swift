@@ -90,6 +90,8 @@ struct Draft {
     /// `place`, where nodes only receive.
     var front: [UInt64] = []
     var frontTopic = Self.none
+    /// The figures for the reasons of a plan by load; `nil` in a plan by counts.
+    var loadReasons: LoadReasons?
 
     /// The largest table of replicas by topic and node: 128 MiB.
     private static let topicTableLimit = 1 << 25
@@ -157,8 +159,12 @@ struct Draft {
     ///
     /// - Returns: Whether it is proved that no plan copies fewer replicas.
     mutating func solve(_ policy: Policy) -> Bool {
+        if let tolerance = policy.loadTolerance {
+            solveByLoad(policy, tolerance: tolerance)
+            return false
+        }
         let isProved = solveWithinCapacities(policy)
-        if policy.solver == .exact, purposes.balances, !policy.copiesForMore { lighten(isLed: true) }
+        if policy.solver == .exact, purposes.balances, !policy.balancesTopics { lighten(isLed: true) }
         return isProved
     }
 
@@ -173,7 +179,7 @@ struct Draft {
         if isProved, isWithinCapacities(reserving: policy.balanceReserve) { return true }
         self = untouched
         _ = solveOnce(policy)
-        return !policy.copiesForMore && copies() == Plan.lowerBound(self)
+        return !policy.balancesTopics && copies() == Plan.lowerBound(self)
     }
 
     private mutating func solveOnce(_ policy: Policy) -> Bool {
@@ -187,38 +193,34 @@ struct Draft {
         }
         let stepsUntilPlaced = journal.steps
         relieve()
-        balance(reserving: policy.balanceReserve)
+        reserving(policy.balanceReserve) { $0.balance() }
         // Moves may have made room for replicas that had no place before.
         while topology.hasCapacities, placed > 0 {
             placed = place()
             relieve()
-            balance(reserving: policy.balanceReserve)
+            reserving(policy.balanceReserve) { $0.balance() }
         }
         let isExact = policy.solver == .exact
         let isUnlimited = !topology.hasCapacities
         // Until then only missing replicas were placed, which any plan has to copy.
         let hasMoved = journal.steps > stepsUntilPlaced
         let isProved = isUnlimited && (isExact || hasMoved && shouldMinimise()) ? minimiseMoves() : false
-        if isExact, !policy.copiesForMore {
+        if isExact, !policy.balancesTopics {
             lightenAndLead(isProved: isProved)
             return isProved
         }
-        if let tolerance = policy.loadTolerance {
-            balanceLoad(tolerance: tolerance)
-        } else if policy.balancesTopics {
-            balanceTopics()
-        }
+        if policy.balancesTopics { balanceTopics() }
         lead()
         if isExact, purposes.leads { minimiseLeaderChanges() }
         return false
     }
 
-    /// Evens out the replicas per node, and keeps a part of each capacity free.
-    private mutating func balance(reserving part: UInt32) {
-        guard part > 0, topology.hasCapacities else { return balance() }
+    /// Runs a stage that keeps a part of each capacity free, in thousandths.
+    mutating func reserving(_ part: UInt32, _ stage: (inout Draft) -> Void) {
+        guard part > 0, topology.hasCapacities else { return stage(&self) }
         let whole = topology
         topology = whole.reserving(part)
-        balance()
+        stage(&self)
         topology = whole
     }
 

@@ -135,6 +135,7 @@ extension Plan {
             warnings.append(Reason(rule: "under-spread", text: text))
         }
         warnings += Self.misledPartitions(draft, of: current)
+        warnings += draft.loadReasons?.warnings(current, for: draft.purposes) ?? []
         guard after.overCapacity > 0 else { return warnings }
         let topology = draft.topology
         let over = topology.nodes.indices.filter {

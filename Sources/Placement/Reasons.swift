@@ -11,6 +11,7 @@ struct Reasons {
     private let draft: Draft
     private let fewest: [Int32]
     private let usedBefore: [UInt64]
+    private let hasGathered: Bool
     /// The reasons that depend only on a node, by their numbers in `phrases`.
     private var words: [Reason?]
     /// Lists of up to three reasons that exist already. The place of a list follows from its phrases, or is shortly
@@ -51,6 +52,7 @@ struct Reasons {
         }
         self.fewest = fewest
         usedBefore = draft.usedBefore
+        hasGathered = draft.loadReasons?.hasGathered ?? false
         words = [Reason?](repeating: nil, count: topology.count * Kind.count)
     }
 
@@ -109,7 +111,7 @@ struct Reasons {
                     if isOverfull(Int(node)) {
                         say(.full, node)
                     } else if !isForPin {
-                        say(.over, node)
+                        if hasGathered { sayWhyBalanced(partition, on: node) } else { say(.over, node) }
                     }
                 }
             }
@@ -125,6 +127,12 @@ struct Reasons {
             say(isForbidden ? .leaderExcluded : isGone ? .leaderGone : .leaderOver, before)
         }
         return worded()
+    }
+
+    /// Says whether a replica leaves for the sake of its topic, or of its node's load.
+    private mutating func sayWhyBalanced(_ partition: Int, on node: Int32) {
+        let gathering = draft.loadReasons?.gathering(partition, on: node, named: draft.topology.nodes[Int(node)].id)
+        if let gathering { say(gathering) } else { say(.over, node) }
     }
 
     /// Whether the successor of a node gets the replica that the node gives up.
@@ -254,12 +262,14 @@ struct Reasons {
         case .pinned:
             return Reason(rule: "pinned", text: "a rule pins a replica to \(id)")
         case .over:
+            if let loads = draft.loadReasons { return loads.giving(.replica, on: node, named: id) }
             return held > draft.shares.low[node]
                 ? Reason(rule: "over-ideal", text: "\(id) holds \(held), its share is \(share)")
                 : Reason(rule: "exchange", text: "\(id) gets another one instead, its share is \(share)")
         case .receives:
             let home = Int(topology.home[node])
             let place = home == 0 ? "" : " in \(topology.path[home])"
+            if let loads = draft.loadReasons { return loads.receiving(on: node, named: id + place) }
             if held == fewest[home] {
                 return Reason(
                     rule: "least-loaded", text: "\(id) holds \(held), the fewest of the available nodes\(place)")
@@ -280,6 +290,7 @@ struct Reasons {
         case .leaderExcluded:
             return Reason(rule: "leader-excluded", text: "a rule forbids \(id) to lead")
         case .leaderOver:
+            if let loads = draft.loadReasons { return loads.giving(.leader, on: node, named: id) }
             let share = Self.range(draft.leaderShares, node)
             return draft.ledBefore[node] > draft.leaderShares.low[node]
                 ? Reason(rule: "leader-over-ideal", text: "\(id) leads \(draft.ledBefore[node]), its share is \(share)")

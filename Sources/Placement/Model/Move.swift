@@ -8,7 +8,7 @@ public struct Move: Hashable, Codable, Sendable {
         case spread
         /// Empties a draining node, or satisfies a rule.
         case drain
-        /// Evens out the number of replicas per node.
+        /// Evens out the number of replicas per node, or their load.
         case balance
         /// Changes only the leader. No data moves.
         case leader

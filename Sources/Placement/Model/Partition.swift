@@ -9,7 +9,8 @@ public struct Partition: Hashable, Codable, Sendable {
     /// The size of one replica. It counts towards the nodes' capacities. Between equal plans, the one that copies fewer
     /// bytes is chosen.
     public var bytes: UInt64
-    /// The load of one replica on its node, in any unit, for `Policy.loadTolerance`; `nil`: its size.
+    /// The traffic of one replica, for `Policy.loadTolerance`: the bytes written per second, or any other unit that all
+    /// partitions use. `nil` counts as 0.
     public var load: UInt64?
 
     /// Creates a partition.

@@ -5,7 +5,7 @@ public struct Plan: Hashable, Sendable {
     /// The replicas that should exist or leave and cannot, with the reason, ordered by partition.
     public var refused: [Refusal]
     /// Problems that no plan can solve and that concern many partitions, or none in particular: `under-spread`,
-    /// `leader-excluded`, `over-capacity`.
+    /// `leader-excluded`, `over-capacity`, `partition-too-large`.
     public var warnings: [Reason]
     /// The score of the present assignment.
     public var before: Score

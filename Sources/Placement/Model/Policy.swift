@@ -16,18 +16,31 @@ public struct Policy: Hashable, Sendable {
         case exact
     }
 
+    /// What a plan by load does besides lowering the peaks.
+    package struct Refinements: OptionSet, Hashable, Sendable {
+        package let rawValue: UInt8
+
+        package init(rawValue: UInt8) { self.rawValue = rawValue }
+
+        /// Fills nodes that have less than nine tenths of their share of the bytes, or of the leaders.
+        package static let lifting: Refinements = Refinements(rawValue: 1)
+        /// Keeps the replicas of a topic from gathering on few nodes.
+        package static let spreadingTopics: Refinements = Refinements(rawValue: 2)
+    }
+
     /// The rules for the nodes that may hold or lead partitions. Their order does not matter, because all of them
     /// apply.
     public var rules: [PlacementRule]
     /// How the planner reduces the number of moves.
     public var solver: Solver
-    /// If set, the load is evened out too. The planner exchanges replicas one for one, until no node exceeds its share
-    /// by more than this many thousandths, or nothing improves. The counts stay as even as they are, but more data
-    /// moves.
+    /// If set, the planner evens out the load instead of the counts: bytes, traffic and the leaders' traffic. It moves
+    /// replicas and leaders until no node exceeds its share by more than this many thousandths, or no step is worth its
+    /// price. Counts may be a tenth above their share. Replicas that have to move are placed by load too. `solver` has
+    /// no effect.
     public var loadTolerance: UInt32?
     /// Whether data may move only to spread each topic evenly over the nodes. The planner exchanges replicas one for
     /// one until nothing improves. Otherwise an even spread of topics only decides which replicas move if some have to.
-    /// Has no effect if `loadTolerance` is set, because even load makes topics uneven.
+    /// Has no effect if `loadTolerance` is set: such a plan spreads topics only where this costs little.
     public var balancesTopics: Bool
     /// The purposes of the plan. Everything else stays as it is: with `leader` alone no replica is copied, and with
     /// `recover` alone only missing replicas are replaced. A partition whose leader is gone gets another one in any
@@ -40,6 +53,11 @@ public struct Policy: Hashable, Sendable {
     /// Use more than 0 if sizes change and plans are made repeatedly. Otherwise a node above its capacity gives up a
     /// replica, has fewer than the others, and gets one that just fits, until it is above its capacity again.
     public var balanceReserve: UInt32
+    /// The topics that are left out of balancing, as names or as patterns in which `*` stands for any text. Their
+    /// replicas and leaders move for every other purpose, and for capacities. They count towards their nodes' shares.
+    package var unbalancedTopics: [String] = []
+    /// What a plan by load does besides lowering the peaks.
+    package var refinements: Refinements = [.lifting, .spreadingTopics]
 
     /// Creates a policy.
     public init(
@@ -53,7 +71,4 @@ public struct Policy: Hashable, Sendable {
         self.purposes = purposes
         self.balanceReserve = balanceReserve
     }
-
-    /// Whether the planner copies more than even replica counts need.
-    var copiesForMore: Bool { loadTolerance != nil || balancesTopics }
 }

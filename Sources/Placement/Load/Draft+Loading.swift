@@ -1,0 +1,40 @@
+extension Draft {
+    /// Makes a plan by load. Afterwards the slots contain the planned assignment.
+    ///
+    /// The stages for counts decide what has to move, and find a place for it. `LoadSearch` then chooses better places,
+    /// and evens out the load. Replicas come first and do not depend on the leaders, so leaders never cause a copy.
+    mutating func solveByLoad(_ policy: Policy, tolerance: UInt32) {
+        let reductions = begin()
+        let loads = PartitionLoads(catalog, nodes: topology.count)
+        loadReasons = LoadReasons(self, loads, tolerance: tolerance)
+        keep(reductions)
+        place()
+        if purposes.balances { relieve() }
+        completeLists()
+
+        var replicas = LoadSearch(self, loads, .replica, tolerance: tolerance, refinements: policy.refinements)
+        replicas.placeAgain(&self)
+        if purposes.balances { reserving(policy.balanceReserve) { replicas.balance(&$0) } }
+        followReplicas()
+
+        replaceLeaders()
+        var leaders = LoadSearch(self, loads, .leader, tolerance: tolerance, refinements: policy.refinements)
+        leaders.placeAgain(&self)
+        if purposes.leads { leaders.balance(&self) }
+    }
+
+    /// Removes the leaders whose replica has moved, and restores those whose replica has come back.
+    private mutating func followReplicas() {
+        for partition in journal.touched.lazy.map(Int.init) {
+            if leader[partition] >= 0, !holds(partition, leader[partition]) { setLeader(of: partition, to: Self.none) }
+            let former = leaderBefore(partition)
+            if leader[partition] < 0, former >= 0, holds(partition, former) { setLeader(of: partition, to: former) }
+        }
+    }
+
+    /// Records that a replica leaves a node for the sake of its topic.
+    mutating func noteGathering(_ partition: Int, on node: Int32) {
+        let held = heldOfTopic(partition, Int(node))
+        loadReasons?.noteGathering(partition, on: node, held: held)
+    }
+}

@@ -1,0 +1,253 @@
+/// Evens out the load of the replicas, or of the leaders, by one rule: take the step that removes the most strain for
+/// its price.
+///
+/// A copy costs its bytes plus one mean replica, so that many tiny copies are not cheaper than a large one. All changes
+/// of leader cost the same. The search moves *items*: the slots of replicas, or the partitions of leaders.
+///
+/// It ends after a round without a step. That round depends only on which node holds or leads what, so the next plan
+/// makes the same round, and is empty.
+struct LoadSearch {
+    /// A node for an item.
+    struct Step {
+        let target: Int32
+        /// By how much the strain of the target rises.
+        let harm: Int64
+        /// Whether the target has its part of the item's topic already.
+        let gathers: Bool
+    }
+
+    let role: Load.Role
+    let loads: PartitionLoads
+    let limits: [LoadLimits]
+    /// The part of which no node should have too little.
+    let lifted: Load.Part?
+    let spreadsTopics: Bool
+    /// Whether every domain holds as many replicas of each partition as it may, so that none can go to another domain.
+    let staysInDomain: Bool
+    /// The sum of the nodes' shares of the count, and the number of replicas of each topic.
+    let allCounts: Int64
+    let topicSizes: [Int64]
+
+    /// Empty until `balance` begins.
+    private(set) var items = NodeItems()
+    private(set) var amounts: [Load]
+    /// The strain of each node that may receive, and the sum.
+    private(set) var strains: [Int64]
+    private(set) var strain: Int64 = 0
+    /// The nodes that may receive replicas, the least full first: the fullness in the upper half, the node in the lower.
+    private(set) var ranking: [Int64] = []
+    /// Whether an item that the plan has moved costs less to move again.
+    var prefersMoved = true
+    /// The steps of an attempt that may be undone.
+    var trail: [(item: Int, source: Int32)]?
+
+    /// Prepares a search from the present state of a draft. O(replicas).
+    init(_ draft: Draft, _ loads: PartitionLoads, _ role: Load.Role, tolerance: UInt32, refinements: Policy.Refinements)
+    {
+        let nodes = NodeLoads(draft, loads, role)
+        let parts: [Load.Part] = role == .replica ? Load.Part.allCases : [.count]
+        let lifted = refinements.contains(.lifting) ? parts.first { loads.largest[$0] > 0 } : nil
+        self.role = role
+        self.loads = loads
+        self.lifted = lifted
+        limits = nodes.amounts.indices.map {
+            LoadLimits(of: $0, in: nodes, loads, tolerance: tolerance, lifting: lifted)
+        }
+        spreadsTopics = role == .replica && refinements.contains(.spreadingTopics) && !draft.heldByTopic.isEmpty
+        var isHome = [Bool](repeating: false, count: draft.topology.domains)
+        for node in nodes.amounts.indices where draft.topology.keeps[node] {
+            isHome[Int(draft.topology.home[node])] = true
+        }
+        staysInDomain = draft.catalog.classes.indices.allSatisfy { kind in
+            isHome.indices.reduce(0) { $0 + (isHome[$1] ? draft.limits.limit(kind, $1) : 0) }
+                <= draft.catalog.classes[kind].factor
+        }
+        allCounts = max(1, nodes.shares.reduce(0) { $0 + $1.count })
+        var topicSizes = [Int64](repeating: 0, count: draft.catalog.topics)
+        for partition in 0..<(spreadsTopics ? draft.catalog.count : 0) {
+            topicSizes[Int(draft.catalog.topic[partition])] +=
+                Int64(draft.catalog.classes[Int(draft.catalog.class[partition])].factor)
+        }
+        self.topicSizes = topicSizes
+        amounts = nodes.amounts
+        strains = [Int64](repeating: 0, count: amounts.count)
+        for node in draft.topology.members {
+            strains[Int(node)] = limits[Int(node)].strain(amounts[Int(node)])
+            strain += strains[Int(node)]
+        }
+        if role == .replica { ranking = draft.topology.members.map { rank(Int($0)) }.sorted() }
+    }
+
+    /// Takes steps until none is worth its price.
+    mutating func balance(_ draft: inout Draft) {
+        let count = role == .replica ? draft.slots.count : draft.catalog.count
+        items = NodeItems(counts: role == .replica ? draft.held : draft.led, items: count)
+        for item in 0..<count { list(item, in: draft) }
+        // With a node away the search would take other paths, and a rolling restart would cause copies.
+        guard role == .leader || !draft.topology.isLeaving.contains(true) else {
+            prefersMoved = false
+            while relieve(&draft) {}
+            return
+        }
+        let before = strain
+        while improve(&draft) {}
+        if strain < before { returnNeedless(&draft) }
+        prefersMoved = false
+        while spreadTopics(&draft) || !draft.journal.touched.isEmpty && improve(&draft) {}
+    }
+
+    /// Makes one round.
+    ///
+    /// - Returns: Whether anything has moved.
+    private mutating func improve(_ draft: inout Draft) -> Bool {
+        let before = strain
+        relieve(&draft)
+        lift(&draft)
+        if strain == before { unblock(&draft) }
+        return strain < before
+    }
+
+    // MARK: Items
+
+    @inline(__always)
+    func partition(of item: Int, in draft: borrowing Draft) -> Int {
+        role == .replica ? Int(draft.slotPartition[item]) : item
+    }
+
+    @inline(__always)
+    func node(of item: Int, in draft: borrowing Draft) -> Int32 {
+        role == .replica ? draft.slots[item] : draft.leader[item]
+    }
+
+    @inline(__always)
+    func load(of item: Int, in draft: borrowing Draft) -> Load { loads[partition(of: item, in: draft), role] }
+
+    /// Whether the plan has put an item on its node.
+    @inline(__always)
+    func isMoved(_ item: Int, in draft: borrowing Draft) -> Bool {
+        role == .replica ? draft.isNew[item] : draft.leader[item] != draft.leaderBefore(item)
+    }
+
+    /// Whether an item on a node that may receive can go to another node.
+    @inline(__always)
+    func isMovable(_ item: Int, in draft: borrowing Draft) -> Bool {
+        role == .leader || !draft.isFixed(Int(draft.slotPartition[item]), Int(draft.slots[item]))
+    }
+
+    @inline(__always)
+    func load(of entry: NodeItems.Entry) -> Load {
+        Load(bytes: Int64(entry.bytes), traffic: Int64(entry.traffic), count: loads.mean)
+    }
+
+    /// Adds an item to those of its node, if it can move.
+    @inline(__always)
+    private mutating func list(_ item: Int, in draft: borrowing Draft) {
+        let node = node(of: item, in: draft)
+        guard node >= 0, isMovable(item, in: draft) else { return }
+        items.insert(entry(for: item, in: draft), on: node)
+    }
+
+    @inline(__always)
+    func entry(for item: Int, in draft: borrowing Draft) -> NodeItems.Entry {
+        let load = load(of: item, in: draft)
+        return NodeItems.Entry(
+            item: Int32(item), partition: Int32(partition(of: item, in: draft)), bytes: Int32(load.bytes),
+            traffic: Int32(load.traffic), isMoved: isMoved(item, in: draft))
+    }
+
+    /// The items that the plan has put on their nodes and that can move again, the largest first.
+    func movedItems(in draft: borrowing Draft) -> [Int] {
+        var found: [(size: Int64, item: Int)] = []
+        for partition in draft.journal.touched.lazy.map(Int.init) {
+            for item in role == .replica ? draft.range(partition) : partition..<partition + 1 {
+                let node = Int(node(of: item, in: draft))
+                guard node >= 0, draft.topology.receives[node], isMoved(item, in: draft), isMovable(item, in: draft)
+                else { continue }
+                found.append((loads[partition, role].sum, item))
+            }
+        }
+        return found.sorted { $0.size != $1.size ? $0.size > $1.size : $0.item < $1.item }.map(\.item)
+    }
+
+    // MARK: Prices
+
+    /// What it costs to move an item.
+    @inline(__always)
+    func price(of entry: NodeItems.Entry) -> Int64 {
+        prefersMoved && entry.isMoved ? loads.mean / 2 + 1 : loads.mean + Int64(entry.bytes)
+    }
+
+    /// Whether a fall of the strain is worth a price. A copy has to achieve more than a change of leader.
+    @inline(__always)
+    func isWorth(_ gain: Int64, _ price: Int64) -> Bool { gain > price &>> (role == .replica ? 5 : 8) }
+
+    /// The strain of a node's parts that are above their limits.
+    @inline(__always)
+    func excess(of node: Int32) -> Int64 { limits[Int(node)].excess(amounts[Int(node)]) }
+
+    /// The strain of a node's part that is below its limit.
+    @inline(__always)
+    func shortfall(of node: Int32) -> Int64 { limits[Int(node)].shortfall(amounts[Int(node)]) }
+
+    /// By how much the shortfall of a node falls if it receives a load.
+    @inline(__always)
+    func lift(of node: Int32, with load: Load) -> Int64 {
+        shortfall(of: node) - limits[Int(node)].shortfall(amounts[Int(node)] + load)
+    }
+
+    /// By how much the strain of a node falls if it gives up a load.
+    @inline(__always)
+    func relief(of node: Int32, without load: Load) -> Int64 {
+        strains[Int(node)] - limits[Int(node)].strain(amounts[Int(node)] - load)
+    }
+
+    /// By how much the strain of a node rises if it receives a load.
+    @inline(__always)
+    func harm(to node: Int32, with load: Load) -> Int64 {
+        limits[Int(node)].strain(amounts[Int(node)] + load) - strains[Int(node)]
+    }
+
+    // MARK: Moving
+
+    /// Moves an item to another node.
+    mutating func move(_ item: Int, to target: Int32, in draft: inout Draft) {
+        let (source, load) = (node(of: item, in: draft), load(of: item, in: draft))
+        trail?.append((item, source))
+        add(Load() - load, to: source)
+        add(load, to: target)
+        items.remove(item, from: source)
+        assign(item, to: target, in: &draft)
+        list(item, in: draft)
+    }
+
+    /// Changes the node of an item in the draft, but not the amounts.
+    func assign(_ item: Int, to target: Int32, in draft: inout Draft) {
+        guard role == .replica else { return draft.setLeader(of: item, to: target) }
+        // The leader stays for now, because the replica may come back.
+        draft.set(item, to: target)
+        draft.isNew[item] = !draft.hadReplica(of: Int(draft.slotPartition[item]), on: target)
+    }
+
+    /// Changes the amounts of a node.
+    mutating func add(_ load: Load, to node: Int32) {
+        let node = Int(node)
+        if role == .replica { ranking.remove(at: position(of: rank(node))) }
+        amounts[node] += load
+        let new = limits[node].strain(amounts[node])
+        strain += new - strains[node]
+        strains[node] = new
+        if role == .replica { ranking.insert(rank(node), at: position(of: rank(node))) }
+    }
+
+    private func rank(_ node: Int) -> Int64 { limits[node].fullness(amounts[node]) << 32 | Int64(node) }
+
+    /// The first position in `ranking` that has no lower rank.
+    private func position(of rank: Int64) -> Int {
+        var (low, high) = (0, ranking.count)
+        while low < high {
+            let middle = (low + high) / 2
+            if ranking[middle] < rank { low = middle + 1 } else { high = middle }
+        }
+        return low
+    }
+}
