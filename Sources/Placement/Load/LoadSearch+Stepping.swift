@@ -32,7 +32,8 @@ extension LoadSearch {
             let partition = Int(draft.slotPartition[Int(slot)])
             let source = draft.leader[partition]
             slot = draft.lists.next(after: slot)
-            guard source >= 0, source != target, draft.topology.receives[Int(source)] else { continue }
+            guard source >= 0, source != target, draft.topology.receives[Int(source)], isBalanced(partition, in: draft)
+            else { continue }
             let entry = entry(for: partition, in: draft)
             let worth = mostWorth(of: entry, from: source, to: target)
             if worth > 0 { offers.append((entry, source, worth)) }

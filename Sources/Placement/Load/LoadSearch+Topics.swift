@@ -38,7 +38,7 @@ extension LoadSearch {
             let (partition, node) = (partition(of: item, in: draft), draft.slots[item])
             let bytes = loads[partition, role].bytes
             guard bytes <= loads.mean / Self.smallPart, gathers(partition, on: node, in: draft),
-                isMovable(item, in: draft)
+                isBalanced(item, in: draft)
             else { continue }
             found.append((bytes, partition, node, item))
         }

@@ -134,16 +134,23 @@ struct LoadSearch {
         role == .leader || !draft.isFixed(Int(draft.slotPartition[item]), Int(draft.slots[item]))
     }
 
+    /// Whether an item may move for balance. One of a topic that is left out does not, even if the plan has placed it:
+    /// the next plan could not move it, and would search differently.
+    @inline(__always)
+    func isBalanced(_ item: Int, in draft: borrowing Draft) -> Bool {
+        isMovable(item, in: draft) && !draft.isUnbalanced(partition(of: item, in: draft))
+    }
+
     @inline(__always)
     func load(of entry: NodeItems.Entry) -> Load {
         Load(bytes: Int64(entry.bytes), traffic: Int64(entry.traffic), count: loads.mean)
     }
 
-    /// Adds an item to those of its node, if it can move.
+    /// Adds an item to those of its node, if it may move for balance.
     @inline(__always)
     private mutating func list(_ item: Int, in draft: borrowing Draft) {
         let node = node(of: item, in: draft)
-        guard node >= 0, isMovable(item, in: draft) else { return }
+        guard node >= 0, isBalanced(item, in: draft) else { return }
         items.insert(entry(for: item, in: draft), on: node)
     }
 
