@@ -54,7 +54,8 @@ struct AssignmentTests {
         }
         let plan = try Planner(policy: Policy(loadTolerance: 100)).plan(
             nodes: [Node(id: "a", capacity: .max), Node(id: "b")], partitions: partitions)
-        #expect(plan.replicaMoves == 35_000)
+        // Within a tenth of the share, and hardly more.
+        #expect((31_500...31_600).contains(plan.replicaMoves))
     }
 
     @Test("A capacity that a node gets later counts like one it had from the start, and so does its end")

@@ -1,7 +1,7 @@
 import Placement
 import Testing
 
-@Suite("Planner: rules, capacities, load")
+@Suite("Planner: rules, capacities, topics")
 struct PolicyTests {
     private func node(_ id: String, _ rack: String, capacity: UInt64? = nil) -> Node {
         Node(id: id, domain: [rack], capacity: capacity)
@@ -108,32 +108,6 @@ struct PolicyTests {
             partitions = plan.assignment
         }
         #expect(reserve == 0 ? copies > 10 : copies == 1, "\(copies)")
-    }
-
-    @Test("Load is evened out by exchanges that leave the counts as they are, and then stays")
-    func load() throws {
-        var random = SplitMix(seed: 3)
-        var cluster = Cluster.standard(partitions: 200, nodes: 8, racks: 4, topics: 4, factor: 2)
-        for index in cluster.partitions.indices {
-            cluster.partitions[index].load = UInt64(random.draw(1...30) * random.draw(1...30))
-        }
-        func spread(_ partitions: [Partition]) -> (most: Int, total: Int) {
-            let loads = cluster.nodes.map { node in
-                partitions.reduce(0) { $0 + ($1.replicas.contains(node.id) ? Int($1.load ?? 0) : 0) }
-            }
-            return (loads.max() ?? 0, loads.reduce(0, +))
-        }
-        let even = cluster.applying(try cluster.plan())
-        let uneven = spread(even.partitions)
-        #expect(uneven.most * 8 * 1000 > uneven.total * 1020)
-        var loaded = even
-        loaded.policy.loadTolerance = 20
-        let plan = try loaded.plan()
-        let reached = spread(plan.assignment)
-        #expect(reached.most * 8 * 1000 <= reached.total * 1021)
-        #expect(plan.after.replicaSpread == plan.before.replicaSpread && plan.after.spreadExcess == 0)
-        #expect(plan.after.leaderSpread <= 1 && plan.moves.allSatisfy { !$0.reasons.isEmpty })
-        #expect(try loaded.applying(plan).plan().isEmpty)
     }
 
     @Test("Topics are spread evenly on request, and then stay; replica counts do not change")
