@@ -7,7 +7,9 @@ extension Cluster: CustomStringConvertible {
             "\($0.id)@\($0.domain.joined(separator: "/")) \($0.state) w\($0.weight)"
                 + ($0.capacity.map { " c\($0)" } ?? "")
         }
-        let partitions = partitions.map { "\($0.id)×\($0.replicationFactor) \($0.replicas) \($0.bytes)" }
+        let partitions = partitions.map {
+            "\($0.id)×\($0.replicationFactor) \($0.replicas) \($0.bytes) \($0.load ?? 0)"
+        }
         return (nodes + partitions + policy.rules.map { "\($0)" }).joined(separator: "\n")
     }
 

@@ -86,6 +86,8 @@ extension Cluster {
         var hasRules = false
         /// Whether nodes may have a capacity, which is about what an even share needs.
         var hasCapacities = false
+        /// Whether the plan is by load. Sizes are skewed then, and most clusters have traffic.
+        var isByLoad = false
     }
 
     /// A random cluster in disorder: partitions have too many or too few replicas, in one rack, or on dead nodes.
@@ -116,9 +118,25 @@ extension Cluster {
                 replicas: Array(holders.prefix(count)), bytes: UInt64(random.draw(0...1000)))
         }
         var cluster = Cluster(nodes: nodes, partitions: partitions)
+        if variety.isByLoad {
+            cluster.skew(&random, hasTraffic: seed % 4 != 0)
+            cluster.policy.loadTolerance = [0, 50, 50, 300][random.draw(0...3)]
+            cluster.policy.balanceReserve = random.chance(30) ? 100 : 0
+        }
         if variety.hasRules, random.chance(70) { cluster.addRules(&random) }
         if variety.hasCapacities, random.chance(70) { cluster.addCapacities(&random) }
         return cluster
+    }
+
+    /// Gives the partitions sizes and traffic that differ a thousandfold, and say nothing about each other.
+    mutating func skew(_ random: inout SplitMix, hasTraffic: Bool = true) {
+        func amount() -> UInt64 {
+            UInt64(random.draw(100...199)) << (0..<3).reduce(0) { sum, _ in sum + random.draw(0...3) }
+        }
+        for index in partitions.indices {
+            partitions[index].bytes = amount()
+            partitions[index].load = hasTraffic ? amount() : nil
+        }
     }
 
     private mutating func addRules(_ random: inout SplitMix) {

@@ -51,6 +51,49 @@ struct PropertyTests {
         }
     }
 
+    @Test("Plans by load are as sound, and the order of their input does not matter", arguments: 0..<4)
+    func loadSoundness(part: UInt64) {
+        let variety = Cluster.Variety(hasRules: true, hasCapacities: true, isByLoad: true)
+        check(30_000 + part * 200..<30_200 + part * 200, variety) { cluster in
+            if let violation = try Soundness(cluster: cluster).violation() { return violation }
+            return try cluster.plan() == cluster.shuffled(seed: 7).plan() ? nil : "other plan from shuffled input"
+        }
+    }
+
+    /// With many nodes, the search compares only some of them.
+    @Test("The same with many nodes, one of which replaces another")
+    func loadWithManyNodes() {
+        let variety = Cluster.Variety(nodes: 40...70, partitions: 150...300, hasRules: true, isByLoad: true)
+        check(35_000..<35_012, variety) { cluster in
+            var cluster = cluster
+            guard cluster.nodes.count > 1 else { return nil }
+            (cluster.nodes[0].state, cluster.nodes[0].successor) = (.draining, cluster.nodes[1].id)
+            (cluster.nodes[1].state, cluster.nodes[1].weight) = (.up, 1000)
+            let plan = try cluster.plan()
+            if try plan != cluster.shuffled(seed: 7).plan() { return "other plan from shuffled input" }
+            return try cluster.applying(plan).plan().moves.first.map { "a second plan moves \($0)" }
+        }
+    }
+
+    @Test(
+        "A topic that is left out of balancing is repaired like any other, and moves for nothing else",
+        arguments: [(Policy.Solver.fast, false), (.exact, false), (.fast, true)])
+    func unbalancedTopics(solver: Policy.Solver, isByLoad: Bool) {
+        check(40_000..<40_200, Cluster.Variety(hasRules: true, isByLoad: isByLoad)) { cluster in
+            var cluster = cluster.solved(by: solver)
+            let usual = try cluster.plan()
+            cluster.policy.unbalancedTopics = ["t0", "*2"]
+            if let violation = try Soundness(cluster: cluster).violation() { return violation }
+            let plan = try cluster.plan()
+            if plan.after.missing != usual.after.missing { return "other replicas are missing" }
+            // A replica that has to leave and cannot still gives up its leadership.
+            let blocked = plan.refused.filter { $0.reason.rule == "exclusion-blocked" }.map(\.partition)
+            return plan.moves
+                .first { $0.partition.topic != "t1" && $0.cause == .balance && !blocked.contains($0.partition) }
+                .map { "\($0) balances" }
+        }
+    }
+
     /// The assignment without replicas that a rule forbids and no other node can hold. The solvers may leave different
     /// ones.
     private func placed(_ plan: Plan) -> [Partition] {

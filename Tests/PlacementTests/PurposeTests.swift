@@ -44,11 +44,14 @@ struct PurposeTests {
     }
 
     /// A plan for one purpose does nothing for another, in any state of the cluster.
-    @Test("For any purposes: nothing else is done, and a second plan is empty", arguments: Policy.Solver.allCases)
-    func anyPurposes(solver: Policy.Solver) throws {
+    @Test(
+        "For any purposes: nothing else is done, and a second plan is empty",
+        arguments: [(Policy.Solver.fast, false), (.exact, false), (.fast, true)])
+    func anyPurposes(solver: Policy.Solver, isByLoad: Bool) throws {
         for seed in UInt64(0)..<600 {
             var random = SplitMix(seed: seed)
-            var cluster = Cluster.random(seed: seed, Cluster.Variety(hasRules: true, hasCapacities: seed % 3 == 0))
+            var cluster = Cluster.random(
+                seed: seed, Cluster.Variety(hasRules: true, hasCapacities: seed % 3 == 0, isByLoad: isByLoad))
             let classes = Move.Class.allCases.filter { _ in random.chance(40) }
             cluster.policy.purposes = Set(classes)
             cluster.policy.solver = solver
