@@ -32,6 +32,17 @@ import Testing
         #expect(PlacementTable.summary(limited).hasPrefix("nothing is within the limits: "))
     }
 
+    @Test func aPlanByLoadIsRatedByLoad() throws {
+        var cluster = cluster
+        for index in cluster.partitions.indices { cluster.partitions[index].load = 100 }
+        let result = try PlanChoice.parse(["--balance", "load"]).plan(for: cluster)
+        let rows = PlacementTable.scores(result, isColoured: false).split(separator: "\n")
+            .map { $0.split(separator: " ").joined(separator: " ") }
+        #expect(rows.contains("most leader traffic on a node / its share 2.00 1.00"))
+        #expect(rows.contains("most bytes on a node / its share 1.00 1.00"))
+        #expect(PlacementTable.summary(result) == "0 replicas to copy (0 B), 4 changes of leader, 1 wave")
+    }
+
     @Test func partitionsOfOneSideAreDifferences() {
         let difference = AssignmentDifference(from: cluster.partitions, to: Array(cluster.partitions.dropLast()))
         #expect(

@@ -16,6 +16,21 @@ import Testing
         return ClusterFile(nodes: nodes, partitions: partitions)
     }
 
+    @Test func aPlanByLoadSaysHowEvenTheSelectedMovesLeaveIt() throws {
+        func loads(_ policy: Policy, _ selection: PlanSelection = PlanSelection()) throws -> [String: [String: Int]]? {
+            let text = try PlanDocument(PlanResult(cluster(), policy: policy, selection: selection)).json()
+            let document = try JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: Any]
+            return document?["load"] as? [String: [String: Int]]
+        }
+        #expect(try loads(Policy()) == nil)
+        // Five of six nodes hold everything.
+        let whole = try #require(try loads(Policy(loadTolerance: 50)))
+        #expect(whole["before"]?["bytes"] == 1_200 && whole["before"]?["traffic"] == 1_000)
+        #expect((1_000...1_050).contains(whole["after"]?["bytes"] ?? 0))
+        let part = try #require(try loads(Policy(loadTolerance: 50), PlanSelection(maximumMoves: 2)))
+        #expect(part["after"]?["bytes"] == 1_200)
+    }
+
     @Test func aWholePlanLeavesNothingToDo() throws {
         let first = try PlanResult(cluster())
         #expect(first.verdict == .movesToMake && first.copies > 0)

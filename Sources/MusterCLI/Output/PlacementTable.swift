@@ -36,9 +36,32 @@ enum PlacementTable {
         row("partitions with two replicas in one domain", \.underSpread, good: 0)
         row("rules broken", \.ruleViolations, good: 0)
         row("nodes above their capacity", \.overCapacity, good: 0)
-        row("replicas on live nodes of equal weight, most - fewest", \.replicaSpread, good: 1)
-        row("leaders on live nodes of equal weight, most - fewest", \.leaderSpread, good: 1)
+        if let load = result.load {
+            addLoads(load, tolerance: Int(result.policy.loadTolerance ?? 0), to: &table)
+        } else {
+            row("replicas on live nodes of equal weight, most - fewest", \.replicaSpread, good: 1)
+            row("leaders on live nodes of equal weight, most - fewest", \.leaderSpread, good: 1)
+        }
         return table.render(isColoured: isColoured)
+    }
+
+    /// Adds the ratings of a plan by load.
+    private static func addLoads(
+        _ load: (before: LoadBalance, after: LoadBalance), tolerance: Int, to table: inout Table
+    ) {
+        func row(_ title: String, _ value: KeyPath<LoadBalance, Int>, good: Int) {
+            let (before, after) = (load.before[keyPath: value], load.after[keyPath: value])
+            // Two decimals are shown, so a figure that looks good is good.
+            table.add([
+                .init("most \(title) on a node / its share"), .init(Units.decimal(Double(before) / 1_000, 2)),
+                .init(Units.decimal(Double(after) / 1_000, 2), after < 1_005 + good ? .green : .yellow),
+            ])
+        }
+        row("bytes", \.bytes, good: tolerance)
+        row("traffic", \.traffic, good: tolerance)
+        row("leader traffic", \.leaderTraffic, good: tolerance)
+        row("replicas", \.replicas, good: 100)
+        row("leaders", \.leaders, good: 100)
     }
 
     /// The nodes' loads before and after the plan.
@@ -126,7 +149,9 @@ enum PlacementTable {
         }
         let leaders = result.plan.fewestLeaderChanges
         let bound: String? =
-            if result.isForMoreThanCounts {
+            if result.load != nil {
+                nil
+            } else if result.isForMoreThanCounts {
                 "to balance only the numbers of replicas takes at least \(result.plan.lowerBound)"
             } else if !result.plan.isOptimal, result.copies == 0 {
                 nil

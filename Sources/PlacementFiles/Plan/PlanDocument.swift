@@ -40,6 +40,25 @@ package struct PlanDocument: Encodable, Sendable {
         var exact: Bool
     }
 
+    /// How even the load is before and after a plan by load.
+    struct Loads: Encodable, Sendable {
+        var before: Peaks
+        var after: Peaks
+    }
+
+    /// The most that a node has in relation to its share, in thousandths.
+    struct Peaks: Encodable, Sendable {
+        var bytes, traffic, leaderTraffic, replicas, leaders: Int
+
+        init(_ balance: LoadBalance) {
+            bytes = balance.bytes
+            traffic = balance.traffic
+            leaderTraffic = balance.leaderTraffic
+            replicas = balance.replicas
+            leaders = balance.leaders
+        }
+    }
+
     struct Added: Encodable, Sendable {
         var node: String
         var domain: String
@@ -105,6 +124,7 @@ package struct PlanDocument: Encodable, Sendable {
     var basis: Basis
     var before: Objective
     var objective: PlannedObjective
+    var load: Loads?
     var moves: [MoveDocument]
     /// How many moves of the whole plan the limits left out.
     var leftOut: Int
@@ -132,6 +152,7 @@ package struct PlanDocument: Encodable, Sendable {
                 moves: result.copies, leaderChanges: result.leaderChanges, bytes: result.bytes,
                 lowerBoundMoves: result.plan.lowerBound,
                 lowerBoundLeaderChanges: result.plan.fewestLeaderChanges, exact: result.plan.isOptimal))
+        load = result.load.map { Loads(before: Peaks($0.before), after: Peaks($0.after)) }
         moves = []
         moves.reserveCapacity(result.moves.count)
         let dependencies = MoveDependencies(

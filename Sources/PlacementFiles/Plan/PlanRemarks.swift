@@ -17,8 +17,8 @@ enum PlanRemarks {
                 Reason(
                     rule: "not-exact",
                     text:
-                        "--exact has hardly any effect with --balance-load or --balance-topics: these copy more than even "
-                        + "replica counts need, and their plans are not proven to be the smallest"))
+                        "--exact has no effect with --balance load, and hardly any with --balance-topics: "
+                        + "their plans are not proven to be the smallest"))
         }
         return remarks
     }

@@ -22,6 +22,8 @@ package struct PlanResult: Sendable {
     package let assignment: [Partition]
     /// The score after the selected moves.
     package let after: Score
+    /// How even the load is now, and after the selected moves; `nil` in a plan by counts.
+    package let load: (before: LoadBalance, after: LoadBalance)?
     /// What is impossible. If a partition wants more replicas than there are nodes, this is a warning instead: it has
     /// as many as it can.
     package let refused: [Refusal]
@@ -75,6 +77,12 @@ package struct PlanResult: Sendable {
             ? scarcity.others : (scarcity.others + standstill.refused).sorted { $0.partition < $1.partition }
         let assignment = leftOut == 0 ? plan.assignment : Self.apply(moves, to: cluster.partitions)
         self.assignment = view.real(assignment)
+        load = policy.loadTolerance.map { _ in
+            (
+                LoadBalance(nodes: cluster.nodes, partitions: cluster.partitions, rules: policy.rules),
+                LoadBalance(nodes: cluster.nodes, partitions: assignment, rules: policy.rules)
+            )
+        }
         let remarks = PlanRemarks.remarks(on: assignment, of: cluster, policy, isWhole: leftOut == 0)
         warnings =
             [
@@ -88,7 +96,7 @@ package struct PlanResult: Sendable {
 
     /// Whether the plan is for all purposes.
     package var isForEverything: Bool { policy.purposes.count == Move.Class.allCases.count }
-    /// Whether the plan copies more than even counts need, to even out topics or the load.
+    /// Whether the plan evens out topics or the load, and so may copy more than even counts need.
     package var isForMoreThanCounts: Bool { policy.balancesTopics || policy.loadTolerance != nil }
     /// How many replicas are copied.
     package var copies: Int { moves.reduce(0) { $0 + $1.add.count } }

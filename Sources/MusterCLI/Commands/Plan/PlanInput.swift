@@ -128,13 +128,24 @@ struct PlanChoice: ParsableArguments {
         }
     }
 
+    /// What a plan evens out.
+    enum Balance: String, CaseIterable, ExpressibleByArgument {
+        case counts, load
+    }
+
+    /// How far a node's load may be above its share, unless `--balance-load` says otherwise.
+    private static let usualLoadPercent: Double = 5
+
     @Flag(help: "Find the plan with the fewest moves, however long that takes.")
     var exact = false
 
     @Option(
+        help: "Even out the numbers of replicas and leaders, or the nodes' bytes and traffic. (default: counts)")
+    var balance: Balance?
+
+    @Option(
         name: .customLong("balance-load"),
-        help: ArgumentHelp(
-            "Also balance the nodes' bytes (or 'load'), to within this many percent.", valueName: "percent"),
+        help: ArgumentHelp("Like --balance load, to within this many percent instead of 5.", valueName: "percent"),
         transform: PlainNumber.read)
     var loadPercent: Double?
 
@@ -186,11 +197,14 @@ struct PlanChoice: ParsableArguments {
         if let loadPercent, !(loadPercent >= 0 && loadPercent <= 1_000) {
             throw ValidationError("--balance-load must be from 0 to 1000")
         }
-        if balanceTopics, loadPercent != nil {
-            throw ValidationError("--balance-topics and --balance-load cannot be given together")
+        if balance == .counts, loadPercent != nil {
+            throw ValidationError("--balance counts and --balance-load cannot be given together")
         }
-        if balanceTopics || loadPercent != nil, !purposes.contains(.balance) {
-            throw ValidationError("--balance-topics and --balance-load need --goal balance")
+        if balanceTopics, loadTolerance != nil {
+            throw ValidationError("--balance-topics and \(loadOption) cannot be given together")
+        }
+        if balanceTopics, !purposes.contains(.balance) {
+            throw ValidationError("--balance-topics needs --goal balance")
         }
         for text in freeze where PlanSelection.Frozen(text) == nil {
             throw ValidationError("--freeze \(text): expected topic:NAME, node:ID or rack:NAME")
@@ -199,10 +213,18 @@ struct PlanChoice: ParsableArguments {
 
     private var purposes: Set<Move.Class> { goal.reduce(into: []) { $0.formUnion($1.classes) } }
 
+    /// In thousandths; `nil` for a plan by counts.
+    private var loadTolerance: UInt32? {
+        (loadPercent ?? (balance == .load ? Self.usualLoadPercent : nil)).map { UInt32(($0 * 10).rounded()) }
+    }
+
+    /// The option that asks for a plan by load.
+    private var loadOption: String { loadPercent == nil ? "--balance load" : "--balance-load" }
+
     var policy: Policy {
         Policy(
-            solver: exact ? .exact : .fast, loadTolerance: loadPercent.map { UInt32(($0 * 10).rounded()) },
-            balancesTopics: balanceTopics, purposes: purposes)
+            solver: exact ? .exact : .fast, loadTolerance: loadTolerance, balancesTopics: balanceTopics,
+            purposes: purposes)
     }
 
     /// Plans for a cluster.
@@ -222,8 +244,8 @@ struct PlanChoice: ParsableArguments {
             if maxBytes != nil, cluster.partitions.allSatisfy({ $0.bytes == 0 }) {
                 throw CommandFailure("--max-bytes: the partitions' sizes are not known; use --max-moves")
             }
-            if loadPercent != nil, cluster.partitions.allSatisfy({ ($0.load ?? $0.bytes) == 0 }) {
-                throw CommandFailure("--balance-load: the partitions' sizes and loads are not known")
+            if loadTolerance != nil, cluster.partitions.allSatisfy({ $0.bytes == 0 && ($0.load ?? 0) == 0 }) {
+                throw CommandFailure("\(loadOption): the partitions' sizes and loads are not known")
             }
         }
         let selection = PlanSelection(

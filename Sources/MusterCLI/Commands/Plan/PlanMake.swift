@@ -19,6 +19,7 @@ extension PlanCommand {
             discussion: """
                 EXAMPLES
                   muster plan --cluster cluster.json
+                  muster plan --cluster cluster.json --balance load
                   muster plan --cluster cluster.json --goal recover --max-moves 100 -o json
                   muster plan --cluster topics.txt --brokers brokers.txt -o kafka > moves.json
                 """)
