@@ -19,7 +19,7 @@ struct MusterBench: AsyncParsableCommand {
 
     /// A part of the report.
     enum Section: String, CaseIterable, ExpressibleByArgument {
-        case core, packets, planner, simulator, agent, interface, detection
+        case core, packets, planner, load, simulator, agent, interface, detection
     }
 
     @Flag(help: "Print one JSON document instead of tables.")
@@ -27,7 +27,7 @@ struct MusterBench: AsyncParsableCommand {
 
     @Argument(
         help: """
-            The sections to run: core, packets, planner, simulator, agent, interface, detection. All of them if none is named.
+            The sections to run: core, packets, planner, load, simulator, agent, interface, detection. All of them if none is named.
             """)
     var sections: [Section] = []
 
@@ -49,6 +49,7 @@ struct MusterBench: AsyncParsableCommand {
                 case .core: CoreBenchmark.run()
                 case .packets: PacketBenchmark.run()
                 case .planner: try PlannerBenchmark.run()
+                case .load: try LoadBenchmark.run()
                 case .simulator: try SimulatorBenchmark.run()
                 case .agent: try await AgentBenchmark.run()
                 case .interface: try await InterfaceBenchmark.run()
