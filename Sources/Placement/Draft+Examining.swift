@@ -169,7 +169,8 @@ extension Draft {
                 && (isPinned(partition, node) || isKept(partition) || isTolerated(partition, node)))
     }
 
-    /// Whether a replica does not move for balance: it has to stay, or it exists and its topic is left out of balancing.
+    /// Whether a replica does not move for balance: it has to stay, or it exists and its topic is left out of
+    /// balancing.
     @inline(__always)
     func isFixed(_ partition: Int, _ node: Int) -> Bool {
         isBound(partition, node)

@@ -5,8 +5,8 @@
 /// of leader; bytes copied. The counts are as even as possible: no exchange improves them. With `Policy.Solver.fast`
 /// the number of moves is near `Plan.lowerBound`, which the plan states too. With `exact` it is the least possible.
 ///
-/// With `Policy.loadTolerance` it evens out bytes and traffic instead of the counts. Rules, capacities, missing replicas
-/// and failure domains still come first.
+/// With `Policy.loadTolerance` it evens out bytes and traffic instead of the counts. Rules, capacities, missing
+/// replicas and failure domains still come first.
 ///
 /// What it guarantees:
 /// - The same input gives the same plan, to the byte. The order of the nodes and partitions does not matter.

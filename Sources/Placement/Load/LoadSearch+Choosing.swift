@@ -5,8 +5,8 @@ extension LoadSearch {
     /// How many of the others are compared at most, if none of these takes it without harm.
     private static let samples: Int = 24
 
-    /// The best step for an item: the least harm comes first, then the topic, then the node that is least full. `nil` if
-    /// no node can take it.
+    /// The best step for an item: the least harm comes first, then the topic, then the node that is least full. `nil`
+    /// if no node can take it.
     ///
     /// - Parameters:
     ///   - mayStay: whether the item's own node is a choice. Its amounts must be without the item then.

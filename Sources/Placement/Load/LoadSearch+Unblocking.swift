@@ -65,7 +65,8 @@ extension LoadSearch {
         return steps
     }
 
-    /// The items of a node by their gain for their size. One that removes all of a strain is better than many small ones.
+    /// The items of a node by their gain for their size. One that removes all of a strain is better than many small
+    /// ones.
     private func rated(on source: Int32, removing strain: Int64, gain: (Load) -> Int64) -> [Int] {
         var rated: [(rating: Int64, item: Int)] = []
         for entry in items[source] {

@@ -34,7 +34,8 @@ struct LoadSearch {
     /// The strain of each node that may receive, and the sum.
     private(set) var strains: [Int64]
     private(set) var strain: Int64 = 0
-    /// The nodes that may receive replicas, the least full first: the fullness in the upper half, the node in the lower.
+    /// The nodes that may receive replicas, the least full first: the fullness in the upper half, the node in the
+    /// lower.
     private(set) var ranking: [Int64] = []
     /// Whether an item that the plan has moved costs less to move again.
     var prefersMoved = true

@@ -1,6 +1,7 @@
 /// The items of each node that a `LoadSearch` can move, with the figures that rate them.
 ///
-/// The search reads all items of a node again and again. In the draft's linked lists each of them would miss the caches.
+/// The search reads all items of a node again and again. In the draft's linked lists each of them would miss the
+/// caches.
 struct NodeItems {
     struct Entry {
         let item: Int32

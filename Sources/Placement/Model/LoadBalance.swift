@@ -1,7 +1,7 @@
 /// How even the load of an assignment is: for each load, the most that a node has in relation to its share.
 ///
-/// All figures are in thousandths, so 1000 is even. They are 1000 too if no partition has any of a load. Only nodes that
-/// may receive replicas count.
+/// All figures are in thousandths, so 1000 is even. They are 1000 too if no partition has any of a load. Only nodes
+/// that may receive replicas count.
 ///
 /// The shares are those of a plan by load. They follow the weights, as far as capacities, failure domains and rules
 /// allow. So the nodes of a small rack that has to hold a replica of everything have larger shares.
