@@ -223,8 +223,7 @@ if extras.contains("bench") {
             "MusterBench",
             [
                 "CAllocationCounter", "PacketSecurity", "SystemCalls", "SWIM", "Placement", "PlacementFiles",
-                "Simulator",
-                "LocalCluster",
+                "Cluster", "Simulator", "LocalCluster",
                 "MusterAPI", "MusterClient", argumentParser,
             ], path: "Tests/Benchmarks/MusterBench"),
     ]

@@ -68,6 +68,14 @@ membership:
   maximum_tombstones: 4096          # the most dead members in the list; the oldest are removed first
 
 placement:
+  act: always                       # how much Muster does by itself; while voters differ, the most careful one counts:
+                                    # - never: it watches, answers, and shows what it would do
+                                    # - on-events: it repairs, obeys, fills a node that joins empty, and returns leaders after a restart.
+                                    #   Other balancing waits for `muster plan approve`. `muster init` writes this
+                                    # - always: it also balances
+  balance: counts                   # what is evened out: counts (of replicas and leaders), or load (bytes and write traffic)
+  balance_after: 30m                # how long the load must be uneven before it is balanced
+  # balance_except: [audit.*]       # topics that balancing leaves alone; they are still repaired and drained
   recover_after: 15m                # the replicas of a member that is dead for this long are replaced; a restart within it moves nothing
   recover_confirmations: 2          # how many voters, at most a majority of them, must see the member as dead first
   mass_failure_percent: 10          # nothing moves while more than this percentage of the members is missing at once …
@@ -83,8 +91,8 @@ placement:
   maximum_moves_out: 4              # replicas that may be copied from a node at the same time
   maximum_rack_moves_in: 20         # replicas that the nodes of a rack may receive at the same time
   maximum_rack_moves_out: 20        # replicas that may be copied from the nodes of a rack at the same time
-  # maximum_bytes_per_second: 200MiB/s  # for all moves together; unset: no limit
-  recovery_share: 50                # the percentage of these limits that is reserved for recoveries
+  # maximum_bytes_per_second: 200MiB/s  # for all moves together; unset: what the nodes have to spare
+  recovery_share: 50                # the percentage of the limits on moves that is reserved for recoveries
   # manage: declared                # partitions to manage besides those in `topics`: declared (no others), reported (all that the brokers
                                     # have; the default with kafka, rabbitmq, nats and adapter), or patterns like [audit.*, mail].
                                     # A pattern with ! in front excludes: ["*", "!tmp.*"]

@@ -64,12 +64,12 @@ public struct ClusterConfiguration: Hashable, Codable, Sendable {
     public var maximumRackMovesIn = 20
     /// How many replicas may be copied from the nodes of one rack at once.
     public var maximumRackMovesOut = 20
-    /// How many bytes per second all moves together may copy; 0: no limit.
+    /// How many bytes per second all moves together may copy; 0: as many as the nodes have to spare.
     ///
     /// A move starts once enough time has passed to pay for the bytes of the moves before it, and no single copy may be
-    /// faster than this.
+    /// faster than this. A recovery does not wait for the bytes of other moves.
     public var maximumBytesPerSecond: UInt64 = 0
-    /// How much of each of these budgets is kept for recoveries, in percent.
+    /// How much of each limit on moves and replicas is kept for recoveries, in percent.
     ///
     /// Other moves never use this part, so that no recovery waits for their copies to end. While other moves wait,
     /// recoveries use no more than this part.
@@ -81,6 +81,34 @@ public struct ClusterConfiguration: Hashable, Codable, Sendable {
     public var renewInterval: Nanoseconds = .seconds(2)
     /// How often updates of the replicated state are sent while there are any.
     public var gossipInterval: Nanoseconds = .milliseconds(200)
+
+    /// How much the coordinator may do by itself. While voters differ, the most careful one counts.
+    public var act: Act {
+        get { storedAct ?? .always }
+        set { storedAct = newValue == .always ? nil : newValue }
+    }
+    /// What balancing evens out. The coordinator's own setting counts, so give every voter the same.
+    public var balance: Balance {
+        get { storedBalance ?? .counts }
+        set { storedBalance = newValue == .counts ? nil : newValue }
+    }
+    /// How long the load must be uneven before it is balanced, with ``Balance/load``.
+    public var balanceAfter: Nanoseconds {
+        get { storedBalanceAfter ?? LoadTrigger.usualPatience }
+        set { storedBalanceAfter = newValue == LoadTrigger.usualPatience ? nil : newValue }
+    }
+    /// Patterns for the names of topics that balancing leaves alone, as in ``managedPatterns``. They are still repaired
+    /// and drained.
+    public var unbalancedPatterns: [String] {
+        get { storedUnbalancedPatterns ?? [] }
+        set { storedUnbalancedPatterns = newValue.isEmpty ? nil : newValue }
+    }
+
+    // Optional, so that values which earlier releases have encoded can be decoded.
+    private var storedAct: Act?
+    private var storedBalance: Balance?
+    private var storedBalanceAfter: Nanoseconds?
+    private var storedUnbalancedPatterns: [String]?
 
     /// Creates the default configuration.
     public init() {}

@@ -15,6 +15,7 @@ extension ClusterNode {
     /// Handles a report of the local broker.
     mutating func takeReport(_ reports: [ReplicaReport], at now: Instant) {
         witness.noteSightings(in: reports, at: now)
+        let reports = trafficMeter.measure(reports, in: replication.state.partitions, at: now)
         let versions = [ClusterNode.evidenceVersion, ClusterNode.votingVersion, 2]
         let (version, local) = (versions.first { everybodyReads(version: $0) } ?? 1, local)
         let isPlain = version == ClusterNode.evidenceVersion && reports.allSatisfy { $0.inSync.isEmpty }

@@ -19,7 +19,7 @@ extension ClusterNode {
 
     /// The directives that still apply, in the order in which they were given, then the last void ones.
     func directiveViews(partitions: [PartitionView], at now: Instant) -> [DirectiveView] {
-        var records = orders.directives.records.filter { $0.topic == nil }
+        var records = orders.directives.records.filter { $0.directive != nil }
         guard !records.isEmpty else { return [] }
         records.sort { $0.stamp != $1.stamp ? $0.stamp < $1.stamp : $0.subject < $1.subject }
         var active: [DirectiveView] = []

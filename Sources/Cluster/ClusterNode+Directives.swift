@@ -56,11 +56,13 @@ extension ClusterNode {
     /// Publishes the directives that have changed, or all of them if forced.
     mutating func publishDirectives(at now: Instant, force: Bool = false) {
         guard !isSilent else { return }
-        let withTopics =
-            !orders.directives.hasTopics
-            || !Mutant.keepsTopics.isActive && everybodyReads(version: ClusterNode.topicVersion)
+        let needed = Mutant.keepsTopics.isActive ? NodeAttributes.firstProtocolVersion : orders.directives.firstVersion
+        let version = [ClusterNode.evidenceVersion, ClusterNode.topicVersion].first {
+            $0 <= needed && everybodyReads(version: $0)
+        }
         let pages = orders.takePages(
-            withTopics: withTopics, lastVersion: replication.state.lastVersion, force: force, at: now)
+            readableIn: version ?? NodeAttributes.firstProtocolVersion, lastVersion: replication.state.lastVersion,
+            force: force, at: now)
         replication.publish(pages, at: now)
     }
 

@@ -86,6 +86,7 @@ extension ClusterNode {
         let others = replication.state.creators(rememberedBy: 1, of: voters)
         coordinator!.situation.creators = own + others.filter { !own.contains($0) }
         coordinator!.situation.requirements = foreign?.requirements ?? []
+        coordinator!.claimWatch.note(brokers: foreign.map { $0.look?.rules.nodes ?? [] })
         coordinator!.rememberedCreators =
             isCurrent ? replication.state.creators(rememberedBy: majority, of: voters) : nil
         let hasChanged = coordinator!.tick(
@@ -101,12 +102,17 @@ extension ClusterNode {
         for ending in coordinator!.takeEndings() where orders.end(ending.record, because: ending.reason, at: now) {
             haveEnded = true
         }
-        if haveEnded { keepDirectives(isOwn: true, at: now, into: &effects) }
+        let claims = coordinator!.claimWatch.take().filter { _ in orders.directives.hasRoom(for: 1) }
+        orders.take(claims.map { .claim($0) }, isInformed: replication.comparison.hasAgreed, at: now)
+        if haveEnded || !claims.isEmpty { keepDirectives(isOwn: true, at: now, into: &effects) }
         if hasChanged {
             effects.markViewChanged()
             witness.expect(creators: plannedCreators, at: now)
         }
-        if hasChanged || coordinator!.haveToldGoals != everybodyReads(version: ClusterNode.goalVersion) {
+        let proposal = isCurrent ? coordinator!.consent.proposal?.summary : nil
+        if hasChanged || coordinator!.haveToldGoals != everybodyReads(version: ClusterNode.goalVersion)
+            || coordinator!.toldProposal.summary != proposal
+        {
             publishPlan(at: now, force: false)
         }
     }

@@ -30,6 +30,7 @@ extension ClusterNode {
         guard hasVoters else {
             return DirectiveObjection(.noVoters, "no voters are configured in 'cluster.voters', so no node can plan")
         }
+        if directive.changesGroups, let refusalToAct { return DirectiveObjection(.notServing, refusalToAct.text) }
         guard directives.hasRoom(for: directive == .confirm ? missing.count : 1) else {
             return DirectiveObjection(
                 .tooMany,
@@ -190,6 +191,16 @@ extension ClusterNode {
                 return false
             }
             return group.voters.contains(id) || group.learners.contains(id)
+        }
+    }
+}
+
+extension Directive {
+    /// Whether it asks for a change of replicas or leaders.
+    fileprivate var changesGroups: Bool {
+        switch self {
+        case .drain, .maintenance, .replace, .rollback, .confirm: true
+        case .cordon, .uncordon, .pause, .resume, .cancel: false
         }
     }
 }

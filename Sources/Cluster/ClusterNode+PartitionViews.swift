@@ -76,7 +76,7 @@ extension ClusterNode {
         var view = PartitionView(
             id: row.id, replicationFactor: row.replicationFactor(among: nodes), group: group, replicas: replicas)
         view.brokerDemand = row.holders.lazy.compactMap(\.report.wantedReplicas).max()
-        view.voting = row.voting
+        (view.voting, view.traffic) = (row.voting, row.traffic)
         view.noteBeginnings { evidence.signs(of: $0).state == .alive }
         for holder in row.holders where isPresent(holder.owner) {
             guard !replicas.contains(where: { $0.member == holder.owner }) else { continue }

@@ -36,7 +36,9 @@ extension ClusterNode {
         }
         coordinator?.reconfigure(configuration, at: now)
         followTopics(at: now)
-        if wanted.topics != formerTopics { compareSettings(at: now) }
+        if wanted.topics != formerTopics || wanted.act != former.act || wanted.balance != former.balance {
+            compareSettings(at: now)
+        }
         settle(at: now, into: &effects)
         updateDeadline()
     }

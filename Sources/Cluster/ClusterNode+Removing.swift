@@ -19,6 +19,7 @@ extension ClusterNode {
         let unlisted = bearers.isEmpty ? witness.voterObservations.agentless.members(called: name) : []
         guard !gone.isEmpty || !unlisted.isEmpty else { return objection(toRemoving: name, bearers) }
         let counted = counted(among: gone.map(\.id) + unlisted)
+        if !counted.isEmpty, let refusalToAct { return refusalToAct }
         if !counted.isEmpty, !election.candidate.voters.isEmpty {
             orders.confirmLoss(of: counted, isInformed: replication.comparison.hasAgreed, at: now)
             keepDirectives(isOwn: true, at: now, into: &effects)

@@ -58,6 +58,7 @@ extension ClusterNode {
             return Reason(
                 rule: "no-voters", text: "no voters are configured in 'cluster.voters', so no node can place topics")
         }
+        if let refusalToAct { return refusalToAct }
         if let reader = firstReader(below: ClusterNode.topicVersion) {
             return Reason(
                 rule: "older-release",

@@ -22,9 +22,10 @@ extension ClusterNode {
         view.topics = configuration.topics.map { TopicView(declaration: $0, isAgreed: agreed.contains($0.name)) }
         view.agentlessBrokers = witness.voterObservations.agentless.named
         view.plan = planView(roster: roster)
+        (view.act, view.proposal, view.approval) = (act, proposal, approvalView(at: now))
         view.coordination = coordinationView(at: now)
         if !election.settings.entries.isEmpty { view.warnings = settingsWarnings(view.members) }
-        view.warnings += ruleWarnings(view.members, parts: view.places.parts)
+        view.warnings += ruleWarnings(view.members, parts: view.places.parts) + paceWarnings(view)
         view.directives = directiveViews(partitions: view.partitions, at: now)
         if coordinator == nil {
             view.coordination.holds =

@@ -57,6 +57,7 @@ public struct ClusterNode: ~Copyable {
     /// The local broker's groups with a member that has no agent.
     var shownStrangers: [Look.Group] = []
     var roomWatch = RoomWatch()
+    var trafficMeter = TrafficMeter()
 
     var recorder: Recorder?
 
@@ -99,7 +100,8 @@ public struct ClusterNode: ~Copyable {
         }
         // Restored orders are published before any other node is asked. Their age is set at the first call, which
         // brings the current time. Topics follow once it is known that every member reads them.
-        _ = state.publish(orders.takePages(withTopics: false, lastVersion: state.lastVersion, at: nil))
+        let oldest = NodeAttributes.firstProtocolVersion
+        _ = state.publish(orders.takePages(readableIn: oldest, lastVersion: state.lastVersion, at: nil))
         witness.restore(
             restored.memory, observations: RunningTimes(restored: restored.directives).observations, into: &state)
         _ = state.publish(witness.takeMemoryPages(withCreators: false, lastVersion: state.lastVersion))

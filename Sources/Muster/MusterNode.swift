@@ -209,6 +209,11 @@ public final class MusterNode: Service {
         await order { $0.declare(topics, at: $1, into: &$2) }
     }
 
+    /// Lets the coordinator make the moves of its proposal. Returns why not, if it fails.
+    package func approve(_ proposal: UInt32) async -> Reason? {
+        await order { $0.approve(proposal, at: $1, into: &$2) }
+    }
+
     /// Ends the agreement on a topic, so that the files declare it again. Returns why not, if it fails.
     package func withdraw(topic name: String) async -> Reason? {
         await order { $0.withdraw(topic: name, at: $1, into: &$2) }

@@ -21,6 +21,9 @@ public enum APIPath {
     public static let partitions = "/v1/partitions"
     /// The newest plan as a ``PlanRecord``; a ``Problem`` with status 404 if there is none yet.
     public static let plan = "/v1/plan"
+    /// `POST`: an ``ApprovalRecord`` that names the present proposal. The answer has status 202 if it is accepted.
+    /// Otherwise it is a ``Problem`` with status 409.
+    public static let approval = "/v1/plan/approval"
     /// Whether the cluster needs more members, as a ``ScaleRecord``.
     public static let scale = "/v1/scale"
     /// `GET`: the operators' directives as an array of ``DirectiveRecord``. `POST`: a ``DirectiveRequest``. The answer has status 202 if

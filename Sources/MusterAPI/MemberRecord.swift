@@ -55,6 +55,14 @@ public struct MemberRecord: Hashable, Codable, Sendable {
     public var room: UInt64?
     /// The groups on it that Muster does not move, for people: `classic queue postbox and 4 more`. Nil if there are none.
     public var unmoved: String?
+    /// The bytes of its replicas; nil from older agents.
+    public var bytes: UInt64?
+    /// The bytes that are written to its replicas per second, averaged over some hours. Nil if no broker has told that.
+    public var traffic: UInt64?
+    /// The part of that which is written to the partitions that it leads.
+    public var leaderTraffic: UInt64?
+    /// The partition on it that is written to most, as `topic/index`. Nil if nothing is written to any.
+    public var hottest: String?
 
     /// Creates a record.
     public init(

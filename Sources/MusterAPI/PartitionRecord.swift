@@ -97,6 +97,8 @@ public struct PartitionRecord: Hashable, Codable, Sendable {
     public var epoch: UInt64
     /// A number that rises with every change of the group's members or leader.
     public var configIndex: UInt64
+    /// The bytes that are written to it per second, averaged over some hours. Nil if no broker has told that.
+    public var traffic: UInt64?
 
     /// Creates a record.
     public init(

@@ -146,6 +146,9 @@ public struct PlanRecord: Hashable, Codable, Sendable {
     public var holds: [HoldRecord]
     /// The operators' directives that are in force, or have just ended.
     public var directives: [DirectiveRecord]
+    /// What waits for an operator's approval; nil if nothing does. If there is no plan yet besides it, `generation` is
+    /// 0.
+    public var proposal: ProposalRecord?
 
     /// Creates a record.
     public init(

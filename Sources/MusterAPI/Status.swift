@@ -177,6 +177,12 @@ public struct Status: Hashable, Codable, Sendable {
     public var coordination: Coordination
     /// The progress of the newest plan; nil if there is none yet.
     public var moves: Moves?
+    /// How much Muster may do, by the most careful voter: `never`, `on-events` or `always`. Nil from older agents.
+    public var act: String?
+    /// What waits for an operator's approval; nil if nothing does.
+    public var proposal: ProposalRecord?
+    /// The approval that applies, or has just ended.
+    public var approval: ApprovalRecord?
     /// Replicas that the newest plan could not place, once for each reason.
     public var refused: [RefusalRecord]
     /// The operators' directives that are in force, or have just ended.

@@ -138,13 +138,26 @@ public final class MusterClient: Sendable {
     ///
     /// - Throws: ``MusterClientError/refused(_:)`` with the rule that forbids it as the problem's type.
     public func direct(_ request: DirectiveRequest) async throws(MusterClientError) {
+        try await post(request, to: APIPath.directives)
+    }
+
+    /// Lets the coordinator make the moves of its proposal. Returns once the agent has accepted that. ``status()``
+    /// shows what becomes of it.
+    ///
+    /// - Parameter proposal: the identity of the proposal that the operator has seen.
+    /// - Throws: ``MusterClientError/refused(_:)`` if the proposal is another one by now.
+    public func approve(proposal: String) async throws(MusterClientError) {
+        try await post(ApprovalRecord(proposal: proposal), to: APIPath.approval)
+    }
+
+    private func post(_ request: some Encodable, to path: String) async throws(MusterClientError) {
         let body: Data
         do {
             body = try JSONEncoder().encode(request)
         } catch {
             throw .unexpectedAnswer(status: 0, detail: "the request cannot be encoded: \(error)")
         }
-        _ = try await send(APIPath.directives, method: .POST, body: body, accepting: [202])
+        _ = try await send(path, method: .POST, body: body, accepting: [202])
     }
 
     /// The state of the agent's broker; nil if the agent's driver has none.

@@ -368,6 +368,65 @@ package enum Mutant: String, CaseIterable, Sendable {
     case keepsWatchedLeads = "keeps-watched-leads"
     /// A node can stop although its adapter knows of something that it cannot see.
     case stopsBesideTheUnseen = "stops-beside-the-unseen"
+    /// An agent whose broker seems to belong to another cluster says that a member can stop.
+    case answersForOtherClusters = "answers-for-other-clusters"
+
+    // In what the coordinator may do by itself.
+
+    /// With `placement.act: never`, repairs and leaders move anyway.
+    case actsWhenForbidden = "acts-when-forbidden"
+    /// The coordinator's own `placement.act` counts, whatever the other voters say.
+    case actsByItsOwnSetting = "acts-by-its-own-setting"
+    /// A plan goes on although `placement.act` has changed.
+    case finishesForbiddenPlans = "finishes-forbidden-plans"
+    /// With `on-events`, balancing waits for no approval.
+    case balancesUnasked = "balances-unasked"
+    /// An empty broker whose agent starts late counts as one that joins.
+    case takesAgentsForJoiners = "takes-agents-for-joiners"
+    /// A node that joins empty, or is uncordoned after a drain, gets nothing without an approval.
+    case leavesJoinersEmpty = "leaves-joiners-empty"
+    /// A node gets no leaders back after a restart.
+    case keepsLeadersAway = "keeps-leaders-away"
+    /// A node that returns gets its share of the leaders, also if it led fewer groups before.
+    case returnsMoreLeaders = "returns-more-leaders"
+    /// Every small change makes another proposal.
+    case proposesAnew = "proposes-anew"
+    /// A new coordinator drops the approved moves of the previous one.
+    case forgetsApprovals = "forgets-approvals"
+    /// An approval stands although the nodes have changed.
+    case approvesForEver = "approves-for-ever"
+    /// Topics that are left out of balancing are balanced.
+    case balancesEveryTopic = "balances-every-topic"
+
+    // In the balance by load.
+
+    /// The traffic is averaged over minutes, not hours.
+    case followsEverySample = "follows-every-sample"
+    /// A restarted agent and a new replica begin without an average.
+    case forgetsTraffic = "forgets-traffic"
+    /// A page of reports is published each second while its replicas grow.
+    case tellsEveryGrowth = "tells-every-growth"
+    /// Balancing begins where it stops.
+    case balancesAtItsAim = "balances-at-its-aim"
+    /// Balancing begins as soon as the load is uneven.
+    case balancesAtOnce = "balances-at-once"
+    /// Loads of a few kilobytes are balanced.
+    case weighsTrifles = "weighs-trifles"
+    /// A full disk is not relieved.
+    case leavesDisksFull = "leaves-disks-full"
+
+    // In the pace of copies.
+
+    /// A node's rate does not fall when its followers lag.
+    case ignoresLag = "ignores-lag"
+    /// A node's rate does not rise.
+    case staysSlow = "stays-slow"
+    /// A node's rate falls below what is written to a partition that is copied.
+    case starvesCopies = "starves-copies"
+    /// A group that is one failure from loss is repaired as gently as any other.
+    case repairsGently = "repairs-gently"
+    /// Copies that the broker cannot slow down start without a pause.
+    case startsWithoutPause = "starts-without-pause"
 
     // In the ledger of brokers that do not know Muster: each takes one of its refusals away.
 

@@ -79,8 +79,9 @@ extension AgentSettings {
         if socketPath.split(separator: "/").last?.hasPrefix("@") == true {
             doubts.append("api.socket: \(socketPath) is the path of a file; abstract socket names are not supported")
         }
-        if TopicPatterns(cluster.managedPatterns).areOnlyExclusions {
-            doubts.append("placement.manage has only exclusions, so it selects no topic; add the pattern \"*\"")
+        for (key, patterns) in [("manage", cluster.managedPatterns), ("balance_except", cluster.unbalancedPatterns)]
+        where TopicPatterns(patterns).areOnlyExclusions {
+            doubts.append("placement.\(key) has only exclusions, so it selects no topic; add the pattern \"*\"")
         }
         return doubts
     }

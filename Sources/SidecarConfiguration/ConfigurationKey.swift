@@ -141,6 +141,20 @@ extension ConfigurationKey {
             "membership.maximum_tombstones", .integer(16...65_536),
             "the most dead members in the list; the oldest are removed first", fallback: "4096"),
         .init(
+            "placement.act", .choice(["never", "on-events", "always"]),
+            "how much Muster does by itself: never (it only watches), on-events (it repairs, obeys, fills new nodes and returns leaders; other balancing waits for 'muster plan approve'), or always",
+            fallback: "always"),
+        .init(
+            "placement.balance", .choice(["counts", "load"]),
+            "what is evened out: counts (of replicas and leaders), or load (bytes and write traffic)",
+            fallback: "counts"),
+        .init(
+            "placement.balance_after", .duration, "how long the load must be uneven before it is balanced",
+            fallback: "30m"),
+        .init(
+            "placement.balance_except", .patterns,
+            "patterns of the names of topics that balancing leaves alone; they are still repaired and drained"),
+        .init(
             "placement.recover_after", .duration, "how long a member may be dead before its replicas are replaced",
             fallback: "15m"),
         .init(
@@ -192,10 +206,10 @@ extension ConfigurationKey {
             fallback: "20"),
         .init(
             "placement.maximum_bytes_per_second", .rate,
-            "how much all moves together may copy per second; unset: no limit"),
+            "how much all moves together may copy per second; unset: what the nodes have to spare"),
         .init(
             "placement.recovery_share", .integer(1...99),
-            "the percentage of the maximum_* limits that is reserved for recoveries",
+            "the percentage of the limits on moves that is reserved for recoveries",
             fallback: "50"),
         .init(
             "placement.manage", .management,

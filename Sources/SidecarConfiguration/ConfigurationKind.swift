@@ -43,13 +43,15 @@ package enum ConfigurationKind: Hashable, Sendable {
     case brokerName
     /// Which partitions are managed: a word, or a list of patterns.
     case management
+    /// Several patterns of the names of topics.
+    case patterns
     /// `label=value`, where the value is the name of a Service in Kubernetes.
     case labelSelector
 
     /// Whether the file needs a list.
     var isList: Bool {
         switch self {
-        case .names, .seeds, .hosts, .domain, .command, .publicKeys: true
+        case .names, .seeds, .hosts, .domain, .command, .publicKeys, .patterns: true
         default: false
         }
     }
@@ -90,6 +92,7 @@ package enum ConfigurationKind: Hashable, Sendable {
         case .choice: "WORD"
         case .brokerName: "NAME"
         case .management: "WORD|PATTERN,…"
+        case .patterns: "PATTERN,…"
         case .labelSelector: "LABEL=VALUE"
         }
     }
@@ -117,6 +120,7 @@ package enum ConfigurationKind: Hashable, Sendable {
         case .choice(let words): (words.count > 1 ? "one of " : "") + words.joined(separator: ", ")
         case .brokerName: "1 to 255 bytes of printable text like rabbit@n1"
         case .management: "\(Self.managementWords.joined(separator: ", ")), or patterns like [audit.*, mail]"
+        case .patterns: "a list of patterns like [audit.*, mail]"
         case .labelSelector:
             "one label like name=muster, whose value is the name of the headless Service that selects the Pods, because "
                 + "Muster does not ask the API server; for any other Service set \"node.seeds\": [\"dns+srv://_gossip._udp.SERVICE\"]"
@@ -157,7 +161,7 @@ package enum ConfigurationKind: Hashable, Sendable {
             WrittenQuantity.rate(text).flatMap { $0 > 0 ? .number($0) : nil }
         case .weight:
             Self.thousandths(text).map { .number(UInt64($0)) }
-        case .names, .seeds, .hosts, .domain, .publicKeys:
+        case .names, .seeds, .hosts, .domain, .publicKeys, .patterns:
             parse(list: text.split(separator: ",", omittingEmptySubsequences: false).map(String.init))
         case .command:
             parse(list: text.split(separator: " ", omittingEmptySubsequences: true).map(String.init))
@@ -183,7 +187,7 @@ package enum ConfigurationKind: Hashable, Sendable {
         case .hosts: !element.contains("/") && SeedAddress(element) != nil
         case .command: !element.utf8.contains(0)
         case .publicKeys: element.utf8.count == 64 && element.utf8.allSatisfy(Self.isHexadecimal)
-        case .management: Self.isShort(element)
+        case .management, .patterns: Self.isShort(element)
         default: Self.isName(element)
         }
     }

@@ -45,10 +45,10 @@ import Testing
         var reports = (0..<500).map { ReplicaReport.fixture($0) }
         var pager = pager(reports)
         reports[250].bytes -= 1
-        let progress = pager.update(reports).map(\.isMereProgress)
+        let progress = pager.update(reports).map { $0.urgency < .news }
         #expect(progress == [true])
         reports[250].isCaughtUp = false
-        let change = pager.update(reports).map(\.isMereProgress)
+        let change = pager.update(reports).map { $0.urgency < .news }
         #expect(change == [false])
         // One more learner fits into the free room of the page.
         reports[100].group.learners = [.fixture(9)]

@@ -5,7 +5,7 @@ from kafka_stand_in import CARTS, ORDERS, Adapter, Cluster, Json, Partition, exp
 
 # A little more than the seconds for which an idle throttle of the own broker stays.
 GRACE = 2.2
-OWN = {"1": "4996878", "orders": "0:001"}
+OWN = {"1": "496878", "orders": "0:001"}
 
 
 def throttle(rate: int = 5_000_000, *names: tuple[str, int]) -> Json:
@@ -38,14 +38,14 @@ def sets_throttles(cluster: Cluster, adapter: Adapter) -> None:
     expect("the answer", adapter.ask(move(ORDERS, [1, 2, 3], [1, 2, 4]) | throttle()), {})
     expect("a look after the change", look(cluster, adapter, throttle()), (True, OWN, ["settings", "settings", "replicas"]))
     expect("the same again", look(cluster, adapter, throttle()), (True, OWN, []))
-    expect("another rate", look(cluster, adapter, throttle(8_000_000)), (True, OWN | {"1": "7996878"}, ["settings"]))
+    expect("another rate", look(cluster, adapter, throttle(8_000_000)), (True, OWN | {"1": "796878"}, ["settings"]))
     with cluster.change():
         cluster.partitions["orders", 1] = Partition([1, 2], [1, 2], 1)
         cluster.throttles["orders"] += ",7:002"
     request = {"do": "changes", "changes": [move(("orders", 1), [1, 2], [1, 4])]} | throttle(1, ORDERS, ("orders", 1))
     expect("the answers", adapter.ask(request), {"answers": [{}]})
     with cluster.change():
-        expect("a second copy, beside that of another agent", cluster.throttles, {"1": "6878", "orders": "0:001,7:002,1:001"})
+        expect("a second copy, beside that of another agent", cluster.throttles, {"1": "796878", "orders": "0:001,7:002,1:001"})
     expect("a copy that is no longer named", settle(cluster, adapter, throttle())["orders"], "0:001,7:002")
     expect("a rate of 0", adapter.ask({"do": "look", "contract": 4} | throttle(0)), {"failed": 'expected "bytesPerSecond" above 0'})
     cluster.reset()
@@ -58,13 +58,29 @@ def sets_throttles(cluster: Cluster, adapter: Adapter) -> None:
     expect("the further calls of an idle look for contract 4", cluster.count() - calls, 0)
 
 
+def evens_out(cluster: Cluster, adapter: Adapter) -> None:
+    """Kafka's throttle permits what was sent within its window and what the rate has saved up"""
+    def value(size: int, copied: int) -> str:
+        with cluster.change():
+            cluster.partitions[ORDERS] = Partition([1, 2, 4, 3], [1, 2, 3], 1, [4], [3], size, copied)
+        return look(cluster, adapter, throttle())[1]["1"]
+
+    expect("the value at first", value(900_000_000, 0), "496878")
+    expect("the value at once after 15 MB", int(value(900_000_000, 15_000_000)) < 1_500_000, True)
+    wait("the value when the bucket is full again", lambda: value(900_000_000, 15_000_000) == "1996878")
+    wait("the value after 1 MB for each of two followers", lambda: value(901_000_000, 15_000_000) == "2196878")
+    wait("the rate after 45 MB", lambda: value(901_000_000, 45_000_000) == "4996878")
+    expect("more than the rate after 200 MB", int(value(901_000_000, 200_000_000)) > 10_000_000, True)
+    wait("the value of a pause", lambda: value(901_000_000, 200_000_000) == "496878")
+
+
 def removes_own(cluster: Cluster, adapter: Adapter) -> None:
     """an agent that knows of no copy keeps the throttles of reassignments, until they end or another broker leads"""
     with cluster.change():
         cluster.partitions |= {ORDERS: copying(), ("orders", 1): copying()}
-        cluster.throttles = {"1": "4996878", "orders": "0:001,1:001,2:001"}
+        cluster.throttles = {"1": "496878", "orders": "0:001,1:001,2:001"}
     expect("the first look, which may meet a change", look(cluster, adapter)[2], [])
-    expect("the throttles of two copies", settle(cluster, adapter), {"1": "4996878", "orders": "0:001,1:001"})
+    expect("the throttles of two copies", settle(cluster, adapter), {"1": "496878", "orders": "0:001,1:001"})
     with cluster.change():
         cluster.partitions["orders", 1].leader = 2
     expect("those after a change of leader", settle(cluster, adapter), OWN)
@@ -105,7 +121,7 @@ def respects_foreign(cluster: Cluster, adapter: Adapter) -> None:
     with cluster.change():
         cluster.partitions[ORDERS], cluster.throttles = copying(), {"2": "1000000", "orders": "0:2,0:11"}
     expect("a look beside those of other brokers", look(cluster, adapter, throttle() | {"fresh": True})[:2], (
-        True, {"1": "4996878", "2": "1000000", "orders": "0:2,0:11,0:001"}))
+        True, {"1": "496878", "2": "1000000", "orders": "0:2,0:11,0:001"}))
     with cluster.change():
         cluster.throttles |= {"1": "2000000", "orders": "0:1,0:001"}
     expect("the throttles after an operator took over", settle(cluster, adapter, throttle()), {
@@ -127,4 +143,4 @@ def does_without(cluster: Cluster, adapter: Adapter) -> None:
     expect("a look with the right", look(cluster, adapter, throttle() | {"fresh": True})[:2], (True, OWN))
 
 
-TESTS = [sets_throttles, removes_own, removes_orphans, respects_foreign, does_without]
+TESTS = [sets_throttles, evens_out, removes_own, removes_orphans, respects_foreign, does_without]

@@ -28,7 +28,12 @@ class Agents:
         self.run("keys", "generate", str(directory / "keyring.json"))
 
     def start(self, name: str) -> None:
-        """Starts an agent as the broker's `muster.yaml` describes it."""
+        self.children[name] = Child(
+            [*self.broker.hosts.enter(name), self.program, "agent", "--config", self.configure(name), "--stop-with-input"],
+            self.directory / f"{name}.log", self.broker.environment)
+
+    def configure(self, name: str) -> Path:
+        """Writes an agent's configuration, as the broker's `muster.yaml` describes it."""
         hosts = self.broker.hosts
         sections: Settings = {
             "cluster": {"name": "demo", "voters": self.voters},
@@ -41,9 +46,7 @@ class Agents:
         configuration = self.directory / f"{name}.yaml"
         configuration.write_text("".join(
             f"{title}: {json.dumps(sections.get(title, {}) | self.settings.get(title, {}))}\n" for title in sections | self.settings))
-        self.children[name] = Child(
-            [*hosts.enter(name), self.program, "agent", "--config", configuration, "--stop-with-input"],
-            self.directory / f"{name}.log", self.broker.environment)
+        return configuration
 
     def path(self, name: str) -> str:
         """Where an agent answers operators."""

@@ -55,7 +55,7 @@ extension Coordinator {
                 } else {
                     leavesOut = true
                 }
-            } else {
+            } else if !isOnlyWatching {
                 // Only an unfinished change may be left to complete.
                 if isCancelled(partition.id), let group = subject.group { subject.placed = group.voters }
                 if let rest = remainder(of: subject) { adopted.append(rest) }

@@ -40,7 +40,8 @@ extension Coordinator {
             case .flow: followFlow(record, in: table)
             case .cancellation(let partition): followCancellation(record, of: partition)
             case .loss(let id): followConfirmation(record, of: id)
-            case .topic: break
+            case .approval: followApproval(record)
+            case .topic, .claim: break
             }
         }
         directiveProgress.cancelled.removeAll { item in
@@ -55,7 +56,7 @@ extension Coordinator {
         return endings
     }
 
-    private mutating func end(_ record: DirectiveEntry, _ rule: String, _ text: String) {
+    mutating func end(_ record: DirectiveEntry, _ rule: String, _ text: String) {
         let reason = Reason(rule: rule, text: text)
         directiveProgress.endings.append(DirectiveProgress.Ending(record: record, reason: reason))
         // A plan that is made in this tick must not follow the directive any more.

@@ -76,7 +76,7 @@ extension ClusterNode {
         case .drain(let node, _), .replace(let node, _): name = node
         default: return nil
         }
-        guard !isSilent, !isCatchingUp, !election.candidate.voters.isEmpty else { return nil }
+        guard !isSilent, !isCatchingUp, !election.candidate.voters.isEmpty, act != .never else { return nil }
         let unreported = unreportedGroups(of: name)
         guard unreported == 0 else {
             return DirectiveObjection(

@@ -28,7 +28,7 @@ extension Coordinator {
     /// Makes another plan if the planner's input has changed since the newest one.
     mutating func review(in table: ReplicaTable) {
         let now = situation.now
-        let input = input(from: table)
+        var input = input(from: table)
         let hasCapacities = input.basis.nodes.contains { $0.capacity != nil }
         reviewAt = input.expires ?? Instant(nanoseconds: .max)
         defer {
@@ -36,23 +36,25 @@ extension Coordinator {
             if hasCapacities || !basis.rooms.isEmpty && !plannedRefusals.isEmpty {
                 reviewAt = min(reviewAt, now + Coordinator.capacityInterval)
             }
+            if basis.isByLoad { reviewAt = min(reviewAt, now + loadInterval) }
         }
         uncertain = input.uncertain
+        input.basis.licence = licence(for: input.basis)
         guard input.basis != basis else { return }
+        if !hasPlanned { inheritApproval() }
         basis = input.basis
         do {
-            // While a node is being replaced nothing is balanced: its successor may end up with more than its share,
-            // and everything would be balanced again.
-            let purposes = isReplacing ? [.recover, .spread, .drain] : Set(Move.Class.allCases)
-            let plan = try plan(basis, for: purposes)
+            let isPartial = isReplacing
+            let plan = try permittedPlan()
             refusal = nil
-            adopt(plan, input: input, in: table, isPartial: purposes.count < Move.Class.allCases.count)
+            adopt(plan, input: input, in: table, isPartial: isPartial)
         } catch {
             refusal = "\(error)"
         }
         // The plan has dealt with the goals that were given up. It may also have changed which nodes matter to the
         // planner.
         basis.open = target.open
+        basis.licence.isCalm = isCalm
         basis.nodes = nodes.compactMap(\.self)
     }
 
@@ -79,6 +81,7 @@ extension Coordinator {
         input.basis.open = target.open
         input.basis.rooms = Rooms(in: table, situation, target)
         input.basis.areRacksInDoubt = situation.areRacksInDoubt
+        input.basis.isByLoad = configuration.balance == .load
         var lost: [MemberID] = []
         // A restarting member that was copying a lost replica goes on with the copy when it is back.
         let isPromising = { (goal: Goal) in
@@ -142,6 +145,7 @@ extension Coordinator {
             }
         }
         input.basis.constraints += situation.tagRules(among: input.basis.partitions)
+        input.basis.unbalancedTopics = situation.unbalancedTopics(among: input.basis.partitions)
         input.basis.refusedTargets = situation.refusedRules(among: input.basis.partitions)
         return input
     }
@@ -161,7 +165,7 @@ extension Coordinator {
             Partition(
                 id: row.id, replicationFactor: row.replicationFactor(among: input.nodeCount),
                 replicas: members.map(situation.roster.name),
-                bytes: row.bytes))
+                bytes: row.bytes, load: input.basis.isByLoad ? row.traffic : nil))
         input.placed.append(members)
         input.groups.append(group)
     }
@@ -240,88 +244,5 @@ extension Coordinator {
         guard case .wait? = GroupChange.takeover(group, health) else { return nil }
         let gone = group.voters.filter(lost.contains)
         return gone.isEmpty ? nil : Coordinator.withoutHeir(partition, gone: gone.map(situation.roster.name))
-    }
-
-    // MARK: - Planner
-
-    /// Up to this many pairs of a node and a partition, a plan provably copies as little as possible.
-    private static let largestExactPlan = 100_000
-    /// How much of a node's capacity balancing leaves free, in thousandths, because replicas grow and shrink.
-    private static let balanceReserve: UInt32 = 100
-
-    /// Whether any successor still has replicas to take over. Partitions that cannot be changed now do not count.
-    ///
-    /// - Complexity: O(replicas) while a node is replaced.
-    private var isReplacing: Bool {
-        let replaced = Set(basis.nodes.lazy.filter { $0.successor != nil }.map(\.id))
-        guard !replaced.isEmpty, !Mutant.evensOutAmidReplacement.isActive else { return false }
-        if target.goals.contains(where: { $0.isActive && $0.move.remove.contains(where: replaced.contains) }) {
-            return true
-        }
-        let stuck = Set(basis.refused.map(\.partition))
-        return basis.partitions.contains { partition in
-            let left = partition.replicas.filter(replaced.contains)
-            return !left.isEmpty && !stuck.contains(partition.id) && !isCancelled(partition.id, relieving: left)
-        }
-    }
-
-    /// Makes a plan. Nodes that failed to copy a replica get none, unless replicas would be missing because of that.
-    /// Nodes that are away get none if a lost replica would have to wait for them. A target that a broker has refused is
-    /// tried again only for a partition that has no other place.
-    ///
-    /// - Throws: `PlacementError` if the input contradicts itself.
-    func plan(
-        _ basis: PlanBasis, for purposes: Set<Move.Class> = Set(Move.Class.allCases)
-    ) throws(PlacementError) -> Plan {
-        var basis = basis
-        var open = try Coordinator.solve(basis, purposes)
-        if !basis.refusedTargets.isEmpty {
-            let (demands, refused) = (basis.constraints, Set(open.refused.map(\.partition)))
-            basis.constraints = demands + basis.refusedTargets
-            open = try Coordinator.solve(basis, purposes)
-            let stuck = Set(open.refused.lazy.map(\.partition).filter { !refused.contains($0) })
-            if !stuck.isEmpty {
-                let isStuck = { (rule: PlacementRule) in
-                    stuck.contains(PartitionID(topic: rule.topic ?? "", index: rule.index ?? 0))
-                }
-                basis.constraints = demands + basis.refusedTargets.filter { !isStuck($0) }
-                open = try Coordinator.solve(basis, purposes)
-            }
-        }
-        let waits = open.moves.contains { move in
-            move.class == .recover && !move.remove.isEmpty && move.add.contains(where: basis.away.contains)
-        }
-        let avoided = basis.avoided + (waits && !Mutant.recoveriesWait.isActive ? basis.away : [])
-        guard !avoided.isEmpty, !open.moves.isEmpty else { return open }
-        var careful = basis
-        for index in careful.nodes.indices where avoided.contains(basis.nodes[index].id) {
-            careful.nodes[index].state = .cordoned
-        }
-        let plan = try Coordinator.solve(careful, purposes)
-        return plan.after.missing <= open.after.missing && plan.refused.count <= open.refused.count ? plan : open
-    }
-
-    private static func solve(_ basis: PlanBasis, _ purposes: Set<Move.Class>) throws(PlacementError) -> Plan {
-        let purposes = basis.areRacksInDoubt ? purposes.intersection([.recover, .drain]) : purposes
-        // With capacities the planner cannot prove that it copies as little as possible. Usually there is room anyway.
-        let open = try solve(basis, on: basis.nodes, purposes)
-        guard !basis.rooms.easilyHold(open.moves, reserving: balanceReserve) else { return open }
-        return try solve(basis, on: basis.rooms.limiting(basis.nodes, holding: basis.partitions), purposes)
-    }
-
-    private static func solve(
-        _ basis: PlanBasis, on nodes: [Node], _ purposes: Set<Move.Class>
-    ) throws(PlacementError) -> Plan {
-        func plan(_ solver: Policy.Solver) throws(PlacementError) -> Plan {
-            let policy = Policy(
-                rules: basis.constraints, solver: solver, purposes: purposes,
-                balanceReserve: Mutant.fillsSmallNodes.isActive ? 0 : balanceReserve)
-            return try Planner(policy: policy).plan(nodes: nodes, partitions: basis.partitions)
-        }
-        let fast = try plan(.fast)
-        // If fewer copies might be enough, the slower solver is worth its time.
-        let isSmall = basis.nodes.count * basis.partitions.count <= largestExactPlan
-        return fast.replicaMoves > fast.lowerBound && isSmall && !Mutant.plansFastOnly.isActive
-            ? try plan(.exact) : fast
     }
 }

@@ -2,6 +2,12 @@ import Placement
 import SWIM
 
 extension Coordinator {
+    /// The proposal that was published last, and the number of its pages.
+    struct ToldProposal: Codable {
+        var summary: ProposalSummary?
+        var pages = 0
+    }
+
     /// An entry to publish.
     typealias Page = (key: StateKey, payload: StatePayload, value: [UInt8])
 
@@ -11,7 +17,7 @@ extension Coordinator {
     /// - Parameters:
     ///   - force: whether to publish everything, changed or not.
     ///   - tellsGoals: whether every member can read the goal of a step. Members of 0.1.0 cannot.
-    ///   - tellsRefusals: whether every member can read ``Hold/refused(name:_:_:until:)``.
+    ///   - tellsRefusals: whether every member can read ``Hold/refused(name:_:_:until:)``, and proposals.
     ///   - floor: versions below this are from an earlier tenure.
     mutating func takePages(
         force: Bool, tellsGoals: Bool, tellsRefusals: Bool = true, floor: UInt64, at now: Instant
@@ -60,10 +66,30 @@ extension Coordinator {
         tenure.refusalPages = refusalPages.count
         tenure.holdPages = holdPages.count
         tenure.floor = floor
+        let proposal = tellsRefusals ? consent.proposal : nil
+        if force || proposal?.summary != toldProposal.summary {
+            let proposed = proposal.map(proposalPages) ?? []
+            toldProposal = ToldProposal(summary: proposal?.summary, pages: proposed.count)
+            pages += proposed
+        }
+        (tenure.proposal, tenure.proposalPages) = (toldProposal.summary, toldProposal.pages)
         haveStepsChanged = false
         haveMovesChanged = false
         arePlanPagesNew = false
         return [(StateKey(.tenure), .tenure(tenure), tenure.encoded())] + pages
+    }
+
+    private func proposalPages(of proposal: Proposal) -> [Page] {
+        let id = UInt64(proposal.summary.id)
+        let listed = proposal.changes.prefix(Proposal.mostListed).enumerated().map { ordinal, change in
+            PlannedMove(ordinal: ordinal, move: change.move, state: .waiting, tellsCause: true)
+        }
+        var pager = Pager(empty: MovePage(epoch: epoch, generation: id))
+        _ = pager.update(listed.sorted { $0.partition < $1.partition })
+        return pager.pages.enumerated().map { number, page in
+            let payload = StatePayload.PlanPage(epoch: epoch, generation: id, elements: page.elements)
+            return (StateKey(.proposal, page: UInt16(number)), .moves(payload), page.encoded())
+        }
     }
 
     private func refusalPages() -> [Page] {

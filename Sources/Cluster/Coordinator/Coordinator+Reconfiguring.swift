@@ -9,9 +9,7 @@ extension Coordinator {
         situation.absent.patience = AbsentReplicas.Patience(configuration)
         settling.configuration = configuration
         let rate = configuration.maximumBytesPerSecond
-        if rate != former.maximumBytesPerSecond || configuration.recoveryShare != former.recoveryShare {
-            byteBudget = ByteBudget(rate: rate, share: configuration.recoveryShare, at: now)
-        }
+        if rate != former.maximumBytesPerSecond { byteBudget = ByteBudget(rate: rate, at: now) }
         // With another `recoverAfter`, a member may be given up earlier or later.
         pending.formUnion(.surveyed)
         reviewAt = now

@@ -9,12 +9,9 @@ extension Coordinator {
     ///
     /// - Complexity: O(goals)
     mutating func startGoals(in table: ReplicaTable, _ brakes: Brakes) {
-        let now = situation.now
-        guard target.goals.contains(where: \.isWaiting) else {
-            guard brakes.permitPlans else { return }
-            return byteBudget.advance(to: now, recoveriesWait: false, othersWait: false)
-        }
-        if let wait = isSuperseded ? .superseded : brakes.wait {
+        byteBudget.advance(to: situation.now)
+        guard target.goals.contains(where: \.isWaiting) else { return }
+        if let wait = isSuperseded || isOnlyWatching ? .superseded : brakes.wait {
             for index in target.goals.indices where target.goals[index].isWaiting { target.goals[index].wait = wait }
             return
         }
@@ -31,15 +28,14 @@ extension Coordinator {
         for goal in target.goals where goal.isActive { budgets.take(scopes(of: goal), lane: goal.lane) }
         let leaderless = Set(leaderSteps.map(\.partition))
         var explained = 0
-        var waitForBytes: Set<MoveLane> = []
         var rooms: Rooms?
         for index in target.goals.indices where target.goals[index].isWaiting {
             var goal = target.goals[index]
             let scopes = scopes(of: goal)
             if let wait = obstacle(
                 to: goal, scopes: scopes, budgets: budgets, leaderless: leaderless, isRecovering: isRecovering)
+                ?? source(of: goal, in: table).flatMap({ paceWait(of: goal, from: $0) })
             {
-                if case .bytes = wait { waitForBytes.insert(goal.lane) }
                 explained += 1
                 target.goals[index].wait = explained > Coordinator.mostExplained ? .behind : wait
                 continue
@@ -52,8 +48,6 @@ extension Coordinator {
             }
             target.goals[index] = goal
         }
-        byteBudget.advance(
-            to: now, recoveriesWait: waitForBytes.contains(.recovery), othersWait: waitForBytes.contains(.other))
     }
 
     /// Takes the room for a goal's copies. Returns false if they do not fit any more, because data has grown since the
@@ -68,14 +62,19 @@ extension Coordinator {
         return rooms?.take(row.bytes, on: receivers.map(situation.roster.name)) == nil
     }
 
-    /// Starts a goal, and takes the bytes that are left to copy from the budget.
+    /// Starts a goal, and takes the bytes that are left to copy from the budgets.
     private mutating func start(_ goal: inout Goal, in table: ReplicaTable) {
         let (now, group) = (situation.now, situation.group(of: goal.partition, in: table))
         var transfer = Transfer(
             goal.change.isCreation ? .creating : .adding, from: group?.voters ?? [], startedAt: now, progressAt: now)
         if !goal.change.isCreation {
             transfer.owed = goal.bytes - min(goal.bytes, goal.copiedBytes(in: table.row(of: goal.partition)))
-            byteBudget.take(transfer.owed, lane: goal.lane)
+            if !goal.receivers.isEmpty { byteBudget.take(transfer.owed, lane: goal.lane) }
+        }
+        if let source = source(of: goal, in: table) {
+            var rate = rates[source.id] ?? SendingRate(at: now)
+            rate.noteStart(of: transfer.owed, in: goal.lane, isUrgent: source.isUrgent)
+            (rates[source.id], transfer.sender) = (rate, source.id)
         }
         if let group, goal.former == nil { goal.former = GroupChange(target: group.voters, leader: group.leader) }
         goal.transfer = transfer
@@ -119,7 +118,7 @@ extension Coordinator {
     }
 
     /// Whether replicas are missing that a goal brings back, or may bring back soon.
-    private var isMissingReplicas: Bool {
+    var isMissingReplicas: Bool {
         isRecoveryDelayed || target.goals.contains { $0.move.class == .recover && !$0.isOver }
             || holds.contains { if case .maintenance = $0 { true } else { false } }
     }

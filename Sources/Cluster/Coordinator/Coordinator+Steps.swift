@@ -8,11 +8,15 @@ extension Coordinator {
     /// Gives every group that is on its way its next step, and starts as many others as may start.
     mutating func takeSteps(in table: ReplicaTable, _ brakes: Brakes, hasLooked: Bool) {
         // A group without a leader does not wait for a plan.
-        if brakes.permitRepairs, hasLooked || !leaderSteps.isEmpty, !Mutant.leavesLeaderless.isActive {
+        if isOnlyWatching {
+            if !leaderSteps.isEmpty { (leaderSteps, haveStepsChanged) = ([], true) }
+        } else if brakes.permitRepairs, hasLooked || !leaderSteps.isEmpty, !Mutant.leavesLeaderless.isActive {
             replaceLeaders(in: table)
         }
         advanceGoals(in: table, brakes)
+        measureCopies(in: table)
         startGoals(in: table, brakes)
+        throttleCopies(in: table)
         showProgress(brakes)
     }
 
@@ -212,7 +216,8 @@ extension Coordinator {
     mutating func settle(_ goal: Goal, as outcome: PlanView.MoveState) {
         guard let transfer = goal.transfer else { return }
         endedMoves.append(EndedMove(goal, transfer, as: outcome, at: situation.now))
-        byteBudget.refund(transfer.owed, lane: goal.lane)
+        byteBudget.refund(transfer.owed)
+        if let sender = transfer.sender { rates[sender]?.refund(transfer.owed) }
         if transfer.step != nil { haveStepsChanged = true }
     }
 

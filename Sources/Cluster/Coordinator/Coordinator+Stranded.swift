@@ -48,14 +48,14 @@ extension Coordinator {
 
     /// The planner's refusal, with what an operator can do if the last replicas are lost.
     private func advised(_ refusal: Refusal) -> Refusal {
-        guard refusal.reason.rule == "no-live-replica" else { return refusal }
-        let place = basis.partitions.partitioningIndex { $0.id >= refusal.partition }
-        guard place < basis.partitions.count, basis.partitions[place].id == refusal.partition else { return refusal }
+        guard refusal.reason.rule == "no-live-replica", let partition = basis.partition(refusal.partition) else {
+            return refusal
+        }
         return Refusal(
             refusal.partition, refusal.reason.rule,
             "no live node has a replica: start one of these nodes, or give them up with 'muster remove', delete the topic "
                 + "everywhere and declare it again, empty: "
-                + basis.partitions[place].replicas.joined(separator: ", "))
+                + partition.replicas.joined(separator: ", "))
     }
 
     /// Refusals, and those of other partitions, in the order of the partitions. Only the first ``mostRefusals`` are

@@ -23,13 +23,15 @@ extension Coordinator {
         if let refusal { holds.append(.invalidInput(refusal)) }
     }
 
-    /// Whether the members have changed since the target was made. Then another one is made at once, so that no long
-    /// copy holds up what has become urgent. Groups that are on their way go on.
+    /// Whether the members or the settings of balancing have changed since the target was made. Then another one is
+    /// made at once, so that no long copy holds up what has become urgent. Groups that are on their way go on.
     ///
     /// - Complexity: O(members) while the target is not reached
     var isSuperseded: Bool {
         !target.isReached && !target.isRollback && !Mutant.followsStalePlans.isActive
-            && (nodes.compactMap(\.self) != basis.nodes || situation.areRacksInDoubt != basis.areRacksInDoubt)
+            && (nodes.compactMap(\.self) != basis.nodes || situation.areRacksInDoubt != basis.areRacksInDoubt
+                || (situation.act, configuration.balancing) != (basis.licence.act, basis.licence.balancing)
+                    && !Mutant.finishesForbiddenPlans.isActive)
     }
 
     /// Whether this coordinator has made a plan.

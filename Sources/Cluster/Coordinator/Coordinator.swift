@@ -60,6 +60,10 @@ struct Coordinator: Codable {
     var stranded: [Refusal] = []
     var strandedExpire: Instant?
     var directiveProgress = DirectiveProgress()
+    /// What waits for an operator, and what one has approved.
+    var consent = Consent()
+    var claimWatch = ClaimWatch()
+    var loadTrigger = LoadTrigger()
     /// The members that a majority of the voters remembers as creators of partitions, sorted; nil if some members
     /// cannot tell that yet.
     var rememberedCreators: [MemberID]?
@@ -68,8 +72,9 @@ struct Coordinator: Codable {
 
     /// Counts the steps.
     var lastStep: UInt64 = 0
-    /// How many bytes may be copied.
+    /// How many bytes all nodes together may copy, and how many each may send.
     var byteBudget: ByteBudget
+    var rates = SendingRates()
     /// Moves that were started and are over, for the metrics.
     var endedMoves: [EndedMove] = []
     /// Failed copies, for ``FlapHistory``.
@@ -93,6 +98,7 @@ struct Coordinator: Codable {
     var haveToldGoals = true
     var movePages: Pager<MovePage>
     var holdPages = HoldPages()
+    var toldProposal = ToldProposal()
     var arePlanPagesNew = false
     var haveStepsChanged = false
     var haveMovesChanged = false
@@ -102,8 +108,7 @@ struct Coordinator: Codable {
         self.configuration = Mutant.noBudget.isActive ? configuration.unbounded : configuration
         situation = Situation(configuration, at: now)
         settling = Settling(configuration, at: now)
-        byteBudget = ByteBudget(
-            rate: configuration.maximumBytesPerSecond, share: configuration.recoveryShare, at: now)
+        byteBudget = ByteBudget(rate: configuration.maximumBytesPerSecond, at: now)
         movePages = Pager(empty: MovePage(epoch: epoch, generation: 0))
     }
 
@@ -150,6 +155,7 @@ struct Coordinator: Codable {
         let (oldHolds, table) = (holds, state.partitions)
         partitionCount = table.rows.count
 
+        let proposed = consent.proposal?.summary
         let hasLooked = look(
             at: state, membership, directives, voterObservations, flapHistory, hasQuorum: hasQuorum, at: now)
         let brakes = applyBrakes(hasQuorum: hasQuorum, in: table)
@@ -158,6 +164,7 @@ struct Coordinator: Codable {
 
         areGroupsChanging = target.goals.contains(where: \.isActive)
         return holds != oldHolds || haveStepsChanged || haveMovesChanged || holdPages.isStale(at: now)
+            || consent.proposal?.summary != proposed
     }
 
     /// Updates the situation. Returns whether it may have changed.
@@ -184,6 +191,9 @@ struct Coordinator: Codable {
         }
         // An operator may just have confirmed a member's loss, or drained a node.
         if changes.contains(.directives) { hasLooked = true }
+        if hasLooked, hasQuorum, !balancesFreely {
+            claimWatch.look(at: situation, state.partitions, hasPlanned: hasPlanned)
+        }
         if hasLooked || strandedExpire.map({ $0 <= now }) ?? false { noteStranded(in: state.partitions) }
         return hasLooked
     }
@@ -192,6 +202,8 @@ struct Coordinator: Codable {
     private mutating func applyBrakes(hasQuorum: Bool, in table: ReplicaTable) -> Brakes {
         let brakes = Brakes(situation.brakes(hasQuorum: hasQuorum, pause: pause))
         settling.noteStorm(isMassLoss: brakes.holds.contains(where: \.isMassLoss), in: situation)
+        // No review would withdraw it.
+        if !brakes.permitRepairs { consent.proposal = nil }
         holds = brakes.holds
         if target.isRollback, pause == nil { holds.append(.rollingBack) }
         holds += situation.delays + situation.absences + situation.orderHolds(in: table) + situation.failures

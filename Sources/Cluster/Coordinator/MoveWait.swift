@@ -7,6 +7,8 @@ enum MoveWait: Hashable, Codable {
     case budget(MoveBudgets.Exhaustion)
     /// The byte budget is still in debt for the moves before it.
     case bytes(UInt64)
+    /// The node that would send the copy has no bandwidth to spare.
+    case pace(MemberID)
     /// Replicas are missing: nothing is balanced before they are replaced.
     case recoveryFirst
     /// The node that is to copy went a moment ago: it may only be restarting.
@@ -35,6 +37,8 @@ enum MoveWait: Hashable, Codable {
             Reason(rule: "budget", text: MoveWait.text(exhaustion, roster))
         case .bytes(let rate):
             Reason(rule: "bytes-budget", text: "the budget of \(rate) bytes per second is used up")
+        case .pace(let id):
+            Reason(rule: "pace", text: "\(roster.name(of: id)) sends as much as it has bandwidth to spare")
         case .recoveryFirst:
             Reason(rule: "recovery-first", text: "missing replicas are replaced before anything is balanced")
         case .away(let id):

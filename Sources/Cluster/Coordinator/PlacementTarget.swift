@@ -186,6 +186,8 @@ struct PlanBasis: Equatable, Codable {
     var partitions: [Partition] = []
     /// What the topics demand.
     var constraints: [PlacementRule] = []
+    /// The topics that balancing leaves alone.
+    var unbalancedTopics: [String] = []
     var rooms = Rooms()
     /// Whether the settings of a node contradict its broker's rack.
     var areRacksInDoubt = false
@@ -203,7 +205,17 @@ struct PlanBasis: Equatable, Codable {
     var cancelled: [PartitionID?] = []
     /// Partitions whose goals were given up, or were reached but not enough.
     var open: [PartitionID] = []
+    /// What may be done besides repairs and orders.
+    var licence = Licence()
+    /// Whether the load is evened out, not the counts.
+    var isByLoad = false
     /// The target leaves out a planned move that may become possible although no other input changes. This flag makes
     /// the next input differ, so that there is another plan.
     var leavesOut = false
+
+    /// - Complexity: O(log partitions)
+    func partition(_ id: PartitionID) -> Partition? {
+        let place = partitions.partitioningIndex { $0.id >= id }
+        return place < partitions.count && partitions[place].id == id ? partitions[place] : nil
+    }
 }

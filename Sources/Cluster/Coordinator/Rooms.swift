@@ -45,6 +45,9 @@ struct Rooms: Equatable, Codable {
         return place < rooms.count && rooms[place].name == name ? place : nil
     }
 
+    /// Whether a node's disk has no room for any replica.
+    func isFull(_ name: String) -> Bool { place(of: name).map { rooms[$0].whole == 0 } ?? false }
+
     /// Takes the room for a new replica on each of some nodes. If one of them has too little, returns its name and takes
     /// nothing.
     mutating func take(_ bytes: UInt64, on names: [String]) -> String? {

@@ -100,6 +100,16 @@ extension Situation {
             }
     }
 
+    /// The topics that are left out of balancing.
+    ///
+    /// - Parameter partitions: in order.
+    func unbalancedTopics(among partitions: [Partition]) -> [String] {
+        guard !configuration.unbalancedPatterns.isEmpty, !Mutant.balancesEveryTopic.isActive else { return [] }
+        var topics: [String] = []
+        for partition in partitions where partition.id.topic != topics.last { topics.append(partition.id.topic) }
+        return topics.filter(TopicPatterns(configuration.unbalancedPatterns).select)
+    }
+
     private var demands: [PlacementRule] {
         guard configuration.topics.contains(where: { !$0.constraints.isEmpty }) else { return [] }
         let unplaced = roster.entries.filter { $0.attributes == nil }.map { PlacementRule.Selector.node($0.name) }

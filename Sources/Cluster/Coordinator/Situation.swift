@@ -39,6 +39,8 @@ struct Situation: Codable {
     var overfilled: [MemberID] = []
     /// The groups that require tags, in order.
     var requirements: [TagRequirement] = []
+    /// How much may be done, by the most careful voter.
+    private(set) var act: ClusterConfiguration.Act
     /// How far this node's own search for dead members is.
     var search = DeathSearch()
     /// Whether enough members have been seen to conclude that a partition without reports does not exist.
@@ -47,6 +49,7 @@ struct Situation: Codable {
     init(_ configuration: ClusterConfiguration, at now: Instant) {
         self.configuration = configuration
         self.now = now
+        act = configuration.act
         beganAt = now
         lookedAt = now
         absent = AbsentReplicas(patience: AbsentReplicas.Patience(configuration), at: now)
@@ -65,6 +68,7 @@ struct Situation: Codable {
         lookedAt = now
         let haveRefusalsEnded = refusedTargets.advance(to: now)
         let hasChanged = absent.advance(to: now) || isMissed || haveRefusalsEnded
+        if act < configuration.act { updateAct() }
         guard !isComplete else { return hasChanged }
         // A dead member counts, too, if it has reported what it holds.
         let heard = roster.entries.count { $0.isPresent || $0.hasReported }
@@ -161,6 +165,17 @@ struct Situation: Codable {
         roster.noteContacts(in: state.partitions)
         replaceable = replaceableMembers(in: state.partitions)
         absent.update(from: state.partitions, roster: roster, at: now)
+        updateAct()
+    }
+
+    /// A voter that restarts still counts, or the others would act meanwhile.
+    private mutating func updateAct() {
+        let voters = roster.entries.filter { entry in
+            entry.attributes?.shared.act != nil && configuration.voters.contains(entry.name)
+                && (entry.isPresent || !entry.isRemoved && now - entry.since < configuration.recoverAfter)
+        }
+        let others = Mutant.actsByItsOwnSetting.isActive ? [] : voters.compactMap { $0.attributes?.shared.act }
+        act = others.reduce(configuration.act, min)
     }
 
     /// A member's own attributes, else those known before, else those that the voters remember. The voters' first

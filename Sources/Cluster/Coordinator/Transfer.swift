@@ -19,8 +19,10 @@ struct Transfer: Codable {
     /// What was seen so far.
     private var seen = Seen()
     var pace = CopyPace()
-    /// The bytes that it has taken from the budget and not copied yet.
+    var flow = CopyFlow()
+    /// The bytes that it has taken from the budgets and not copied yet, and the node whose budget that is.
     var owed: UInt64 = 0
+    var sender: MemberID?
 
     init(_ state: PlanView.MoveState, from formerVoters: [MemberID], startedAt: Instant?, progressAt: Instant) {
         self.state = state

@@ -28,7 +28,11 @@ struct ChangeCheck {
             throw Objection("goal-unknown", "the group's planned members are not known yet")
         }
         try checkConfiguration(for: next)
-        if let becomes = group.becomes, try cancels(becomes, for: next) { return try change(.cancel, goal) }
+        if let becomes = group.becomes, try cancels(becomes, for: next) {
+            // An heir may take the lead, but only the leader's agent stops a change.
+            if group.leader != nil { try checkConfiguration(for: .cancel) }
+            return try change(.cancel, goal)
+        }
         // The coordinator may take a member for lost whose broker is healthy. Then the new member is added first.
         if case .drop(let name) = next, group.isInSync(name), !Mutant.dropsTheAgentless.isActive,
             let joiner = goal.voters.first(where: { !step.expectedVoters.contains($0) })

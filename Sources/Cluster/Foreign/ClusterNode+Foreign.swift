@@ -7,6 +7,8 @@ package enum ForeignInput: Codable, Sendable {
     case attach(ForeignMemory, changeTimeout: Nanoseconds)
     /// A look has ended; nil: it has failed. The clock is in milliseconds since 1970.
     case look(Look?, beganAt: Instant, clock: UInt64)
+    /// A look is about to begin, and takes the throttle along.
+    case throttle
     /// The adapter is free to begin changes.
     case ready
     /// The adapter has answered the changes for these steps.
@@ -25,6 +27,10 @@ package struct ForeignOutput: Sendable {
     package var reports: [ReplicaReport]?
     /// After a look: the broker's groups that cannot be reported, each with the name of an unknown member.
     package var unreported: [(partition: PartitionID, stranger: String)] = []
+    /// After ``ForeignInput/throttle`` and ``ForeignInput/ready``: how fast the broker may send copies.
+    package var throttle: Throttle?
+    /// After a look: whether the next one should follow soon.
+    package var isPaced = false
     /// After a look: the member that has this broker's name already.
     package var rival: Member?
 
@@ -45,12 +51,16 @@ extension ClusterNode {
         switch input {
         case .attach(let memory, let changeTimeout):
             foreign = ForeignBroker(local: local, memory: memory, changeTimeout: changeTimeout)
+            trafficMeter = TrafficMeter(restored: Mutant.forgetsTraffic.isActive ? [] : memory.traffic)
             if !isSilent {
                 describeItself(at: now) { [domain, foreign] in ($0.domain, $0.facts.rack) = (domain, foreign?.rack) }
             }
         case .look(let look, let beganAt, let clock):
             take(look, beganAt: beganAt, clock: clock, at: now, &output)
+        case .throttle:
+            output.throttle = foreign?.throttle(for: inbox.steps)
         case .ready:
+            output.throttle = foreign?.throttle(for: inbox.steps)
             output.turns = takeTurns(at: now)
             output.handOvers = takeHandOvers(at: now)
             effects.note(output.turns)
@@ -59,9 +69,10 @@ extension ClusterNode {
             for (step, answer) in zip(steps, answers) { foreign?.end(step, answer, at: now) }
             if foreign?.refusals(of: steps) != before { reportForeign(at: now) }
         }
-        if foreign?.isUnsaved == true {
+        if trafficMeter.takeSave(at: now) || foreign?.isUnsaved == true {
             foreign?.isUnsaved = false
             output.memory = foreign?.memory
+            output.memory?.traffic = trafficMeter.saved
         }
         settle(at: now, into: &effects)
         updateDeadline()
@@ -89,6 +100,7 @@ extension ClusterNode {
             replication.noteChange(.progress)
         }
         output.reports = reportForeign(at: now)
+        output.isPaced = foreign?.isPaced ?? false
         describe(look, unreported: output.unreported.count + look.heading.hidden, at: now)
     }
 
@@ -96,7 +108,7 @@ extension ClusterNode {
     private mutating func describe(_ look: Look, unreported: Int, at now: Instant) {
         guard let foreign, !isSilent else { return }
         var facts = takeFacts(from: look.rules, at: now)
-        facts.unmoved = foreign.unmoved?.text
+        (facts.unmoved, facts.throttles) = (foreign.unmoved?.text, look.heading.throttles)
         describeItself(at: now) { [domain] attributes in
             (attributes.brokerName, attributes.isBrokerDrained) = (look.heading.node, look.heading.isDrained)
             (attributes.facts, attributes.domain) = (facts, domain)

@@ -317,7 +317,7 @@ struct ForeignBroker: Codable {
             group: GroupConfiguration(
                 index: entry.configuration?.index ?? 1, epoch: entry.configuration?.epoch ?? 0, voters: voters,
                 leader: leader), bytes: copied ?? 0, totalBytes: group.bytes, isCaughtUp: own.lag == 0)
-        report.wantedReplicas = group.wants
+        (report.wantedReplicas, report.written) = (group.wants, group.written)
         report.voting = group.voting
         report.preferredLeader = group.prefers.flatMap { names[$0] }
         report.upcomingVoters = group.becomes?.compactMap { names[$0] } ?? []

@@ -20,6 +20,19 @@ package struct ForeignMemory: Hashable, Codable, Sendable {
         }
     }
 
+    /// The average of what is written to a group of this broker.
+    package struct Traffic: Hashable, Codable, Sendable {
+        package var partition: PartitionID
+        /// Bytes per second.
+        package var rate: UInt64
+        /// Over how many milliseconds it was taken.
+        package var span: UInt64
+
+        package init(_ partition: PartitionID, rate: UInt64, span: UInt64) {
+            (self.partition, self.rate, self.span) = (partition, rate, span)
+        }
+    }
+
     /// The highest epoch from which any step was carried out. Steps of lower epochs are refused.
     package var epoch: UInt64 = 0
     /// In the order of their partitions.
@@ -28,6 +41,8 @@ package struct ForeignMemory: Hashable, Codable, Sendable {
     package var identities: [BrokerIdentity] = []
     /// The broker's rack.
     package var rack: String?
+    /// In the order of their partitions.
+    package var traffic: [Traffic] = []
 
     package init() {}
 }

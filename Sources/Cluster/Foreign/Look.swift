@@ -29,6 +29,8 @@ package struct Look: Hashable, Codable, Sendable {
         package var requires: [String] = []
         /// The members whose replicas lie on failed disks, sorted. Their lag is nil.
         package var failed: [String] = []
+        /// ``ReplicaReport/written``
+        package var written: UInt64?
 
         package init(_ partition: PartitionID, wants: Int, leader: String?, members: [Member]) {
             self.partition = partition
@@ -69,6 +71,8 @@ package struct Look: Hashable, Codable, Sendable {
         package var cancels = false
         /// Whether each group is shown as its leader sees it, even if this broker does not lead it.
         package var relays = false
+        /// ``BrokerFacts/throttles``
+        package var throttles: Bool?
         /// Whether the node has found that the broker belongs to another cluster. No adapter says this.
         var isOfOtherCluster = false
 

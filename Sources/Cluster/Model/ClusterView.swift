@@ -19,8 +19,9 @@ public struct ClusterView: Sendable {
     /// The operators' directives: first those in force, in the order in which they were given, then those that have
     /// ended lately.
     public var directives: [DirectiveView] = []
-    /// Settings that should be equal on all members and differ from this node's: `voters-differ`, `topics-differ`. And
-    /// what follows from the brokers' own rules: `racks-differ`, `disk-full`, `node-still-counted`.
+    /// Settings that should be equal on all members and differ from this node's: `voters-differ`, `topics-differ`,
+    /// `placement-differs`. And what follows from the brokers' own rules: `racks-differ`, `disk-full`,
+    /// `node-still-counted`.
     public var warnings: [Reason] = []
     /// The digest of the replicated state. Equal on nodes that hold the same.
     public var stateDigest: UInt64 = 0
@@ -33,6 +34,11 @@ public struct ClusterView: Sendable {
     /// Brokers that never had an agent, as far as the local broker shows them, with the identities that stand for them
     /// in ``partitions``.
     package var strangers: [BrokerIdentity] = []
+    /// How much the coordinator may do.
+    package var act = ClusterConfiguration.Act.always
+    /// What the coordinator proposes.
+    package var proposal: ProposalView?
+    package var approval: ApprovalView?
     /// Where each partition stands in ``partitions``.
     var places = PartitionPlaces()
 
@@ -118,6 +124,8 @@ public struct PartitionView: Hashable, Sendable {
     package var brokerDemand: Int?
     /// How its group decides.
     package var voting = ReplicaReport.Voting.promoted
+    /// The bytes that are written to it per second, averaged over some hours; nil if no broker has told that yet.
+    public var traffic: UInt64?
 
     /// Voters that are present and caught up.
     public var inSync: Int { replicas.count { $0.isVoter && $0.state == .inSync } }
@@ -182,7 +190,7 @@ public struct PlanView: Hashable, Sendable {
         public var bytesPerSecond: UInt64 = 0
         /// How long there has been no progress, as the coordinator saw it some seconds ago. Short times are shown as 0.
         public var timeWithoutProgress: Nanoseconds = 0
-        /// Why it does not start, while it waits: for example `budget`, `bytes-budget`, `recovery-first`,
+        /// Why it does not start, while it waits: for example `budget`, `bytes-budget`, `pace`, `recovery-first`,
         /// `target-away`, `paused`, `held`.
         public var wait: Reason?
         /// What the brokers are asked to do now, if anything.
@@ -212,6 +220,20 @@ public struct PlanView: Hashable, Sendable {
     public var refused: [Refusal]
     /// The fewest replicas that any plan would have had to copy.
     public var lowerBound: Int
+}
+
+extension PlanView {
+    /// What stands for the plan of a coordinator that has made none.
+    package init(emptyIn epoch: UInt64) {
+        self.init(epoch: epoch, generation: 0, moves: [], refused: [], lowerBound: 0)
+    }
+}
+
+extension PlanView.MoveView {
+    /// A move that has not begun.
+    package init(waiting move: Move, bytes: UInt64) {
+        self.init(move: move, state: .waiting, bytesDone: 0, bytesTotal: bytes)
+    }
 }
 
 /// The coordinator, and why it waits or why there is none.

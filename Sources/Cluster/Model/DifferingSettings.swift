@@ -22,7 +22,7 @@ struct DifferingSettings: Codable {
     mutating func note(_ settings: SharedSettings, of member: MemberID) -> Bool {
         let place = entries.firstIndex { $0.member >= member } ?? entries.count
         let isKnown = place < entries.count && entries[place].member == member
-        guard haveOtherVoters(settings) || haveOtherTopics(settings) else {
+        guard haveOtherVoters(settings) || haveOtherTopics(settings) || haveOtherModes(settings) else {
             if isKnown { entries.remove(at: place) }
             return isKnown
         }
@@ -50,15 +50,20 @@ struct DifferingSettings: Codable {
         own.topics != nil && settings.topics != nil && settings.topics != own.topics
     }
 
+    private func haveOtherModes(_ settings: SharedSettings) -> Bool {
+        settings.act != own.act || settings.balance != own.balance
+    }
+
     /// The warnings for the operator.
     ///
     /// - Parameter name: a member's name; nil if it is not present.
     func warnings(name: (MemberID) -> String?) -> [Reason] {
         var lists: [(voters: [String], names: [String])] = []
-        var others: [String] = []
+        var (others, unlike): ([String], [String]) = ([], [])
         for entry in entries {
             guard let name = name(entry.member) else { continue }
             if haveOtherTopics(entry.settings) { others.append(name) }
+            if haveOtherModes(entry.settings), own.voters.contains(name) { unlike.append(name) }
             guard !own.voters.isEmpty, haveOtherVoters(entry.settings) else { continue }
             if let index = lists.firstIndex(where: { $0.voters == entry.settings.voters }) {
                 lists[index].names.append(name)
@@ -80,6 +85,14 @@ struct DifferingSettings: Codable {
                     text:
                         "\(NameList(others).text) \(others.count == 1 ? "has" : "have") other topics than this agent; "
                         + "the coordinator's topics apply; give all agents the same file"))
+        }
+        if !unlike.isEmpty {
+            warnings.append(
+                Reason(
+                    rule: "placement-differs",
+                    text:
+                        "placement.act or placement.balance is not the same on \(NameList(unlike).text) as on this agent; "
+                        + "the most careful voter's act and the coordinator's balance apply; give all agents the same"))
         }
         return warnings
     }

@@ -34,7 +34,8 @@ public struct DirectiveObjection: Hashable, Sendable, Error {
         case nothingToConfirm = "nothing-to-confirm"
         /// Too many directives are in force.
         case tooMany = "too-many-directives"
-        /// This node is leaving or superseded, so no other node would hear of the directive.
+        /// This node is leaving or superseded, so no other node would hear of the directive. Or the voters have
+        /// ``ClusterConfiguration/Act/never``, and the directive would change something.
         case notServing = "not-serving"
     }
 

@@ -27,6 +27,11 @@ public struct ReplicaReport: Hashable, Codable, Sendable {
     public var inSync: [MemberID] = []
     /// Why the broker refuses what is desired of the partition, for people; nil if it does not refuse.
     public var refusal: String?
+    /// How many bytes have been written to the partition, counted from any start; nil if the broker does not tell, or
+    /// while the replica is being copied. A counter that falls has begun again.
+    public var written: UInt64?
+    /// The average of that per second. The node publishes this in the place of the counter.
+    package var traffic: UInt64?
     /// What the group's leader says of the other voters; nil if this report does not tell.
     package var peers: Peers?
 
@@ -40,6 +45,8 @@ public struct ReplicaReport: Hashable, Codable, Sendable {
         package var omitted: [MemberID] = []
 
         package init() {}
+
+        var isEmpty: Bool { behind.isEmpty && unreached.isEmpty && omitted.isEmpty }
     }
 
     /// How a group decides on its members.

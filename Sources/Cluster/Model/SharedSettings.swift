@@ -9,12 +9,17 @@ struct SharedSettings: Hashable, Codable {
     var voters: [String] = []
     /// A hash of the topics and of the managed patterns; nil if the node has none, or does not publish it.
     var topics: UInt64?
+    /// Nil: the default.
+    var act: ClusterConfiguration.Act?
+    var balance: ClusterConfiguration.Balance?
 
     init() {}
 
     /// - Parameter voters: sorted.
     init(voters: [String], isVoter: Bool, _ configuration: ClusterConfiguration) {
         self.voters = voters
+        act = configuration.act == .always ? nil : configuration.act
+        balance = configuration.balance == .counts ? nil : configuration.balance
         // A voter publishes even that it has no topics, because it may coordinate. On other nodes topics matter little.
         guard isVoter || !configuration.topics.isEmpty || !configuration.managedPatterns.isEmpty else { return }
         var sum: UInt64 = 0

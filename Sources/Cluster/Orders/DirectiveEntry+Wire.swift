@@ -16,6 +16,9 @@ extension DirectiveEntry {
         case confirm = 9
         /// Only for members that speak version 3.
         case topic = 10
+        /// Only for members that speak version 5.
+        case claim = 11
+        case approval = 12
     }
 
     /// The longest rule and text of an ending, in bytes.
@@ -39,6 +42,8 @@ extension DirectiveEntry {
         case .directive(let directive): DirectiveEntry.write(directive, to: &writer)
         case .loss(let member): writer.write(member)
         case .topic(let topic): topic.write(to: &writer)
+        case .claim(let claim): claim.write(to: &writer)
+        case .approval(let approval): approval.write(to: &writer)
         }
         return writer.bytes
     }
@@ -79,7 +84,7 @@ extension DirectiveEntry {
         case .cancel: .cancel
         case .rollback: .rollback
         case .confirm: .confirm
-        case nil: .topic
+        case nil: claim != nil ? .claim : approval != nil ? .approval : .topic
         }
     }
 
@@ -125,6 +130,10 @@ extension DirectiveEntry {
             return .loss(of: try reader.readMemberID())
         case .topic:
             return .topic(try TopicDeclaration(from: &reader))
+        case .claim:
+            return .claim(try Claim(from: &reader))
+        case .approval:
+            return .approval(try Approval(from: &reader))
         }
     }
 

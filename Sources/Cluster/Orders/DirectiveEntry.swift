@@ -10,6 +10,10 @@ struct DirectiveEntry: Hashable {
         case loss(of: MemberID)
         /// A topic on which the members agree. The record ends when the files' declarations apply again.
         case topic(TopicDeclaration)
+        /// What a node is to get after an event. The coordinator makes and ends such records.
+        case claim(Claim)
+        /// An operator has approved a proposal.
+        case approval(Approval)
     }
 
     let content: Content
@@ -34,13 +38,30 @@ struct DirectiveEntry: Hashable {
         self.asOf = asOf
     }
 
-    /// What an operator has ordered; nil if it is about a topic.
+    /// What an operator has ordered; nil if it is no directive.
     var directive: Directive? {
         switch content {
         case .directive(let directive): directive
         case .loss: .confirm
-        case .topic: nil
+        case .topic, .claim, .approval: nil
         }
+    }
+
+    /// The first protocol version in which members read it.
+    var firstVersion: Int {
+        switch content {
+        case .directive, .loss: NodeAttributes.firstProtocolVersion
+        case .topic: ClusterNode.topicVersion
+        case .claim, .approval: ClusterNode.evidenceVersion
+        }
+    }
+
+    var claim: Claim? {
+        if case .claim(let claim) = content { claim } else { nil }
+    }
+
+    var approval: Approval? {
+        if case .approval(let approval) = content { approval } else { nil }
     }
 
     /// The lost member, if it is about one.
@@ -59,6 +80,8 @@ struct DirectiveEntry: Hashable {
         case .directive(let directive): directive.subject
         case .loss(let member): .loss(member)
         case .topic(let topic): .topic(topic.name)
+        case .claim(let claim): .claim(claim.node)
+        case .approval: .approval
         }
     }
 
@@ -88,7 +111,7 @@ struct DirectiveEntry: Hashable {
 /// In the format of the checkpoints of 0.1.0 (protocol 3), where a record of a topic or a loss had a directive, too.
 extension DirectiveEntry: Codable {
     private enum CodingKeys: CodingKey {
-        case directive, lost, topic, stamp, author, elapsed, asOf, ending, endedAt
+        case directive, lost, topic, stamp, author, elapsed, asOf, ending, endedAt, claim, approval
     }
 
     init(from decoder: any Decoder) throws {
@@ -96,13 +119,18 @@ extension DirectiveEntry: Codable {
         let directive = try container.decode(Directive.self, forKey: .directive)
         let lost = try container.decodeIfPresent(MemberID.self, forKey: .lost)
         let topic = try container.decodeIfPresent(TopicDeclaration.self, forKey: .topic)
-        content = topic.map { .topic($0) } ?? lost.map { .loss(of: $0) } ?? .directive(directive)
         stamp = try container.decode(UInt64.self, forKey: .stamp)
         author = try container.decode(MemberID.self, forKey: .author)
         elapsed = try container.decode(Nanoseconds.self, forKey: .elapsed)
         asOf = try container.decodeIfPresent(Instant.self, forKey: .asOf)
         ending = try container.decodeIfPresent(Reason.self, forKey: .ending)
         endedAt = try container.decodeIfPresent(Instant.self, forKey: .endedAt)
+        let others: [Content?] = [
+            topic.map { .topic($0) }, lost.map { .loss(of: $0) },
+            try container.decodeIfPresent(Claim.self, forKey: .claim).map { .claim($0) },
+            try container.decodeIfPresent(Approval.self, forKey: .approval).map { .approval($0) },
+        ]
+        content = others.compactMap(\.self).first ?? .directive(directive)
     }
 
     func encode(to encoder: any Encoder) throws {
@@ -116,5 +144,7 @@ extension DirectiveEntry: Codable {
         try container.encodeIfPresent(asOf, forKey: .asOf)
         try container.encodeIfPresent(ending, forKey: .ending)
         try container.encodeIfPresent(endedAt, forKey: .endedAt)
+        try container.encodeIfPresent(claim, forKey: .claim)
+        try container.encodeIfPresent(approval, forKey: .approval)
     }
 }

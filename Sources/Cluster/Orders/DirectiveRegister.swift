@@ -84,8 +84,8 @@ struct DirectiveRegister: Codable {
     /// Whether a member's loss was confirmed.
     func isConfirmed(_ id: MemberID) -> Bool { !records.isEmpty && active(.loss(id)) != nil }
 
-    /// Whether there are records of topics. They come last.
-    var hasTopics: Bool { records.last?.topic != nil }
+    /// The first protocol version in which members read all records.
+    var firstVersion: Int { records.last?.firstVersion ?? NodeAttributes.firstProtocolVersion }
 
     /// The topics that the members agree on.
     var topics: [TopicDeclaration] { records.compactMap { $0.isActive ? $0.topic : nil } }
@@ -148,7 +148,7 @@ struct DirectiveRegister: Codable {
         let node: String
         switch record.subject {
         case .node(let name), .window(let name): node = name
-        case .flow, .cancellation, .loss, .topic: return
+        case .flow, .cancellation, .loss, .topic, .claim, .approval: return
         }
         guard let order = self[.node(node)], let window = self[.window(node)], order.isNewer(than: window) else {
             return

@@ -16,7 +16,12 @@ enum DirectiveSubject: Hashable {
     case loss(MemberID)
     /// A topic that the members agree on.
     case topic(String)
+    /// What a node is to get after an event.
+    case claim(String)
+    /// The proposal that an operator has approved.
+    case approval
 
+    /// Subjects that only later releases read come last.
     private var rank: Int {
         switch self {
         case .node: 0
@@ -25,6 +30,8 @@ enum DirectiveSubject: Hashable {
         case .cancellation: 3
         case .loss: 4
         case .topic: 5
+        case .claim: 6
+        case .approval: 7
         }
     }
 }
@@ -33,7 +40,7 @@ extension DirectiveSubject: Comparable {
     static func < (lhs: DirectiveSubject, rhs: DirectiveSubject) -> Bool {
         switch (lhs, rhs) {
         case (.node(let first), .node(let second)), (.window(let first), .window(let second)),
-            (.topic(let first), .topic(let second)):
+            (.topic(let first), .topic(let second)), (.claim(let first), .claim(let second)):
             first.utf8.lexicographicallyPrecedes(second.utf8)
         case (.cancellation(let first), .cancellation(let second)):
             // All moves come before a partition's.

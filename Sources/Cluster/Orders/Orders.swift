@@ -15,7 +15,7 @@ struct Orders: ~Copyable {
     private var pages = DirectivePages()
     /// The topics that this node's file declares.
     private(set) var declaredTopics: [TopicDeclaration]
-    /// When to check again whether all members can read records of topics.
+    /// When to check again whether all members can read all records.
     private var readersAt: Instant?
     /// When orders that others took have to be made durable; nil if they are.
     private var saveAt: Instant?
@@ -85,8 +85,8 @@ struct Orders: ~Copyable {
         take(topics.map { .topic($0) }, ending: ending, isInformed: isInformed, at: now)
     }
 
-    private mutating func take(
-        _ contents: [DirectiveEntry.Content], ending: Reason?, isInformed: Bool, at now: Instant
+    mutating func take(
+        _ contents: [DirectiveEntry.Content], ending: Reason? = nil, isInformed: Bool, at now: Instant
     ) {
         let stamp = directives.nextStamp + (isInformed ? 0 : DirectiveRegister.leap)
         for content in contents {
@@ -116,7 +116,8 @@ struct Orders: ~Copyable {
     /// A member came, went or published its version. What this node publishes may have to change, because a member that
     /// cannot read one entry drops the whole packet.
     mutating func noteReaders(at now: Instant) {
-        if directives.hasTopics, readersAt == nil { readersAt = now + .seconds(1) }
+        guard directives.firstVersion > NodeAttributes.firstProtocolVersion, readersAt == nil else { return }
+        readersAt = now + .seconds(1)
     }
 
     // MARK: - Publishing and saving
@@ -160,14 +161,14 @@ struct Orders: ~Copyable {
     /// The pages that have to be published.
     ///
     /// - Parameters:
-    ///   - withTopics: whether all members can read records of topics.
+    ///   - version: the protocol version that all members read.
     ///   - lastVersion: the highest version that this node has made.
     ///   - force: all pages, because others hold versions that this process did not make.
     ///   - now: nil before the first call.
     mutating func takePages(
-        withTopics: Bool, lastVersion: UInt64, force: Bool = false, at now: Instant?
+        readableIn version: Int, lastVersion: UInt64, force: Bool = false, at now: Instant?
     ) -> [Publication] {
-        let told = withTopics ? kept : kept.filter { $0.topic == nil }
+        let told = kept.filter { $0.firstVersion <= version }
         return pages.update(
             told, isTimed: now != nil && told.contains { $0.isActive && $0.directive?.duration != nil },
             lastVersion: lastVersion, force: force, at: now)

@@ -55,6 +55,7 @@ extension ClusterNode {
         try parts.exchange(&foreign)
         try parts.exchange(&shownStrangers)
         try parts.exchange(&roomWatch)
+        try parts.exchange(&trafficMeter)
         guard foreign?.entries.count ?? 0 == foreign?.look?.groups.count ?? 0 else {
             throw CheckpointError("the broker's ledger contradicts itself")
         }

@@ -21,6 +21,7 @@ package enum NodeInput: Codable, Sendable {
     /// ``ClusterNode/noteSaved(at:into:)``
     case saved
     case announceRules(BrokerRules)
+    case approve(proposal: UInt32)
 
     init(_ input: ForeignInput, after former: Look?) {
         if case .look(let look?, let beganAt, let clock) = input {
@@ -52,11 +53,13 @@ extension NodeInput {
         case .peersToRemember: "the request for addresses to remember"
         case .foreign(.attach): "the adapter's saved state"
         case .foreign(.look): "a look that failed"
+        case .foreign(.throttle): "the request for the throttle"
         case .foreign(.ready): "the request for changes"
         case .foreign(.answers): "the adapter's answers"
         case .look: "a look at the broker"
         case .saved: "the end of a write"
         case .announceRules: "the broker's rules"
+        case .approve: "the approval of a proposal"
         }
     }
 }
@@ -83,6 +86,7 @@ extension ClusterNode {
             take(ForeignInput.look(look, beganAt: beganAt, clock: clock), at: now, into: &effects)
         case .saved: noteSaved(at: now, into: &effects)
         case .announceRules(let rules): announce(rules, at: now, into: &effects)
+        case .approve(let proposal): _ = approve(proposal, at: now, into: &effects)
         }
     }
 }

@@ -4,16 +4,27 @@ import SWIM
 ///
 /// A change of a role, of a configuration or of being caught up is published at once. If only byte counters have
 /// changed, the page waits until ``progressInterval`` after its last publication. So a copy costs a page per second,
-/// and not one per report.
+/// and not one per report. Complete replicas grow for as long as applications write, so their pages take turns: one in
+/// each ``growthInterval``.
 struct HostedReplicas: Codable {
     /// The shortest time between two publications of a page if only byte counters change.
     static let progressInterval: Nanoseconds = .seconds(1)
+    /// The time between two pages whose replicas have only grown. It is shorter if a round would take over twenty
+    /// minutes.
+    private var growthInterval: Nanoseconds { min(.seconds(40), .seconds(1_200) / UInt64(max(1, states.count))) }
+
+    private struct PageState: Codable {
+        /// When it was published last, and the bytes of its replicas then.
+        var publishedAt = Instant(nanoseconds: 0)
+        var bytes: UInt64 = 0
+        /// Nil if it has no unpublished changes.
+        var urgency: Urgency?
+    }
 
     private(set) var pager = Pager<ReplicaPage>(empty: ReplicaPage())
-    /// By page: when it was published last; nil if its changes should not wait.
-    private var publishedAt: [Instant?] = []
-    /// By page: whether it has unpublished changes.
-    private var isDue: [Bool] = []
+    private var states: [PageState] = []
+    /// When the next page may be published whose replicas have only grown.
+    private var growthAt = Instant(nanoseconds: 0)
     /// Whether there is anything to publish: the broker has reported, or is known to be absent.
     private(set) var hasReported = false
     /// Whether the last report is out of date, because the broker is gone.
@@ -67,19 +78,19 @@ struct HostedReplicas: Codable {
             accepted.append(report)
         }
         let changes = pager.update(accepted)
-        while isDue.count > pager.pages.count {
-            isDue.removeLast()
-            publishedAt.removeLast()
-        }
-        while isDue.count < pager.pages.count {
-            isDue.append(false)
-            publishedAt.append(nil)
-        }
+        states.removeLast(max(0, states.count - pager.pages.count))
+        while states.count < pager.pages.count { states.append(PageState()) }
         for change in changes {
-            isDue[change.page] = true
-            if !change.isMereProgress { publishedAt[change.page] = nil }
+            states[change.page].urgency = max(states[change.page].urgency ?? .growth, change.urgency)
         }
         deadline = nextDue(after: now)
+    }
+
+    /// The bytes of the replicas, at most 2^62. Growth counts only once other members can know of it. O(replicas).
+    var bytes: UInt64 {
+        zip(pager.pages, states).reduce(0) { sum, page in
+            min(sum + min(page.0.bytes, page.1.urgency == .growth ? page.1.bytes : .max), 1 << 62)
+        }
     }
 
     /// Publishes what is due.
@@ -99,10 +110,15 @@ struct HostedReplicas: Codable {
             entries.append(
                 state.publish(StateKey(.inventory), .inventory(inventory), value: inventory.encoded()))
         }
+        let grown = states.indices.lazy.filter { [states] in states[$0].urgency == .growth }
+            .min { states[$0].publishedAt < states[$1].publishedAt }
         for page in pager.pages.indices {
-            guard force || isDue[page] && dueTime(of: page) <= now else { continue }
-            isDue[page] = false
-            publishedAt[page] = now
+            guard force || dueTime(of: page).map({ $0 <= now }) ?? false else { continue }
+            if states[page].urgency == .growth, !force {
+                guard page == grown else { continue }
+                growthAt = now + growthInterval
+            }
+            states[page] = PageState(publishedAt: now, bytes: pager.pages[page].bytes)
             entries.append(
                 state.publish(
                     StateKey(.replicas, page: UInt16(page)), .replicas(pager.pages[page].elements),
@@ -113,15 +129,22 @@ struct HostedReplicas: Codable {
     }
 
     private func nextDue(after now: Instant) -> Instant? {
-        var earliest: Instant?
-        for page in isDue.indices where isDue[page] {
-            let due = max(now, dueTime(of: page))
-            earliest = earliest.map { min($0, due) } ?? due
-        }
-        return earliest
+        states.indices.lazy.compactMap(dueTime).min().map { max(now, $0) }
     }
 
-    private func dueTime(of page: Int) -> Instant {
-        publishedAt[page].map { $0 + HostedReplicas.progressInterval } ?? Instant(nanoseconds: 0)
+    /// Nil if the page has no unpublished changes.
+    private func dueTime(of page: Int) -> Instant? {
+        let earliest = states[page].publishedAt + HostedReplicas.progressInterval
+        return switch states[page].urgency {
+        case .news?: Instant(nanoseconds: 0)
+        case .progress?: earliest
+        case .growth?: max(earliest, growthAt)
+        case nil: nil
+        }
     }
+}
+
+extension ReplicaPage {
+    /// The bytes of its replicas.
+    fileprivate var bytes: UInt64 { elements.reduce(0) { $0 + min($1.bytes, ReplicaTable.Row.largestSize) } }
 }

@@ -119,7 +119,7 @@ struct Replication: ~Copyable {
                 // A little later, because members ignore this node until they have heard of it.
                 tell(entry, at: now + gossipInterval)
             case .tenure, .steps, .moves, .refusals, .directives, .directivePages, .observations, .observationPages,
-                .holds, .existence, .existencePages, .agentless, .agentlessPages:
+                .holds, .existence, .existencePages, .agentless, .agentlessPages, .proposal:
                 break
             }
         }
@@ -137,12 +137,8 @@ struct Replication: ~Copyable {
         publishHosted(at: now)
     }
 
-    /// The bytes of the local broker's replicas, at most 2^62. O(replicas).
-    var hostedBytes: UInt64 {
-        hosted.pager.pages.lazy.flatMap(\.elements).reduce(0) { sum, report in
-            min(sum + min(report.bytes, ReplicaTable.Row.largestSize), 1 << 62)
-        }
-    }
+    /// ``HostedReplicas/bytes``
+    var hostedBytes: UInt64 { hosted.bytes }
 
     /// How many replicas of the local broker were left out.
     var rejectedReports: UInt64 { hosted.rejected }

@@ -12,6 +12,8 @@ package struct BrokerFacts: Hashable, Codable, Sendable {
     var tags: [String]?
     /// The groups on the node that Muster does not move, for people.
     package var unmoved: String?
+    /// Whether its broker slows its copies down to a rate. False: it could, but Muster may not ask it to.
+    package var throttles: Bool?
 
     /// The most bytes of a text.
     static let longestText = 255
@@ -22,12 +24,14 @@ package struct BrokerFacts: Hashable, Codable, Sendable {
         case cluster = "muster.cluster"
         case tags = "muster.broker-tags"
         case unmoved = "muster.unmoved"
+        case throttles = "muster.throttles"
     }
 
     /// The facts that safety rests on, as labels.
     var labels: [NodeAttributes.Tag] {
         Self.labels([
             (.room, room.map { "\($0)" }), (.rack, rack), (.cluster, cluster.map { String($0, radix: 16) }),
+            (.throttles, throttles.map { "\($0)" }),
         ])
     }
 
@@ -51,6 +55,7 @@ package struct BrokerFacts: Hashable, Codable, Sendable {
         case .room: room = UInt64(label.value)
         case .rack: rack = Member.plainName(label.value)
         case .cluster: cluster = UInt64(label.value, radix: 16)
+        case .throttles: throttles = Bool(label.value)
         case .tags: tags = label.value.split(separator: ",").map(String.init)
         case .unmoved: unmoved = label.value.printable(atMost: Self.longestText)
         }

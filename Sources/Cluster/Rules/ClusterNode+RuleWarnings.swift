@@ -3,6 +3,20 @@ import SWIM
 
 /// What operators have to know of the brokers' rules, although the cluster may be healthy.
 extension ClusterNode {
+    /// The nodes whose brokers could slow copies down and are not asked to, while a plan copies anything.
+    func paceWarnings(_ view: ClusterView) -> [Reason] {
+        let names = NameList(view.members.filter { $0.attributes?.facts.throttles == false }.map(\.member.name))
+        guard names.count > 0, view.plan?.moves.contains(where: { !$0.state.isOver && !$0.move.add.isEmpty }) == true
+        else { return [] }
+        return [
+            Reason(
+                rule: "copies-unthrottled",
+                text:
+                    "Muster only spaces the copies from \(names.text): it lacks the right to set the broker's throttle, or "
+                    + "another tool has set one")
+        ]
+    }
+
     /// - Complexity: O(members + the broker's nodes)
     func ruleWarnings(_ members: [MemberView], parts: [MemberID: PartitionPlaces.Part]) -> [Reason] {
         let present = members.filter { $0.member.state.isPresent }

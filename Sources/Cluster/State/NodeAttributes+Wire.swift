@@ -19,6 +19,8 @@ extension NodeAttributes {
     private static let leaderlessKey = "muster.leaderless"
     private static let votersKey = "muster.voters"
     private static let topicsKey = "muster.topics"
+    private static let actKey = "muster.act"
+    private static let balanceKey = "muster.balance"
     private static let releaseKey = "muster.version"
     private static let keysKey = "muster.keys"
     /// The most keys that are read of one member.
@@ -51,6 +53,11 @@ extension NodeAttributes {
                 shared.voters = SharedSettings.voters(in: tag.value)
             } else if tag.key == NodeAttributes.topicsKey {
                 shared.topics = UInt64(tag.value, radix: 16)
+            } else if tag.key == NodeAttributes.actKey {
+                // A word of a later release is taken in the most careful sense.
+                shared.act = ClusterConfiguration.Act(rawValue: tag.value) ?? .never
+            } else if tag.key == NodeAttributes.balanceKey {
+                shared.balance = ClusterConfiguration.Balance(rawValue: tag.value)
             } else if tag.key == NodeAttributes.releaseKey {
                 release = tag.value
             } else if tag.key == NodeAttributes.keysKey {
@@ -103,7 +110,7 @@ extension NodeAttributes {
             writer.write(NodeAttributes.stoppingKey)
             writer.write(stopping.rawValue)
         }
-        var labels: [Tag] = []
+        var labels = shared.act.map { [Tag(key: NodeAttributes.actKey, value: $0.rawValue)] } ?? []
         if troubles.unreported > 0 {
             labels.append(Tag(key: NodeAttributes.unreportedKey, value: "\(troubles.unreported)"))
         }
@@ -114,6 +121,7 @@ extension NodeAttributes {
         if let topics = shared.topics {
             labels.append(Tag(key: NodeAttributes.topicsKey, value: String(topics, radix: 16)))
         }
+        if let balance = shared.balance { labels.append(Tag(key: NodeAttributes.balanceKey, value: balance.rawValue)) }
         if let release { labels.append(Tag(key: NodeAttributes.releaseKey, value: release)) }
         if !keys.isEmpty { labels.append(Tag(key: NodeAttributes.keysKey, value: keys.joined(separator: ","))) }
         for tag in labels + tags + facts.lesserLabels {

@@ -5,8 +5,7 @@ struct Pager<Page: StatePage>: Codable {
     /// A page whose content is new.
     struct Change: Hashable {
         var page: Int
-        /// Only byte counters have changed.
-        var isMereProgress: Bool
+        var urgency: Urgency
     }
 
     /// A page takes new elements up to this size. The rest is left for its elements to grow.
@@ -39,21 +38,21 @@ struct Pager<Page: StatePage>: Codable {
     /// - Parameter new: in the order of their partitions, at most one each, all of them acceptable.
     /// - Complexity: O(*n*), and the work of encoding for the pages that changed.
     mutating func update(_ new: [Page.Element]) -> [Change] {
-        var touched = [Touch](repeating: .untouched, count: pages.count)
+        var touched = [Urgency?](repeating: nil, count: pages.count)
         var newPlaces = [Int32](repeating: -1, count: new.count)
         compare(with: new, places: &newPlaces, touched: &touched)
 
-        if touched.contains(where: { $0 != .untouched }) {
+        if touched.contains(where: { $0 != nil }) {
             var rebuilt = pages
-            for page in pages.indices where touched[page] != .untouched { rebuilt[page] = empty }
+            for page in pages.indices where touched[page] != nil { rebuilt[page] = empty }
             for index in new.indices {
                 let page = Int(newPlaces[index])
-                guard page >= 0, touched[page] != .untouched else { continue }
+                guard page >= 0, touched[page] != nil else { continue }
                 if rebuilt[page].size + rebuilt[page].cost(of: new[index]) <= StateEntry.largestValue {
                     rebuilt[page].append(new[index])
                 } else {
                     newPlaces[index] = -1
-                    touched[page] = .changed
+                    touched[page] = .news
                 }
             }
             pages = rebuilt
@@ -62,44 +61,34 @@ struct Pager<Page: StatePage>: Codable {
         for index in new.indices where newPlaces[index] < 0 {
             guard let page = place(new[index], from: &firstOpen) else { continue }
             newPlaces[index] = Int32(page)
-            if page == touched.count { touched.append(.changed) } else { touched[page] = .changed }
+            if page == touched.count { touched.append(.news) } else { touched[page] = .news }
         }
         elements = new
         places = newPlaces
         while let last = pages.last, last.elements.isEmpty { pages.removeLast() }
         return pages.indices.compactMap { page in
-            touched[page] == .untouched ? nil : Change(page: page, isMereProgress: touched[page] == .progressed)
+            touched[page].map { Change(page: page, urgency: $0) }
         }
     }
 
-    private enum Touch {
-        case untouched
-        case progressed
-        case changed
-    }
-
     /// Finds the pages of the elements that stay, and which pages have changed.
-    private func compare(with new: [Page.Element], places newPlaces: inout [Int32], touched: inout [Touch]) {
+    private func compare(with new: [Page.Element], places newPlaces: inout [Int32], touched: inout [Urgency?]) {
         var old = 0
         for (index, element) in new.enumerated() {
             while old < elements.count, elements[old].partition < element.partition {
-                if places[old] >= 0 { touched[Int(places[old])] = .changed }
+                if places[old] >= 0 { touched[Int(places[old])] = .news }
                 old += 1
             }
             guard old < elements.count, elements[old].partition == element.partition else { continue }
             let place = places[old]
             newPlaces[index] = place
             if place >= 0, elements[old] != element {
-                if !element.isMereProgress(since: elements[old]) {
-                    touched[Int(place)] = .changed
-                } else if touched[Int(place)] == .untouched {
-                    touched[Int(place)] = .progressed
-                }
+                touched[Int(place)] = max(touched[Int(place)] ?? .growth, element.urgency(since: elements[old]))
             }
             old += 1
         }
         while old < elements.count {
-            if places[old] >= 0 { touched[Int(places[old])] = .changed }
+            if places[old] >= 0 { touched[Int(places[old])] = .news }
             old += 1
         }
     }

@@ -10,8 +10,9 @@ import SWIM
 ///
 /// The flags: 1: the replica is caught up; 2: a new member votes at once; 4: the number of replicas that the broker
 /// wants follows; 8: the reason why the broker refuses a step follows; 16, only with 2: there are no votes; 32: the
-/// preferred leader follows; 64: the upcoming voters follow; 128: what the leader says of the other voters follows. That
-/// is a byte with a bit for each list that is not empty, and these lists: 1: behind; 2: unreached; 4: omitted.
+/// preferred leader follows; 64: the upcoming voters follow; 128: more flags follow, and what they announce. These are:
+/// 8: the report says what the leader says of the other voters, and lists of those follow that are 1: behind; 2:
+/// unreached; 4: omitted; 16: the traffic follows.
 ///
 /// Nodes with protocol 1 know only the first flag, those with protocol 2 or 3 the first four, and those with protocol 4
 /// all but the last.
@@ -43,9 +44,10 @@ struct ReplicaPage: StatePage, Codable {
                 ValueWriter.size(of: ValueWriter.prefix(of: $0, bytes: ReplicaPage.longestRefusal))
             } ?? 0) + (report.preferredLeader == nil ? 0 : 1)
             + (report.upcomingVoters.isEmpty ? 0 : 1 + report.upcomingVoters.count)
-        let peers = report.peers?.lists.reduce(1) { $0 + ($1.isEmpty ? 0 : 1 + $1.count) } ?? 0
+        let peers = report.peers?.lists.reduce(0) { $0 + ($1.isEmpty ? 0 : 1 + $1.count) } ?? 0
+        let rest = (report.moreFlags == 0 ? 0 : 1) + peers + (report.traffic.map { ValueWriter.size(of: $0) } ?? 0)
         return joiners.count * 16 + (topics.contains(topic) ? 0 : ValueWriter.size(of: topic)) + references + numbers
-            + peers + 1
+            + rest + 1
     }
 
     mutating func append(_ report: ReplicaReport) {
@@ -75,9 +77,10 @@ struct ReplicaPage: StatePage, Codable {
             if let refusal = report.refusal { writer.write(refusal, atMost: ReplicaPage.longestRefusal) }
             if let leader = report.preferredLeader { writer.write(number: members.firstIndex(of: leader)!) }
             if !report.upcomingVoters.isEmpty { write(report.upcomingVoters, to: &writer) }
-            guard let lists = report.peers?.lists else { continue }
-            writer.write(lists.indices.reduce(0 as UInt8) { $0 | (lists[$1].isEmpty ? 0 : 1 << $1) })
-            for list in lists where !list.isEmpty { write(list, to: &writer) }
+            guard report.moreFlags != 0 else { continue }
+            writer.write(report.moreFlags)
+            for list in report.peers?.lists ?? [] where !list.isEmpty { write(list, to: &writer) }
+            if let traffic = report.traffic { writer.write(number: traffic) }
         }
         return writer.bytes
     }
@@ -117,7 +120,10 @@ struct ReplicaPage: StatePage, Codable {
                 report.preferredLeader = members[leader]
             }
             if flags & 64 != 0 { report.upcomingVoters = try readReferences(to: members, from: &reader) }
-            if flags & 128 != 0 { report.peers = try readPeers(among: members, from: &reader) }
+            let more: UInt8 = flags & 128 == 0 ? 0 : try reader.read()
+            if more & 8 != 0 { report.peers = try readPeers(more, among: members, from: &reader) }
+            if more & 16 != 0 { report.traffic = UInt64(try reader.readNumber(upTo: Int(WriteAverage.largestRate))) }
+            guard more == report.moreFlags, (more == 0) == (flags & 128 == 0) else { throw .badValue }
             guard report.isWellFormed, !reports.contains(where: { $0.partition == partition }) else { throw .badValue }
             reports.append(report)
         }
@@ -126,10 +132,8 @@ struct ReplicaPage: StatePage, Codable {
 
     @_lifetime(reader: copy reader)
     private static func readPeers(
-        among members: [MemberID], from reader: inout PacketReader
+        _ lists: UInt8, among members: [MemberID], from reader: inout PacketReader
     ) throws(WireError) -> ReplicaReport.Peers {
-        let lists: UInt8 = try reader.read()
-        guard lists < 8 else { throw .badValue }
         var peers = ReplicaReport.Peers()
         if lists & 1 != 0 { peers.behind = try readReferences(to: members, from: &reader) }
         if lists & 2 != 0 { peers.unreached = try readReferences(to: members, from: &reader) }
@@ -152,10 +156,21 @@ struct ReplicaPage: StatePage, Codable {
 }
 
 extension ReplicaReport: PageElement {
-    func isMereProgress(since earlier: ReplicaReport) -> Bool {
-        group == earlier.group && isCaughtUp == earlier.isCaughtUp && refusal == earlier.refusal
-            && preferredLeader == earlier.preferredLeader && upcomingVoters == earlier.upcomingVoters
-            && peers == earlier.peers
+    func urgency(since earlier: ReplicaReport) -> Urgency {
+        guard group == earlier.group, isCaughtUp == earlier.isCaughtUp, refusal == earlier.refusal,
+            preferredLeader == earlier.preferredLeader, upcomingVoters == earlier.upcomingVoters, peers == earlier.peers
+        else { return .news }
+        let isGrowth =
+            isCaughtUp && wantedReplicas == earlier.wantedReplicas && (traffic == nil) == (earlier.traffic == nil)
+            && (bytes == 0) == (earlier.bytes == 0)
+        return isGrowth && !Mutant.tellsEveryGrowth.isActive ? .growth : .progress
+    }
+
+    fileprivate var moreFlags: UInt8 {
+        var flags: UInt8 = traffic == nil ? 0 : 16
+        guard let peers else { return flags }
+        flags |= 8 | (peers.behind.isEmpty ? 0 : 1)
+        return flags | (peers.unreached.isEmpty ? 0 : 2) | (peers.omitted.isEmpty ? 0 : 4)
     }
 
     fileprivate var flags: UInt8 {
@@ -166,7 +181,7 @@ extension ReplicaReport: PageElement {
             case .none: 2 | 16
             }
         return (isCaughtUp ? 1 : 0) | voting | (wantedReplicas == nil ? 0 : 4) | (refusal == nil ? 0 : 8)
-            | (preferredLeader == nil ? 0 : 32) | (upcomingVoters.isEmpty ? 0 : 64) | (peers == nil ? 0 : 128)
+            | (preferredLeader == nil ? 0 : 32) | (upcomingVoters.isEmpty ? 0 : 64) | (moreFlags == 0 ? 0 : 128)
     }
 
     /// All members that it names.
@@ -184,7 +199,7 @@ extension ReplicaReport: PageElement {
         }
         report.inSync = []
         guard version < ClusterNode.evidenceVersion else { return report }
-        report.peers = nil
+        (report.peers, report.traffic) = (nil, nil)
         guard version < ClusterNode.votingVersion else { return report }
         report.votesAtOnce = votesAtOnce
         report.preferredLeader = nil

@@ -301,6 +301,14 @@ extension ReplicaTable.Row {
     /// Replicas count as no larger than this, whatever is reported: 256 TiB.
     static let largestSize: UInt64 = 1 << 48
 
+    /// The bytes that are written to it per second: the median of what its nodes report, so that the old figure of a
+    /// dead one does not count. Nil if none reports it.
+    var traffic: UInt64? {
+        guard holders.contains(where: { $0.report.traffic != nil }) else { return nil }
+        let figures = holders.compactMap(\.report.traffic).sorted()
+        return figures[figures.count / 2]
+    }
+
     /// The size of one replica: the largest that any node reports.
     var bytes: UInt64 {
         min(holders.reduce(0) { max($0, $1.report.totalBytes, $1.report.bytes) }, Self.largestSize)

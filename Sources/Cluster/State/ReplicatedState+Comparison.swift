@@ -52,7 +52,7 @@ extension ReplicatedState {
         init(_ key: StateKey, version: UInt64) {
             self.version = version
             isOfTenure = key.kind.isOfTenure
-            isOfDirectives = key.kind.rawValue >= StateKey.Kind.directives.rawValue
+            isOfDirectives = key.kind.rawValue >= StateKey.Kind.directives.rawValue && key.kind != .proposal
         }
 
         func union(_ other: OwnVersion) -> OwnVersion {

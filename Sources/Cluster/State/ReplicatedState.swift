@@ -380,7 +380,7 @@ struct ReplicatedState: Codable {
         switch entry.key.kind {
         case .inventory, .tenure, .directives, .observations, .existence, .agentless: break
         case .attributes, .replicas, .steps, .moves, .refusals, .directivePages, .observationPages, .holds,
-            .existencePages, .agentlessPages:
+            .existencePages, .agentlessPages, .proposal:
             return
         }
         let owner = owners[number]

@@ -34,13 +34,15 @@ struct StateKey: Hashable, Codable, Sendable {
         case agentless = 14
         /// A page of what a node knows of brokers whose agents are missing.
         case agentlessPages = 15
+        /// A page of the moves that the coordinator proposes.
+        case proposal = 16
 
         /// Whether there are several entries of this kind, numbered from 0.
         var isPaged: Bool {
             switch self {
             case .attributes, .inventory, .tenure, .directives, .observations, .existence, .agentless: false
             case .replicas, .steps, .moves, .refusals, .directivePages, .observationPages, .holds, .existencePages,
-                .agentlessPages:
+                .agentlessPages, .proposal:
                 true
             }
         }
@@ -50,7 +52,7 @@ struct StateKey: Hashable, Codable, Sendable {
             switch self {
             case .attributes, .inventory, .tenure, .directives, .observations, .existence, .agentless: nil
             case .replicas: .inventory
-            case .steps, .moves, .refusals, .holds: .tenure
+            case .steps, .moves, .refusals, .holds, .proposal: .tenure
             case .directivePages: .directives
             case .observationPages: .observations
             case .existencePages: .existence

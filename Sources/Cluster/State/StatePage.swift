@@ -1,11 +1,20 @@
 import Placement
 
+/// How soon a change has to be published.
+enum Urgency: Comparable, Codable {
+    /// Only the sizes or the traffic of complete replicas differ.
+    case growth
+    /// Only byte counters differ.
+    case progress
+    case news
+}
+
 /// An element that is published in pages, at most one for each partition.
 protocol PageElement: Hashable, Codable, Sendable {
     /// The partition that it describes.
     var partition: PartitionID { get }
-    /// Whether only byte counters differ from an earlier state. Such a change may wait a little.
-    func isMereProgress(since earlier: Self) -> Bool
+    /// How soon the difference from an earlier state has to be published.
+    func urgency(since earlier: Self) -> Urgency
 }
 
 /// Elements that go into one entry of the replicated state.
@@ -24,5 +33,5 @@ protocol StatePage: Codable, Sendable {
 }
 
 extension PageElement {
-    func isMereProgress(since earlier: Self) -> Bool { false }
+    func urgency(since earlier: Self) -> Urgency { .news }
 }

@@ -10,6 +10,7 @@ enum StatePayload: Hashable, Codable, Sendable {
     case replicas([ReplicaReport])
     indirect case tenure(TenureAnnouncement)
     case steps([ReplicaStep])
+    /// Of a plan, or of a proposal, whose identity stands in the place of the generation.
     case moves(PlanPage<PlannedMove>)
     case refusals(PlanPage<Refusal>)
     case directives(Inventory)
@@ -61,7 +62,7 @@ enum StatePayload: Hashable, Codable, Sendable {
             var steps: [ReplicaStep] = []
             while reader.remaining > 0 { steps.append(try ReplicaStep(from: &reader)) }
             self = .steps(steps)
-        case .moves:
+        case .moves, .proposal:
             var page = PlanPage<PlannedMove>(
                 epoch: try reader.readEpoch(), generation: try reader.readNumber(), elements: [])
             while reader.remaining > 0 { page.elements.append(try PlannedMove(from: &reader)) }

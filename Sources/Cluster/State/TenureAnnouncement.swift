@@ -20,6 +20,10 @@ struct TenureAnnouncement: Hashable, Codable, Sendable {
     var holdPages = 0
     /// Pages with versions below this are of an earlier tenure and void.
     var floor: UInt64 = 0
+    /// What the coordinator proposes. Only members that speak version 5 read it.
+    var proposal: ProposalSummary?
+    /// The number of pages of the proposal's moves.
+    var proposalPages = 0
 
     init(epoch: UInt64, isActive: Bool) {
         self.epoch = epoch
@@ -39,6 +43,7 @@ struct TenureAnnouncement: Hashable, Codable, Sendable {
             case .moves: movePages
             case .refusals: refusalPages
             case .holds: holdPages
+            case .proposal: proposalPages
             case .attributes, .inventory, .replicas, .tenure, .directives, .directivePages, .observations,
                 .observationPages, .existence, .existencePages, .agentless, .agentlessPages:
                 0
@@ -56,6 +61,9 @@ struct TenureAnnouncement: Hashable, Codable, Sendable {
         refusalPages = try reader.readNumber(upTo: Int(UInt16.max))
         holdPages = try reader.readNumber(upTo: Int(UInt16.max))
         floor = try reader.readNumber()
+        guard reader.remaining > 0 else { return }
+        proposalPages = try reader.readNumber(upTo: Int(UInt16.max))
+        proposal = try ProposalSummary(from: &reader)
     }
 
     func encoded() -> [UInt8] {
@@ -69,6 +77,10 @@ struct TenureAnnouncement: Hashable, Codable, Sendable {
         writer.write(number: refusalPages)
         writer.write(number: holdPages)
         writer.write(number: floor)
+        if let proposal {
+            writer.write(number: proposalPages)
+            proposal.write(to: &writer)
+        }
         return writer.bytes
     }
 }

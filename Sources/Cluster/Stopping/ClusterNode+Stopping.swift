@@ -52,6 +52,7 @@ extension ClusterNode {
     package func stopAnswer(for id: MemberID, askedAt: Instant? = nil, at now: Instant) -> StopAnswer {
         let request = id == local ? stopRequest : nil
         var answer = StopAnswer()
+        answer.keepsLeaders = act == .never
         let earlier = members(stoppingBefore: request.map { StopTurn($0.stage, of: id) }, besides: id)
         let (nodes, table) = (nodesForReplicas, replication.state.partitions)
         let evidence = memberSigns.withContacts(of: [id], in: table)
@@ -115,6 +116,10 @@ extension ClusterNode {
         let isKnownGone = id == local && isBrokerGone && evidence.isAnySpeaking
         // No group can name a member whose broker's name is unknown.
         answer.isBlind = !foreign.isAnswering && !isKnownGone || !knowsBroker(of: id)
+        // A look at another cluster shows none of the node's groups.
+        if id != local, foreign.look?.heading.isOfOtherCluster == true, !Mutant.answersForOtherClusters.isActive {
+            answer.isBlind = true
+        }
         answer.needsLook = answer.isClear && foreign.lookedAt.map { $0 < askedAt ?? now } ?? true
         return answer
     }
@@ -140,7 +145,7 @@ extension ClusterNode {
     /// each look.
     mutating func takeHandOvers(at now: Instant) -> [WatchedGroup.ID] {
         guard var request = stopRequest, let lookedAt = foreign?.lookedAt, request.handedOverAt != lookedAt,
-            foreign?.look?.watched.isEmpty == false
+            foreign?.look?.watched.isEmpty == false, act != .never
         else { return [] }
         let led = stopAnswer(for: local, at: now).ledWatched
         guard !led.isEmpty else { return [] }

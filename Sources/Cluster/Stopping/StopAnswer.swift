@@ -18,6 +18,8 @@ package struct StopAnswer: Hashable, Sendable {
     package var stalledWatched: [WatchedGroup.ID] = []
     /// Whether the node still waits for its broker to give up the lead of ``ledWatched``.
     package var isHandingOver = false
+    /// Whether Muster moves no leaders, because `placement.act` is `never`.
+    package var keepsLeaders = false
     /// Members that stop earlier and hold replicas of the same partitions.
     package var earlier: [MemberID] = []
     /// Whether the node has not had enough time to hear what others hold, and which of them are about to stop.
@@ -37,14 +39,20 @@ package struct StopAnswer: Hashable, Sendable {
     package init() {}
 
     /// Whether the node can stop now.
-    package var isYes: Bool { isShutdown || isYesIfStallsAreAccepted && stalled.isEmpty && stalledWatched.isEmpty }
+    package var isYes: Bool {
+        isShutdown || isYesIfStallsAreAccepted && stalled.isEmpty && stalledWatched.isEmpty && !isLeading
+    }
 
-    /// Whether the node can stop now, if the operator accepts that the groups in ``stalled`` and ``stalledWatched`` stop working.
+    /// Whether it leads a group that another member could lead.
+    package var isLeading: Bool { !led.isEmpty || isHandingOver }
+
+    /// Whether the node can stop now, if the operator accepts what no waiting would end: that the groups in ``stalled``
+    /// and ``stalledWatched`` stop working, and with ``keepsLeaders`` that the broker has to choose other leaders.
     package var isYesIfStallsAreAccepted: Bool { isShutdown || isClear && !needsLook }
 
     /// Whether nothing is known against it.
     var isClear: Bool {
-        !isEarly && !isBlind && unreported == 0 && led.isEmpty && endangered.isEmpty && endangeredWatched.isEmpty
-            && !isHandingOver && unseen == nil
+        !isEarly && !isBlind && unreported == 0 && endangered.isEmpty && endangeredWatched.isEmpty
+            && (!isLeading || keepsLeaders) && unseen == nil
     }
 }

@@ -65,6 +65,9 @@ public struct ActualReplica: Hashable, Codable, Sendable {
     public var maxEpochSeen: UInt64
     /// Other members, by identity, that this replica hears now and that have all data, as far as it knows. Nil if it does not know.
     public var inSync: [String]?
+    /// How many bytes have been written to the partition, counted from any start. Nil if the broker does not count
+    /// them, or while the replica is being copied.
+    public var written: UInt64?
 
     /// Creates a replica.
     public init(
@@ -82,7 +85,7 @@ public struct ActualReplica: Hashable, Codable, Sendable {
     }
 
     private enum CodingKeys: String, CodingKey, CaseIterable {
-        case partition, raft, bytes, totalBytes, caughtUp, bytesPerSec, maxEpochSeen, inSync
+        case partition, raft, bytes, totalBytes, caughtUp, bytesPerSec, maxEpochSeen, inSync, written
     }
 
     /// Decodes a replica. Unknown keys are an error.
@@ -97,5 +100,6 @@ public struct ActualReplica: Hashable, Codable, Sendable {
         bytesPerSec = try container.decodeNumberIfPresent(forKey: .bytesPerSec)
         maxEpochSeen = try container.decodeNumber(forKey: .maxEpochSeen)
         inSync = try container.decodeIfPresent([String].self, forKey: .inSync)
+        written = try container.decodeNumberIfPresent(forKey: .written)
     }
 }

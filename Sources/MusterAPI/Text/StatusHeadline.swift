@@ -13,6 +13,7 @@ package enum StatusHeadline {
         if let moves = status.moves, moves.waiting + moves.running > 0 {
             parts.append("\(Units.count(moves.waiting + moves.running, "move")) to go")
         }
+        if let proposal = status.proposal { parts.append("\(Units.count(proposal.moveCount, "move")) proposed") }
         return parts.joined(separator: ", ")
     }
 
@@ -64,6 +65,9 @@ package enum StatusHeadline {
         }
         let waits = status.coordination.holds.filter { hold in
             hold.subject.map { status.absent?.contains($0) ?? false } ?? false
+        }
+        guard status.act != "never" || status.partitions.underReplicated == 0 else {
+            return "\(who) \(verb) away: start \(count == 1 ? "it" : "them"); \(progress(status))"
         }
         let delay = waits.filter { $0.rule == "recover-delay" }.compactMap(\.remainingSeconds).min()
         if let replaced = status.replaced, replaced == status.absent {
@@ -122,6 +126,7 @@ package enum StatusHeadline {
             let all = moves.waiting + moves.running + moves.done + moves.failed
             return "Muster is repairing this: \(moves.done) of \(Units.count(all, "move")) done"
         }
+        if status.act == "never" { return "placement.act is never, so Muster does not repair this" }
         // A node that gets no new replicas is rarely the reason.
         let holds = status.coordination.holds
         if let hold = holds.first(where: { $0.subject == nil }) ?? holds.first(where: { $0.rule != "flapping" }) {

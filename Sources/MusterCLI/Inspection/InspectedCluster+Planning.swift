@@ -19,7 +19,9 @@ extension InspectedCluster {
             let id = group.partition
             let replicas = replicas(of: group)
             file.partitions.append(
-                Partition(id: id, replicationFactor: group.wants, replicas: replicas, bytes: group.bytes))
+                Partition(
+                    id: id, replicationFactor: group.wants, replicas: replicas, bytes: group.bytes,
+                    load: survey.traffic[id]))
             let lost = group.failed.filter(withFailedDisks.contains)
             for name in replicas where !lost.contains(name) { held[name, default: 0].add(saturating: group.bytes) }
             if !lost.isEmpty { file.lostReplicas[id] = lost }

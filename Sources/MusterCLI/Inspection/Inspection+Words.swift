@@ -10,14 +10,22 @@ extension Inspection {
         var title: String
         var value: KeyPath<Load, UInt64>
 
-        func text(_ number: UInt64) -> String { value == \.bytes ? Units.bytes(number) : "\(number)" }
-
-        static var all: [Measure] {
-            [
-                .init(title: "replicas", value: \.replicas), .init(title: "leaders", value: \.leaders),
-                .init(title: "data", value: \.bytes),
-            ]
+        func text(_ number: UInt64) -> String {
+            value == \.bytes ? Units.bytes(number) : value == \.traffic ? Units.bytes(number) + "/s" : "\(number)"
         }
+    }
+
+    /// The counts, and the loads that any node has.
+    var measures: [Measure] {
+        let loads: [Measure] = [.init(title: "data", value: \.bytes), .init(title: "writes", value: \.traffic)]
+        return [.init(title: "replicas", value: \.replicas), .init(title: "leaders", value: \.leaders)]
+            + loads.filter { load in nodes.contains { $0.now[keyPath: load.value] > 0 } }
+    }
+
+    /// `written to most: orders/3 (1.2 MiB/s), …`; nil if nothing is written.
+    var hottestLine: String? {
+        let parts = hottest.map { "\($0.partition) (\(Units.bytes($0.traffic))/s)" }
+        return parts.isEmpty ? nil : "written to most: " + parts.joined(separator: ", ")
     }
 
     /// The rate for the estimate of the plan's duration, in bytes per second.
@@ -99,7 +107,7 @@ extension Inspection {
     /// The balance of the nodes that are up, now and after the plan.
     var balance: [(title: String, now: String, planned: String)] {
         let up = nodes.filter { $0.state == .up }
-        var rows = Measure.all.filter { $0.value != \.bytes || bytes > 0 }.map { measure in
+        var rows = measures.map { measure in
             func range(_ load: KeyPath<Node, Load>) -> String {
                 let values = up.map { $0[keyPath: load][keyPath: measure.value] }
                 let (least, most) = (values.min() ?? 0, values.max() ?? 0)

@@ -2,6 +2,7 @@ import Cluster
 import MusterAPI
 import Placement
 import PlacementFiles
+import Sidecar
 
 /// Everything that `muster inspect` reports.
 struct Inspection {
@@ -10,8 +11,11 @@ struct Inspection {
         var replicas: UInt64 = 0
         var leaders: UInt64 = 0
         var bytes: UInt64 = 0
+        /// The bytes that are written per second.
+        var traffic: UInt64 = 0
 
-        fileprivate mutating func add(bytes: UInt64, leads: Bool) {
+        fileprivate mutating func add(bytes: UInt64, traffic: UInt64?, leads: Bool) {
+            self.traffic.add(saturating: traffic ?? 0)
             replicas += 1
             leaders += leads ? 1 : 0
             self.bytes.add(saturating: bytes)
@@ -26,6 +30,11 @@ struct Inspection {
         var now: Load
         /// After the plan.
         var planned: Load
+    }
+
+    struct Hot: Encodable {
+        var partition: String
+        var traffic: UInt64
     }
 
     let cluster: InspectedCluster
@@ -53,16 +62,20 @@ struct Inspection {
         let leaderless = Set(cluster.look.groups.lazy.filter { $0.leader == nil }.map(\.partition))
         for group in cluster.look.groups {
             let isManaged = cluster.managed.select(group.partition.topic)
+            let traffic = cluster.survey.traffic[group.partition]
             for member in group.members {
-                now[member.name, default: Load()].add(bytes: group.bytes, leads: member.name == group.leader)
+                now[member.name, default: Load()].add(
+                    bytes: group.bytes, traffic: traffic, leads: member.name == group.leader)
                 if isManaged { continue }
-                planned[member.name, default: Load()].add(bytes: group.bytes, leads: member.name == group.leader)
+                planned[member.name, default: Load()].add(
+                    bytes: group.bytes, traffic: traffic, leads: member.name == group.leader)
             }
         }
         for partition in plan.assignment {
             let leader = leaderless.contains(partition.id) ? nil : partition.replicas.first
             for name in partition.replicas {
-                planned[name, default: Load()].add(bytes: partition.bytes, leads: name == leader)
+                planned[name, default: Load()].add(
+                    bytes: partition.bytes, traffic: partition.load, leads: name == leader)
             }
         }
         nodes = cluster.nodes.map {
@@ -99,13 +112,19 @@ struct Inspection {
         return try choice.plan(for: file, policy: policy)
     }
 
+    /// The five partitions that are written to most, with their bytes per second.
+    var hottest: [Hot] {
+        cluster.survey.traffic.filter { $0.value > 0 }.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.prefix(5)
+            .map { Hot(partition: $0.key.description, traffic: $0.value) }
+    }
+
     /// The bytes of all replicas.
     var bytes: UInt64 { nodes.reduce(into: 0) { $0.add(saturating: $1.now.bytes) } }
 }
 
 extension Inspection: Encodable {
     private enum CodingKeys: String, CodingKey {
-        case format, broker, cluster, partitions, bytes, nodes, risks, outages, kept, plan
+        case format, broker, cluster, partitions, bytes, nodes, risks, outages, hottest, kept, plan
     }
 
     /// Encodes the report of `--output json`.
@@ -119,6 +138,7 @@ extension Inspection: Encodable {
         try container.encode(nodes, forKey: .nodes)
         try container.encode(risks, forKey: .risks)
         try container.encode(outages, forKey: .outages)
+        try container.encode(hottest, forKey: .hottest)
         try container.encode(kept.map(\.description), forKey: .kept)
         try container.encode(PlanDocument(plan), forKey: .plan)
     }

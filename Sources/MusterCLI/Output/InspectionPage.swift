@@ -87,7 +87,7 @@ struct InspectionPage {
 
     private var nodes: Piece {
         let hasMoves = !inspection.plan.moves.isEmpty
-        let measures = Inspection.Measure.all.map { measure in
+        let measures = inspection.measures.map { measure in
             let values = inspection.nodes.flatMap {
                 [$0.now[keyPath: measure.value], $0.planned[keyPath: measure.value]]
             }
@@ -113,8 +113,9 @@ struct InspectionPage {
         }
         let key: Piece =
             #"<p class="key"><span class="now"><i></i>now</span> <span class="planned"><i></i>after the plan</span></p>"#
-        return
-            "\(hasMoves ? key : "")\(table(["node", "rack", "state"] + measures.map(\.measure.title) + ["disk"], rows))"
+        let hottest: Piece = inspection.hottestLine.map { "<p>\($0)</p>" } ?? ""
+        let titles = ["node", "rack", "state"] + measures.map(\.measure.title) + ["disk"]
+        return "\(hasMoves ? key : "")\(table(titles, rows))\(hottest)"
     }
 
     private var outages: Piece {

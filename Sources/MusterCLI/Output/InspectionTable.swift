@@ -15,7 +15,7 @@ struct InspectionTable {
 
     var text: String {
         let headline = style(inspection.severity).apply(inspection.verdict, isColoured) + ": " + inspection.subject
-        let parts = [headline, nodes, inspection.risks.isEmpty ? nil : risks, outages] + plan
+        let parts = [headline, nodes, inspection.hottestLine, inspection.risks.isEmpty ? nil : risks, outages] + plan
         return parts.compactMap(\.self).joined(separator: "\n\n")
     }
 
@@ -51,7 +51,7 @@ struct InspectionTable {
             let styles: [InspectedCluster.Node.State: Style] = [.down: .red, .drained: .yellow]
             columns.append(("STATE", nodes.map { .init($0.state.rawValue, styles[$0.state] ?? .plain) }))
         }
-        for measure in Inspection.Measure.all where measure.value != \.bytes || inspection.bytes > 0 {
+        for measure in inspection.measures {
             let values = nodes.map { $0.now[keyPath: measure.value] }
             let most = Double(max(1, values.max() ?? 1))
             let cells = zip(nodes, values).map { node, value in

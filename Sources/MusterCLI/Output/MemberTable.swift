@@ -9,12 +9,16 @@ enum MemberTable {
         // Protocol versions differ during an upgrade.
         let areMixed = isWide || Set(members.compactMap(\.protocolVersion)).count > 1
         let identity: [Table.Column] = isWide ? ["VERSION", "KEY", "BROKER", "INCARNATION", "ID"] : []
+        let hasBytes = members.contains { $0.bytes ?? 0 > 0 }
+        let hasTraffic = members.contains { $0.traffic != nil }
+        var loads: [Table.Column] = hasBytes ? [.init("BYTES", isNumber: true)] : []
+        if hasTraffic { loads += [.init("WRITES", isNumber: true), .init("AS LEADER", isNumber: true), "HOTTEST"] }
         var table = Table(
             ["NAME", "STATE", "SINCE"] + (isDirected ? ["DIRECTIVE"] : [])
                 + [
                     "ADDRESS", "DOMAIN", .init("WEIGHT", isNumber: true), .init("REPLICAS", isNumber: true),
                     .init("LEADS", isNumber: true),
-                ] + (areMixed ? [.init("PROTOCOL", isNumber: true)] : []) + identity + ["TAGS"])
+                ] + loads + (areMixed ? [.init("PROTOCOL", isNumber: true)] : []) + identity + ["TAGS"])
         for member in members {
             let tags = member.tags.keys.sorted().map { "\($0)=\(member.tags[$0] ?? "")" }.joined(separator: ",")
             var row: [Table.Cell] = [
@@ -27,6 +31,11 @@ enum MemberTable {
                 .init(member.domain.isEmpty ? "-" : member.domain.joined(separator: "/")),
                 .init(member.weight.map { weight($0) } ?? "-"), "\(member.replicas)", "\(member.leaders)",
             ]
+            if hasBytes { row.append(.init(member.bytes.map(Units.bytes) ?? "-")) }
+            if hasTraffic {
+                row += [member.traffic, member.leaderTraffic].map { .init($0.map { Units.bytes($0) + "/s" } ?? "-") }
+                row.append(.init(member.hottest ?? "-"))
+            }
             if areMixed { row.append(.init(member.protocolVersion.map { "\($0)" } ?? "-")) }
             if isWide {
                 row += [member.version, member.keys?.first, member.broker, member.incarnation, member.id].map {

@@ -71,6 +71,7 @@ enum MoveText {
             parts.append((move.state == .waiting ? "waits: " : "") + wait.text)
         }
         if !move.state.isOver, move.bytesPerSecond > 0 {
+            parts.append("\(Units.bytes(move.bytesDone)) of \(Units.bytes(move.bytesTotal))")
             parts.append("\(Units.bytes(move.bytesPerSecond))/s")
             if let seconds = move.remainingSeconds { parts.append("\(Units.duration(seconds)) to go") }
         }

@@ -6,17 +6,41 @@ enum PlanTable {
     ///
     /// - Parameters:
     ///   - most: how many moves are shown, and how many notes of a kind; nil for all.
+    ///   - act: how much Muster may do, if that is known.
     ///   - width: the longest line, in characters; nil for no limit.
     static func report(
-        _ plan: PlanRecord, isColoured: Bool, most: Int? = nil, width: Int? = Terminal.width
+        _ plan: PlanRecord, isColoured: Bool, most: Int? = nil, act: String? = nil, width: Int? = Terminal.width
     ) -> String {
         let notes = Notes.rows(
             refused: plan.refusedByReason, holds: plan.holds, directives: plan.directives,
             most: most == nil ? .max : Notes.most)
         var parts = width.map { Table.broken(summary(plan), to: $0) } ?? [summary(plan)]
+        if plan.generation == 0, plan.proposal != nil { parts = [] }
         if !notes.isEmpty { parts.append(Notes.render(notes, isColoured: isColoured, width: width)) }
-        if !plan.moves.isEmpty { parts.append(render(plan, isColoured: isColoured, most: most, width: width)) }
+        if let proposal = plan.proposal {
+            parts.append(Notes.render(ProposalText.rows(proposal, act: act), isColoured: isColoured, width: width))
+            parts.append(render(proposal, isColoured: isColoured, most: most, width: width))
+        }
+        // Moves that are over would only hide the proposed ones.
+        if !plan.moves.isEmpty, plan.proposal == nil || !plan.isFinished {
+            parts.append(render(plan, isColoured: isColoured, most: most, width: width))
+        }
         return parts.joined(separator: "\n")
+    }
+
+    private static func render(_ proposal: ProposalRecord, isColoured: Bool, most: Int?, width: Int?) -> String {
+        var table = Table(["PARTITION", "WHY", "PROPOSED", .init("BYTES", isNumber: true), "NOTE"])
+        let (listed, shown) = (proposal.moves ?? [], proposal.moves?.prefix(most ?? .max) ?? [])
+        for move in shown {
+            table.add([
+                .init(move.name), .init(move.class.rawValue), .init(MoveText.route(move)),
+                .init(move.add.isEmpty ? "-" : Units.bytes(move.bytesTotal)), .init(MoveText.note(move)),
+            ])
+        }
+        let rest = proposal.moveCount - min(proposal.moveCount, UInt64(shown.count))
+        let hint = listed.count > shown.count ? "; --all shows up to 1,000" : ""
+        return table.render(isColoured: isColoured, width: width)
+            + (rest == 0 ? "" : "\n… and \(Units.count(rest, "more move"))\(hint)")
     }
 
     /// The moves; those that are under way come first.
@@ -61,7 +85,7 @@ enum PlanTable {
 
     /// Everything that can change, one line each.
     static func lines(_ plan: PlanRecord, most: Int? = nil) -> [WatchedLine] {
-        [WatchedLine(summary(plan))]
+        [WatchedLine(summary(plan))] + (plan.proposal.map { [ProposalText.line($0)] } ?? [])
             + Notes.lines(refused: plan.refusedByReason, holds: plan.holds, directives: plan.directives)
             + inOrder(plan.moves).prefix(most ?? .max).map { MoveText.watched($0, of: plan) }
     }

@@ -43,7 +43,7 @@ enum StatusTable {
                 "\(members.alive) alive, \(members.suspect) suspect, \(members.dead) dead, \(members.left) left",
                 isWhole ? .green : .yellow),
         ])
-        for row in coordination(status) { table.add(row) }
+        for row in coordination(status) + consent(status) { table.add(row) }
         if let broker = status.broker { for row in BrokerRows.rows(broker) { table.add(row) } }
         let traffic = status.traffic
         table.add(["sent", "\(Units.count(traffic.packetsSent, "packet")), \(Units.bytes(traffic.bytesSent))"])
@@ -69,6 +69,17 @@ enum StatusTable {
         rows.append(["coordinator", coordinator(status.coordination)])
         if let moves = status.moves { rows += MoveText.rows(moves, holds: holds) }
         return rows + Notes.rows(refused: status.refused, holds: holds, directives: status.directives)
+    }
+
+    /// The rows about what Muster may do, and about what waits for an operator.
+    private static func consent(_ status: Status) -> [[Table.Cell]] {
+        var rows: [[Table.Cell]] = []
+        if let act = status.act, let meaning = ActText.meaning(of: act) { rows.append(["acts", "\(act): \(meaning)"]) }
+        if let approval = status.approval {
+            let state = approval.ending.map { "is \($0.rule): \($0.text)" } ?? "applies"
+            rows.append(["approval", "of \(approval.proposal) \(state)"])
+        }
+        return rows + (status.proposal.map { ProposalText.rows($0, act: status.act) } ?? [])
     }
 
     /// `24, 8 under-replicated, 0 leaderless, 3 whose leader is not known: the agent on n3 is away`.
@@ -110,7 +121,7 @@ enum StatusTable {
         for warning in status.warnings {
             lines.append(WatchedLine("warning: \(warning.rule): \(warning.text)", key: "warning \(warning.rule)"))
         }
-        return lines + coordinationLines(status)
+        return lines + coordinationLines(status) + (status.proposal.map { [ProposalText.line($0)] } ?? [])
     }
 
     /// Why the agent is not ready; empty if it gives no reason.

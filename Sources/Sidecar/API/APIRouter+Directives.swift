@@ -3,6 +3,7 @@ import Foundation
 import Hummingbird
 import Logging
 import MusterAPI
+import Placement
 
 extension APIRouter {
     /// The routes for operators' directives.
@@ -26,6 +27,22 @@ extension APIRouter {
             }
             logger.notice("directive accepted", metadata: ["event": "directive-taken", "directive": "\(directive)"])
             return try Self.answer(wanted, status: .accepted)
+        }
+        router.post(RouterPath(APIPath.approval)) { request, _ in
+            let body = try await request.body.collect(upTo: Self.bodyLimit)
+            guard let wanted = try? JSONDecoder().decode(ApprovalRecord.self, from: Data(body.readableBytesView)),
+                let id = UInt32(wanted.proposal, radix: 16)
+            else {
+                throw Problem(
+                    type: "bad-approval", title: "not an approval", status: 400,
+                    detail: "expected the identity of a proposal, as in {\"proposal\":\"3f9a07c2\"}")
+            }
+            if let objection = await queries.source.approve(id) {
+                throw Problem(type: objection.rule, title: "refused", status: 409, detail: objection.text)
+            }
+            logger.notice(
+                "proposal approved", metadata: ["event": "proposal-approved", "proposal": "\(wanted.proposal)"])
+            return try Self.answer(ApprovalRecord(proposal: wanted.proposal), status: .accepted)
         }
     }
 

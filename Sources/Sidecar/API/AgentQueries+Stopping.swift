@@ -42,7 +42,13 @@ extension StopRecord {
         guard !answer.isYesIfStallsAreAccepted else {
             if !answer.isYes {
                 onlyStalls = true
-                reasons.append(stalls)
+                if !stalled.isEmpty { reasons.append(stalls) }
+                if answer.isLeading {
+                    let led = answer.led.first.map { StopRecord.some($0, of: answer.led.count) } ?? "groups"
+                    reasons.append(
+                        "it leads \(led), and placement.act is never, so writes wait until the broker has chosen other leaders"
+                    )
+                }
             }
             let unprotected =
                 answer.unprotected.prefix(1).map { StopRecord.some($0, of: answer.unprotected.count) }

@@ -67,6 +67,8 @@ struct AgentQueries: Sendable {
                     statistics.packetsDropped.map { ($0.reason, $0.count) }, uniquingKeysWith: { $0 &+ $1 })),
             membership: ProtocolRecord(statistics), replication: ReplicationRecord(statistics.cluster))
         status.warnings += view.warnings.map { ReasonRecord(rule: $0.rule, text: $0.text) }
+        (status.act, status.approval) = (view.act.rawValue, view.approval.map(ApprovalRecord.init))
+        status.proposal = view.proposal.map { ProposalRecord($0.summary) }
         status.unreadyReason = ability(view, statistics).reason
         status.broker = broker?.record(isDetailed: false)
         if partitions.leaderUnknown > 0 { status.partitions.leaderUnknown = partitions.leaderUnknown }
@@ -117,11 +119,14 @@ struct AgentQueries: Sendable {
 
     /// All members, this one first.
     func members() -> [MemberRecord] {
-        source.view.members.map(MemberRecord.init)
+        let view = source.view
+        return view.members.map(ClusterLoad(view).record)
     }
 
     /// The member with a name. If several members had it, the present one.
-    func member(_ name: String) throws(Problem) -> MemberRecord { MemberRecord(try memberView(name)) }
+    func member(_ name: String) throws(Problem) -> MemberRecord {
+        ClusterLoad(source.view).record(of: try memberView(name))
+    }
 
     func memberView(_ name: String) throws(Problem) -> MemberView {
         let named = source.view.members.filter { $0.member.name == name }
@@ -196,13 +201,14 @@ struct AgentQueries: Sendable {
     /// The newest plan.
     func plan() throws(Problem) -> PlanRecord {
         let view = source.view
-        guard let plan = view.plan else {
+        guard let plan = view.plan ?? view.proposal.map({ _ in PlanView(emptyIn: view.coordination.epoch) }) else {
             throw Problem(type: "no-plan", title: "no plan", status: 404, detail: "no coordinator has made a plan yet")
         }
         let name = AgentQueries.names(view)
         var record = PlanRecord(
             plan, holds: coordination(view).holds,
             directives: view.directives.map { DirectiveRecord($0, name: name) })
+        record.proposal = view.proposal.map { ProposalRecord($0) }
         let words = broker?.words ?? [:]
         for (index, move) in plan.moves.enumerated() {
             record.moves[index].committer = move.step.map { name($0.leader) }

@@ -23,6 +23,8 @@ protocol AgentSource: Sendable {
     func obstacle(to directive: Directive) async -> DirectiveObjection?
     /// Gives an operator's directive to the cluster. Returns why it was refused; nil if it was accepted.
     func direct(_ directive: Directive) async -> DirectiveObjection?
+    /// Approves a proposal. Returns why that was refused; nil if it was accepted.
+    func approve(_ proposal: UInt32) async -> Reason?
     /// Forgets the dead members with a name. Returns why none was forgotten; nil if one was.
     func remove(_ name: String, isForced: Bool) async -> Reason?
     /// Whether a member can stop. Without an identity: whether this node can stop, which is about to. Nil if the node
@@ -58,6 +60,7 @@ extension AgentSource {
     func remove(_ name: String, isForced: Bool) async -> Reason? { nil }
     func stopAnswer(for id: MemberID?, askedAt: Instant) async -> StopAnswer? { nil }
     func cancelStop() async {}
+    func approve(_ proposal: UInt32) async -> Reason? { nil }
     func declare(_ topics: [TopicDeclaration]) async -> Reason? { nil }
     func withdraw(topic name: String) async -> Reason? { nil }
     var keyExchange: KeyExchange { KeyExchange(view.members, keys: Keyring.ephemeral().entries) }

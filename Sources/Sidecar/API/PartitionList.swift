@@ -40,6 +40,7 @@ struct PartitionList {
         }
         write(",\"replicationFactor\":\(record.replicationFactor),\"topic\":")
         quote(record.topic)
+        if let traffic = record.traffic { write(",\"traffic\":\(traffic)") }
         write(",\"underReplicated\":\(record.underReplicated)}")
     }
 

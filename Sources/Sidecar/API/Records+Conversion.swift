@@ -120,6 +120,7 @@ extension PartitionRecord {
             // One replica is enough for these groups.
             condition = leader == nil ? .leaderless : underReplicated ? .underReplicated : .ok
         }
+        traffic = view.traffic
         let away = view.replicas.filter { $0.isVoter && isAway($0.member) }
         if !away.isEmpty { self.away = away.map { name($0.member) } }
     }

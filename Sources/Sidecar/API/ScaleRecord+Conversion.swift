@@ -17,7 +17,7 @@ extension ScaleRecord {
     ///   - copyBudget: how many bytes all moves may copy per second; 0: no limit.
     /// - Complexity: O(members + replicas)
     init(_ view: ClusterView, voters: [String], copyBudget: UInt64) {
-        let content = Content(view)
+        let (content, load) = (Content(view), ClusterLoad(view))
         let holders = view.members.filter { member in
             (member.member.state.isPresent || content.missing.contains(member.member.id) && view.awaits(member.member))
                 && member.attributes?.weight != 0
@@ -36,7 +36,7 @@ extension ScaleRecord {
             needs.append(
                 Need(rule: "voters", members: holdingVoters, text: "the number of voters in \"cluster.voters\""))
         }
-        let capacities = staying.compactMap { $0.attributes?.capacity }.map { Double($0) }
+        let capacities = staying.compactMap { $0.capacity(holding: load[$0.member.id].bytes) }.map { Double($0) }
         let isCapacityKnown = !staying.isEmpty && capacities.count == staying.count
         if isCapacityKnown { needs.append(Need(content.bytes, on: capacities)) }
         let base = needs.compactMap(\.members).max() ?? 0
@@ -131,6 +131,12 @@ extension ClusterView {
 }
 
 extension MemberView {
+    /// The most bytes of replicas that it can hold, by its settings or by its broker's room; nil if that is not known.
+    fileprivate func capacity(holding bytes: UInt64) -> UInt64? {
+        // A full disk has room for what it holds.
+        attributes?.capacity ?? attributes?.facts.room.map { $0 == 0 ? bytes : $0 }
+    }
+
     /// Whether an operator has ordered its replicas to be moved away.
     fileprivate var isEmptied: Bool {
         switch scheduling {

@@ -12,6 +12,9 @@ struct AdapterDriver: BrokerDriver {
     /// How long after a change the broker's state is read again. The effect of the change decides what comes next.
     static let pause = Duration.milliseconds(200)
 
+    /// The least time between two looks while the rate of a copy follows its progress.
+    static let pacedPause = Duration.milliseconds(500)
+
     /// The largest answer to a change in bytes.
     static let longestRefusal = 64 << 10
 
@@ -35,7 +38,7 @@ struct AdapterDriver: BrokerDriver {
         // Requests that arrive while one is handled are merged into one.
         let (lookWishes, look) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
         let (changeWishes, change) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
-        let (pauses, pause) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
+        let (pauses, pause) = AsyncStream.makeStream(of: Duration.self, bufferingPolicy: .bufferingNewest(1))
         exchange.freshLooks.open { look.yield() }
         defer { exchange.freshLooks.close() }
         await withTaskGroup { group in
@@ -47,8 +50,8 @@ struct AdapterDriver: BrokerDriver {
                 }
             }
             group.addTask {
-                for await _ in pauses {
-                    try? await Task.sleep(for: Self.pause)
+                for await time in pauses {
+                    try? await Task.sleep(for: time)
                     look.yield()
                 }
             }
@@ -56,7 +59,12 @@ struct AdapterDriver: BrokerDriver {
                 var log = AdapterLog(exchange: exchange, logger: logger)
                 for await _ in lookWishes where !Task.isCancelled {
                     let questions = exchange.freshLooks.take()
+                    let began = ContinuousClock.now
                     let result = await session.look(isFresh: !questions.isEmpty)
+                    // Looks at a large broker take long, and must leave it alone most of the time.
+                    if (try? result.output.get())?.isPaced == true {
+                        pause.yield(min(interval, max(Self.pacedPause, began.duration(to: .now) * 3)))
+                    }
                     for question in questions { question.resume() }
                     // Changes are based on a successful reading of the present groups.
                     if !Task.isCancelled, log.take(result) { change.yield() }
@@ -70,7 +78,7 @@ struct AdapterDriver: BrokerDriver {
                         guard !Task.isCancelled else { return }
                         guard !results.isEmpty else { break }
                         for result in results { log.take(result) }
-                        if results.contains(where: { $0.answer == .begun }) { pause.yield() }
+                        if results.contains(where: { $0.answer == .begun }) { pause.yield(Self.pause) }
                     }
                 }
             }

@@ -16,6 +16,13 @@ struct AdapterMemory: Equatable {
         var members: [String]
     }
 
+    /// The average of what is written to a group.
+    struct Traffic: Codable, Equatable {
+        var bytesPerSecond: UInt64
+        /// Over how long it was taken.
+        var milliseconds: UInt64
+    }
+
     /// The highest epoch from which any step was carried out. Steps of lower epochs are refused.
     var epoch: UInt64 = 0
     var configurations: [PartitionID: Configuration] = [:]
@@ -23,6 +30,7 @@ struct AdapterMemory: Equatable {
     var identities: [String: MemberID] = [:]
     /// The broker's rack.
     var rack: String?
+    var traffic: [PartitionID: Traffic] = [:]
 }
 
 extension AdapterMemory {
@@ -33,6 +41,9 @@ extension AdapterMemory {
                 index: group.index, epoch: group.epoch, members: group.members)
         }
         for identity in memory.identities { identities[identity.name] = identity.member }
+        for group in memory.traffic {
+            traffic[group.partition] = Traffic(bytesPerSecond: group.rate, milliseconds: group.span)
+        }
     }
 
     /// The same for the node.
@@ -43,13 +54,16 @@ extension AdapterMemory {
             ForeignMemory.Configuration(partition, index: group.index, epoch: group.epoch, members: group.members)
         }
         memory.identities = identities.sorted { $0.key < $1.key }.map { BrokerIdentity(name: $0.key, member: $0.value) }
+        memory.traffic = traffic.sorted { $0.key < $1.key }.map { partition, traffic in
+            ForeignMemory.Traffic(partition, rate: traffic.bytesPerSecond, span: traffic.milliseconds)
+        }
         return memory
     }
 }
 
 extension AdapterMemory: Codable {
     private enum CodingKeys: String, CodingKey {
-        case epoch, groups, identities, rack
+        case epoch, groups, identities, rack, traffic
         /// The format of 0.1.0 (protocol 3): by topic, with one partition each.
         case configurations
     }
@@ -65,6 +79,9 @@ extension AdapterMemory: Codable {
                 configurations[PartitionID(topic: topic, index: 0)] = group
             }
         }
+        for (name, group) in try container.decodeIfPresent([String: Traffic].self, forKey: .traffic) ?? [:] {
+            if let partition = PartitionID(name) { traffic[partition] = group }
+        }
         identities = try container.decode([String: String].self, forKey: .identities).compactMapValues {
             MemberID($0)
         }
@@ -79,6 +96,8 @@ extension AdapterMemory: Codable {
         // Release 0.1.0 (protocol 3) needs this key. Without it, a downgrade would lose the epoch.
         try container.encode([String: Configuration](), forKey: .configurations)
         try container.encode(identities.mapValues(\.description), forKey: .identities)
+        guard !traffic.isEmpty else { return }
+        try container.encode(Dictionary(uniqueKeysWithValues: traffic.map { ($0.description, $1) }), forKey: .traffic)
     }
 }
 

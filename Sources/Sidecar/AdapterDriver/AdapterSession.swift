@@ -59,6 +59,8 @@ final class AdapterSession: Sendable {
     private let changer: Mutex<AdapterProgram>
     /// Whether the program takes several changes in one request.
     private let takesBatches = Atomic(false)
+    /// Whether the broker slows its copies down.
+    private let throttles = Atomic(false)
     private let lookQueue = DispatchQueue(label: "muster.adapter.looks")
     private let changeQueue = DispatchQueue(label: "muster.adapter.changes")
 
@@ -96,8 +98,10 @@ final class AdapterSession: Sendable {
     /// - Parameter isFresh: whether a question waits for this look, so that the adapter must use nothing that it has
     ///   kept.
     func look(isFresh: Bool) async -> Sight {
+        let throttle = throttles.load(ordering: .relaxed) ? await tell(.throttle).throttle : nil
         let beganAt = Instant.now()
-        let (result, errors) = await lookQueue.waiting { self.read(isFresh: isFresh, $0) }
+        let request = (isFresh ? AdapterRequest.freshLook : .look).line(throttle: throttle.map(BrokerThrottle.init))
+        let (result, errors) = await lookQueue.waiting { self.read(request, $0) }
         // The agent is stopping, and has ended the program. The broker has not failed.
         guard !Task.isCancelled else { return Sight(output: result.map { _ in ForeignOutput() }, errors: errors) }
         let clock = UInt64(max(1, Date().timeIntervalSince1970 * 1000))
@@ -113,9 +117,9 @@ final class AdapterSession: Sendable {
         return Sight(output: checked, hidden: (try? result.get())?.heading.hidden ?? 0, errors: errors)
     }
 
-    private func read(isFresh: Bool, _ isCancelled: () -> Bool) -> (Result<Look, BrokerCommandFailure>, [UInt8]) {
+    private func read(_ request: [UInt8], _ isCancelled: () -> Bool) -> (Result<Look, BrokerCommandFailure>, [UInt8]) {
         looker.withLock { looker in
-            let run = looker.program.ask((isFresh ? AdapterRequest.freshLook : .look).line, isCancelled: isCancelled)
+            let run = looker.program.ask(request, isCancelled: isCancelled)
             do throws(BrokerCommandFailure) {
                 let text = try run.output.get()
                 do throws(ContractViolation) {
@@ -128,6 +132,7 @@ final class AdapterSession: Sendable {
                             "the broker's name is \"\(answer.node)\", but \"node.broker\" is \"\(expectedName)\"")
                     }
                     takesBatches.store(answer.batch > 1, ordering: .relaxed)
+                    throttles.store(answer.throttles == true, ordering: .relaxed)
                     return (.success(try looker.translator.translate(answer, changed: changed)), run.errors)
                 } catch {
                     // The program's next output might belong to this request.
@@ -160,13 +165,13 @@ final class AdapterSession: Sendable {
             }
         }
         guard !wishes.isEmpty else { return outcomes }
-        let answered = await changeQueue.waiting { [wishes] in self.begin(wishes, $0) }
+        let answered = await changeQueue.waiting { [wishes] in self.begin(wishes, throttle: output.throttle, $0) }
         _ = await tell(.answers(answered.map(\.step), answered.map { $0.answer ?? .unasked }))
         return outcomes + answered
     }
 
     /// Asks the program to begin changes. Returns the result of each.
-    private func begin(_ wishes: [Wish], _ isCancelled: () -> Bool) -> [Change] {
+    private func begin(_ wishes: [Wish], throttle: Throttle?, _ isCancelled: () -> Bool) -> [Change] {
         do throws(FileError) {
             // So steps of lower epochs are refused even after a crash of this process.
             try memory.save(epoch: wishes.map(\.step.epoch).max() ?? 0)
@@ -176,7 +181,7 @@ final class AdapterSession: Sendable {
         let changes = wishes.map { BrokerChange($0.change) }
         let isBatch = changes.count > 1 || takesBatches.load(ordering: .relaxed)
         let request: AdapterRequest = isBatch ? .changes(changes) : .change(changes[0])
-        let (result, errors) = ask(request, count: wishes.count, isCancelled)
+        let (result, errors) = ask(request, count: wishes.count, throttle: throttle, isCancelled)
         switch result {
         case .success(let answers): return zip(wishes, answers).map { Self.outcome(of: $0.step, $1) }
         case .failure(let failure):
@@ -188,10 +193,10 @@ final class AdapterSession: Sendable {
 
     /// Asks the program that begins changes. Returns its `count` answers, and the beginning of its standard error.
     private func ask(
-        _ request: AdapterRequest, count: Int, _ isCancelled: () -> Bool
+        _ request: AdapterRequest, count: Int, throttle: Throttle? = nil, _ isCancelled: () -> Bool
     ) -> (Result<[BrokerChangeAnswer], BrokerCommandFailure>, [UInt8]) {
         changer.withLock { program in
-            let run = program.ask(request.line, isCancelled: isCancelled)
+            let run = program.ask(request.line(throttle: throttle.map(BrokerThrottle.init)), isCancelled: isCancelled)
             let answers = run.output.flatMap { output -> Result<[BrokerChangeAnswer], BrokerCommandFailure> in
                 do throws(ContractViolation) {
                     return .success(try request.answers(in: Data(output), count: count))

@@ -55,7 +55,7 @@ struct LookTranslator {
         }
         var heading = Look.Heading(node: answer.node)
         (heading.isDrained, heading.hidden, heading.batch) = (answer.isDrained, answer.hidden, answer.batch)
-        (heading.cancels, heading.relays) = (answer.cancels, answer.relays)
+        (heading.cancels, heading.relays, heading.throttles) = (answer.cancels, answer.relays, answer.throttles)
         return Look(heading, groups: groups.elements, rules: answer.rules, watched: watched.elements)
     }
 }
@@ -70,7 +70,18 @@ extension WatchedGroup {
     }
 }
 
+extension BrokerThrottle {
+    init(_ throttle: Throttle) {
+        self.init(
+            bytesPerSecond: throttle.bytesPerSecond,
+            groups: throttle.groups.map { Group(key: $0.key, partition: $0.number) })
+    }
+}
+
 extension Look.Group {
+    /// The partition's number, if the key names only its topic.
+    fileprivate var number: UInt64? { isNumbered ? UInt64(partition.index) : nil }
+
     /// - Parameter group: has been checked.
     fileprivate init(_ group: BrokerLook.Group, of partition: PartitionID) {
         self.init(
@@ -83,7 +94,7 @@ extension Look.Group {
         voting = group.votes == BrokerLook.Group.Votes.none ? .none : .atOnce
         // A broker may ask for more replicas in sync than any group has.
         needs = group.needs.map { Int(min($0, BrokerLook.largestFactor)) }
-        (requires, failed) = (group.requires, group.failed)
+        (requires, failed, written) = (group.requires, group.failed, group.written)
     }
 }
 
@@ -101,7 +112,7 @@ extension BrokerChange {
         self.init(
             key: group.key, now: group.members.map(\.name), replicas: change.replicas, leader: change.replicas.first,
             next: next, replaces: change.replaces, replacedIsDead: change.replaces.map { _ in change.isReplacedDead })
-        partition = group.isNumbered ? UInt64(group.partition.index) : nil
+        partition = group.number
         (becomes, wants) = (group.becomes, UInt64(group.wants))
     }
 }

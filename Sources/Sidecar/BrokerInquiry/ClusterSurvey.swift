@@ -9,6 +9,8 @@ package struct ClusterSurvey: Sendable {
     package var overview: BrokerOverview?
     /// The members of groups in the broker's own order, where the adapter tells it.
     package var orders: [PartitionID: [String]] = [:]
+    /// The bytes that are written to groups per second, where the adapter tells it.
+    package var traffic: [PartitionID: UInt64] = [:]
 
     /// Checks the answer to a request for an overview.
     package init(_ answer: BrokerLook) throws(ContractViolation) {
@@ -16,8 +18,11 @@ package struct ClusterSurvey: Sendable {
         look = try translator.translate(answer, changed: LookReader.Changes())
         try answer.overview?.check()
         overview = answer.overview
-        for group in answer.groups {
-            if let order = group.order { orders[GroupName.partition(of: group.key, number: group.partition)] = order }
+        for group in answer.groups where group.order != nil || group.traffic != nil {
+            let partition = GroupName.partition(of: group.key, number: group.partition)
+            (orders[partition], traffic[partition]) = (
+                group.order, group.traffic.map { min($0, WriteAverage.largestRate) }
+            )
         }
     }
 }

@@ -14,7 +14,8 @@ extension AgentQueries {
         return PrometheusText.encode(
             registry.families() + ProcessUsage.families(since: registry.startTime) + Self.members(view)
                 + [needed(view, statistics)] + Self.partitions(view)
-                + Self.moves(view) + coordinationFamilies(view) + agentFamilies(view, statistics))
+                + loadFamilies(view) + Self.moves(view) + Self.proposalFamilies(view) + coordinationFamilies(view)
+                + agentFamilies(view, statistics))
     }
 
     private static func members(_ view: ClusterView) -> [MetricFamily] {

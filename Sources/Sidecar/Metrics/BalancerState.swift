@@ -3,7 +3,7 @@ import MusterAPI
 
 /// The state of rebalancing in one word, similar to other brokers' balancers.
 enum BalancerState: String, CaseIterable {
-    /// No member may coordinate.
+    /// No member may coordinate, or `placement.act` is `never`.
     case off
     /// An operator has paused plans, rolled the last one back, or cancelled all moves.
     case paused
@@ -19,7 +19,7 @@ enum BalancerState: String, CaseIterable {
     init(_ view: ClusterView, hasVoters: Bool) {
         let holds = view.coordination.holds.filter { $0.subject == .cluster }
         self =
-            if !hasVoters {
+            if !hasVoters || view.act == .never {
                 .off
             } else if holds.contains(where: { HoldRecord(rule: $0.rule, text: $0.text).isOrdered }) {
                 .paused

@@ -41,7 +41,7 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
     }
 
     /// The version of the adapters' contract that this agent reads. Agents refuse keys that they do not know.
-    package static let contract = 3
+    package static let contract = 4
 
     /// Encodes a request as one object, with its word under `do`.
     package func encode(to encoder: any Encoder) throws {
@@ -69,10 +69,15 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
     }
 
     /// The request as the adapter gets it, with a line feed at the end.
-    package var line: [UInt8] {
+    package var line: [UInt8] { line(throttle: nil) }
+
+    /// The same with the rate at which the broker may send copies.
+    package func line(throttle: BrokerThrottle?) -> [UInt8] {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-        guard let bytes = try? encoder.encode(self) else { preconditionFailure("a request is always encodable") }
+        guard let bytes = try? encoder.encode(ThrottledRequest(request: self, throttle: throttle)) else {
+            preconditionFailure("a request is always encodable")
+        }
         return Array(bytes) + [UInt8(ascii: "\n")]
     }
 
@@ -84,6 +89,39 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
             throw ContractViolation("answers", "expected \(count) answers, but there are \(answers.count)")
         }
         return answers
+    }
+}
+
+/// How fast the adapter's broker may send the copies of some groups, all together.
+package struct BrokerThrottle: Hashable, Encodable, Sendable {
+    /// The broker's name for a group.
+    package struct Group: Hashable, Encodable, Sendable {
+        var key: [String]
+        var partition: UInt64?
+
+        package init(key: [String], partition: UInt64?) { (self.key, self.partition) = (key, partition) }
+    }
+
+    var bytesPerSecond: UInt64
+    var groups: [Group]
+
+    package init(bytesPerSecond: UInt64, groups: [Group]) {
+        (self.bytesPerSecond, self.groups) = (bytesPerSecond, groups)
+    }
+}
+
+private struct ThrottledRequest: Encodable {
+    let request: AdapterRequest
+    let throttle: BrokerThrottle?
+
+    private enum CodingKeys: CodingKey {
+        case throttle
+    }
+
+    func encode(to encoder: any Encoder) throws {
+        try request.encode(to: encoder)
+        var container = encoder.container(keyedBy: CodingKeys.self)
+        try container.encodeIfPresent(throttle, forKey: .throttle)
     }
 }
 

@@ -32,6 +32,10 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         package var failed: [String] = []
         /// The members in the broker's own order, in an overview; nil if the order means nothing.
         package var order: [String]?
+        /// A counter of the bytes that were written to it.
+        package var written: UInt64?
+        /// The bytes that are written to it per second, in an overview.
+        package var traffic: UInt64?
 
         /// How a group decides on its members.
         package enum Votes: String, Decodable, Hashable, Sendable, CaseIterable {
@@ -62,6 +66,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
 
         private enum CodingKeys: String, CodingKey, CaseIterable {
             case key, partition, wants, leader, prefers, bytes, becomes, votes, members, needs, requires, failed, order
+            case written, traffic
         }
 
         /// Decodes a group; keys that it does not have are refused.
@@ -81,6 +86,8 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
             requires = try container.decodeSetIfPresent(forKey: .requires) ?? []
             failed = try container.decodeSetIfPresent(forKey: .failed) ?? []
             order = try container.decodeIfPresent([String].self, forKey: .order)
+            written = try container.decodeNumberIfPresent(forKey: .written)
+            traffic = try container.decodeNumberIfPresent(forKey: .traffic)
         }
     }
 
@@ -97,6 +104,8 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
     package var cancels = false
     /// Whether each group is shown as its leader sees it.
     package var relays = false
+    /// Whether the broker slows its copies down to a rate. False: it could, but the adapter may not ask it to.
+    package var throttles: Bool?
     /// Whether the adapter understands ``AdapterRequest/check``.
     package var checks = false
     package var rules = BrokerRules()
@@ -114,7 +123,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
     private enum CodingKeys: String, CodingKey, CaseIterable {
         case node, groups, drained, batch, hidden, cancels, relays, failed
         case checks, watched, cluster, nodes, forget, forgetEach, rack, tags, room, alarms, failedDisks, unseen
-        case overview
+        case overview, throttles
     }
 
     /// Decodes a look; keys that it does not have are refused.
@@ -132,6 +141,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         hidden = Int(Int32(clamping: try container.decodeNumberIfPresent(forKey: .hidden) ?? 0))
         cancels = try container.decodeIfPresent(Bool.self, forKey: .cancels) ?? false
         relays = try container.decodeIfPresent(Bool.self, forKey: .relays) ?? false
+        throttles = try container.decodeIfPresent(Bool.self, forKey: .throttles)
         checks = try container.decodeIfPresent(Bool.self, forKey: .checks) ?? false
         watched = try container.decodeIfPresent([Watched].self, forKey: .watched) ?? []
         overview = try container.decodeIfPresent(BrokerOverview.self, forKey: .overview)

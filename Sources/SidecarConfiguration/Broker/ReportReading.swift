@@ -82,7 +82,7 @@ package enum ReportReading {
         for (name, number) in [
             ("raft.term", raft.term ?? 0), ("raft.commit", raft.commit ?? 0), ("raft.configIndex", raft.configIndex),
             ("bytes", record.bytes), ("totalBytes", record.totalBytes), ("bytesPerSec", record.bytesPerSec ?? 0),
-            ("maxEpochSeen", record.maxEpochSeen),
+            ("maxEpochSeen", record.maxEpochSeen), ("written", record.written ?? 0),
         ] {
             try check(number, at: "\(place).\(name)")
         }
@@ -104,6 +104,7 @@ package enum ReportReading {
             group: GroupConfiguration(
                 index: raft.configIndex, epoch: record.maxEpochSeen, voters: voters, learners: learners, leader: leader),
             bytes: record.bytes, totalBytes: record.totalBytes, isCaughtUp: record.caughtUp)
+        report.written = record.written
         // A replica in sync may belong to a newer configuration that this replica does not know yet.
         report.inSync = try members(record.inSync ?? [], at: place + ".inSync").filter {
             voters.contains($0) || learners.contains($0)

@@ -11,10 +11,14 @@ extension SimulatedBrokers {
     ///
     /// - Complexity: O(active copies), and O(replicas) once after replicas were added or removed.
     mutating func copy(to time: UInt64, _ reach: Reach) {
+        flow(to: time, reach)
         if areCopiesStale { findCopies() }
         let elapsed = time - copiedUntil
         copiedUntil = time
-        guard elapsed > 0, !copies.isEmpty else { return }
+        guard elapsed > 0 else { return }
+        var sent = [UInt64](repeating: 0, count: copies.isEmpty && model.spare == nil ? 0 : names.count)
+        defer { noteSent(sent, for: elapsed) }
+        guard !copies.isEmpty else { return }
         var (incoming, outgoing) = (
             [UInt64](repeating: 0, count: names.count), [Int](repeating: -1, count: copies.count)
         )
@@ -31,7 +35,8 @@ extension SimulatedBrokers {
         for (place, copy) in copies.enumerated() where outgoing[place] >= 0 {
             let source = outgoing[place]
             let shares = (bandwidth(of: copy.node) / incoming[copy.node], bandwidth(of: source) / serving[source])
-            let rate = min(shares.0, shares.1, groups[copy.group].rateLimit ?? .max)
+            let rate = min(shares.0, shares.1, limit(of: copy, from: source, among: serving[source]))
+            sent[source] += rate
             let (high, low) = rate.multipliedFullWidth(by: elapsed)
             let (sum, carry) = low.addingReportingOverflow(copies[place].rest)
             let paid = UInt64(1_000_000_000).dividingFullWidth((min(high + (carry ? 1 : 0), 999_999_999), sum))
@@ -39,6 +44,35 @@ extension SimulatedBrokers {
             if receive(paid.quotient, copy) { isWhole = true }
         }
         if isWhole { areCopiesStale = true }
+    }
+
+    /// The rate of a copy by its step or by its sender's throttle.
+    ///
+    /// As in Kafka, what the followers in sync fetch of such a partition counts against the throttle. The copy has to
+    /// fetch the new writes, too.
+    private func limit(of copy: Copy, from source: Int, among count: UInt64) -> UInt64 {
+        guard model.areForeign else { return groups[copy.group].rateLimit ?? .max }
+        let throttle = processes[source].throttle
+        guard throttle.groups.contains(copy.group) else { return .max }
+        let writes = (flows.first { $0.group == copy.group }?.rate ?? 0) * UInt64(groups[copy.group].replicationFactor)
+        return throttle.rate / count - min(throttle.rate / count, writes)
+    }
+
+    /// Sets a broker's throttle. Without one from its agent, it keeps the last one for the copies that go on.
+    mutating func set(_ throttle: Throttle?, at node: Int) {
+        let moving = processes[node].throttle.groups.filter { !groups[$0].upcoming.isEmpty }
+        let named = throttle?.groups.compactMap { group(of: $0.partition) } ?? []
+        processes[node].throttle = (
+            throttle?.bytesPerSecond ?? processes[node].throttle.rate, named + moving.filter { !named.contains($0) }
+        )
+    }
+
+    private mutating func noteSent(_ rates: [UInt64], for time: UInt64) {
+        guard let spare = model.spare else { return }
+        for (node, rate) in rates.enumerated() {
+            processes[node].isSwamped = rate > spare
+            if rate > spare { swampedTime += time }
+        }
     }
 
     /// Whether a node has an incomplete replica.

@@ -36,11 +36,12 @@ extension SimulatedBrokers {
             let lag = replica?.isStopped == true ? nil : group.size - min(group.size, replica?.bytes ?? 0)
             // Other brokers like Kafka only see that it has fallen behind.
             let seemsBehind = model.kind == .kafka && voter != node && failed.contains(voter)
-            return Look.Member(name: names[voter], lag: !isHeard ? nil : seemsBehind ? 1 : lag)
+            let isHeldUp = lag == 0 && voter != leader && leader.map { processes[$0].isSwamped } ?? false
+            return Look.Member(name: names[voter], lag: !isHeard ? nil : seemsBehind || isHeldUp ? 1 : lag)
         }
         var account = Look.Group(
             group.partition, wants: group.replicationFactor, leader: leader.map { names[$0] }, members: members)
-        (account.bytes, account.voting) = (group.size, model.voting)
+        (account.bytes, account.voting, account.written) = (group.size, model.voting, group.written)
         (account.needs, account.requires) = (model.needs, tags(requiredBy: group))
         account.failed = failed.filter { $0 == node }.map { names[$0] }
         account.prefers = group.preferred.flatMap { indices[$0] }.map { names[$0] }
@@ -55,7 +56,7 @@ extension SimulatedBrokers {
         heading.isDrained = processes[node].drainedSince != nil
         heading.batch = model.kind == .kafka ? 1_000 : 1
         heading.cancels = model.cancels && model.kind != .rabbitmq
-        heading.relays = true
+        (heading.relays, heading.throttles) = (true, model.throttles)
         heading.hidden = groups.count { $0.isHidden && $0.replica(at: node) != nil }
         let shown = order.filter { groups[$0].exists && !groups[$0].isHidden && processes[node].lie != .empty }
         var look = Look(heading, groups: [], rules: rules(of: node))

@@ -11,7 +11,7 @@ extension SimulatedBrokers {
         let faults = processes[node].faults
         var rules = BrokerRules()
         rules.cluster = faults.contains(.otherCluster) ? names[node] : "brokers"
-        (rules.nodes, rules.forget) = (names.sorted(), "forget {node}")
+        (rules.nodes, rules.forget) = (zip(names, processes).filter(\.1.hasJoined).map(\.0).sorted(), "forget {node}")
         // A broker that shuts down may be missing from the list in which it finds its rack.
         if model.tellsRacks, processes[node].drainedSince == nil { rules.rack = racks[node] }
         if !model.taggedTopics.isEmpty { rules.tags = model.taggedNodes.contains(node) ? [Self.tag] : [] }

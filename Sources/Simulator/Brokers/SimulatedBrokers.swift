@@ -25,6 +25,12 @@ struct SimulatedBrokers {
         var faults: [BrokerFault] = []
         /// Its disk without any data; nil if it does not tell its room.
         var disk: BrokerRules.Room?
+        /// The most bytes per second that it sends for the copies of some groups.
+        var throttle: (rate: UInt64, groups: [Int]) = (.max, [])
+        /// Whether it has sent so much for copies that its followers are behind.
+        var isSwamped = false
+        /// Whether the other brokers count it as one of them.
+        var hasJoined = true
 
         /// Whether it reaches no other broker.
         var isAlone: Bool { faults.contains(.cutOff) || faults.contains(.otherCluster) }
@@ -44,6 +50,8 @@ struct SimulatedBrokers {
     var changed: [Int] = []
     /// Replicas that were copied to a node that did not hold them.
     var moves: UInt64 = 0
+    /// For how many nanoseconds followers were behind because of copies, over all senders.
+    var swampedTime: UInt64 = 0
     /// The bytes that were copied.
     var copiedBytes: UInt64 = 0
     /// The most incomplete learners at the same time: at one node, and at all nodes together.
@@ -83,6 +91,10 @@ struct SimulatedBrokers {
     /// The time up to which copying was simulated.
     var copiedUntil: UInt64 = 0
 
+    /// The groups that applications write to, and the time up to which that was simulated.
+    var flows: [Flow] = []
+    var flowedUntil: UInt64 = 0
+
     /// The groups in the order of their partitions.
     private(set) var order: [Int] = []
     /// When each foreign broker last reached each other one, as `node * count + other`.
@@ -108,7 +120,7 @@ struct SimulatedBrokers {
         var configuration: GroupConfiguration
     }
 
-    init(_ scenario: Scenario, ids: [MemberID]) {
+    init(_ scenario: Scenario, seed: UInt64 = 0, ids: [MemberID]) {
         model = scenario.brokers
         self.ids = ids
         names = scenario.nodes.map(\.name)
@@ -119,7 +131,10 @@ struct SimulatedBrokers {
             let size = (node.own.disk ?? scenario.brokers.disk).map { min($0, 1 << 50) }
             return Process(disk: size.map { .init(capacity: $0, free: $0, reserve: min($0, node.own.reserve ?? 0)) })
         }
-        for (index, id) in ids.enumerated() { indices[id] = index }
+        for (index, id) in ids.enumerated() {
+            indices[id] = index
+            processes[index].hasJoined = scenario.nodes[index].isInitial || model.agentless.contains(index)
+        }
         let later = scenario.laterTopics
         let nodes = scenario.nodes.map { Node(id: $0.name, domain: $0.domain) }
         for (topic, size) in zip(scenario.configuration.topics, scenario.brokers.topicBytes) {
@@ -132,6 +147,9 @@ struct SimulatedBrokers {
                 groups[groups.count - 1].isWanted = !later.contains(topic.name)
                 groups[groups.count - 1].isHidden = model.hiddenTopics.contains(topic.name)
             }
+            apply(
+                model.topicLoads[topic.name] ?? TopicLoad(), to: groups.count - topic.partitions..<groups.count,
+                seed: seed)
         }
         order = groups.indices.sorted { groups[$0].partition < groups[$1].partition }
     }

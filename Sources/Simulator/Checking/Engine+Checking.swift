@@ -18,7 +18,7 @@ extension Engine {
             baseline = Baseline(
                 counters: counters, moves: brokers.moves, changes: brokers.changes,
                 unlawfulSteps: brokers.unlawfulSteps, refusedSteps: brokers.refusedSteps,
-                leaderChanges: brokers.leaderChanges,
+                leaderChanges: brokers.leaderChanges, swampedTime: brokers.swampedTime,
                 sealing: sealing?.counts)
             for node in hosts.indices where hosts[node].isUp {
                 observer.sizesSeen.insert(observer.views.presentCount(at: node))

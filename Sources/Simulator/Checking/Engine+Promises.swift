@@ -30,14 +30,20 @@ extension Engine {
     /// Whether a node says that the cluster is healthy.
     func isGreen(at node: Int) -> Bool { ClusterHealth(nodes[node].view(at: hosts[node].clock(at: now))).isGreen }
 
-    /// Whether a text is part of a node's faults, warnings, holds or drains, or of the groups that Muster does not move.
+    /// Whether a text is part of a node's faults, warnings, holds, refusals, drains, proposal or approval, or of the
+    /// groups that Muster does not move.
     func says(_ text: String, at node: Int) -> Bool {
         let view = nodes[node].view(at: hosts[node].clock(at: now))
-        let reasons = ClusterHealth(view).faults + view.warnings + view.coordination.holds.map(\.reason)
+        let reasons =
+            ClusterHealth(view).faults + view.warnings + view.coordination.holds.map(\.reason)
+            + (view.plan?.refused.map(\.reason) ?? [])
+        let consent = [view.proposal.map { "it proposes \($0.summary.copies) copies" }, view.approval?.ending?.text]
         let drains = view.directives.compactMap { order in
             if case .drain(let name, _) = order.directive { "the drain of \(name) is \(order.state)" } else { nil }
         }
-        return (reasons.map(\.text) + drains + view.members.compactMap { $0.attributes?.facts.unmoved }).contains {
+        let traffic = view.partitions.contains { $0.traffic != nil } ? ["the traffic is known"] : []
+        let unmoved = view.members.map { $0.attributes?.facts.unmoved }
+        return (reasons.map(\.text) + drains + traffic + (consent + unmoved).compactMap(\.self)).contains {
             $0.contains(text)
         }
     }

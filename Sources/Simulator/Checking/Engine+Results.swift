@@ -84,6 +84,11 @@ extension Engine {
         observer.evidence.raise(.learnersInPeak, to: brokers.learnersInPeak)
         observer.evidence.raise(.learnersPeak, to: brokers.learnersPeak)
         observer.evidence.add(.leaderChanges, brokers.leaderChanges - baseline.leaderChanges)
+        observer.evidence.add(.swamped, (brokers.swampedTime - baseline.swampedTime) / 1_000_000_000)
+        if observer.wants(.loadPeak) {
+            observer.evidence.raise(
+                .loadPeak, to: brokers.loadPeak(among: hosts.indices.filter { hosts[$0].isBrokerUp }))
+        }
         observer.evidence.add(.viewSizes, UInt64((0...hosts.count).count { observer.sizesSeen.contains($0) }))
         for crash in observer.crashes {
             // If a node was back before the others noticed, there is no such time.

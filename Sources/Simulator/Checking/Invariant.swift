@@ -51,6 +51,9 @@ enum Invariant: String, CaseIterable, Sendable {
     case acknowledgedDataKept = "acknowledged-data-kept"
     /// While nothing happens, no replica moves back to where it came from, and no group is changed repeatedly.
     case planSettles = "plan-settles"
+    /// While the load is balanced and nothing else happens, no node is given the lead of a group twice within six
+    /// hours.
+    case noThrashing = "no-thrashing"
     /// A node's replicas are recovered elsewhere only after it has been away for `recover_after`.
     case recoveryAfterDelay = "recovery-after-delay"
     /// A plan copies at most half a percent more replicas than the lower bound for any plan. Moves under way are not

@@ -21,6 +21,8 @@ struct PlacementWatch {
         var demoted: [MemberID] = []
         /// Those of them that were removed.
         var removed: [MemberID] = []
+        /// The members that were given the lead, and when.
+        var leads: [(member: MemberID, at: UInt64)] = []
     }
 
     /// What a move changes.
@@ -44,6 +46,7 @@ struct PlacementWatch {
 
     let names: [String]
     private let recoverAfter: UInt64
+    private let isByLoad: Bool
     /// How long after a disturbance groups may still carry out earlier steps, in nanoseconds.
     private static let reaction: UInt64 = 1_000_000_000
 
@@ -79,6 +82,7 @@ struct PlacementWatch {
     init(_ scenario: Scenario, groupCount: Int) {
         names = scenario.nodes.map(\.name)
         recoverAfter = scenario.configuration.recoverAfter
+        isByLoad = scenario.configuration.balance == .load
         courses = [Course](repeating: Course(), count: groupCount)
         downSince = [UInt64?](repeating: 0, count: names.count)
         brokerGoneSince = [UInt64?](repeating: nil, count: names.count)
@@ -162,6 +166,13 @@ struct PlacementWatch {
                     "\(step.partition) goes back to a node that it has just left, though nothing happened in between"
                 )
             }
+        case .transferLeader(let heir) where isByLoad:
+            courses[index].leads.removeAll { time - $0.at > 21_600_000_000_000 }
+            // The steps of one move may pass the lead back and forth.
+            if courses[index].leads.contains(where: { $0.member == heir && time - $0.at > 60_000_000_000 }) {
+                return (.noThrashing, "the lead of \(step.partition) swings between the same nodes")
+            }
+            courses[index].leads.append((heir, time))
         case .create, .transferLeader: break
         }
         // Each replica is added, promoted, demoted and removed once, and the leader may change each time.
@@ -263,7 +274,8 @@ struct PlacementWatch {
                 ))
         }
         let limit = plan.lowerBound + (plan.lowerBound + 199) / 200
-        if added > limit {
+        // The bound is about counts.
+        if added > limit, !isByLoad {
             result.append((.movesNearOptimum, "\(label) copies \(added) replicas, \(plan.lowerBound) would be enough"))
         }
         return result

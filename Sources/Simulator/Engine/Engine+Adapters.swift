@@ -9,6 +9,8 @@ extension Engine {
     private static let lookTimeout: UInt64 = 10_000_000_000
     private static let changeTimeout: UInt64 = 30_000_000_000
     private static let lookPause: UInt64 = 200_000_000
+    /// How long the next look waits while the rate of a copy follows its progress, in nanoseconds.
+    private static let pacedPause: UInt64 = 500_000_000
     /// The longest time that a look or a change takes if the broker answers, in nanoseconds.
     static let adapterTime: UInt64 = 150_000_000
 
@@ -57,6 +59,9 @@ extension Engine {
 
     private mutating func beginLook(at node: Int) {
         settleBrokers()
+        if brokers.model.throttles == true, hosts[node].isBrokerUp {
+            brokers.set(tell(.throttle, node).throttle, at: node)
+        }
         let isHung = hosts[node].isBrokerUp && brokers.processes[node].faults.contains(.hung)
         adapters[node].looking = SimulatedAdapter.Looking(
             look: hosts[node].isBrokerUp && !isHung ? brokers.look(from: node, at: now, brokerReach) : nil,
@@ -67,7 +72,8 @@ extension Engine {
 
     private mutating func end(_ looking: SimulatedAdapter.Looking, at node: Int) {
         let clock = UInt64(max(1, (1_700_000_000 + hosts[node].wallOffset) * 1_000 + Int(now / 1_000_000)))
-        tell(.look(looking.look, beganAt: hosts[node].clock(at: looking.beganAt), clock: clock), node)
+        let output = tell(.look(looking.look, beganAt: hosts[node].clock(at: looking.beganAt), clock: clock), node)
+        if output.isPaced { wantLook(node, after: Engine.pacedPause) }
         adapters[node].unseen.removeAll { $0.at <= looking.beganAt }
         if let look = looking.look {
             watchStopAnswers(after: look, askedAt: looking.beganAt, at: node)
@@ -88,6 +94,7 @@ extension Engine {
         let turns = output.turns.filter { if case .change = $0.outcome { true } else { false } }
         guard !turns.isEmpty else { return }
         for turn in turns { watch(turn, at: node) }
+        brokers.set(output.throttle, at: node)
         adapters[node].changing = (turns, now + adapterDelay(of: node))
     }
 

@@ -40,6 +40,7 @@ extension Engine {
         if !keepsDisk { brokers.loseData(of: node, at: now, brokerReach) }
         settleBrokers()
         (hosts[node].isBrokerUp, hosts[node].brokerCrashedAt) = (true, nil)
+        brokers.processes[node].hasJoined = true
         placement.brokerChanged(at: node, isUp: true, at: now)
         hosts[node].startsBroker = false
         scheduleBroker(node, at: now)

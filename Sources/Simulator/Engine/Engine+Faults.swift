@@ -36,6 +36,14 @@ extension Engine {
                 hosts[node].voters = voters
                 restartAgent(node)
             }
+        case .setAct(let selector, let act):
+            for node in pick(selector, &stream) { set(act, at: node) }
+        case .approve(let delay):
+            guard let id = operatorsAgent.flatMap({ nodes[$0].proposal?.summary.id }) else {
+                observer.evidence.add(.objections)
+                break
+            }
+            act(.step(fault: index, .approve(proposal: id)), at: now + delay)
         case .direct(let directive, let through):
             if let node = through ?? operatorsAgent { direct(directive, through: node) }
         case .directCarefully(let directive, let through):
@@ -163,6 +171,12 @@ extension Engine {
             if hosts[node].state == .crashed { start(node, keepsState: true) }
         case .rotate(let node):
             if case .rotateKey(let rotation) = scenario.timeline[index].action { rotate(node, rotation) }
+        case .approve(let proposal):
+            guard let node = operatorsAgent else { return }
+            if nodes[node].approve(proposal, at: hosts[node].clock(at: now), into: &effects) != nil {
+                observer.evidence.add(.objections)
+            }
+            drain(node)
         case .askToStop(let node):
             askToStop(node, of: index)
         case .startAgent(let node) where hosts[node].isUp && nodes[node].isLeaving:
@@ -231,6 +245,13 @@ extension Engine {
 
     private mutating func pause(_ node: Int, for duration: UInt64) {
         hosts[node].pausedUntil = max(hosts[node].pausedUntil, now &+ duration)
+    }
+
+    private mutating func set(_ act: ClusterConfiguration.Act, at node: Int) {
+        hosts[node].act = act
+        guard hosts[node].isUp else { return }
+        nodes[node].reconfigure(configuration(of: node), at: hosts[node].clock(at: now), into: &effects)
+        drain(node)
     }
 
     /// Restarts an agent after a change of its configuration. The broker runs on.

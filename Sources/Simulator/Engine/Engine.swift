@@ -35,6 +35,8 @@ struct Engine: ~Copyable {
         case askToStop(node: Int)
         /// The agent of a stopped node starts. Its broker follows some seconds later.
         case startAgent(node: Int)
+        /// An operator approves a proposal that they have read.
+        case approve(proposal: UInt32)
         case startBroker(node: Int)
         case begin(SimulatedNetwork.Condition)
         case end(SimulatedNetwork.Condition)
@@ -96,6 +98,7 @@ struct Engine: ~Copyable {
         var unlawfulSteps: UInt64 = 0
         var refusedSteps: UInt64 = 0
         var leaderChanges: UInt64 = 0
+        var swampedTime: UInt64 = 0
         var sealing: Sealing.Counts?
     }
 
@@ -139,7 +142,7 @@ struct Engine: ~Copyable {
         network = SimulatedNetwork(
             seed: seed, nodeCount: hosts.count, link: scenario.link, overrides: scenario.linkOverrides,
             uplink: scenario.uplink, isSealed: scenario.isSealed)
-        brokers = SimulatedBrokers(scenario, ids: hosts.map(\.id))
+        brokers = SimulatedBrokers(scenario, seed: seed, ids: hosts.map(\.id))
         if isLogging { brokers.reconfigurations = [] }
         placement = PlacementWatch(scenario, groupCount: brokers.groups.count)
         promises = PromiseWatch(groups: brokers.groups.count, nodes: hosts.count)
@@ -196,11 +199,12 @@ struct Engine: ~Copyable {
         }
     }
 
-    /// A new node that has not done anything yet.
-    func makeNode(_ index: Int, restored: PersistedState) -> ClusterNode {
+    /// The settings in a node's file.
+    func configuration(of index: Int) -> ClusterConfiguration {
         let host = hosts[index]
         var configuration = scenario.configuration
         configuration.attributes.weight = host.weight
+        configuration.act = host.act ?? configuration.act
         configuration.membership.provesSenders = scenario.isSealed && scenario.hasIdentities
         configuration.attributes.capacity = scenario.nodes[index].own.capacity
         configuration.voters = host.voters ?? configuration.voters
@@ -213,6 +217,12 @@ struct Engine: ~Copyable {
             configuration.topics = []
             configuration.managedPatterns = ["*"]
         }
+        return configuration
+    }
+
+    /// A new node that has not done anything yet.
+    func makeNode(_ index: Int, restored: PersistedState) -> ClusterNode {
+        let (host, configuration) = (hosts[index], configuration(of: index))
         let local = LocalMember(
             id: host.id, name: processName(of: index), endpoint: host.endpoint, bootEpoch: host.bootEpoch)
         let stream = RandomStream.key(seed: seed, .node, UInt64(index), host.boots + 1)

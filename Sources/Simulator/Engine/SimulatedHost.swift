@@ -98,6 +98,8 @@ struct SimulatedHost {
     var weight: UInt32 = 1_000
     /// The node's configured voters; nil: those of the scenario.
     var voters: [String]?
+    /// Its `placement.act`, if that was changed.
+    var act: ClusterConfiguration.Act?
     /// The number of the valid broker event.
     var brokerNumber: UInt32 = 0
 

@@ -7,6 +7,8 @@ package struct ScenarioDraw {
     private static let seconds = (faults: 90, quiet: 135, end: 300)
 
     private var stream: RandomStream
+    /// Draws what the coordinator may do. A stream of its own leaves the faults of each seed as they are.
+    private var modes: RandomStream
     private let seed: UInt64
     private var nodeCount = 0
     /// Nil: the brokers were written for Muster.
@@ -16,6 +18,7 @@ package struct ScenarioDraw {
     private init(seed: UInt64) {
         self.seed = seed
         stream = RandomStream(seed: seed, .scenario)
+        modes = RandomStream(seed: seed, .scenario, .max)
     }
 
     /// The scenario of a seed, as a file.
@@ -41,8 +44,10 @@ package struct ScenarioDraw {
             "  count: \(nodeCount)",
         ]
         if racks > 0 { lines.append("  racks: \(racks)") }
+        let (act, isByLoad) = (modes.below(3) == 0 ? "on-events" : "always", modes.below(3) == 0)
         lines += [
-            "  config: {recover_after: \(pick([10, 20, 30, 60]))s, stall_after: 40s, flap_window: 60s, flap_quiet: 30s}",
+            "  config: {recover_after: \(pick([10, 20, 30, 60]))s, stall_after: 40s, flap_window: 60s, flap_quiet: 30s,",
+            "    act: \(act), balance: \(isByLoad ? "load, balance_after: 20s" : "counts")}",
             "voters: [n1, n2, n3]", "topics:",
         ]
         for name in ["orders", "logs"].prefix(number(1...2)) {
@@ -50,11 +55,11 @@ package struct ScenarioDraw {
             topics.append((name, pick(factors)))
             lines.append(
                 "  - {name: \(name), partitions: \(number(1...6)), replicas: \(topics[topics.count - 1].replicas), "
-                    + "size: \(pick([1, 10, 100, 400]))MB}")
+                    + "size: \(pick([1, 10, 100, 400]))MB\(isByLoad ? ", traffic: 2MB/s, skew: 10x" : "")}")
         }
         if let kind { lines.append("brokers: {like: \(kind.rawValue), cancels: \(number(0...4) > 0), disk: 100GB}") }
         lines += ["links:", "  default: {latency: {uniform: {min: 1ms, max: 10ms}}}", "timeline:"]
-        lines += timeline().map { "  - {at: \($0.at)ms, \($0.text)}" }
+        lines += timeline(under: act).map { "  - {at: \($0.at)ms, \($0.text)}" }
         return lines + [
             "expect:", "  eventually:", "    - {partitions: replicated, within: \(patience)s, after: quiet}",
             "    - {views: agree, within: 60s, after: quiet}",
@@ -65,8 +70,15 @@ package struct ScenarioDraw {
 
     private typealias Line = (at: Int, text: String)
 
-    private mutating func timeline() -> [Line] {
+    private mutating func timeline(under act: String) -> [Line] {
         var lines: [Line] = []
+        let moment = 2_000 + Int(modes.below(UInt64(ScenarioDraw.seconds.faults) * 1_000))
+        if act == "on-events" { lines.append((moment, "approve: {after: 1s}")) }
+        if modes.below(8) == 0 {
+            lines += [
+                (moment, "set-act: {nodes: n2, act: never}"), (moment + 30_000, "set-act: {nodes: n2, act: \(act)}"),
+            ]
+        }
         for _ in 0..<number(1...6) {
             let (at, length) = (number(2_000...ScenarioDraw.seconds.faults * 1_000), number(1_000...44_000))
             let node = "n\(number(1...nodeCount))"

@@ -85,6 +85,11 @@ struct Fault: Hashable, Sendable {
         case setWeight(Selector, UInt32)
         /// The agents restart with other voters in their configuration.
         case setVoters(Selector, [String])
+        /// The agents reload their configuration with another `placement.act`.
+        case setAct(Selector, ClusterConfiguration.Act)
+        /// An operator approves the proposal that an agent shows, or with a delay the one that it showed so long
+        /// before.
+        case approve(readFor: UInt64)
         /// An operator gives a directive to the node with this index, or to the first one that is up.
         case direct(Directive, through: Int?)
         /// The same, but the operator does not drain a node if some of its replicas have no other place.

@@ -18,6 +18,10 @@ enum Metric: String, CaseIterable, Sendable {
     case learnersPeak = "learners_peak"
     /// Changes of a partition's leader.
     case leaderChanges = "leader_changes"
+    /// The most bytes, write traffic or leaders' traffic of a running broker at the end, in percent of the mean.
+    case loadPeak = "load_peak"
+    /// The seconds in which a node's followers were behind because it sent copies too fast, over all nodes.
+    case swamped
     /// Times that a node said "not healthy". Each node is asked every tenth of a second.
     case unhealthy
     /// Times that the coordinator avoided a healthy node because of a failed copy, counted each second.

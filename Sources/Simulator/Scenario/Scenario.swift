@@ -162,6 +162,10 @@ public struct Scenario: Sendable {
         var likeness: Kind?
         /// Whether the adapters can stop a change that the broker is making, where the broker can.
         var cancels = true
+        /// Whether the adapters can make their brokers slow copies down; nil: the brokers cannot.
+        var throttles: Bool?
+        /// A node's followers fall behind while it sends copies faster than this, in bytes per second; nil: never.
+        var spare: UInt64?
         /// The nodes whose brokers run from the start without an agent.
         var agentless: [Int] = []
         /// The topics that the adapters cannot see.
@@ -181,6 +185,8 @@ public struct Scenario: Sendable {
         var getsStraySteps = false
         /// The size of one replica of each topic, in bytes, in the order of the declarations.
         package var topicBytes: [UInt64] = []
+        /// By the name of the topic. Never iterated.
+        var topicLoads: [String: TopicLoad] = [:]
 
         /// The broker that foreign ones behave like.
         var kind: Kind { likeness ?? (voting == .none ? .kafka : .rabbitmq) }

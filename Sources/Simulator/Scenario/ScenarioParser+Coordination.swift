@@ -7,7 +7,7 @@ extension ScenarioParser {
         "recover_after", "recover_confirmations", "mass_failure_percent", "mass_failure_racks",
         "minimum_present_percent", "flap_departures", "flap_window", "flap_quiet", "report_patience", "stabilize",
         "moves", "moves_in", "moves_out", "rack_moves_in", "rack_moves_out", "copy_rate", "recovery_share",
-        "stall_after", "renew", "gossip", "expected_members",
+        "stall_after", "renew", "gossip", "expected_members", "act", "balance", "balance_after", "balance_except",
     ]
 
     /// Reads the coordinator's waiting times and limits.
@@ -36,6 +36,12 @@ extension ScenarioParser {
         if let value = try reader.duration("renew") { configuration.renewInterval = value }
         if let value = try reader.duration("gossip") { configuration.gossipInterval = value }
         if let value = try reader.integer("expected_members", in: 1...100_000) { configuration.expectedMembers = value }
+        if let value = try reader.act() { configuration.act = value }
+        if let value = try reader.value("balance", "counts or load", ClusterConfiguration.Balance.init(rawValue:)) {
+            configuration.balance = value
+        }
+        if let value = try reader.duration("balance_after") { configuration.balanceAfter = value }
+        if let value = try reader.text("balance_except") { configuration.unbalancedPatterns = [value] }
     }
 
     /// Reads the limits on concurrent copies.
@@ -53,5 +59,12 @@ extension ScenarioParser {
             configuration.maximumBytesPerSecond = value
         }
         if let value = try reader.integer("recovery_share", in: 1...99) { configuration.recoveryShare = value }
+    }
+}
+
+extension MappingReader {
+    /// How much the coordinator may do.
+    func act() throws(ScenarioError) -> ClusterConfiguration.Act? {
+        try value("act", "never, on-events or always", ClusterConfiguration.Act.init(rawValue:))
     }
 }

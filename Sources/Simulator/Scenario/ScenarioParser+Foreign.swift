@@ -4,6 +4,7 @@ import Cluster
 extension ScenarioParser {
     static let foreignKeys = [
         "like", "cancels", "agentless", "hidden", "stray_steps", "needs", "quorum", "disk", "tell_racks", "tag",
+        "throttles", "spare",
     ]
 
     /// Reads `like`, which also sets the times of that broker and of its adapter.
@@ -29,6 +30,9 @@ extension ScenarioParser {
             }
         }
         scenario.brokers.cancels = try reader.flag("cancels") ?? true
+        let throttles = try reader.flag("throttles") ?? true
+        if scenario.brokers.likeness == .kafka { scenario.brokers.throttles = throttles }
+        scenario.brokers.spare = try reader.value("spare", "a rate, for example 20MB/s", Quantity.rate)
         scenario.brokers.getsStraySteps = try reader.flag("stray_steps") ?? false
         scenario.brokers.needs = try reader.value("needs", "a number from 1 to 64") { text in
             Int(text).flatMap { (1...64).contains($0) ? $0 : nil }

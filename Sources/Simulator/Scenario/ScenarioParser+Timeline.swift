@@ -1,3 +1,5 @@
+import Cluster
+
 extension ScenarioParser {
     static let verbs = [
         "crash", "restart", "leave", "pause", "join", "cut", "split", "heal", "loss", "latency", "duplicate", "reorder",
@@ -6,7 +8,8 @@ extension ScenarioParser {
         "inject", "stale-joiner", "replay", "rotate-key", "stranger", "agent-crash", "agent-stop", "broker-crash",
         "broker-restart",
         "broker-slow", "broker-lie", "append", "set-weight", "set-voters", "flap", "direct", "remove", "declare",
-        "withdraw", "create", "delete", "reassign", "broker-drain", "broker-fault", "answers-only",
+        "withdraw", "create", "delete", "reassign", "broker-drain", "broker-fault", "answers-only", "set-act",
+        "approve",
     ]
     /// The verbs that accept `for`.
     private static let lasting = [
@@ -76,6 +79,14 @@ extension ScenarioParser {
         case "agent-crash", "agent-stop", "broker-crash", "broker-restart", "broker-slow", "broker-lie", "append",
             "create", "delete", "reassign", "broker-drain", "broker-fault", "answers-only", "set-weight", "set-voters":
             return try brokerAction(verb, value)
+        case "approve":
+            let inner = try MappingReader(value, name: verb, allowed: ["after"], file: file)
+            return .approve(readFor: try inner.duration("after") ?? 0)
+        case "set-act":
+            let inner = try MappingReader(value, name: verb, allowed: ["nodes", "act"], file: file)
+            let nodes = try selector(try inner.required("nodes"), name: verb, allowing: [.picked])
+            _ = try inner.required("act")
+            return .setAct(nodes, try inner.act() ?? .always)
         case "declare": return try declaration(value)
         case "withdraw": return .withdraw(topic: try topic(value))
         case "remove": return .remove(try selector(value, name: verb, allowing: [.picked]))

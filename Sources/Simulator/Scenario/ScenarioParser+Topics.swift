@@ -7,7 +7,9 @@ extension ScenarioParser {
         var names: Set<String> = []
         for element in try entries(node, name: "topics") {
             let reader = try MappingReader(
-                element, name: "topics", allowed: ["name", "partitions", "replicas", "size", "constraints"], file: file)
+                element, name: "topics",
+                allowed: ["name", "partitions", "replicas", "size", "constraints", "traffic", "skew", "swing", "day"],
+                file: file)
             for key in ["name", "partitions", "replicas"] { _ = try reader.required(key) }
             let name = try reader.value("name", "letters, digits, '-', '_' and '.'", ScenarioParser.name) ?? ""
             guard names.insert(name).inserted else {
@@ -21,7 +23,24 @@ extension ScenarioParser {
             scenario.brokers.topicBytes.append(
                 try reader.value("size", "a number of bytes with a unit, for example 64MB", Quantity.bytes) ?? 1_000_000
             )
+            scenario.brokers.topicLoads[name] = try load(reader)
         }
+    }
+
+    private func load(_ reader: MappingReader) throws(ScenarioError) -> TopicLoad {
+        var load = TopicLoad()
+        load.traffic = try reader.value("traffic", "a rate of at most 10GB/s, for example 2MB/s") { text in
+            Quantity.rate(text).flatMap { $0 <= 10_000_000_000 ? $0 : nil }
+        }
+        let skew = try reader.value("skew", "a factor from 1x to 1000000x, for example 50x") { text in
+            Quantity.factor(text).flatMap { (1_000...1_000_000_000).contains($0) ? $0 : nil }
+        }
+        let day = try reader.value("day", "a time of at least 1m") { text in
+            Quantity.duration(text).flatMap { $0 >= 60_000_000_000 ? $0 : nil }
+        }
+        (load.skew, load.day) = (skew ?? load.skew, day ?? load.day)
+        load.swing = UInt64(try reader.probability("swing")?.count(of: 100) ?? 0)
+        return load
     }
 
     /// Reads which nodes can hold and lead a topic: `{within: [r1, r2], exclude: n3}`.

@@ -146,6 +146,9 @@ enum Entries {
         tenure.refusalPages = 1
         tenure.holdPages = 1
         tenure.floor = 5
+        (tenure.proposal, tenure.proposalPages) = (.fixture, 1)
+        var written = ReplicaReport.fixture(1, learners: [4])
+        written.traffic = WriteAverage.largestRate
         var attributes = NodeAttributes(domain: ["eu", "eu-a", "r1"], weight: 2500)
         attributes.tags = [NodeAttributes.Tag(key: "disk", value: "nvme"), NodeAttributes.Tag(key: "größe", value: "")]
         return [
@@ -153,7 +156,7 @@ enum Entries {
             inventory(9, 11, pages: 1, floor: 3),
             replicas(
                 9, page: 0, 12,
-                [.fixture(1, learners: [4]), .fixture(2, topic: "audit", voters: [], learners: [], bytes: 0)]),
+                [written, .fixture(2, topic: "audit", voters: [], learners: [], bytes: 0)]),
             make(9, StateKey(.tenure), 13, .tenure(tenure)),
             make(9, StateKey(.steps), 14, .steps(steps)),
             make(9, StateKey(.moves), 15, .moves(.init(epoch: 7, generation: 3, elements: [planned]))),
@@ -192,8 +195,22 @@ enum Entries {
                     AgentlessBroker(.fixture(4), isSeen: true, node: "größe", name: "rabbit@größe"),
                     AgentlessBroker(.fixture(5), node: "n5", name: "rabbit@n5"),
                 ])),
+            make(
+                9, StateKey(.proposal), 26, .moves(.init(epoch: 7, generation: UInt64(UInt32.max), elements: [planned]))
+            ),
         ]
     }()
+}
+
+extension ProposalSummary {
+    static var fixture: ProposalSummary {
+        var summary = ProposalSummary()
+        (summary.id, summary.circumstances, summary.moves, summary.copies) = (.max, .max, 300, 200)
+        (summary.bytes, summary.duration, summary.before.bytes, summary.after.traffic) = (
+            1 << 50, 1 << 40, 1_660, 1_040
+        )
+        return summary
+    }
 }
 
 extension Hold {
@@ -243,6 +260,9 @@ extension DirectiveEntry {
         fixture(.cancel(partition: nil), stamp: 10),
         fixture(.cancel(partition: PartitionID(topic: "orders", index: 300)), stamp: 11),
         fixture(.confirm, stamp: 12, lost: 7),
+        DirectiveEntry(
+            .claim(Claim(node: "h", isForReplicas: true)), stamp: 13, author: .fixture(1), elapsed: 0, asOf: nil),
+        DirectiveEntry(.approval(Approval(of: .fixture)), stamp: 14, author: .fixture(1), elapsed: 0, asOf: nil),
     ]
 }
 

@@ -72,6 +72,7 @@ final class Looks {
             rules.minimums().read(admin, topics.get(), alive, isFresh);
         }
         if (contract >= 4) writes.read(admin, own, partitions, disks);
+        throttles.allowance().read(admin, own, throttle, partitions, alive);
         // The last questions: without a controller, its broker answers nothing else on this connection until that has timed out.
         readReassignments(admin);
         if (contract >= 3) rules.controllers().read(admin, silentSince == null);

@@ -11,8 +11,8 @@ import org.apache.kafka.common.config.ConfigResource;
 
 /** What a request's `throttle` asks for: one rate for the copies that the own broker sends of some partitions. */
 final class Throttle {
-    private final long rate;
-    private final Set<TopicPartition> partitions;
+    final long rate;
+    final Set<TopicPartition> partitions;
 
     private Throttle(long rate, Set<TopicPartition> partitions) {
         this.rate = rate;
@@ -26,7 +26,7 @@ final class Throttle {
         Object rate = throttle.get("bytesPerSecond");
         if (!(rate instanceof Long) || (Long) rate < 1) throw new IllegalArgumentException("expected \"bytesPerSecond\" above 0");
         return new Throttle(
-            ThrottleSettings.marked(Math.min((Long) rate, 1L << 50)),
+            Math.min((Long) rate, 1L << 50),
             Json.objects(throttle.get("groups")).stream().map(Changes::partition).collect(Collectors.toSet()));
     }
 
@@ -41,10 +41,11 @@ final class Throttle {
         return resources;
     }
 
-    /** Adds what Kafka's settings lack. */
-    void add(ThrottleSettings.Edits edits, ThrottleSettings settings, int own) {
+    /** Adds what Kafka's settings lack, with the {@link Allowance} `value`. */
+    void add(ThrottleSettings.Edits edits, ThrottleSettings settings, int own, long value) {
         if (partitions.isEmpty()) return;
-        if (settings.rates().getOrDefault(own, 0L) != rate) edits.setRate(own, rate);
+        long marked = ThrottleSettings.marked(value);
+        if (settings.rates().getOrDefault(own, 0L) != marked) edits.setRate(own, marked);
         Set<ThrottleSettings.Entry> missing = entries(own);
         missing.removeAll(settings.entries());
         edits.change(missing, AlterConfigOp.OpType.APPEND);
@@ -56,7 +57,7 @@ final class Throttle {
         Set<ConfigResource> known = settings.read(admin, resources(own));
         if (!known.contains(ThrottleSettings.broker(own)) || settings.foreign(own) != null) return;
         ThrottleSettings.Edits edits = new ThrottleSettings.Edits();
-        add(edits, settings, own);
+        add(edits, settings, own, settings.rates().getOrDefault(own, Allowance.first(rate)));
         edits.send(admin, known);
     }
 }

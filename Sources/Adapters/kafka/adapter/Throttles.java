@@ -24,6 +24,7 @@ final class Throttles {
     private final Connection connection;
     private final ThrottleSettings settings = new ThrottleSettings();
     private final ThrottleRights rights = new ThrottleRights();
+    private final Allowance allowance = new Allowance();
     /** Since when entries, and the rates of brokers, have been idle. */
     private final Map<Entry, Long> idleEntries = new HashMap<>();
     private final Map<Integer, Long> idleRates = new HashMap<>();
@@ -35,6 +36,8 @@ final class Throttles {
 
     /** {@link Minimums} passes on all settings that it reads. So forgotten throttles are found within a minute, without a further call. */
     ThrottleSettings settings() { return settings; }
+
+    Allowance allowance() { return allowance; }
 
     boolean arePossible() { return obstacle == null; }
 
@@ -54,7 +57,9 @@ final class Throttles {
         if (wish != null || settings.foreign(own) != null) needed.removeIf(entry -> entry.broker == own);
         ThrottleSettings.Edits edits = new ThrottleSettings.Edits();
         if (wish != null && settings.foreign(own) == null) needed.addAll(wish.entries(own));
-        if (wish != null && arePossible() && known.contains(ThrottleSettings.broker(own))) wish.add(edits, settings, own);
+        if (wish != null && arePossible() && known.contains(ThrottleSettings.broker(own))) {
+            wish.add(edits, settings, own, allowance.value(wish.rate));
+        }
         edits.change(overdue(idleEntries, settings.entries(), needed, entry -> entry.broker), AlterConfigOp.OpType.SUBTRACT);
         Set<Integer> senders = needed.stream().map(entry -> entry.broker).collect(Collectors.toSet());
         overdue(idleRates, settings.rates().keySet(), senders, broker -> broker).forEach(edits::removeRate);

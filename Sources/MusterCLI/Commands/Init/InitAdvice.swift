@@ -21,6 +21,9 @@ struct InitAdvice {
     /// The other files that were written, and what each gives the agent.
     var additions: [(file: String, gifts: [String])] = []
 
+    /// How much the file lets Muster do.
+    var act = ClusterConfiguration.Act.always
+
     /// Adds the commands that let the service's user read its files.
     ///
     /// - Parameters:
@@ -58,6 +61,9 @@ struct InitAdvice {
         for (file, gifts) in additions {
             lines.append(
                 "wrote \(file)" + (gifts.isEmpty ? "" : ", which gives the agent \(gifts.joined(separator: ", "))"))
+        }
+        if let meaning = ActText.meaning(of: act.rawValue) {
+            lines.append("placement.act is \(act.rawValue): \(meaning)")
         }
         lines += ["", "next, on this host:"]
         lines += preparations.map { "  " + $0 }

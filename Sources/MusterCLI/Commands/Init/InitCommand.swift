@@ -124,6 +124,7 @@ struct InitCommand: AsyncParsableCommand {
         }
         // It comes last, so that a run which has failed can be repeated.
         try files.write(draft.text)
+        advice.act = configuration.node.cluster.act
         advice.prepare(for: user, files: ownFiles, shared: shared) { files.isForService && ServiceUnit.isHidden($0) }
         Terminal.say(advice.text)
     }

@@ -118,6 +118,8 @@ extension InitPlan {
             draft.propose("api.listen", "127.0.0.1:7947", "the status page and the metrics")
             draft.propose("api.token_file", "api.token", "")
         }
+        draft.propose("placement.act", "on-events", "repairs at once; balancing waits for 'muster plan approve'")
+        draft.propose("placement.balance", "load", "evens out bytes and write traffic, not counts")
         draft.propose("placement.recover_after", "15m", "a broker that returns within this time keeps its replicas")
     }
 }

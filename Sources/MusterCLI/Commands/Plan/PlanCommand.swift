@@ -6,7 +6,8 @@ struct PlanCommand: AsyncParsableCommand {
         commandName: "plan",
         abstract: "Show and control the moves of replicas, or plan them for a cluster in a file.",
         discussion: """
-            'show' and 'wait' ask this host's agent about the present plan. 'pause', 'resume', 'cancel', 'rollback' and 'confirm' control it.
+            'show' and 'wait' ask this host's agent about the present plan. 'approve', 'pause', 'resume', 'cancel', 'rollback' and \
+            'confirm' control it.
 
             The other commands need no agent, and change nothing. They read a cluster from a file: Muster's JSON, the JSON of \
             kafka-reassign-partitions, or the output of kafka-topics --describe.
@@ -29,7 +30,8 @@ struct PlanCommand: AsyncParsableCommand {
               4 a partition has lost all its replicas, or all that were in sync
             """,
         subcommands: [
-            Make.self, Show.self, Wait.self, Pause.self, Resume.self, Cancel.self, Rollback.self, Confirm.self,
+            Make.self, Show.self, Wait.self, Approve.self, Pause.self, Resume.self, Cancel.self, Rollback.self,
+            Confirm.self,
             Score.self, Simulate.self, Explain.self, Diff.self,
         ],
         defaultSubcommand: Make.self)

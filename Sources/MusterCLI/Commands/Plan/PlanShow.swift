@@ -6,7 +6,7 @@ extension PlanCommand {
     /// `muster plan show`.
     struct Show: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show the newest plan: its moves, their progress and their reasons.",
+            abstract: "Show the newest plan or proposal: its moves, their progress and their reasons.",
             discussion: """
                 EXAMPLES
                   muster plan show
@@ -14,7 +14,7 @@ extension PlanCommand {
                   muster plan show --json | jq '.moves[] | {topic, index, state, reasons}'
 
                 EXIT STATUS
-                  0 nothing is left to do
+                  0 nothing is left to do, apart from a proposal
                   1 the agent does not answer
                   2 there are moves to make, or moves wait for a time that is known
                   3 no moves to make, but these nodes cannot meet every requirement
@@ -33,15 +33,19 @@ extension PlanCommand {
 
         func run() async throws {
             let most = all ? nil : Show.mostMoves
+            var act: String?
             let ask = { (client: MusterClient) async throws -> PlanRecord in
-                if let plan = try await client.plan() { return plan }
+                if let plan = try await client.plan() {
+                    if plan.proposal != nil { act = try await client.status().act }
+                    return plan
+                }
                 let status = try await client.status()
                 let holds = status.coordination.holds.map { "\n  held \(HoldText.line($0))" }.joined()
                 throw CommandFailure(
                     "there is no plan yet\(holds)", status: PlanVerdict(status).rawValue)
             }
             let plan = try await query.show(
-                ask, table: { PlanTable.report($0, isColoured: $1, most: most) },
+                ask, table: { PlanTable.report($0, isColoured: $1, most: most, act: act) },
                 lines: { PlanTable.lines($0, most: most) })
             guard plan != nil else { return }
             let verdict = PlanVerdict(try await query.agent.withClient { try await $0.status() })

@@ -31,8 +31,5 @@ struct CopyPace: Hashable, Codable {
     }
 
     /// The speed with only its highest bits, so that small changes need not be published.
-    var rounded: UInt64 {
-        let insignificant = max(0, 64 - bytesPerSecond.leadingZeroBitCount - 5)
-        return (bytesPerSecond >> UInt64(insignificant)) << UInt64(insignificant)
-    }
+    var rounded: UInt64 { bytesPerSecond.rounded(toBits: 5) }
 }

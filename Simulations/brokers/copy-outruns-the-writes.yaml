@@ -1,0 +1,23 @@
+# A broker is drained over links of 10 MB/s. Applications write 2 MB/s to its partition, and Kafka counts the followers'
+# share of that against the throttle.
+#
+# Why this exists: a throttle below the rate of the writes never ends.
+format: 1
+name: copy-outruns-the-writes
+about: The rate never stays below what a copy needs to end.
+seeds: {count: 5, first: 1}
+run: {warmup: 110s, until: 400s}
+nodes:
+  count: 4
+  config: {act: on-events}
+voters: [n1, n2, n3]
+topics:
+  - {name: orders, partitions: 1, replicas: 3, size: 500MB, traffic: 3MB/s}
+brokers: {like: kafka, bandwidth: 10MB/s}
+links:
+  default: {latency: {uniform: {min: 1ms, max: 10ms}}}
+timeline:
+  - {at: 120s, direct: {drain: n3}}
+expect:
+  eventually:
+    - {replicas: "== 0", at: n3, within: 200s, after: 120s}

@@ -1,0 +1,81 @@
+package import Placement
+package import SWIM
+
+/// A proposal of the coordinator, as far as its pages have arrived.
+package struct ProposalView: Hashable, Sendable {
+    package var summary: ProposalSummary
+    /// The first moves, in the order in which they would start.
+    package var moves: [Move]
+
+    package init(_ summary: ProposalSummary, moves: [Move]) { (self.summary, self.moves) = (summary, moves) }
+}
+
+/// The last approval, and what became of it.
+package struct ApprovalView: Hashable, Sendable {
+    /// ``ProposalSummary/id``
+    package var proposal: UInt32
+    /// Why it has ended, with the rule `done` or `void`; nil while it applies.
+    package var ending: Reason?
+
+    package init(proposal: UInt32, ending: Reason?) { (self.proposal, self.ending) = (proposal, ending) }
+}
+
+extension ClusterNode {
+    /// How much the coordinator may do, by the most careful voter that is present.
+    package var act: ClusterConfiguration.Act {
+        let voters = election.ownElectorate.compactMap { $0.flatMap(replication.state.attributes(of:)) }
+        return voters.map { $0.shared.act ?? .always }.min() ?? configuration.act
+    }
+
+    /// Why an order that would change something is refused; nil if it is not.
+    var refusalToAct: Reason? {
+        guard act == .never else { return nil }
+        return Reason(
+            rule: "act-never",
+            text: "placement.act is never, so Muster changes nothing: set it to on-events on every voter, and run "
+                + "'muster reload' there")
+    }
+
+    /// What the coordinator proposes; nil if nothing, or if it is gone.
+    package var proposal: ProposalView? {
+        guard let (id, tenure) = highestTenure(), isPresent(id), let summary = tenure.proposal,
+            let owner = replication.state.owner(id)
+        else { return nil }
+        let listed = owner.pages(.proposal).prefix(tenure.proposalPages).flatMap { entry -> [PlannedMove] in
+            guard case .moves(let page) = entry.payload, page.generation == summary.id else { return [] }
+            return page.elements
+        }
+        return ProposalView(summary, moves: listed.sorted { $0.ordinal < $1.ordinal }.map(\.move))
+    }
+
+    /// The last approval; nil if there is none, or if it ended more than a minute ago.
+    func approvalView(at now: Instant) -> ApprovalView? {
+        guard let record = orders.directives[.approval], let approval = record.approval,
+            record.isActive || record.endedAt.map({ now - $0 }) ?? record.age(at: now) < .seconds(60)
+        else { return nil }
+        return ApprovalView(proposal: approval.proposal, ending: record.ending)
+    }
+
+    /// Lets the coordinator make the moves of its proposal.
+    ///
+    /// - Parameter id: the proposal that the operator has seen.
+    /// - Returns: the reason if the approval is refused.
+    package mutating func approve(_ id: UInt32, at now: Instant, into effects: inout ClusterEffects) -> Reason? {
+        if isRecorded { record(.approve(proposal: id), at: now) }
+        defer { if isRecorded { record(effects) } }
+        guard !isSilent else { return Reason(rule: "not-serving", text: "the node is leaving") }
+        if let refusalToAct { return refusalToAct }
+        guard let summary = proposal?.summary else { return Reason(rule: "no-proposal", text: "nothing is proposed") }
+        guard summary.id == id else {
+            return Reason(
+                rule: "other-proposal", text: "the proposal has changed: read the new one with 'muster plan show'")
+        }
+        firstEvent = effects.network.events.count
+        anchorDirectives(at: now)
+        orders.take([.approval(Approval(of: summary))], isInformed: replication.comparison.hasAgreed, at: now)
+        keepDirectives(isOwn: true, at: now, into: &effects)
+        settle(at: now, into: &effects)
+        updateDeadline()
+        return nil
+    }
+}

@@ -1,0 +1,117 @@
+import Placement
+import SWIM
+
+/// Which part of the planner's wishes is carried out, by `placement.act` and `placement.balance`.
+extension Coordinator {
+    /// Whether every plan is carried out as it is.
+    var balancesFreely: Bool { situation.act == .always && configuration.balance == .counts }
+    /// Whether nothing may begin. Groups that are on their way still reach their goals.
+    var isOnlyWatching: Bool { situation.act == .never && !Mutant.actsWhenForbidden.isActive }
+
+    /// ``Licence/isCalm``; always false if nothing is ever proposed.
+    var isCalm: Bool {
+        !balancesFreely && target.isReached && !isMissingReplicas
+            && situation.roster.entries.allSatisfy { entry in
+                !situation.isNamed(entry.id) || entry.signs.isSpeaking && !entry.isSteppingAside
+            }
+    }
+
+    mutating func licence(for basis: PlanBasis) -> Licence {
+        var licence = Licence(act: situation.act, balancing: configuration.balancing, isCalm: isCalm)
+        if licence.isCalm, !situation.directives.records.contains(where: { $0.isActive && $0.claim != nil }) {
+            claimWatch.noteCalm(basis.partitions)
+        }
+        licence.approval = situation.directives.active(.approval)?.approval
+        for record in situation.directives.records where record.isActive {
+            guard let claim = record.claim else { continue }
+            guard let entry = situation.roster.id(named: claim.node).flatMap({ situation.roster[$0] }), !balancesFreely
+            else {
+                if hasPlanned { end(record, "void", "the node is gone, or is balanced like any other") }
+                continue
+            }
+            if entry.isPresent, situation.node(for: entry)?.state == .up { licence.claims.append(claim) }
+        }
+        guard basis.isByLoad else { return licence }
+        licence.wanted = licence.isCalm || isOnlyWatching || basis.hasFullDisk ? basis.need : .none
+        licence.due = loadTrigger.note(licence.wanted, patience: configuration.balanceAfter, at: situation.now)
+        return licence
+    }
+
+    /// The plan to carry out. What the planner wants beyond it becomes the proposal.
+    ///
+    /// - Throws: `PlacementError` if the input contradicts itself.
+    mutating func permittedPlan() throws(PlacementError) -> Plan {
+        // While a node is being replaced nothing is balanced: its successor may end up with more than its share, and
+        // everything would be balanced again.
+        guard !balancesFreely else {
+            withdrawConsent(because: "every plan is carried out")
+            return try plan(basis, for: isReplacing ? [.recover, .spread, .drain] : Set(Move.Class.allCases))
+        }
+        guard !isOnlyWatching else { return try watchedPlan() }
+        var plan = try licensedPlan()
+        let isIdle = !plan.moves.contains(where: isAdoptable)
+        if isIdle, basis.licence.isCalm { try propose() } else { consent.proposal = nil }
+        let planned = Set(plan.moves.map(\.partition))
+        let approved = approvedMoves(isSettled: isIdle && basis.licence.isCalm).filter {
+            !planned.contains($0.partition)
+        }
+        if !basis.isByLoad { plan.lowerBound += approved.reduce(0) { $0 + $1.add.count } }
+        plan.moves += approved
+        guard isIdle, target.isReached else { return plan }
+        for claim in basis.licence.claims {
+            guard let record = situation.directives.active(.claim(claim.node)) else { continue }
+            end(record, "done", "\(claim.node) has its share")
+        }
+        return plan
+    }
+
+    /// The moves that need no approval.
+    private func licensedPlan() throws(PlacementError) -> Plan {
+        let licence = basis.licence
+        let duties: Set<Move.Class> = licence.act == .always ? [.recover, .spread, .drain] : [.recover, .drain]
+        guard !isReplacing else { return try plan(basis, for: duties) }
+        let isDue = licence.act == .always && (licence.due >= .copies || basis.hasSurplus)
+        if isDue || !licence.joiners.isEmpty || Mutant.balancesUnasked.isActive {
+            let relieves = licence.act == .always && licence.due == .relief
+            let plan = try permitted(plan(relieves ? basis.relievingFullDisks : basis))
+            // Its leaders are balanced for copies that may have been left out.
+            if plan.moves.contains(where: { $0.class != .leader && isAdoptable($0) }) { return plan }
+        }
+        return try permitted(plan(basis, for: duties.union([.leader])))
+    }
+
+    private func permitted(_ plan: Plan) -> Plan { plan.keeping(basis.licence.permitted(among: plan.moves, on: basis)) }
+
+    /// No moves, and a refusal for each that a repair or an order needs.
+    private mutating func watchedPlan() throws(PlacementError) -> Plan {
+        if let record = situation.directives.active(.approval) { end(record, "void", "placement.act is never") }
+        try propose()
+        var plan = try plan(basis, for: [.recover, .drain])
+        plan.refused += plan.moves.map {
+            Refusal($0.partition, "act-never", "placement.act is never, so nothing moves")
+        }
+        return plan.keeping([])
+    }
+
+    /// Whether ``adopt(_:input:in:isPartial:)`` takes a move up, now or later.
+    func isAdoptable(_ move: Move) -> Bool {
+        let place = basis.refused.partitioningIndex { $0.partition >= move.partition }
+        return (place == basis.refused.count || basis.refused[place].partition != move.partition)
+            && !isCancelled(move.partition, relieving: Coordinator.nodesRelieved(by: move))
+    }
+}
+
+extension PlanBasis {
+    /// Whether a partition has more replicas than it should.
+    var hasSurplus: Bool { partitions.contains { $0.replicas.count > $0.replicationFactor } }
+}
+
+extension Plan {
+    /// The plan with only some of its moves. Its `assignment` must not be read.
+    fileprivate func keeping(_ moves: [Move]) -> Plan {
+        var plan = self
+        plan.moves = moves
+        plan.lowerBound = max(0, lowerBound + plan.replicaMoves - replicaMoves)
+        return plan
+    }
+}

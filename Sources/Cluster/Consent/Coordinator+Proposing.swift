@@ -1,0 +1,105 @@
+import Placement
+import SWIM
+
+/// What waits for an operator, and what one has approved.
+struct Consent: Codable {
+    var proposal: Proposal?
+    /// The approval whose moves have begun.
+    var begun: DirectiveEntry?
+    /// Those of its moves that have not been made or given up.
+    var approved: [Proposal.Change] = []
+}
+
+extension Coordinator {
+    /// Makes another proposal, unless the present one stands.
+    ///
+    /// - Throws: `PlacementError` if the input contradicts itself.
+    mutating func propose() throws(PlacementError) {
+        let circumstances = circumstances
+        if consent.proposal?.stands(on: basis, circumstances: circumstances) == true, !Mutant.proposesAnew.isActive {
+            return
+        }
+        let wanted = basis.isByLoad && !basis.hasSurplus ? basis.licence.wanted : max(.copies, basis.licence.wanted)
+        let plan = try plan(wanted == .relief ? basis.relievingFullDisks : basis, for: wanted.purposes)
+        consent.proposal = Proposal(
+            Array(plan.moves.lazy.filter(isAdoptable).prefix(Coordinator.largestPlan)), on: basis,
+            circumstances: circumstances, duration: likelyDuration)
+    }
+
+    /// A digest of what an approval rests on: the nodes with their places and orders, and the settings of balancing. A
+    /// restart does not change it.
+    private var circumstances: UInt64 {
+        var words = configuration.balancing
+        for entry in situation.roster.entries where !entry.isRemoved && !situation.isGivenUp(entry) {
+            guard let attributes = entry.attributes, entry.isPresent || situation.isNamed(entry.id) else { continue }
+            let isOrdered = situation.directives.active(.node(entry.name)) != nil
+            words += [entry.name, "\(attributes.weight)", "\(isOrdered)"] + attributes.domain
+        }
+        return words.reduce(0) { RandomGenerator.mix($0 ^ $1.digest) }
+    }
+
+    // MARK: - Approvals
+
+    /// A later order to take plans back ends an approval, even while no plan is made.
+    mutating func followApproval(_ record: DirectiveEntry) {
+        let later = [situation.directives.active(.cancellation(nil)), situation.directives.active(.flow)].compactMap(
+            \.self)
+        guard later.contains(where: { $0.directive != .pause && $0.isNewer(than: record) }) else { return }
+        end(record, "void", "the moves were cancelled or rolled back")
+    }
+
+    /// The previous coordinator's balancing is what an approval in force covers.
+    mutating func inheritApproval() {
+        guard let record = situation.directives.active(.approval), !Mutant.forgetsApprovals.isActive else { return }
+        let open = target.goals.filter { !$0.isOver }
+        guard !open.isEmpty else { return }
+        consent.begun = record
+        consent.approved = open.filter(\.isWaiting).map { goal in
+            let staying = goal.change.target.map(situation.roster.name).filter { !goal.move.add.contains($0) }
+            return Proposal.Change(goal.move, from: staying + goal.move.remove)
+        }
+    }
+
+    mutating func withdrawConsent(because text: String) {
+        consent = Consent()
+        if let record = situation.directives.active(.approval) { end(record, "void", text) }
+    }
+
+    /// The approved moves that can be made now. Ends an approval that is void or used up.
+    ///
+    /// - Parameter isSettled: whether nothing else is to do and no node is away, so that the proposal is up to date.
+    mutating func approvedMoves(isSettled: Bool) -> [Move] {
+        guard let record = situation.directives.active(.approval), let approval = record.approval else {
+            consent.approved = []
+            return []
+        }
+        guard approval.circumstances == circumstances || Mutant.approvesForEver.isActive else {
+            end(record, "void", "the nodes or the settings have changed since the proposal")
+            return []
+        }
+        if consent.begun?.isCopy(of: record) != true {
+            guard let proposal = consent.proposal, proposal.summary.id == approval.proposal else {
+                if isSettled { end(record, "void", "the cluster has changed, and with it the proposal") }
+                return []
+            }
+            (consent.begun, consent.approved) = (record, proposal.changes)
+        } else {
+            let tried = Set(target.goals.lazy.filter { !$0.isWaiting }.map(\.partition))
+            consent.approved.removeAll { tried.contains($0.move.partition) }
+        }
+        let up = Dictionary(uniqueKeysWithValues: basis.nodes.filter { $0.state == .up }.map { ($0.id, $0) })
+        let demands = Dictionary(configuration.topics.map { ($0.name, $0.constraints) }) { first, _ in first }
+        let moves = consent.approved.filter { $0.applies(to: basis) }.map(\.move).filter { move in
+            let demands = demands[move.partition.topic] ?? []
+            let takers = move.add + (move.leaderAfter == move.leaderBefore ? [] : [move.leaderAfter ?? ""])
+            return isAdoptable(move) && !move.remove.contains { demands.contains(.pin($0)) }
+                && takers.allSatisfy { name in
+                    guard let node = up[name], !basis.away.contains(name) else { return false }
+                    return demands.allSatisfy { $0.permits(node) }
+                }
+        }
+        let fitting = moves.count - basis.rooms.misfits(among: moves).count
+        if fitting > 0 { consent.proposal = nil } else if isSettled { end(record, "done", "its moves are over") }
+        return moves
+    }
+}

@@ -1,0 +1,47 @@
+import Placement
+import SWIM
+
+/// What the coordinator may do now besides repairs and orders.
+struct Licence: Equatable, Codable {
+    var act = ClusterConfiguration.Act.always
+    /// ``ClusterConfiguration/balancing``
+    var balancing: [String] = []
+    /// The claims of nodes that can take what they claim, in the order of the nodes.
+    var claims: [Claim] = []
+    var approval: Approval?
+    /// The balancing that the load calls for, and that which it has called for long enough.
+    var wanted = LoadTrigger.Need.none
+    var due = LoadTrigger.Need.none
+    /// Whether nothing moves and no node is away. Only then is a proposal worth reading.
+    var isCalm = false
+
+    /// The nodes that are to get their share of the replicas.
+    var joiners: [String] { claims.filter(\.isForReplicas).map(\.node) }
+
+    /// The moves of a plan that may be made without an approval.
+    ///
+    /// - Complexity: O(moves), and O(partitions) for each claim.
+    func permitted(among moves: [Move], on basis: PlanBasis) -> [Move] {
+        var owed = claims.map { claim in claim.leaders - basis.partitions.count { $0.replicas.first == claim.node } }
+        return moves.filter { move in
+            guard !permits(move) else { return true }
+            guard move.class == .leader, let place = claims.firstIndex(where: { $0.node == move.leaderAfter })
+            else { return false }
+            owed[place] -= 1
+            return owed[place] >= 0
+        }
+    }
+
+    private func permits(_ move: Move) -> Bool {
+        guard act == .always else {
+            let isDuty = ![.balance, .crowding, .surplus].contains(move.cause) || Mutant.balancesUnasked.isActive
+            return isDuty || !move.add.isEmpty && move.add.allSatisfy(joiners.contains)
+        }
+        return !move.isBalance || due >= (move.class == .leader ? .leaders : .copies) || !joiners.isEmpty
+    }
+}
+
+extension ClusterConfiguration {
+    /// The settings that say what is balanced, as words.
+    var balancing: [String] { [balance.rawValue] + unbalancedPatterns.sorted() }
+}

@@ -1,0 +1,70 @@
+import Placement
+import SWIM
+
+/// Moves that the coordinator would make, and does not make without an operator.
+struct Proposal: Codable {
+    /// A move, with the replicas that it begins with.
+    struct Change: Codable {
+        var move: Move
+        /// Sorted.
+        var replicas: [String]
+
+        init(_ move: Move, from replicas: [String]) { (self.move, self.replicas) = (move, replicas.sorted()) }
+
+        /// Whether the partition is still as the move expects it. Only a change of the leader expects a leader.
+        func applies(to basis: PlanBasis) -> Bool {
+            guard let partition = basis.partition(move.partition), partition.replicas.sorted() == replicas else {
+                return false
+            }
+            return move.class != .leader || partition.replicas.first == move.leaderBefore
+        }
+    }
+
+    /// The most moves that are published.
+    static let mostListed = 1_000
+    /// A peak that has changed by more thousandths than this calls for another proposal.
+    private static let largestDrift: UInt64 = 20
+
+    /// In the order in which they would start.
+    let changes: [Change]
+    private(set) var summary = ProposalSummary()
+    /// The nodes as the planner saw them.
+    private let nodes: [Node]
+
+    /// - Parameter duration: how long some moves are likely to take.
+    init?(_ moves: [Move], on basis: PlanBasis, circumstances: UInt64, duration: ([Move]) -> Nanoseconds) {
+        guard !moves.isEmpty else { return nil }
+        changes = moves.map { Change($0, from: basis.partition($0.partition)?.replicas ?? []) }
+        nodes = basis.nodes
+        var (partitions, digest) = (basis.partitions, circumstances)
+        for move in moves {
+            partitions[partitions.partitioningIndex { $0.id >= move.partition }].apply(move)
+            let words = [move.partition.description] + move.add + ["-"] + move.remove + [move.leaderAfter ?? ""]
+            digest = words.reduce(digest) { RandomGenerator.mix($0 ^ $1.digest) }
+        }
+        (summary.id, summary.circumstances) = (UInt32(truncatingIfNeeded: digest), circumstances)
+        (summary.moves, summary.copies) = (UInt64(moves.count), UInt64(moves.reduce(0) { $0 + $1.add.count }))
+        (summary.bytes, summary.duration) = (bytes(in: basis), duration(moves))
+        summary.before = ProposalSummary.Peaks(nodes: nodes, partitions: basis.partitions)
+        summary.after = ProposalSummary.Peaks(nodes: nodes, partitions: partitions)
+    }
+
+    /// Whether it still says what would happen. Small changes leave it standing, or no operator could read it before it
+    /// is replaced.
+    ///
+    /// - Complexity: O(replicas)
+    func stands(on basis: PlanBasis, circumstances: UInt64) -> Bool {
+        let (bytes, peaks) = (bytes(in: basis), ProposalSummary.Peaks(nodes: nodes, partitions: basis.partitions))
+        func distance(_ one: UInt64, _ other: UInt64) -> UInt64 { max(one, other) - min(one, other) }
+        return circumstances == summary.circumstances && nodes == basis.nodes
+            && changes.count { !$0.applies(to: basis) } <= changes.count / 10
+            && distance(bytes, summary.bytes) <= max(summary.bytes / 4, 16 << 20)
+            && zip(peaks.all, summary.before.all).allSatisfy { distance($0, $1) <= Self.largestDrift }
+    }
+
+    private func bytes(in basis: PlanBasis) -> UInt64 {
+        changes.reduce(0) { sum, change in
+            min(sum + UInt64(change.move.add.count) * (basis.partition(change.move.partition)?.bytes ?? 0), 1 << 62)
+        }
+    }
+}

@@ -1,0 +1,107 @@
+import Placement
+import SWIM
+
+/// How the planner is asked.
+extension Coordinator {
+    /// Up to this many pairs of a node and a partition, a plan provably copies as little as possible.
+    private static let largestExactPlan = 100_000
+    /// How much of a node's capacity balancing leaves free, in thousandths, because replicas grow and shrink.
+    private static let balanceReserve: UInt32 = 100
+
+    /// Whether any successor still has replicas to take over. Partitions that cannot be changed now do not count.
+    ///
+    /// - Complexity: O(replicas) while a node is replaced.
+    var isReplacing: Bool {
+        let replaced = Set(basis.nodes.lazy.filter { $0.successor != nil }.map(\.id))
+        guard !replaced.isEmpty, !Mutant.evensOutAmidReplacement.isActive else { return false }
+        if target.goals.contains(where: { $0.isActive && $0.move.remove.contains(where: replaced.contains) }) {
+            return true
+        }
+        let stuck = Set(basis.refused.map(\.partition))
+        return basis.partitions.contains { partition in
+            let left = partition.replicas.filter(replaced.contains)
+            return !left.isEmpty && !stuck.contains(partition.id) && !isCancelled(partition.id, relieving: left)
+        }
+    }
+
+    /// Makes a plan. Nodes that failed to copy a replica get none, unless replicas would be missing because of that.
+    /// Nodes that are away get none if a lost replica would have to wait for them. A target that a broker has refused
+    /// is tried again only for a partition that has no other place.
+    ///
+    /// - Throws: `PlacementError` if the input contradicts itself.
+    func plan(
+        _ basis: PlanBasis, for purposes: Set<Move.Class> = Set(Move.Class.allCases)
+    ) throws(PlacementError) -> Plan {
+        var basis = basis
+        var open = try Coordinator.solve(basis, purposes)
+        if !basis.refusedTargets.isEmpty {
+            let (demands, refused) = (basis.constraints, Set(open.refused.map(\.partition)))
+            basis.constraints = demands + basis.refusedTargets
+            open = try Coordinator.solve(basis, purposes)
+            let stuck = Set(open.refused.lazy.map(\.partition).filter { !refused.contains($0) })
+            if !stuck.isEmpty {
+                let isStuck = { (rule: PlacementRule) in
+                    stuck.contains(PartitionID(topic: rule.topic ?? "", index: rule.index ?? 0))
+                }
+                basis.constraints = demands + basis.refusedTargets.filter { !isStuck($0) }
+                open = try Coordinator.solve(basis, purposes)
+            }
+        }
+        let waits = open.moves.contains { move in
+            move.class == .recover && !move.remove.isEmpty && move.add.contains(where: basis.away.contains)
+        }
+        let avoided = basis.avoided + (waits && !Mutant.recoveriesWait.isActive ? basis.away : [])
+        guard !avoided.isEmpty, !open.moves.isEmpty else { return open }
+        var careful = basis
+        for index in careful.nodes.indices where avoided.contains(basis.nodes[index].id) {
+            careful.nodes[index].state = .cordoned
+        }
+        let plan = try Coordinator.solve(careful, purposes)
+        return plan.after.missing <= open.after.missing && plan.refused.count <= open.refused.count ? plan : open
+    }
+
+    private static func solve(_ basis: PlanBasis, _ purposes: Set<Move.Class>) throws(PlacementError) -> Plan {
+        let purposes = basis.areRacksInDoubt ? purposes.intersection([.recover, .drain]) : purposes
+        guard !basis.isByLoad else { return try solveByLoad(basis, purposes) }
+        // With capacities the planner cannot prove that it copies as little as possible. Usually there is room anyway.
+        let open = try solve(basis, on: basis.nodes, purposes)
+        guard !basis.rooms.easilyHold(open.moves, reserving: balanceReserve) else { return open }
+        return try solve(basis, on: basis.rooms.limiting(basis.nodes, holding: basis.partitions), purposes)
+    }
+
+    private static func policy(of basis: PlanBasis, _ purposes: Set<Move.Class>) -> Policy {
+        var policy = Policy(
+            rules: basis.constraints, purposes: purposes,
+            balanceReserve: Mutant.fillsSmallNodes.isActive ? 0 : balanceReserve)
+        policy.unbalancedTopics = basis.unbalancedTopics
+        return policy
+    }
+
+    private static func solveByLoad(_ basis: PlanBasis, _ purposes: Set<Move.Class>) throws(PlacementError) -> Plan {
+        var policy = policy(of: basis, purposes)
+        policy.loadTolerance = LoadTrigger.tolerance
+        let (nodes, partitions) = basis.weighed
+        var plan = try Planner(policy: policy).plan(nodes: nodes, partitions: partitions)
+        for index in plan.moves.indices {
+            plan.moves[index].bytes = basis.partition(plan.moves[index].partition)?.bytes ?? 0
+        }
+        // The bound is about counts.
+        plan.lowerBound = 0
+        return plan
+    }
+
+    private static func solve(
+        _ basis: PlanBasis, on nodes: [Node], _ purposes: Set<Move.Class>
+    ) throws(PlacementError) -> Plan {
+        func plan(_ solver: Policy.Solver) throws(PlacementError) -> Plan {
+            var policy = policy(of: basis, purposes)
+            policy.solver = solver
+            return try Planner(policy: policy).plan(nodes: nodes, partitions: basis.partitions)
+        }
+        let fast = try plan(.fast)
+        // If fewer copies might be enough, the slower solver is worth its time.
+        let isSmall = basis.nodes.count * basis.partitions.count <= largestExactPlan
+        return fast.replicaMoves > fast.lowerBound && isSmall && !Mutant.plansFastOnly.isActive
+            ? try plan(.exact) : fast
+    }
+}

@@ -1,0 +1,32 @@
+import Placement
+import SWIM
+
+/// How fast a broker may send the copies that Muster has asked for.
+package struct Throttle: Hashable, Sendable {
+    /// For all of them together.
+    package var bytesPerSecond: UInt64
+    package var groups: [Look.Group]
+}
+
+extension ForeignBroker {
+    /// Nil if the broker is to send no copy, or cannot slow it down.
+    func throttle(for steps: [ReplicaStep]) -> Throttle? {
+        guard let look, look.heading.throttles == true else { return nil }
+        let copies = steps.compactMap { step -> (rate: UInt64, group: Look.Group)? in
+            guard let rate = step.bytesPerSecond, let group = look.place(of: step.partition).map({ look.groups[$0] }),
+                group.leader == look.heading.node
+            else { return nil }
+            return (rate, group)
+        }
+        return copies.map(\.rate).min().map { Throttle(bytesPerSecond: $0, groups: copies.map(\.group)) }
+    }
+
+    /// Whether the broker sends or receives a copy whose rate follows its progress, so that looks should be frequent.
+    ///
+    /// - Complexity: O(groups)
+    var isPaced: Bool {
+        guard isAnswering, let look, look.heading.throttles != nil else { return false }
+        let node = look.heading.node
+        return look.groups.contains { $0.becomes != nil && ($0.leader == node || $0.member(node)?.lag ?? 0 > 0) }
+    }
+}

@@ -1,0 +1,68 @@
+package import Placement
+package import SWIM
+
+/// Decides when an uneven load is balanced. Balancing begins well above the point where it stops, and only after a
+/// while, so that it does not follow noise.
+package struct LoadTrigger: Codable {
+    /// What the load calls for. Each includes those before it.
+    package enum Need: Comparable, Codable, Sendable {
+        case none
+        /// Other leaders.
+        case leaders
+        /// Copies of replicas.
+        case copies
+        /// Copies that relieve a full disk.
+        case relief
+
+        /// What a plan for it may do.
+        package var purposes: Set<Move.Class> {
+            switch self {
+            case .none: [.recover, .spread, .drain]
+            case .leaders: [.recover, .spread, .drain, .leader]
+            case .copies, .relief: Set(Move.Class.allCases)
+            }
+        }
+    }
+
+    /// How far above its share a node may be after a plan, in thousandths.
+    package static let tolerance: UInt32 = 50
+    package static let usualPatience: Nanoseconds = .seconds(30 * 60)
+    /// A peak above this calls for balancing, in thousandths.
+    static let threshold = 1_100
+    /// How long a relieved disk has to show its new room. Brokers delete the files of a replica some time after it.
+    private static let reliefPause: Nanoseconds = .seconds(300)
+
+    /// Since when leaders, and copies, have been called for without a break.
+    private var leadersSince: Instant?
+    private var copiesSince: Instant?
+    private var relievedAt: Instant?
+
+    package init() {}
+
+    /// What a balance calls for. A peak that one large partition forces calls for nothing.
+    package static func need(of balance: LoadBalance) -> Need {
+        func isUneven(_ kind: LoadBalance.Kind) -> Bool {
+            let limit = Mutant.balancesAtItsAim.isActive ? 1_000 + Int(tolerance) : threshold
+            return balance[kind] > max(limit, balance.floor(of: kind) + Int(tolerance))
+        }
+        // Among many nodes an empty one hardly raises the others.
+        if isUneven(.bytes) || isUneven(.traffic) || balance.leastBytes < 500 { return .copies }
+        return isUneven(.leaderTraffic) ? .leaders : .none
+    }
+
+    /// Notes what the load calls for now. Returns what is due; the time for that begins again.
+    package mutating func note(_ need: Need, patience: Nanoseconds, at now: Instant) -> Need {
+        let patience = Mutant.balancesAtOnce.isActive ? 0 : patience
+        leadersSince = need >= .leaders ? leadersSince ?? now : nil
+        copiesSince = need >= .copies ? copiesSince ?? now : nil
+        var due = Need.none
+        if let leadersSince, now - leadersSince >= patience { due = .leaders }
+        if let copiesSince, now - copiesSince >= patience { due = .copies }
+        if need == .relief, relievedAt.map({ now - $0 >= Self.reliefPause }) ?? true {
+            (due, relievedAt) = (.relief, now)
+        }
+        if due >= .leaders { leadersSince = nil }
+        if due >= .copies { copiesSince = nil }
+        return due
+    }
+}

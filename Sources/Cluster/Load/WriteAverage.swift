@@ -1,0 +1,64 @@
+package import SWIM
+
+/// How many bytes per second are written to a partition, averaged over about six hours.
+///
+/// A younger average is the plain mean of what has been seen. Brokers may renew their counters only every half minute,
+/// so time is measured from one change of the counter to the next.
+package struct WriteAverage: Hashable, Codable, Sendable {
+    /// How far the average looks back, in milliseconds.
+    private static let memory: UInt64 = 6 * 3_600_000
+    /// How long the counter must be watched for a first figure, in milliseconds.
+    private static let youngest: UInt64 = 100_000
+    /// A counter that has not changed for this long counts as idle.
+    private static let longestPause: Nanoseconds = .seconds(90)
+    /// The highest rate, so that no sum overflows: 64 GiB/s.
+    package static let largestRate: UInt64 = 1 << 36
+
+    private var bytes: UInt64 = 0
+    /// The time in which ``bytes`` were written, in milliseconds.
+    package private(set) var span: UInt64 = 0
+    private var counter: UInt64?
+    private var countedAt = Instant(nanoseconds: 0)
+    /// The figure to publish, in bytes per second; nil while the average is too young. It follows only changes of more
+    /// than 3 %.
+    package private(set) var rate: UInt64?
+
+    package init() {}
+
+    /// Continues an average that was taken elsewhere or earlier, over `span` milliseconds.
+    package init(rate: UInt64, span: UInt64) {
+        self.span = min(max(span, Self.youngest), Self.memory)
+        self.rate = min(rate, Self.largestRate)
+        bytes = min(rate, Self.largestRate) * self.span / 1_000
+    }
+
+    /// Handles the counter of a report. A counter that falls has begun again.
+    package mutating func note(_ written: UInt64?, at now: Instant) {
+        let time = now - countedAt
+        guard let written, let former = counter, written >= former, time < 2 * Self.longestPause else {
+            return (counter, countedAt) = (written, now)
+        }
+        guard written > former && time >= .seconds(1) || time >= Self.longestPause else { return }
+        let milliseconds = time / .milliseconds(1)
+        (counter, countedAt) = (written, now)
+        bytes += min(written - former, Self.largestRate / 1_000 * milliseconds)
+        span += milliseconds
+        let memory = Mutant.followsEverySample.isActive ? Self.youngest : Self.memory
+        if span > memory {
+            bytes = span.dividingFullWidth(bytes.multipliedFullWidth(by: memory)).quotient
+            span = memory
+        }
+        guard span >= Self.youngest else { return }
+        let exact = min(bytes * 1_000 / span, Self.largestRate)
+        if let rate, max(rate, exact) - min(rate, exact) <= rate / 32 { return }
+        rate = exact.rounded(toBits: 7)
+    }
+}
+
+extension UInt64 {
+    /// The number with only its highest bits, so that small changes need not be published.
+    func rounded(toBits count: Int) -> UInt64 {
+        let insignificant = Swift.max(0, 64 - leadingZeroBitCount - count)
+        return (self >> insignificant) << insignificant
+    }
+}

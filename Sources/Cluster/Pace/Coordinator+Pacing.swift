@@ -1,0 +1,178 @@
+import Placement
+import SWIM
+
+/// The rates of the nodes that send copies, or did so lately.
+struct SendingRates: Codable {
+    fileprivate struct Sender: Codable {
+        var id: MemberID
+        var rate: SendingRate
+    }
+
+    /// In the order of their identities.
+    fileprivate var senders: [Sender] = []
+    /// When the followers that are behind are counted next.
+    fileprivate var countAt = Instant(nanoseconds: 0)
+
+    subscript(id: MemberID) -> SendingRate? {
+        get {
+            let place = senders.partitioningIndex { $0.id >= id }
+            return place < senders.count && senders[place].id == id ? senders[place].rate : nil
+        }
+        set {
+            let place = senders.partitioningIndex { $0.id >= id }
+            let isKnown = place < senders.count && senders[place].id == id
+            senders.replaceSubrange(
+                place..<place + (isKnown ? 1 : 0), with: newValue.map { [Sender(id: id, rate: $0)] } ?? [])
+        }
+    }
+}
+
+/// Copies take the bandwidth that is spare. A replica is copied from its group's leader, so each leader has one rate.
+extension Coordinator {
+    /// How long the rate of a node is kept after its last copy.
+    private static let rateMemory: Nanoseconds = .seconds(3_600)
+
+    /// The node that sends the copies of a goal, and whether the goal repairs a group that cannot bear another failure.
+    struct Source {
+        var id: MemberID
+        var isUrgent: Bool
+    }
+
+    /// Nil if the goal copies nothing, or if its group has no leader.
+    func source(of goal: Goal, in table: ReplicaTable) -> Source? {
+        guard !goal.receivers.isEmpty, !goal.change.isCreation, let row = table.row(of: goal.partition),
+            let group = situation.group(of: row), let leader = group.leader
+        else { return nil }
+        guard goal.lane == .recovery, !Mutant.repairsGently.isActive else { return Source(id: leader, isUrgent: false) }
+        let whole = group.voters.count { situation.roster.condition(of: $0, in: group, row) == .inSync }
+        return Source(id: leader, isUrgent: whole <= row.voting.quorum(of: goal.change.target.count))
+    }
+
+    /// Why a copy has to wait for its sender; nil if it need not.
+    func paceWait(of goal: Goal, from source: Source) -> MoveWait? {
+        let permits = rates[source.id]?.permitsStart(
+            in: goal.lane, isUrgent: source.isUrgent, isThrottled: throttles(source.id))
+        return permits ?? true ? nil : .pace(source.id)
+    }
+
+    private func throttles(_ id: MemberID) -> Bool {
+        situation.roster[id].map { $0.isPresent && $0.attributes?.facts.throttles == true } ?? false
+    }
+
+    /// Measures the copies under way, and adjusts the rates of their senders.
+    ///
+    /// - Complexity: O(goals), and O(partitions) every few seconds while any copy is under way.
+    mutating func measureCopies(in table: ReplicaTable) {
+        let now = situation.now
+        var samples: [MemberID: SendingRate.Sample] = [:]
+        var unmeasured: Set<MemberID> = []
+        for index in target.goals.indices where target.goals[index].isActive {
+            let goal = target.goals[index]
+            guard var transfer = goal.transfer, let source = source(of: goal, in: table),
+                let row = table.row(of: goal.partition)
+            else { continue }
+            var rate = rates[source.id] ?? SendingRate(at: now)
+            // A copy that cannot go on takes no bandwidth.
+            let copying = goal.receivers.filter { id in
+                !transfer.copied.contains(id) && row.holder(id)?.report.isCaughtUp != true
+                    && situation.roster.signs(of: id).canTake
+            }
+            let isHeld = goal.ending != nil || goal.wait != nil || now - transfer.progressAt >= .seconds(60)
+            let lacking =
+                isHeld
+                ? 0 : copying.reduce(0) { $0 + max(1, row.bytes - min(row.bytes, row.holder($1)?.report.bytes ?? 0)) }
+            if lacking == 0, !isHeld, transfer.flow.lacking != 0 { rate.noteEnd(of: goal.bytes) }
+            transfer.flow.note(copied: goal.copiedBytes(in: row), lacking: lacking, at: now)
+            target.goals[index].transfer = transfer
+            rates[source.id] = rate
+
+            var sample = samples[source.id] ?? SendingRate.Sample()
+            sample.add(lacking, lane: goal.lane, isUrgent: source.isUrgent)
+            if let speed = transfer.flow.bytesPerSecond {
+                sample.achieved = min(speed + (sample.achieved ?? 0), 1 << 62)
+            }
+            if transfer.flow.isUnderWay, transfer.flow.bytesPerSecond == nil { unmeasured.insert(source.id) }
+            if lacking > 0, let gainedAt = transfer.flow.gainedAt, throttles(source.id) {
+                sample.gainedAt = max(sample.gainedAt ?? gainedAt, gainedAt)
+            }
+            samples[source.id] = sample
+        }
+        let isIdle = samples.isEmpty && !rates.senders.contains(where: \.rate.isReduced)
+        let laggards = isIdle || now < rates.countAt ? nil : laggards(in: table)
+        if laggards != nil { rates.countAt = now + max(.seconds(2), .milliseconds(UInt64(table.rows.count / 10))) }
+        rates.senders.removeAll { now - $0.rate.busyAt >= Self.rateMemory && samples[$0.id] == nil }
+        for place in rates.senders.indices {
+            let id = rates.senders[place].id
+            var sample = samples[id] ?? SendingRate.Sample()
+            if unmeasured.contains(id) { sample.achieved = nil }
+            rates.senders[place].rate.note(sample, at: now)
+            if let laggards { rates.senders[place].rate.note(laggards: laggards[id] ?? 0, at: now) }
+        }
+    }
+
+    /// By leader: how many of its followers are behind, apart from those that copy, have failed or are being emptied.
+    private func laggards(in table: ReplicaTable) -> [MemberID: Int] {
+        let active = target.active
+        var counts: [MemberID: Int] = [:]
+        for row in table.rows where row.holders.contains(where: { $0.report.peers?.isEmpty == false }) {
+            guard let group = situation.group(of: row), let leader = group.leader else { continue }
+            let receivers = active[row.id].map { target.goals[$0].receivers } ?? []
+            counts[leader, default: 0] += group.voters.count { id in
+                !receivers.contains(id) && situation.roster.condition(of: id, in: group, row) == .behind
+                    && situation.roster.signs(of: id).canTake
+                    && situation.directives.emptying(of: situation.roster.name(of: id)) == nil
+            }
+        }
+        return counts
+    }
+
+    /// Tells each broker that can slow its copies down the rate for all of them, in their steps.
+    ///
+    /// - Complexity: O(goals)
+    mutating func throttleCopies(in table: ReplicaTable) {
+        let copies = target.goals.indices.compactMap { index -> (index: Int, sender: MemberID)? in
+            guard target.goals[index].isActive, let source = source(of: target.goals[index], in: table),
+                throttles(source.id)
+            else { return nil }
+            return (index, source.id)
+        }
+        let limit =
+            byteBudget.rate == 0 ? .max : max(1, byteBudget.rate / UInt64(max(1, Set(copies.map(\.sender)).count)))
+        for (index, sender) in copies {
+            let goal = target.goals[index]
+            guard let group = situation.group(of: goal.partition, in: table), let rate = rates[sender] else { continue }
+            var step = goal.transfer?.step
+            // The copy began under another coordinator or leader. A step that is done already carries the rate.
+            if step == nil || step?.leader != sender, goal.ending == nil, goal.state == .catchingUp,
+                let receiver = goal.receivers.first(where: group.voters.contains)
+            {
+                step = makeStep(
+                    .addLearner(receiver), of: goal.partition, group: group, leader: sender, to: goal.change)
+            }
+            guard case .addLearner? = step?.action else { continue }
+            step?.bytesPerSecond = min(rate.throttle.rounded(toBits: 5), limit)
+            if step != goal.transfer?.step {
+                target.goals[index].transfer?.step = step
+                let (former, next) = (goal.transfer?.step?.bytesPerSecond ?? 0, step?.bytesPerSecond ?? 0)
+                if next / 3 > former / 2 { target.goals[index].transfer?.flow.noteNewRate() }
+                haveStepsChanged = true
+            }
+        }
+    }
+
+    /// How long some moves are likely to take: as long as the busiest sender needs.
+    func likelyDuration(of moves: [Move]) -> Nanoseconds {
+        var sent: [String: UInt64] = [:]
+        var (seconds, total): (UInt64, UInt64) = (0, 0)
+        for move in moves where !move.add.isEmpty {
+            let (name, bytes) = (move.leaderBefore ?? "", move.bytes * UInt64(move.add.count))
+            (sent[name], total) = (min(sent[name, default: 0] + bytes, 1 << 62), min(total + bytes, 1 << 62))
+            let rate = situation.roster.id(named: name).flatMap { rates[$0]?.usual } ?? SendingRate.first
+            seconds = max(seconds, sent[name, default: 0] / rate)
+        }
+        if byteBudget.rate > 0 { seconds = max(seconds, total / byteBudget.rate) }
+        // Each wave of moves also waits for a few looks at the brokers.
+        let waves = UInt64((moves.count - 1) / max(1, configuration.maximumMoves) + 1)
+        return (seconds + 5 * waves).multipliedSaturating(by: .seconds(1))
+    }
+}

@@ -1,0 +1,67 @@
+import ArgumentParser
+import MusterAPI
+import MusterClient
+
+extension PlanCommand {
+    /// `muster plan approve`.
+    struct Approve: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Make the moves that Muster proposes.",
+            discussion: """
+                'muster plan show' lists them. An approval covers these moves and no others. It is void if a node joins, is lost, drained or \
+                cordoned before they are made. 'muster plan cancel --all' takes it back.
+
+                EXAMPLES
+                  muster plan approve 3f9a07c2 && muster plan wait
+
+                EXIT STATUS
+                  0 approved
+                  1 the agent does not answer
+                  4 nothing is proposed, the proposal has changed, or placement.act is never
+                """)
+
+        @Argument(help: "The proposal that you have read. (default: the present one)")
+        var proposal: String?
+
+        @OptionGroup
+        var options: DirectiveOptions
+
+        /// How long the coordinator may take to begin.
+        private static let patience = Duration.seconds(15)
+
+        func run() async throws {
+            try await options.place.withClient { client in
+                guard let shown = try await client.status().proposal else {
+                    throw CommandFailure("nothing is proposed", status: Exit.planRefused)
+                }
+                let id = proposal ?? shown.id
+                do {
+                    try await client.approve(proposal: id)
+                } catch MusterClientError.refused(let problem) {
+                    throw CommandFailure(problem.detail ?? problem.title, status: Exit.planRefused)
+                }
+                let hasBegun = try await waitForStart(of: shown.id, client)
+                guard !options.isJSON else { return Terminal.print(try OutputFormat.json(shown, isPretty: false)) }
+                Terminal.print("approved \(ProposalText.cost(shown))")
+                Terminal.say(
+                    hasBegun
+                        ? "'muster plan wait' waits for the end" : "nothing has begun yet; 'muster status' says why")
+            }
+        }
+
+        /// Waits until the moves are in the plan, so that 'muster plan wait' sees them. Returns whether they are.
+        private func waitForStart(of id: String, _ client: MusterClient) async throws -> Bool {
+            let deadline = ContinuousClock.now + Self.patience
+            while .now < deadline {
+                let status = try await client.status()
+                if status.approval?.proposal == id, let ending = status.approval?.ending {
+                    guard ending.rule != "done" else { return true }
+                    throw CommandFailure("the approval is void: \(ending.text)", status: Exit.planRefused)
+                }
+                if status.moves.map({ $0.waiting + $0.running > 0 }) ?? false { return true }
+                try await Task.sleep(for: Directing.interval)
+            }
+            return false
+        }
+    }
+}

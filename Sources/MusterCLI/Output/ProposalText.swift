@@ -1,0 +1,41 @@
+import MusterAPI
+
+/// A proposal, in words.
+enum ProposalText {
+    /// `3f9a07c2: 12 moves, 1.2 GiB to copy in about 2m10s`
+    static func cost(_ proposal: ProposalRecord) -> String {
+        "\(proposal.id): \(Units.count(proposal.moveCount, "move")), "
+            + (proposal.copies == 0
+                ? "nothing to copy"
+                : "\(Units.bytes(proposal.bytes)) to copy in about \(Units.duration(max(1, proposal.seconds)))")
+    }
+
+    /// `busiest node ÷ its share: bytes 1.66 > 1.04, leaders 1.50 > 1.00`
+    private static func balance(_ proposal: ProposalRecord) -> String {
+        let figures = proposal.balance.map { balance in
+            let load = balance.load == "leaderTraffic" ? "leaders' traffic" : balance.load
+            return "\(load) \(Units.decimal(balance.before, 2)) > \(Units.decimal(balance.after, 2))"
+        }
+        return "busiest node ÷ its share: " + figures.joined(separator: ", ")
+    }
+
+    /// What an operator can do about it.
+    private static func advice(_ proposal: ProposalRecord, act: String?) -> String {
+        let command = "'muster plan approve \(proposal.id)'"
+        return switch act {
+        case "never": "placement.act is never, so it cannot be approved"
+        case "always": "it begins by itself if the load stays uneven, or now with \(command)"
+        default: "it begins with \(command)"
+        }
+    }
+
+    static func rows(_ proposal: ProposalRecord, act: String?) -> [[Table.Cell]] {
+        [
+            [.init("proposal", .bold), .init("\(cost(proposal)); \(advice(proposal, act: act))")],
+            ["balance", .init(balance(proposal))],
+        ]
+    }
+
+    /// For output that is no terminal.
+    static func line(_ proposal: ProposalRecord) -> WatchedLine { WatchedLine("proposal " + cost(proposal)) }
+}

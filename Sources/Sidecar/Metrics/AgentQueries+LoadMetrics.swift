@@ -1,0 +1,56 @@
+import Cluster
+import Muster
+import MusterAPI
+import Placement
+import SWIM
+
+extension AgentQueries {
+    /// How many partitions are named as the hottest.
+    private static let hottestCount = 5
+
+    /// This member's load, and the cluster's hottest partitions.
+    ///
+    /// - Complexity: O(replicas)
+    func loadFamilies(_ view: ClusterView) -> [MetricFamily] {
+        let load = ClusterLoad(view)[source.localMember.id]
+        let written = view.partitions.compactMap { partition in partition.traffic.map { (partition.id, $0) } }
+        let hottest = written.filter { $0.1 > 0 }.sorted { $0.1 > $1.1 }.prefix(Self.hottestCount)
+        return [
+            MetricFamily("muster_node_bytes", "Bytes of this member's replicas.", load.bytes),
+            MetricFamily(
+                "muster_node_write_bytes_per_second",
+                "Bytes written to this member's replicas per second, averaged over some hours, by role.", by: "role",
+                [("leader", load.leaderTraffic), ("follower", load.traffic - load.leaderTraffic)]),
+            MetricFamily(
+                "muster_partition_write_bytes_per_second", "The same for the five partitions that are written to most.",
+                by: "partition", hottest.map { ($0.description, $1) }),
+        ]
+    }
+
+    /// How much Muster may do, and what waits for an approval.
+    static func proposalFamilies(_ view: ClusterView) -> [MetricFamily] {
+        let proposal = view.proposal.map { ProposalRecord($0.summary) }
+        let peaks = (proposal?.balance ?? []).flatMap { balance in
+            [("before", balance.before), ("after", balance.after)].map { time, value in
+                MetricFamily.Sample(
+                    labels: [.init(name: "load", value: snakeCase(balance.load)), .init(name: "when", value: time)],
+                    value: value)
+            }
+        }
+        return [
+            MetricFamily(
+                "muster_act", "How much Muster may do: 1 for the present mode, 0 for the others.", by: "mode",
+                ClusterConfiguration.Act.allCases.map { ($0.rawValue, $0 == view.act ? 1 : 0) }),
+            MetricFamily("muster_proposal_moves", "Moves that wait for an approval.", proposal?.moveCount ?? 0),
+            MetricFamily("muster_proposal_bytes", "Bytes that these moves would copy.", proposal?.bytes ?? 0),
+            MetricFamily(
+                name: "muster_proposal_duration_seconds", kind: .gauge,
+                help: "How long these moves are likely to take.",
+                samples: [.init(value: proposal?.seconds ?? 0)]),
+            MetricFamily(
+                name: "muster_proposal_imbalance_ratio", kind: .gauge,
+                help: "The busiest member's load as a multiple of its share, before and after these moves.",
+                samples: peaks),
+        ]
+    }
+}

@@ -1,0 +1,67 @@
+import SWIM
+import Testing
+
+@testable import Cluster
+
+@Suite struct SendingRateTests {
+    /// A sender with an endless copy, whose broker keeps to the throttle.
+    private struct Link {
+        var capacity: UInt64
+        var now = Instant(nanoseconds: .seconds(1_000))
+        var rate = SendingRate(at: Instant(nanoseconds: .seconds(1_000)))
+        var (laggards, isUrgent) = (0, false)
+
+        var sent: UInt64 { min(capacity, rate.throttle) }
+
+        /// Returns the seconds in which the link was full.
+        @discardableResult
+        mutating func run(for seconds: Int) -> Int {
+            (0..<seconds).count { _ in
+                now = now + .seconds(1)
+                rate.note(.init(lacking: 1 << 40, achieved: sent, gainedAt: now, isUrgent: isUrgent), at: now)
+                rate.note(laggards: laggards, at: now)
+                return sent == capacity
+            }
+        }
+    }
+
+    @Test(arguments: [12_000_000, 120_000_000, 3_000_000_000] as [UInt64])
+    func aLinkIsSeldomFullAndMostlyUsed(capacity: UInt64) {
+        var link = Link(capacity: capacity)
+        #expect(link.run(for: 3_600) < 100)
+        #expect((capacity / 2..<capacity).contains(link.sent), "\(link.sent)")
+    }
+
+    @Test func theRateFallsWhileFollowersLagAndRecovers() {
+        var link = Link(capacity: 120_000_000)
+        link.run(for: 40)
+        let usual = link.sent
+        link.laggards = 3
+        link.run(for: 25)
+        #expect(link.sent <= usual / 4)
+        link.laggards = 0
+        link.run(for: 200)
+        #expect(link.sent >= usual)
+    }
+
+    @Test func followersThatWereBehindBeforeSlowNothingDown() {
+        var link = Link(capacity: 120_000_000, laggards: 3)
+        link.run(for: 60)
+        #expect(link.sent > 100_000_000)
+    }
+
+    @Test func searchesDuringALongCopyChargeItOnce() {
+        var link = Link(capacity: 120_000_000)
+        for second in 0..<1_000 as Range<UInt64> {
+            link.now = link.now + .seconds(1)
+            link.rate.note(.init(lacking: (999 - second) * link.capacity, achieved: link.capacity), at: link.now)
+        }
+        link.rate.note(.init(), at: link.now + .seconds(100))
+        #expect(link.rate.permitsStart(in: .other, isUrgent: false, isThrottled: false))
+    }
+
+    @Test func anUrgentRepairFillsTheLink() {
+        var link = Link(capacity: 12_000_000, isUrgent: true)
+        #expect(link.run(for: 100) == 100)
+    }
+}
