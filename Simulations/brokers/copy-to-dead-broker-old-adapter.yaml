@@ -14,7 +14,7 @@ nodes:
 voters: [n1, n2, n3]
 topics:
   - {name: orders, partitions: 5, replicas: 2, size: 500MB}
-brokers: {like: kafka, cancels: false, bandwidth: 50MB/s}
+brokers: {like: kafka, throttles: false, cancels: false, bandwidth: 50MB/s}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:

@@ -13,7 +13,7 @@ nodes:
 voters: [n1, n2, n3]
 topics:
   - {name: orders, partitions: 5, replicas: 2, size: 500MB}
-brokers: {like: kafka, bandwidth: 50MB/s}
+brokers: {like: kafka, throttles: false, bandwidth: 50MB/s}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:
