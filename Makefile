@@ -178,7 +178,7 @@ check-torture: setup
 	$(TESTED) --product muster
 	$(TESTED) --product muster-nats
 	@/usr/bin/python3 -B Tests/Integration/Torture/test_judge.py
-	@round() { /usr/bin/python3 -B Tests/Integration/Torture nats --seed 3 --rounds 1 --muster .build/tested/debug/muster; }; \
+	@round() { /usr/bin/python3 -B Tests/Integration/Torture nats --seed 3 --rounds 1 --no-modes --muster .build/tested/debug/muster; }; \
 		$(WITH_NATS) round || { [ $$? = 6 ] && round; }
 
 # Checks that `make lint` rejects bad Python, shell and Java, and additions to its exemptions.

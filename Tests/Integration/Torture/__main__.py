@@ -25,16 +25,21 @@ from children import Failure  # noqa: E402
 from director import Director  # noqa: E402
 from history import History  # noqa: E402
 from isolation import isolated  # noqa: E402
-from plan import draw  # noqa: E402
+from plan import Round, draw, with_modes  # noqa: E402
 
 ROUNDS = 5
 # No run takes this long, unless the harness itself hangs.
 SECONDS_PER_ROUND = 600
 
 
+def drawn(options: argparse.Namespace) -> list[Round]:
+    rounds = draw(options.seed, options.rounds)
+    return rounds if options.no_modes else with_modes(rounds, options.seed)
+
+
 def repetition(options: argparse.Namespace) -> str:
     """The command that draws the same faults again."""
-    if options.adapters or not options.muster.resolve().is_relative_to(ROOT / ".build"):
+    if options.adapters or options.no_modes or not options.muster.resolve().is_relative_to(ROOT / ".build"):
         return shlex.join([sys.executable, "-B", *(word for word in sys.argv if word != "--isolated")])
     words = [f"BROKER={options.broker}", f"SEED={options.seed}"] + [f"ROUNDS={options.rounds}"] * (options.rounds != ROUNDS)
     if options.broker == "kafka" and "KAFKA_HOME" in os.environ:
@@ -80,7 +85,7 @@ def run(options: argparse.Namespace, folder: Path) -> int:
     try:
         director = Director(options.broker, options.seed, options.muster.resolve(), options.adapters and options.adapters.resolve(), logs)
         (logs / "start").write_text(f"Second 0 of the run is {time.strftime('%FT%TZ', time.gmtime())}.\n")
-        history = director.run(draw(options.seed, options.rounds))
+        history = director.run(drawn(options))
     except (Failure, OSError, subprocess.SubprocessError) as error:
         print(f"error: {error}\nlogs: {logs}", file=sys.stderr)
         print(json.dumps({"broker": options.broker, "seed": options.seed, "holds": False, "error": str(error)}))
@@ -102,6 +107,7 @@ def main() -> int:
     parser.add_argument("--muster", type=Path, default=ROOT / ".build/debug/muster", help="the program muster")
     parser.add_argument("--adapters", type=Path, help="a folder of adapters, such as /usr/lib/muster; default: those of this tree")
     parser.add_argument("--output", type=Path, default=ROOT / ".build/torture", help="gets a folder for the run")
+    parser.add_argument("--no-modes", action="store_true", help="leave placement.act and placement.balance unset")
     parser.add_argument("--keep", action="store_true", help="keep logs and recordings even if all promises hold")
     parser.add_argument("--plan", action="store_true", help="only print what the seed draws")
     parser.add_argument("--again", action="store_true", help="only judge the history of an earlier run")
@@ -109,7 +115,7 @@ def main() -> int:
     options = parser.parse_args()
     folder = options.output.resolve() / f"{Path(options.broker).name}-{options.seed}"
     if options.plan:
-        print(*draw(options.seed, options.rounds), sep="\n")
+        print(*drawn(options), sep="\n")
         return 0
     if options.again:
         if not (folder / "history.json").exists():

@@ -1,5 +1,6 @@
 """A run from its start to its end: the cluster, the applications, the rounds, and the calm after them."""
 import contextlib
+import copy
 import itertools
 import random
 import shutil
@@ -27,10 +28,17 @@ SETTINGS: Settings = {
     "placement": {"recover_after": "15s", "stall_after": "40s", "flap_window": "30s", "flap_quiet": "20s", "report_patience": "30s"}}
 # The megabytes in the largest groups. The others begin empty, and applications consume three of them.
 MEGABYTES = [16, 8, 8, 4, 4, 1]
+# Muster ignores a load of less than 64 MiB per node, so the groups are this much larger if it balances the load.
+LOAD_FACTOR = 4
 # What a small disk has free: several times what applications write in a round, and less than the large groups.
 SMALL_BYTES = 3_000_000
 # Seconds after the last fault in which all has to end.
 CALM = 180
+
+
+def acting(round: Round) -> str:
+    """`placement.act` around the faults of a round. With `never`, nothing would be repaired."""
+    return "on-events" if round.act == "never" else round.act
 
 
 class Director:
@@ -39,7 +47,8 @@ class Director:
         self.network = Network(logs, NODES)
         self.broker = find(name)(self.network.directory, NODES, program, self.network, adapters)
         self.traffic = Traffic(self.broker, lambda: min(4_000, int(50 * random.paretovariate(1.2))), pause=0.4)
-        self.cluster = Cluster(self.network, self.broker, Agents(program, self.network.directory, self.broker, SETTINGS), self.traffic)
+        agents = Agents(program, self.network.directory, self.broker, copy.deepcopy(SETTINGS))
+        self.cluster = Cluster(self.network, self.broker, agents, self.traffic)
         self.history = self.cluster.history
         self.is_calm = threading.Event()
         self.unforgotten: list[str] = []
@@ -53,17 +62,20 @@ class Director:
         churn.start()
         for number, round in enumerate(rounds, 1):
             cluster.tell(f"round {number}: {round}")
+            operator.allow(round.act)
             self.strike(round.blows)
             deadline = cluster.now() + round.seconds
             time.sleep(round.delay)
             operator.carry_out(round)
             time.sleep(max(0, deadline - cluster.now()))
             self.heal()
+            operator.allow(acting(round))
             operator.debts += [(f"remove {blow.nodes[0]}", None) for blow in round.blows if blow.kind == "lose"]
             cluster.wait(operator.pay, 5)
             # The next faults may meet Muster's moves, but no group that is still short of replicas.
             cluster.wait(self.is_whole, 60)
             self.forget()
+            operator.approve()
         self.is_calm.set()
         self.history.calm = cluster.now()
         cluster.tell("no more faults")
@@ -77,6 +89,10 @@ class Director:
     def begin(self, first: Round) -> Witness:
         """Starts brokers, applications and agents, and lets the first plan end."""
         cluster, nodes = self.cluster, NODES[:-1]
+        if acting(first) != "always":
+            cluster.agents.settings["placement"]["act"] = acting(first)
+        if first.balance == "load":
+            cluster.agents.settings["placement"] |= {"balance": "load", "balance_after": "30s"}
         cluster.tell(f"starting {self.broker.title} on {', '.join(nodes)}")
         for node in nodes:
             cluster.start("broker", node)
@@ -86,7 +102,7 @@ class Director:
         queues = self.broker.queues + self.broker.later
         self.broker.declare(queues)
         for rank, queue in enumerate(self.chance.sample(queues, len(queues))):
-            megabytes = MEGABYTES[rank] if rank < len(MEGABYTES) else 0
+            megabytes = MEGABYTES[rank] * (LOAD_FACTOR if first.balance == "load" else 1) if rank < len(MEGABYTES) else 0
             self.traffic.add(Application(queue, megabytes * 1_000_000), consumes=0 <= rank - len(MEGABYTES) < 3)
             self.history.messages[title(queue)] = Messages([])
         if not cluster.wait(lambda: all(each.confirmed and not each.ballast for each in self.traffic.applications), 180):

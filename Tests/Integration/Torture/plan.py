@@ -1,6 +1,6 @@
 """What a seed draws: rounds of faults, each with a task for the operator."""
 import random
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 NODES = ["n1", "n2", "n3", "n4", "n5", "n6"]
 # These elect Muster's coordinator, and are Kafka's controllers. To take one away for good needs other settings on every node.
@@ -12,6 +12,7 @@ FAULTS = {
     "kill": 7, "stop": 3, "pause": 4, "cut": 2, "cut-one-way": 2, "isolate": 2, "small": 3, "fill": 1, "wipe": 1, "lose": 1, "join": 2}
 TASKS = {"watch": 3, "stop": 7, "restart-brokers": 2, "restart-agents": 1, "drain": 2, "cancel": 1, "rollback": 1, "leave": 2, "replace": 2}
 COPYING = ["drain", "replace", "leave"]
+ACTS = {"never": 1, "on-events": 2, "always": 2}
 
 
 @dataclass(frozen=True)
@@ -37,10 +38,14 @@ class Round:
     """The nodes in the order in which the task takes them."""
     seconds: float
     """How long the faults last at least."""
+    act: str = "always"
+    """`placement.act` while the faults last."""
+    balance: str = "counts"
+    """`placement.balance`. It is the same in all rounds of a seed."""
 
     def __str__(self) -> str:
         faults = ", ".join(map(str, self.blows)) or "no fault"
-        return f"{faults}; after {self.delay:.0f} s {self.task} ({' '.join(self.order)}); {self.seconds:.0f} s"
+        return f"act {self.act}, balance {self.balance}; {faults}; after {self.delay:.0f} s {self.task} ({' '.join(self.order)}); {self.seconds:.0f} s"
 
 
 def draw(seed: int, count: int) -> list[Round]:
@@ -86,3 +91,10 @@ def draw(seed: int, count: int) -> list[Round]:
         delay = 16 if any(blow.kind == "small" for blow in blows) else chance.choice([1, 4, 12, 20]) if blows else 0
         rounds.append(Round(tuple(blows), delay, task, tuple(chance.sample(present, len(present))), chance.choice([12, 25, 40])))
     return rounds
+
+
+def with_modes(rounds: list[Round], seed: int) -> list[Round]:
+    """The same rounds, each with a drawn mode. Releases before 0.3.0 have no modes, and meet the same faults without them."""
+    chance = random.Random(f"modes of {seed}")
+    balance = chance.choice(["counts", "load"])
+    return [replace(round, act=chance.choices(list(ACTS), list(ACTS.values()))[0], balance=balance) for round in rounds]

@@ -35,6 +35,22 @@ class Operator:
         nodes = sorted(self.cluster.working("agent"), key=lambda node: node in self.struck)
         return bool(nodes) and self.cluster.order(command, nodes[0])
 
+    def allow(self, act: str) -> None:
+        """Changes `placement.act` on one host after the other."""
+        cluster = self.cluster
+        if cluster.agents.settings["placement"].get("act", "always") != act:
+            cluster.agents.settings["placement"]["act"] = act
+            for node in cluster.working("agent"):
+                cluster.agents.configure(node)
+                cluster.agents.wait(node)
+                cluster.order("reload", node)
+
+    def approve(self) -> None:
+        """Approves what Muster proposes, so that the next faults meet those moves."""
+        cluster = self.cluster
+        if "act" in cluster.agents.settings["placement"]:
+            cluster.wait(lambda: self.say("plan approve") or time.sleep(2), 5)
+
     def pay(self) -> bool:
         """Undoes the orders. Returns whether none is left."""
         debts, self.debts = dict.fromkeys(self.debts), []

@@ -334,6 +334,11 @@ class Drawing(unittest.TestCase):
         self.assertEqual({blow.kind for each in rounds for blow in each.blows}, {*plan.FAULTS, "no-agent"})
         self.assertEqual({each.task for each in rounds}, set(plan.TASKS))
 
+    def test_modes_are_drawn_beside_the_same_faults(self):
+        rounds = [each for seed in range(30) for each in plan.with_modes(plan.draw(seed, 5), seed)]
+        self.assertEqual({(each.act, each.balance) for each in rounds}, {(act, by) for act in plan.ACTS for by in ("counts", "load")})
+        self.assertEqual([each.blows for each in rounds[:5]], [each.blows for each in plan.draw(0, 5)])
+
     def test_data_is_destroyed_only_on_one_node_at_a_time_and_on_no_voter(self):
         for each in [each for seed in range(500) for each in plan.draw(seed, 20)]:
             for blow in each.blows:
