@@ -9,6 +9,7 @@ enum LoadBenchmark {
     static func run() throws -> BenchTable {
         var table = BenchTable(title: "Planner by load: replication factor 3, aimed at 1.05, medians of five clusters")
         for shape in SkewedCluster.Shape.allCases { try quality(of: shape, into: &table) }
+        try DriftBenchmark.run(into: &table)
         // For each shape: 50,000 replicas on about 40 nodes, and a million on about 1,000.
         let sizes: [(shape: SkewedCluster.Shape, small: (Int, Int), large: (Int, Int))] = [
             (.logs, (3, 12), (83, 239)), (.grown, (3, 12), (67, 239)), (.queues, (6, 56), (143, 1_111)),

@@ -86,7 +86,7 @@ struct SkewedCluster {
 }
 
 /// Seeded random numbers: Knuth's linear congruential generator for 64 bits, with its weak lower half mixed.
-private struct Draws: RandomNumberGenerator {
+struct Draws: RandomNumberGenerator {
     private var state: UInt64
 
     init(seed: UInt64) { state = seed &* 0x9E37_79B9_7F4A_7C15 }
