@@ -56,7 +56,23 @@ import Testing
         }
         let answer = resolver.resolve([.address(.service("none")), .address(.service("two"))], excluding: own)
         #expect(answer.endpoints == [Endpoint(ipv4: 0x0A00_0002, port: 9)])
-        #expect(answer.failures == [.init(name: "dns+srv://none", reason: "no such service")])
+        #expect(answer.failures == [.init(name: "dns+srv://none", reason: "no SRV record of none: no such service")])
+    }
+
+    @Test func aServiceThatIsNotFoundSaysWhatWasLookedUp() {
+        let resolver = SeedResolver { _, _ in
+            .failure(.init(reason: "unknown"))
+        } lookUpService: { name throws(ServiceRecord.Failure) in
+            guard name == "one" else { throw ServiceRecord.Failure(reason: "unknown") }
+            return [ServiceRecord(host: "gone", port: 7)]
+        }
+        let seeds = ["_gossip._udp.nats", "one"].map { Seed.address(.service($0)) }
+        #expect(
+            resolver.resolve(seeds, excluding: own).failures.map(\.reason) == [
+                "no SRV record of _gossip._udp.nats: unknown; "
+                    + "on Kubernetes that needs a headless Service called nats with a UDP port called gossip",
+                "its SRV record names gone: unknown",
+            ])
     }
 
     // MARK: - Programs

@@ -101,11 +101,24 @@ struct SeedResolver: Sendable {
         case .service(let name):
             do throws(ServiceRecord.Failure) {
                 let records = try lookUpService(name).prefix(SeedResolver.limit)
-                return Self.merge(records.map { lookUp($0.host, $0.port) })
+                return Self.merge(
+                    records.map { record in
+                        lookUp(record.host, record.port).mapError {
+                            LookUpError(reason: "its SRV record names \(record.host): \($0.reason)")
+                        }
+                    })
             } catch {
-                return .failure(LookUpError(reason: error.reason))
+                return .failure(LookUpError(reason: "no SRV record of \(name): \(error.reason)\(Self.hint(name))"))
             }
         }
+    }
+
+    /// What Kubernetes needs to answer a name such as `_gossip._udp.muster`; empty for other names.
+    private static func hint(_ name: String) -> String {
+        let labels = name.split(separator: ".")
+        guard labels.count == 3, labels[0].hasPrefix("_"), labels[1] == "_udp" else { return "" }
+        return "; on Kubernetes that needs a headless Service called \(labels[2]) with a UDP port called "
+            + labels[0].dropFirst()
     }
 
     /// All endpoints of several look-ups. If some look-ups fail, the others still count.
