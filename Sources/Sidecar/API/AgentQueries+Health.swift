@@ -79,7 +79,7 @@ extension AgentQueries {
     }
 
     /// Whether no other member is present.
-    private static func isAlone(_ view: ClusterView) -> Bool { view.members.count { $0.member.state.isPresent } <= 1 }
+    static func isAlone(_ view: ClusterView) -> Bool { view.members.count { $0.member.state.isPresent } <= 1 }
 
     /// Why the node may not know the state of its cluster; nil if it should.
     ///
@@ -89,7 +89,7 @@ extension AgentQueries {
         guard isAlone(view) else {
             return view.isCatchingUp ? "just started, and still receiving the cluster's state" : nil
         }
-        let missed = missedMembers(view).names
+        let missed = missedMembers(view)
         guard missed.isEmpty else {
             let names = missed.prefix(10).joined(separator: ", ") + (missed.count > 10 ? "…" : "")
             return "no packets arrive from the other members: \(names)"

@@ -43,7 +43,8 @@ struct AgentQueries: Sendable {
         let partitions = health.partitions
         let coordination = coordination(view)
         let plan = view.plan.map { PlanRecord($0, holds: [], directives: []) }
-        let count = { (state: MemberState) in view.members.count { $0.member.state == state } }
+        let members = view.currentMembers
+        let count = { (state: MemberState) in members.count { $0.member.state == state } }
         let (seconds, attoseconds) = start.duration(to: ContinuousClock().now).components
         var status = Status(
             version: MusterVersion.current, cluster: cluster, name: local.name, id: local.id.description,
@@ -72,8 +73,7 @@ struct AgentQueries: Sendable {
         status.unreadyReason = ability(view, statistics).reason
         status.broker = broker?.record(isDetailed: false)
         if partitions.leaderUnknown > 0 { status.partitions.leaderUnknown = partitions.leaderUnknown }
-        let (absent, forgotten) = AgentQueries.missedMembers(view, counted: Set(partitions.away.map(name)))
-        status.members.dead -= forgotten
+        let absent = AgentQueries.missedMembers(members, voters: partitions.away)
         if !absent.isEmpty { status.absent = Array(absent.prefix(10)) }
         let present = Set(view.members.lazy.filter { $0.member.state.isPresent }.map(\.member.name))
         let replaced = status.absent?.filter(present.contains) ?? []
@@ -85,42 +85,23 @@ struct AgentQueries: Sendable {
         return status
     }
 
-    /// The names of the missing members, and the number of dead members that are not missed.
-    ///
-    /// A member that has left is missed as long as a partition has it as a voter. A dead member is not missed if a live
-    /// member has its name, unless a partition has it as a voter: its host was installed again, so the old member will
-    /// not return.
-    ///
-    /// - Parameter counted: the names of members that are missing and that partitions have as voters.
-    static func missedMembers(
-        _ view: ClusterView, counted: Set<String>
-    ) -> (names: [String], forgotten: Int) {
-        let alive = Set(view.members.lazy.filter { $0.member.state == .alive }.map(\.member.name))
-        var names: [String] = []
-        var forgotten = 0
-        for view in view.members {
-            let name = view.member.name
-            let isMissed =
-                switch view.member.state {
-                case .alive: false
-                case .suspect: true
-                case .dead: !alive.contains(name) || counted.contains(name)
-                case .left: counted.contains(name)
-                }
-            if isMissed { names.append(name) } else if view.member.state == .dead { forgotten += 1 }
-        }
-        return (names, forgotten)
+    /// The names of the missing members, each once. A member that has left is missed as long as a partition has it as a
+    /// voter.
+    private static func missedMembers(_ members: [MemberView], voters: Set<MemberID>) -> [String] {
+        var names: Set<String> = []
+        return members.map(\.member).filter { $0.state != .alive && ($0.state != .left || voters.contains($0.id)) }
+            .map(\.name).filter { names.insert($0).inserted }
     }
 
     /// The same, after counting the partitions.
-    static func missedMembers(_ view: ClusterView) -> (names: [String], forgotten: Int) {
-        missedMembers(view, counted: Set(PartitionTally(view).away.map(names(view))))
+    static func missedMembers(_ view: ClusterView) -> [String] {
+        missedMembers(view.currentMembers, voters: PartitionTally(view).away)
     }
 
     /// All members, this one first.
     func members() -> [MemberRecord] {
         let view = source.view
-        return view.members.map(ClusterLoad(view).record)
+        return view.currentMembers.map(ClusterLoad(view).record)
     }
 
     /// The member with a name. If several members had it, the present one.

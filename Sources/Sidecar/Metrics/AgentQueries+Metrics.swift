@@ -20,8 +20,9 @@ extension AgentQueries {
 
     private static func members(_ view: ClusterView) -> [MetricFamily] {
         let isDraining = { (member: MemberView) in member.member.state == .alive && member.scheduling == .draining }
+        let members = view.currentMembers
         var states = [MemberState.alive, .suspect, .dead, .left].map { state in
-            (snakeCase(state), view.members.count { $0.member.state == state && !isDraining($0) })
+            (snakeCase(state), members.count { $0.member.state == state && !isDraining($0) })
         }
         states.append(("draining", view.members.count(where: isDraining)))
         var families = [MetricFamily("muster_members", "Members by state; each counts once.", by: "state", states)]

@@ -113,6 +113,26 @@ import Testing
         #expect(problem?.detail == "no member is called \"rabbit@two\"; did you mean \"n2\"?")
     }
 
+    /// A Pod that has lost its volume returns as another member with the same name.
+    @Test(arguments: [MemberState.alive, .dead, .left], [MemberState.dead, .left])
+    func aNameIsShownOnce(successor: MemberState, former: MemberState) {
+        var view = FakeSource.twoMembers
+        view.members[1].member.state = successor
+        let old = FakeSource.member(MemberID(high: 0, low: 3), "n2", former)
+        view.members.insert(
+            MemberView(member: old, stateAge: .seconds(60), attributes: nil, replicas: 0, leaders: 0), at: 1)
+        var queries: AgentQueries { AgentQueries(source: FakeSource(view), cluster: "c", hasSeeds: true) }
+        #expect(queries.members().map(\.id) == [FakeSource.a, FakeSource.b].map(\.description))
+        let status = queries.status()
+        #expect(status.absent == (successor == .alive ? nil : ["n2"]))
+        #expect(status.members.alive + status.members.dead + status.members.left == 2)
+        let dead = "muster_members{state=\"dead\"} \(successor == .dead ? 1 : 0)\n"
+        #expect(queries.metrics(MetricsRegistry()).contains(dead))
+        // Replicas on the lost volume are still missed.
+        view.partitions[0].replicas[1].member = old.id
+        #expect(queries.members().count == 3 && queries.status().absent == ["n2"])
+    }
+
     @Test func whatWasProbablyMeant() {
         let topic = #expect(throws: Problem.self) { try queries.partitions(topic: "ordres") }
         #expect(topic?.detail == "no topic is called \"ordres\"; did you mean \"orders\"?")
