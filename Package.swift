@@ -141,7 +141,7 @@ let package = Package(
             [
                 "Sidecar", "SidecarConfiguration", "DirectoryBroker", "Muster", "LocalCluster", "MusterClient",
                 "MusterAPI", "PacketSecurity", "Placement", "PlacementFiles", "SystemCalls", "Simulator", "Cluster",
-                "InputDiagnostics", "CLocaleData", argumentParser, logging,
+                "InputDiagnostics", "CLocaleData", argumentParser, logging, unixSignals,
             ]),
         // Makes the released program 34 MB smaller. Only for this program: other programs may need what it leaves out.
         .target(name: "CLocaleData"),

@@ -18,12 +18,12 @@ package final class ChildProcess: Sendable {
     ///
     /// - Parameters:
     ///   - executable: the path of the program.
-    ///   - output: the file that standard output is appended to.
+    ///   - output: the file that standard output is appended to; nil to share this process's output and errors.
     ///   - errors: the file that standard error is appended to; nil for the same one.
     ///   - environment: further variables.
     /// - Throws: ``LocalClusterError``.
     package init(
-        _ executable: String, arguments: [String], output: String, errors: String? = nil,
+        _ executable: String, arguments: [String], output: String?, errors: String? = nil,
         environment: [String: String] = [:]
     ) throws {
         var ends: [Int32] = [-1, -1]
@@ -36,6 +36,7 @@ package final class ChildProcess: Sendable {
         do throws(ProcessGroup.Failure) {
             identifier = try ProcessGroup.start(executable, arguments: arguments, environment: variables) { actions in
                 posix_spawn_file_actions_adddup2(&actions, ends[0], STDIN_FILENO)
+                guard let output else { return }
                 posix_spawn_file_actions_addopen(&actions, STDOUT_FILENO, output, O_WRONLY | O_CREAT | O_APPEND, 0o600)
                 guard let errors else {
                     posix_spawn_file_actions_adddup2(&actions, STDOUT_FILENO, STDERR_FILENO)

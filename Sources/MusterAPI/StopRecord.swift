@@ -14,6 +14,10 @@ public struct StopRecord: Hashable, Codable, Sendable {
     public var reason: String?
     /// True if the member could stop, but for groups that need all their members for writes. Waiting does not help then.
     public var onlyStalls: Bool?
+    /// True if the agent knows that a group would stop working without the member. Nil if it only cannot rule that out.
+    public var hurts: Bool?
+    /// True if the member still leads groups, and their leaders can be moved now.
+    public var handsOver: Bool?
 
     /// Creates a record.
     public init(

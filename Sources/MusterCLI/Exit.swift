@@ -80,9 +80,11 @@ enum Exit {
 }
 
 /// A failure with its message and its exit status.
-struct CommandFailure: Error {
+struct CommandFailure: Error, CustomStringConvertible {
     var message: String
     var status: Int32
+
+    var description: String { message }
 
     init(_ message: String, status: Int32 = Exit.failure) {
         self.message = message

@@ -42,7 +42,7 @@ struct MusterCommand: AsyncParsableCommand {
             EventsCommand.self, DrainCommand.self, CordonCommand.self, UncordonCommand.self, MaintenanceCommand.self,
             OkToStopCommand.self, ReplaceCommand.self, LeaveCommand.self, RemoveCommand.self, ReloadCommand.self,
             KeysCommand.self,
-            IdentityCommand.self, AdapterCommand.self,
+            IdentityCommand.self, AdapterCommand.self, SidecarCommand.self,
             DebugCommand.self, DemoCommand.self,
             SimCommand.self,
         ])

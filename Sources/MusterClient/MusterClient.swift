@@ -170,6 +170,11 @@ public final class MusterClient: Sendable {
         }
     }
 
+    /// Whether the agent answers, and its protocol runs.
+    package func isLive() async -> Bool {
+        (try? await get(APIPath.live) as [String: Bool]) != nil
+    }
+
     /// Whether the agent has joined its cluster.
     public func readiness() async throws(MusterClientError) -> Readiness {
         try await get(APIPath.ready, accepting: [200, 503])

@@ -147,7 +147,7 @@ struct AgentCommand: AsyncParsableCommand {
     }
 
     /// As the first process of a container, the agent inherits orphaned processes, and has to reap them.
-    private static func reapInherited() async {
+    static func reapInherited() async {
         while !Task.isCancelled {
             Children.reapInherited()
             try? await Task.sleep(for: .seconds(1))

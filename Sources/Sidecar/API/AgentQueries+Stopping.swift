@@ -22,13 +22,18 @@ extension AgentQueries {
         let view = source.view
         return StopRecord(
             answer, of: member?.name ?? source.localMember.name, names: AgentQueries.names(view),
-            isCoordinated: coordination(view).coordinator != nil)
+            isCoordinated: coordination(view).coordinator != nil,
+            seesOthers: !AgentQueries.isAlone(view) || broker?.freshLooks.isOpen == true)
     }
 }
 
 extension StopRecord {
-    /// - Parameter isCoordinated: whether there is a coordinator, which can move leaders.
-    init(_ answer: StopAnswer, of node: String, names: (MemberID) -> String, isCoordinated: Bool) {
+    /// - Parameters:
+    ///   - isCoordinated: whether there is a coordinator, which can move leaders.
+    ///   - seesOthers: whether other agents or an adapter tell how the other brokers are.
+    init(
+        _ answer: StopAnswer, of node: String, names: (MemberID) -> String, isCoordinated: Bool, seesOthers: Bool = true
+    ) {
         self.init(
             node: node, safe: answer.isYes, leaders: answer.led.count, endangered: answer.endangered.count,
             unprotected: answer.unprotected.count)
@@ -61,6 +66,10 @@ extension StopRecord {
             reasons += StopRecord.list(answer.ledWatched).map { "it still leads \($0)" }
             if !reasons.isEmpty { reason = reasons.joined(separator: "; ") }
             return
+        }
+        if seesOthers, !answer.isBlind {
+            if !answer.endangered.isEmpty || !answer.endangeredWatched.isEmpty { hurts = true }
+            if isCoordinated && !answer.led.isEmpty || answer.isHandingOver { handsOver = true }
         }
         if answer.unreported > 0 {
             reasons.append(

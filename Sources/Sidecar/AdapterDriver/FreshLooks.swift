@@ -12,6 +12,9 @@ final class FreshLooks: Sendable {
 
     private let state = Mutex(State())
 
+    /// Whether an adapter looks at the broker.
+    var isOpen: Bool { state.withLock { $0.trigger != nil } }
+
     /// Returns once a look that began after this call has ended, or at once if no driver looks.
     func wait() async {
         await withCheckedContinuation { waiter in

@@ -2,18 +2,18 @@ import Foundation
 import SidecarConfiguration
 
 /// The place of the adapters that come with Muster.
-struct InstalledAdapters {
+package struct InstalledAdapters {
     /// What to do if one is missing.
     static let advice = "it comes with Muster's packages; if it is elsewhere, set MUSTER_ADAPTERS to its directory"
 
     /// The directory with the adapters.
-    let folder: String
+    package let folder: String
 
     /// Uses the directory in `MUSTER_ADAPTERS`, or one relative to this program: `/usr/lib/muster` for
     /// `/usr/bin/muster`.
     ///
     /// - Parameter program: the path of this program.
-    init(
+    package init(
         environment: [String: String],
         program: String? = try? FileManager.default.destinationOfSymbolicLink(
             atPath: "/proc/self/exe")

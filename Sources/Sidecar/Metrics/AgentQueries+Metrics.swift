@@ -115,10 +115,8 @@ extension AgentQueries {
         let subscriptions = source.subscriptions
         let keys = source.keys
         return [
-            MetricFamily("muster_ready", "Whether this agent can serve: 1 or 0.", ability().ready ? 1 : 0),
-            MetricFamily(
-                "muster_warnings", "Warnings, by rule; 'muster status' says what to do.", by: "rule",
-                Self.byRule(warnings.map(\.rule))),
+            MetricFamily(isReady: ability().ready),
+            MetricFamily(warnings: Self.byRule(warnings.map(\.rule))),
             MetricFamily(
                 "muster_local_health_score", "This member's local health: 0 is healthy, higher is worse.",
                 statistics.localHealth

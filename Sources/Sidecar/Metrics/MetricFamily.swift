@@ -44,3 +44,14 @@ extension MetricFamily {
             samples: values.map { Sample(labels: [Label(name: label, value: $0)], value: Double($1)) })
     }
 }
+
+/// The families that are also served while no agent runs.
+extension MetricFamily {
+    init(isReady: Bool) {
+        self.init("muster_ready", "Whether this agent can serve: 1 or 0.", isReady ? 1 : 0)
+    }
+
+    init(warnings: [(String, Int)]) {
+        self.init("muster_warnings", "Warnings, by rule; 'muster status' says what to do.", by: "rule", warnings)
+    }
+}

@@ -159,5 +159,21 @@ import Testing
         answer.unreported = 3
         let record = StopRecord(answer, of: "n1", names: \.description, isCoordinated: true)
         #expect(!record.safe && record.reason?.hasPrefix("Muster cannot judge 3 groups of its broker") == true)
+        #expect(record.hurts == nil && record.handsOver == nil)
+    }
+
+    @Test func onlyAnAgentThatSeesOtherBrokersKnowsThatAStopHurts() {
+        var answer = StopAnswer()
+        answer.led = [FakeSource.twoMembers.partitions[0].id]
+        func record(isCoordinated: Bool = true, seesOthers: Bool = true) -> StopRecord {
+            StopRecord(answer, of: "n1", names: \.description, isCoordinated: isCoordinated, seesOthers: seesOthers)
+        }
+        #expect(record().handsOver == true && record().hurts == nil)
+        #expect(record(isCoordinated: false).handsOver == nil)
+        answer.endangered = answer.led
+        #expect(record(isCoordinated: false).hurts == true)
+        #expect(record(seesOthers: false).hurts == nil)
+        answer.isBlind = true
+        #expect(record().hurts == nil && record().handsOver == nil)
     }
 }

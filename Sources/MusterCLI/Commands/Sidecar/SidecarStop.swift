@@ -1,0 +1,66 @@
+import ArgumentParser
+import Glibc
+import MusterAPI
+import MusterClient
+import SystemCalls
+
+extension SidecarCommand {
+    /// `muster sidecar stop`.
+    struct Stop: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Hand the leaders over, and wait while the agent knows that stopping would hurt.",
+            discussion: """
+                For the preStop hook of a broker's container. Unlike 'muster ok-to-stop', it does not wait for what is unknown. It \
+                ends after 5 seconds if no agent runs, if the agent cannot judge, or if no coordinator can move the leaders. It ends at \
+                once if the file broker-may-stop is beside the socket.
+
+                Then it runs the command after --, whatever the agent has said.
+
+                EXAMPLES
+                  muster sidecar stop
+                  muster sidecar stop -- nats-server -sl=ldm=/var/run/nats/nats.pid
+
+                EXIT STATUS
+                  0, or that of the command
+                """)
+
+        @Option(
+            help: ArgumentHelp("The longest wait. (default: 55m)", valueName: "time"), transform: PlainNumber.read)
+        var wait: Span?
+
+        @OptionGroup
+        var agent: SocketPath
+
+        @Argument(parsing: .postTerminator, help: ArgumentHelp("The broker's own stop hook.", valueName: "command"))
+        var command: [String] = []
+
+        func run() async throws {
+            Terminal.print(try await agent.withClient(timeout: .seconds(10), hold))
+            guard let program = command.first else { return }
+            fflush(nil)
+            signal(SIGPIPE, SIG_DFL)
+            execvp(program, command.map { strdup($0) } + [nil])
+            throw CommandFailure("\(FileError("start", program))")
+        }
+
+        /// Returns when the broker may stop, with the agent's last word.
+        private func hold(_ client: MusterClient) async throws -> String {
+            let release = Files.parent(of: agent.path) + "/broker-may-stop"
+            let start = ContinuousClock.now
+            var hold = StopHold(limit: wait?.duration ?? .seconds(55 * 60))
+            while !Files.exists(release) {
+                var record: StopRecord?
+                let line: String
+                do {
+                    let answer = try await client.prepareStop()
+                    (record, line) = (answer, StopText.line(answer))
+                } catch {
+                    line = "\(error)"
+                }
+                guard hold.continues(after: record, at: .now - start) else { return line }
+                try await Task.sleep(for: StopQuestion.interval)
+            }
+            return "\(release) exists"
+        }
+    }
+}

@@ -1,0 +1,76 @@
+import Foundation
+import Glibc
+import LocalCluster
+import Sidecar
+import SystemCalls
+
+/// A copy of this program and of the adapters that needs no library of the system that it runs on.
+///
+/// `bin` has the programs, their libraries and the loader. `lib/muster` has the adapters, where the agent looks for them.
+struct PortableCopy {
+    private let bin: String
+    private let adapters: String
+
+    init(directory: String) {
+        let root = URL(filePath: directory).standardizedFileURL.path
+        (bin, adapters) = (root + "/bin", root + "/lib/muster")
+    }
+
+    /// Copies everything. The programs of an earlier copy keep running.
+    func make() throws {
+        let source = InstalledAdapters(environment: ProcessInfo.processInfo.environment).folder
+        let names = try Files.names(in: source)
+        for folder in [bin, adapters] {
+            try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
+        }
+        var files: Set<String> = []
+        for name in names {
+            guard let program = try ProgramFile(path: "\(source)/\(name)") else {
+                try copy("\(source)/\(name)", to: "\(adapters)/\(name)")
+                continue
+            }
+            try copy(program, as: "muster-\(name)", besides: &files)
+            try Files.remove("\(adapters)/\(name)")
+            try FileManager.default.createSymbolicLink(
+                atPath: "\(adapters)/\(name)", withDestinationPath: "../../bin/muster-\(name)")
+        }
+        guard let path = ChildProcess.ownExecutable, let program = try ProgramFile(path: path) else {
+            throw CommandFailure("this program's own file cannot be read")
+        }
+        try copy(program, as: "muster", besides: &files)
+    }
+
+    /// Copies a program and its libraries.
+    ///
+    /// - Parameter copied: the names of the libraries that are there already.
+    private func copy(_ program: ProgramFile, as name: String, besides copied: inout Set<String>) throws {
+        let loader = URL(filePath: program.loader).lastPathComponent
+        for (name, path) in try Self.libraries(of: program) + [(loader, program.loader)]
+        where copied.insert(name).inserted {
+            try copy(path, to: "\(bin)/\(name)")
+        }
+        try copy(program.path, to: "\(bin)/\(name)") { try program.redirect(copy: $0, toLoader: "\(bin)/\(loader)") }
+    }
+
+    /// Replaces a file in one step.
+    private func copy(_ source: String, to target: String, adjust: (String) throws -> Void = { _ in }) throws {
+        let temporary = target + ".new"
+        try Files.remove(temporary)
+        defer { unlink(temporary) }
+        try FileManager.default.copyItem(
+            atPath: URL(filePath: source).resolvingSymlinksInPath().path, toPath: temporary)
+        try adjust(temporary)
+        try Files.rename(temporary, to: target, isDurable: false)
+    }
+
+    /// The libraries that the loader finds for a program.
+    private static func libraries(of program: ProgramFile) throws -> [(name: String, path: String)] {
+        let list = try BoundedCommand(
+            path: program.loader, arguments: ["--list", program.path], environment: ProcessInfo.processInfo.environment,
+            timeout: .seconds(60), outputLimit: 1 << 20
+        ).run().output.get()
+        return String(decoding: list, as: UTF8.self).split(separator: "\n").compactMap { line in
+            line.wholeMatch(of: /\s*([^\s\/]+) => (\/.*) \(0x\w+\)/).map { (String($0.1), String($0.2)) }
+        }
+    }
+}

@@ -1,0 +1,86 @@
+import Hummingbird
+import HummingbirdCore
+package import Logging
+import MusterAPI
+import NIOCore
+import SWIM
+import ServiceLifecycle
+
+/// Answers on the addresses of an agent that does not run.
+package struct StandIn: Sendable {
+    private static let rule = "agent-not-running"
+
+    private let reason: String
+    private let socket: SocketFile
+    private let address: Endpoint?
+    private let logger: Logger
+
+    /// - Parameter configuration: nil if it cannot be read. Then the addresses come from the environment.
+    package init(reason: String, configuration: AgentConfiguration?, environment: [String: String], logger: Logger) {
+        self.reason = reason
+        self.logger = logger
+        socket = SocketFile(
+            path: configuration?.socketPath ?? environment["MUSTER_API_SOCKET"] ?? "/run/muster/api.sock")
+        address = configuration?.listener?.address ?? environment["MUSTER_API_LISTEN"].flatMap { Endpoint($0) }
+    }
+
+    /// Answers until a function returns. An address that cannot be used is logged and left out.
+    package func serve(during wait: () async -> Void) async {
+        var groups: [ServiceGroup] = []
+        do {
+            try socket.prepare()
+            groups.append(group(on: .unixDomainSocket(path: socket.path), saying: reason) { try? socket.adopt() })
+        } catch {
+            logger.warning("\(error)")
+        }
+        if let address {
+            // Other hosts do not learn the reason, because it may quote the configuration.
+            groups.append(group(on: .hostname(address.host, port: Int(address.port)), saying: "the log says why") {})
+        }
+        await withTaskGroup(of: Void.self) { tasks in
+            for group in groups {
+                tasks.addTask {
+                    do {
+                        try await group.run()
+                    } catch {
+                        if !Task.isCancelled { logger.warning("cannot answer for the agent: \(error)") }
+                    }
+                }
+            }
+            await wait()
+            tasks.cancelAll()
+        }
+    }
+
+    private func group(
+        on address: BindAddress, saying reason: String, isRunning: @escaping @Sendable () -> Void
+    ) -> ServiceGroup {
+        let service = RequestService(
+            responder: Self.router(saying: reason).buildResponder(),
+            configuration: .init(address: address, availableConnectionsDelegate: MaximumAvailableConnections(128)),
+            logger: logger, isRunning: { _ in isRunning() })
+        return ServiceGroup(configuration: .init(services: [service], logger: logger))
+    }
+
+    private static func router(saying reason: String) -> Router<ConnectionContext> {
+        let problem = Problem(
+            type: rule, title: "the agent does not run", status: 503, detail: "the agent does not run: \(reason)")
+        let metrics = PrometheusText.encode([MetricFamily(isReady: false), MetricFamily(warnings: [(rule, 1)])])
+        let router = Router(context: ConnectionContext.self, options: .autoGenerateHeadEndpoints)
+        router.add(middleware: ProblemMiddleware())
+        // A restart of the container would not help.
+        router.get(RouterPath(APIPath.live)) { _, _ in try APIRouter.answer(["live": true]) }
+        router.get(RouterPath(APIPath.ready)) { _, _ in
+            try APIRouter.answer(Readiness(ready: false, reason: problem.detail), status: .serviceUnavailable)
+        }
+        router.get(RouterPath(APIPath.metrics)) { _, _ in
+            Response(
+                status: .ok, headers: [.contentType: MediaType.metrics, .cacheControl: "no-store"],
+                body: ResponseBody(byteBuffer: ByteBuffer(string: metrics)))
+        }
+        for method in [HTTPRequest.Method.get, .post, .put, .delete] {
+            router.on("**", method: method) { _, _ -> Response in throw problem }
+        }
+        return router
+    }
+}
