@@ -36,11 +36,11 @@ spec:
             matchLabels:
               app.kubernetes.io/name: muster
       initContainers:
-        # A sidecar container: it starts before the broker and stops after it.
+        # A sidecar container: it starts before the broker and stops after it. It keeps running even if its agent cannot.
         - name: muster
           image: muster
           restartPolicy: Always
-          args: [agent, --config, /etc/muster/muster.yaml]
+          args: [sidecar, run, --config, /etc/muster/muster.yaml, --copy-to, /opt/muster]
           env:
             - name: POD_IP
               valueFrom:
@@ -71,7 +71,7 @@ spec:
               port: agent
             periodSeconds: 1
             failureThreshold: 60
-            # An agent that hangs is restarted after 30 s, even if its preStop hook still runs.
+            # A sidecar that hangs is restarted after 30 s, even if its preStop hook still runs.
             terminationGracePeriodSeconds: 30
           livenessProbe:
             httpGet:
@@ -79,6 +79,7 @@ spec:
               port: agent
             failureThreshold: 6
             terminationGracePeriodSeconds: 30
+          # Stops a rolling update with a wrong key or configuration. The broker stays in the service, which publishes all addresses.
           readinessProbe:
             httpGet:
               path: /readyz
@@ -87,10 +88,10 @@ spec:
             postStart:
               exec:
                 command: [rm, -f, /run/muster/broker-may-stop]
-            # Moves the leaders off, and waits until every partition has a majority in sync without this node. Then the broker may stop.
+            # For overlays in which the broker's hook waits for this file.
             preStop:
               exec:
-                command: [sh, -c, "muster ok-to-stop --self --hand-over --accept-stalls --wait 55m; touch /run/muster/broker-may-stop"]
+                command: [muster, sidecar, stop, --, touch, /run/muster/broker-may-stop]
           resources:
             # No processor limit: other members would take a throttled agent for dead.
             requests:
@@ -112,6 +113,8 @@ spec:
               mountPath: /var/lib/muster
             - name: socket
               mountPath: /run/muster
+            - name: muster-program
+              mountPath: /opt/muster
       containers:
         # Your broker. Change its image, ports and data.
         - name: broker
@@ -120,10 +123,10 @@ spec:
             - name: broker
               containerPort: 9092
           lifecycle:
-            # Keeps the broker running until the agent's hook is done.
+            # Moves the leaders off, and keeps the broker running while the agent knows that stopping would hurt.
             preStop:
               exec:
-                command: [sh, -c, "until [ -e /run/muster/broker-may-stop ]; do sleep 1; done"]
+                command: [/opt/muster/bin/muster, sidecar, stop]
           securityContext:
             allowPrivilegeEscalation: false
             capabilities:
@@ -133,6 +136,9 @@ spec:
               mountPath: /data
             - name: socket
               mountPath: /run/muster
+            - name: muster-program
+              mountPath: /opt/muster
+              readOnly: true
       volumes:
         - name: configuration
           projected:
@@ -142,12 +148,16 @@ spec:
                   name: muster
               - secret:
                   name: muster-keyring
+                  # The broker starts without it.
+                  optional: true
                   items:
                     - key: keyring.json
                       path: keys/keyring.json
         - name: socket
           emptyDir:
             medium: Memory
+        - name: muster-program
+          emptyDir: {}
   volumeClaimTemplates:
     # The agent's identity and its votes.
     - metadata:
