@@ -19,6 +19,9 @@ RELEASED := $(SWIFT) build $(BUILD_OPTIONS) -c release -debug-info-format none -
 PACKAGES := libsodium-dev libssl-dev pkg-config libc6-dev libstdc++-12-dev iproute2 nftables python3
 # What `make lint` needs for shell, Python and Java.
 LINT_PACKAGES = shellcheck python3 python3-venv $(if $(shell command -v javac),,default-jdk-headless)
+# What `make image` needs, and `make check-kubernetes`.
+IMAGE_PACKAGES = busybox dpkg-dev $(if $(shell command -v docker),,buildah) $(if $(shell command -v javac),,default-jdk-headless)
+KUBERNETES_PACKAGES = iproute2 python3-yaml $(if $(shell command -v containerd),,containerd runc) $(if $(filter rabbitmq,$(BROKER)),python3-pika)
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
 DOCUMENTED := SWIM PacketSecurity Placement PlacementFiles Cluster Simulator Muster MusterAPI MusterClient \
 	SidecarConfiguration DirectoryBroker Sidecar
@@ -37,7 +40,7 @@ SEED ?= 1
 WITH_NATS = $(if $(filter system,$(VERSION)),,nats=$$(python3 -B Tests/Integration/nats_versions.py $(or $(VERSION),newest)) && \
 	export PATH="$$nats:$$PATH" &&)
 
-.PHONY: setup setup-lint build dist image demo test bench check-release check-package check-dist check-image check-kubernetes \
+.PHONY: setup setup-lint setup-image build dist image demo test bench check-release check-package check-dist check-image check-kubernetes \
 	check-prometheus check-page check-api check-rabbitmq check-nats check-kafka check-pace check-lint check-torture torture \
 	soak mutants fuzz fuzz-corpus lint format docs clean
 
@@ -57,6 +60,9 @@ setup:
 setup-lint:
 	$(call install,$(LINT_PACKAGES))
 
+setup-image:
+	$(call install,$(IMAGE_PACKAGES))
+
 # The program for installation.
 build: setup
 	$(RELEASED) --product muster
@@ -66,8 +72,8 @@ dist: build
 	$(RELEASED) --product muster-nats
 	@Sources/Packaging/build .build/release/muster
 
-# The agent's image, as an archive in .build/dist. Needs Docker or buildah, but no registry.
-image: dist
+# The agent's image, as an archive in .build/dist. Needs no registry.
+image: setup-image dist
 	@Sources/Packaging/image
 
 demo: setup
@@ -115,9 +121,13 @@ check-image: image
 
 # Runs the manifests and the image on a real Kubernetes with three hosts, for about six minutes. VERSION=1.29 selects another version than
 # the newest. Then checks every manifest against the schemas of all versions. Needs root, Debian, micromamba and PyPI.
+# With BROKER it adds Muster to a real broker instead: nats with NATS_CHART, or rabbitmq.
+# QUICKLY=1 leaves out the same events without Muster.
 check-kubernetes: image
+	$(call install,$(KUBERNETES_PACKAGES))
 	$(TESTED) --product muster
-	@$(SUDO) /usr/bin/python3 -B Tests/Integration/Kubernetes .build/dist/muster-*-image.tar $(VERSION)
+	@$(SUDO) env NATS_CHART="$(NATS_CHART)" /usr/bin/python3 -B Tests/Integration/Kubernetes \
+		.build/dist/muster-*-image.tar $(VERSION) $(if $(BROKER),--broker $(BROKER)) $(if $(QUICKLY),--quick)
 	@PATH="$$PATH:$$(echo $$PWD/.build/kubernetes-*/bin | tr ' ' :)" Tests/Integration/check-kubernetes .build/tested/debug/muster
 
 # Runs Prometheus beside three agents, and checks the metrics, the rules and the dashboard.

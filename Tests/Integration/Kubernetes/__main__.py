@@ -1,30 +1,33 @@
-"""usage: Tests/Integration/Kubernetes IMAGE [VERSION]
+"""Runs the manifests and the agent's image on a real Kubernetes on this machine.
 
-Runs the manifests and the agent's IMAGE, an archive of `make image`, on a real Kubernetes of three hosts on this machine. Pods are deleted,
-updated, drained and lost; meanwhile it is measured how long partitions are without a leader. Needs root, Debian and micromamba. Nothing
-that it starts or changes on this machine remains, but for Debian's packages.
+Without --broker, Pods of the example broker on three hosts are deleted, updated, drained and lost; meanwhile it is measured how long
+partitions are without a leader. With --broker, Muster is added to a real broker on one host, and removed again, while applications publish.
+Needs root, Debian and micromamba. Nothing that it starts or changes on this machine remains, but for Debian's packages.
 """
+import argparse
+import importlib
 import json
 import os
-import secrets
 import shutil
 import signal
-import subprocess
 import sys
 import time
-from base64 import b64encode
 from pathlib import Path
+
+ROOT: Path = Path(__file__).resolve().parents[3]
+sys.path[1:1] = [str(ROOT / "Sources/Adapters/demo"), str(ROOT / "Tests/Integration")]
 
 import images
 import machine
-from cluster import Cluster, until
+from broker_trial import BrokerTrial, new_keyring
+from cluster import Cluster, install_from_conda, until
+from deployment import Deployment
 from monitor import Monitor
 
-ROOT: Path = Path(__file__).resolve().parents[3]
 BUILD: Path = ROOT / ".build"
 NEWEST: str = "1.34"
-FOLDER: Path = BUILD / "kubernetes-run"
-GROUP: str = "muster-check"
+# The modules and classes. Each module needs its broker's client library.
+DEPLOYMENTS: dict[str, tuple[str, str]] = {"nats": ("nats_chart", "Chart"), "rabbitmq": ("rabbitmq_operator", "Operator")}
 HOSTS: list[str] = ["h1", "h2", "h3"]
 PODS: list[str] = ["muster-0", "muster-1", "muster-2"]
 # The example broker. Where LAGS is set, it has lost what it had when it comes back, and copies for 16 s.
@@ -41,18 +44,6 @@ exec(source)
 """
 
 
-def install(version: str, programs: Path) -> None:
-    """What is missing, from Debian and conda-forge."""
-    packages: dict[str, str] = {"containerd": "containerd", "runc": "runc", "busybox": "busybox", "ip": "iproute2"}
-    if missing := [package for program, package in packages.items() if not shutil.which(program)]:
-        subprocess.run(["apt-get", "install", "-q", "-y", "--no-install-recommends", *missing], check=True, stdout=subprocess.DEVNULL)
-    if not (programs / "bin/kubelet").exists():
-        parts: list[str] = [f"kubernetes-{part}={version}" for part in ("server", "client", "node")] + ["etcd", "cni-plugins", "coredns"]
-        subprocess.run(
-            ["micromamba", "create", "--yes", "--quiet", "--prefix", programs, "--channel", "conda-forge", *parts], check=True,
-            stdout=subprocess.DEVNULL)
-
-
 def write_manifests(folder: Path) -> None:
     """The demonstration with its Pods on different hosts, and with brokers that can lag."""
     folder.mkdir()
@@ -67,7 +58,7 @@ def write_manifests(folder: Path) -> None:
     (folder / "kustomization.yaml").write_text(json.dumps({"resources": [demo], "patches": [{"patch": json.dumps(patch)}]}))
 
 
-def make_disks(cluster: Cluster) -> None:
+def make_disks(cluster: Cluster, count: int) -> None:
     """Volumes that every host can mount: all of them are this machine."""
     storage: dict = {
         "apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "provisioner": "kubernetes.io/no-provisioner",
@@ -75,21 +66,20 @@ def make_disks(cluster: Cluster) -> None:
         "metadata": {"name": "disk", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}}}
     anywhere: dict = {"matchExpressions": [{"key": "kubernetes.io/os", "operator": "Exists"}]}
     objects: list[dict] = [storage]
-    for name in ("disk-1", "disk-2", "disk-3", "disk-4"):
+    for name in (f"disk-{number}" for number in range(count)):
         path: Path = cluster.folder / name
         path.mkdir()
         objects.append({
             "apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": name}, "spec": {
                 "capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "disk",
                 "local": {"path": str(path)}, "nodeAffinity": {"required": {"nodeSelectorTerms": [anywhere]}}}})
-    cluster.kubectl("apply", "--filename", "-", text=json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
+    cluster.apply(objects)
 
 
 def set_key(cluster: Cluster) -> None:
     """The one command of the page."""
-    keyring: dict = {"v": 1, "keys": [{"key": b64encode(secrets.token_bytes(32)).decode(), "state": "primary"}]}
     cluster.kubectl("delete", "secret", "muster-keyring", "--ignore-not-found")
-    cluster.kubectl("create", "secret", "generic", "muster-keyring", f"--from-literal=keyring.json={json.dumps(keyring)}")
+    cluster.kubectl("create", "secret", "generic", "muster-keyring", f"--from-literal=keyring.json={new_keyring()['keyring.json']}")
 
 
 class Trial:
@@ -131,9 +121,22 @@ class Trial:
         self.cluster.kubectl("rollout", "status", "statefulset", "muster", "--timeout=10m")
         self.settle()
 
+    def misspell(self) -> None:
+        """The broker of a Pod whose agent cannot start runs, and stops without delay."""
+        names: list[str] = self.cluster.kubectl("get", "configmaps", "--output", "name").split()
+        file: str = next(name for name in names if name.startswith("configmap/muster-"))
+        right: str = self.cluster.kubectl("get", file, "--output", "json")
+        self.cluster.kubectl("replace", "--filename", "-", text=right.replace("expected_members", "expected_membres"))
+        self.cluster.kubectl("delete", "pod", PODS[2])
+        until(lambda: "expected_membres" in self.status(PODS[2]), "the sidecar says what is wrong")
+        until(lambda: self.cluster.kubectl("exec", PODS[2], "--container", "broker", "--", "sleep", "0") == "", "the broker runs")
+        self.cluster.kubectl("replace", "--force", "--filename", "-", text=right)
+        self.cluster.kubectl("delete", "pod", PODS[2], "--timeout=25s")
+        self.settle()
+
     def status(self, pod: str) -> str:
         """What an agent says, also if not all is well."""
-        return self.cluster.kubectl("exec", pod, "--container", "muster", "--", "sh", "-c", "muster status || true")
+        return self.cluster.kubectl("exec", pod, "--container", "muster", "--", "sh", "-c", "muster status 2>&1 || true")
 
     def drain(self, host: str) -> None:
         self.cluster.kubectl("drain", host, "--ignore-daemonsets", "--delete-emptydir-data", "--timeout=5m")
@@ -147,7 +150,7 @@ class Trial:
 
     def lose(self, host: str) -> None:
         """Everything on a host ends at once, as in a power cut."""
-        groups: Path = next(machine.CONTROL_GROUPS.glob(f"**/{GROUP}/{host}"))
+        groups: Path = next(machine.CONTROL_GROUPS.glob(f"**/{self.cluster.group}/{host}"))
         for name in ("kubelet", "containerd"):
             self.cluster.processes[f"{host}-{name}"].kill()
         for file in groups.rglob("cgroup.procs"):
@@ -162,37 +165,37 @@ class Trial:
         self.settle()
 
 
-def run(archive: Path, version: str, programs: Path) -> None:
-    start: float = time.monotonic()
-    cluster: Cluster = Cluster(FOLDER, programs, version, GROUP)
-    images.write_pause(FOLDER / "pause.tar", "localhost/muster/pause:1")
-    images.write_python(FOLDER / "python.tar", "docker.io/library/python:3-slim")
-    cluster.start_control_plane()
-    for host in HOSTS:
-        cluster.add_host(host, [FOLDER / "pause.tar", FOLDER / "python.tar", archive])
+def start_hosts(cluster: Cluster, hosts: list[str], archives: list[Path], disks: int) -> None:
+    images.write_pause(cluster.folder / "pause.tar", "localhost/muster/pause:1")
+    for host in hosts:
+        cluster.add_host(host, [cluster.folder / "pause.tar", *archives])
+    until(lambda: len(cluster.get("nodes")) == len(hosts), "the hosts have registered")
     cluster.kubectl("wait", "nodes", "--all", "--for=condition=Ready", "--timeout=60s")
+    make_disks(cluster, disks)
+    print(f"Kubernetes {cluster.version} runs", flush=True)
+
+
+def try_broker(deployment: Deployment, archive: Path, is_quick: bool) -> None:
+    start_hosts(deployment.cluster, HOSTS[:1], [archive, *deployment.images()], disks=16)
+    trial: BrokerTrial = BrokerTrial(deployment)
+    trial.run(compares=not is_quick)
+    trial.end()
+
+
+def try_example(cluster: Cluster, archive: Path) -> None:
+    images.write_python(cluster.folder / "python.tar", "docker.io/library/python:3-slim")
+    start_hosts(cluster, HOSTS, [cluster.folder / "python.tar", archive], disks=4)
     cluster.kubectl("label", "namespace", "default", "pod-security.kubernetes.io/enforce=restricted")
-    make_disks(cluster)
-    write_manifests(FOLDER / "manifests")
-    print(f"Kubernetes {version} runs after {time.monotonic() - start:.0f} s", flush=True)
-
-    try:
-        try_everything(cluster)
-    except BaseException:
-        print(cluster.kubectl("get", "pods", "--output", "wide"), cluster.kubectl("events"), file=sys.stderr)
-        raise
-
-
-def try_everything(cluster: Cluster) -> None:
+    write_manifests(cluster.folder / "manifests")
     trial: Trial = Trial(cluster)
     set_key(cluster)
     start: float = time.monotonic()
-    cluster.kubectl("apply", "--kustomize", FOLDER / "manifests")
+    cluster.kubectl("apply", "--kustomize", cluster.folder / "manifests")
     trial.settle()
     print(f"all partitions are placed {time.monotonic() - start:.0f} s after 'kubectl apply'", flush=True)
 
     volume: str = cluster.kubectl("get", "pvc", "groups", "--output", "jsonpath={.spec.volumeName}")
-    monitor: Monitor = Monitor(FOLDER / volume)
+    monitor: Monitor = Monitor(cluster.folder / volume)
     monitor.start()
     print("\n| event | took | a partition had no leader for | … no majority in sync for |\n|---|---|---|---|")
     for brokers, lag in (("", ""), (", brokers lag behind", "1")):
@@ -211,19 +214,42 @@ def try_everything(cluster: Cluster) -> None:
             trial.bring_back(host)
     with monitor.watch("rolling update with another key, taken back"):
         trial.refuse_key()
+    with monitor.watch("a misspelt setting, taken back"):
+        trial.misspell()
 
 
 def main() -> None:
-    if not 2 <= len(sys.argv) <= 3:
-        sys.exit(__doc__)
-    version: str = sys.argv[2] if len(sys.argv) == 3 else NEWEST
-    programs: Path = BUILD / f"kubernetes-{version}"
+    parser = argparse.ArgumentParser(prog="Tests/Integration/Kubernetes", description=__doc__)
+    parser.add_argument("image", type=Path, help="an archive of `make image`")
+    parser.add_argument("version", nargs="?", default=NEWEST)
+    parser.add_argument("--broker", choices=DEPLOYMENTS)
+    parser.add_argument("--quick", action="store_true", help="do not go through the events without Muster first")
+    options = parser.parse_args()
+    programs: Path = BUILD / f"kubernetes-{options.version}"
+    name: str = options.broker or "example"
+    folder, group = BUILD / f"run-{name}", f"muster-check-{name}"
+    kind: type[Deployment] | None = None
+    if options.broker:
+        module, member = DEPLOYMENTS[options.broker]
+        kind = getattr(importlib.import_module(module), member)
     if not os.environ.get(machine.INSIDE):
-        install(version, programs)
-        shutil.rmtree(FOLDER, ignore_errors=True)
-        FOLDER.mkdir(parents=True)
-    machine.run_inside(GROUP, FOLDER)
-    run(Path(sys.argv[1]).resolve(), version, programs)
+        if kind:
+            kind.install()
+        parts: list[str] = [f"kubernetes-{part}={options.version}" for part in ("server", "client", "node")]
+        install_from_conda(programs, "helm", [*parts, "etcd", "cni-plugins", "coredns", "kubernetes-helm"])
+        shutil.rmtree(folder, ignore_errors=True)
+        folder.mkdir(parents=True)
+    machine.run_inside(group, folder)
+    cluster: Cluster = Cluster(folder, programs, options.version, group)
+    cluster.start_control_plane()
+    try:
+        if kind:
+            try_broker(kind(cluster), options.image.resolve(), options.quick)
+        else:
+            try_example(cluster, options.image.resolve())
+    except BaseException:
+        print(cluster.kubectl("get", "pods", "--output", "wide"), *cluster.kubectl("events").splitlines()[-30:], sep="\n", file=sys.stderr)
+        raise
 
 
 main()

@@ -1,6 +1,6 @@
 """A Kubernetes on this machine: real control plane, kubelets and containerd, each host in a network of its own."""
-import contextlib
 import json
+import socket
 import subprocess
 import time
 from collections.abc import Callable
@@ -23,16 +23,27 @@ NAMES: str = """.:53 {
 """
 
 
-def until(holds: Callable[[], bool], what: str, seconds: float = 120, pause: float = 0.3) -> None:
+def until(holds: Callable[[], bool], what: str, seconds: float = 120, pause: float = 0.3, errors: tuple = ()) -> None:
     """Waits until something is so. A command that fails meanwhile says that it is not yet."""
     end: float = time.monotonic() + seconds
     while True:
-        with contextlib.suppress(RuntimeError):
+        failure: str = ""
+        try:
             if holds():
                 return
+        except (RuntimeError, *errors) as error:
+            failure = f" ({error})"
         if time.monotonic() > end:
-            raise TimeoutError(f"not within {seconds:.0f} s: {what}")
+            raise TimeoutError(f"not within {seconds:.0f} s: {what}{failure}")
         time.sleep(pause)
+
+
+def install_from_conda(prefix: Path, program: str, packages: list[str]) -> None:
+    """Does nothing if the program is there."""
+    if not (prefix / "bin" / program).exists():
+        subprocess.run(
+            ["micromamba", "create", "--yes", "--quiet", "--prefix", prefix, "--channel", "conda-forge", *packages], check=True,
+            stdout=subprocess.DEVNULL)
 
 
 class Cluster:
@@ -63,8 +74,15 @@ class Cluster:
             raise RuntimeError(f"{' '.join(map(str, command))}: {result.stderr or result.stdout}")
         return result.stdout
 
+    def kubectl_command(self, *words: str | Path) -> list[str | Path]:
+        return [self.bin / "kubectl", "--kubeconfig", self.folder / "admin.conf", "--cache-dir", self.folder / "cache", *words]
+
     def kubectl(self, *words: str | Path, text: str | None = None) -> str:
-        return self.run(self.bin / "kubectl", "--kubeconfig", self.folder / "admin.conf", *words, text=text)
+        return self.run(*self.kubectl_command(*words), text=text)
+
+    def apply(self, objects: list[dict]) -> None:
+        # Not as a list: kubectl would fetch all schemas to check that itself.
+        self.kubectl("apply", "--filename", "-", text="".join(f"---\n{json.dumps(each)}\n" for each in objects))
 
     def get(self, *words: str) -> list[dict]:
         """The objects of a kind."""
@@ -182,7 +200,8 @@ cni.conf_dir = "{folder}/cni"
                 "routes": [{"dst": "0.0.0.0/0"}]}}
         (folder / "cni/pods.conflist").write_text(json.dumps({"cniVersion": "1.0.0", "name": "pods", "plugins": [network]}))
         self.start(f"{name}-containerd", "containerd", "--config", folder / "containerd.toml", network=name)
-        until((folder / "containerd.sock").exists, f"containerd of {name} answers")
+        # The socket of a lost host is still there.
+        until(lambda: bool(self.run("ctr", "--address", folder / "containerd.sock", "version")), f"containerd of {name} answers")
 
     def start_kubelet(self, name: str) -> None:
         folder: Path = self.folder / name
@@ -200,7 +219,17 @@ cni.conf_dir = "{folder}/cni"
             "podLogsDir": str(folder / "logs"),
             "evictionHard": {"memory.available": "50Mi", "nodefs.available": "0%", "imagefs.available": "0%", "nodefs.inodesFree": "0%"},
             "imageGCHighThresholdPercent": 100}))
-        self.start(
-            f"{name}-kubelet", self.bin / "kubelet", "--config", folder / "kubelet.yaml", "--kubeconfig", self.folder / f"{name}.conf",
+        command: list[str | Path] = [
+            self.bin / "kubelet", "--config", folder / "kubelet.yaml", "--kubeconfig", self.folder / f"{name}.conf",
             "--hostname-override", name, "--node-ip", address, "--root-dir", folder / "kubelet", "--cert-dir", folder / "pki",
-            "--node-labels", f"topology.kubernetes.io/zone=zone-{name}", network=name)
+            "--node-labels", f"topology.kubernetes.io/zone=zone-{name}"]
+        self.start(f"{name}-kubelet", *command, network=name)
+
+        def serves() -> bool:
+            """A kubelet ends if containerd is still recovering its containers. On a real host systemd starts it again."""
+            if self.processes[f"{name}-kubelet"].poll() is not None:
+                self.start(f"{name}-kubelet", *command, network=name)
+            socket.create_connection((address, 10250), 1).close()
+            return True
+
+        until(serves, f"the kubelet of {name} answers", errors=(OSError,))

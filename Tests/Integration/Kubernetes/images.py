@@ -2,6 +2,7 @@
 import hashlib
 import io
 import json
+import os
 import re
 import subprocess
 import tarfile
@@ -16,7 +17,9 @@ def libraries(files: list[str]) -> set[str]:
     return set(re.findall(r"(/\S+) \(0x", text))
 
 
-def write_image(archive: Path, name: str, files: dict[str, str], links: dict[str, str], command: list[str]) -> None:
+def write_image(
+    archive: Path, name: str, files: dict[str, str], links: dict[str, str], command: list[str], environment: dict[str, str] | None = None,
+) -> None:
     """Writes an image as `docker save` does.
 
     files: by their paths in the image, where they are here: a file, or a folder with all that is in it.
@@ -30,8 +33,9 @@ def write_image(archive: Path, name: str, files: dict[str, str], links: dict[str
             link.type, link.linkname = tarfile.SYMTYPE, target
             tar.addfile(link)
     digest: str = hashlib.sha256(layer.getvalue()).hexdigest()
+    variables: list[str] = [f"{name}={value}" for name, value in ({"PATH": "/bin:/usr/bin"} | (environment or {})).items()]
     config: bytes = json.dumps({
-        "architecture": "amd64", "os": "linux", "config": {"Entrypoint": command, "Env": ["PATH=/bin:/usr/bin"]},
+        "architecture": "amd64", "os": "linux", "config": {"Entrypoint": command, "Env": variables},
         "rootfs": {"type": "layers", "diff_ids": [f"sha256:{digest}"]}}).encode()
     manifest: bytes = json.dumps([{"Config": "config.json", "RepoTags": [name], "Layers": ["layer.tar"]}]).encode()
     with tarfile.open(archive, "w") as tar:
@@ -56,3 +60,18 @@ def write_python(archive: Path, name: str) -> None:
     files |= {path: path for path in needed}
     tools: list[str] = ["sh", "sleep"]
     write_image(archive, name, files, {f"/bin/{tool}": "busybox" for tool in tools}, ["/usr/bin/python3"])
+
+
+def write_system(
+    archive: Path, name: str, folders: list[Path], command: list[str], environment: dict[str, str] | None = None,
+) -> None:
+    """Folders of this machine under their own paths, with bash and the usual small programs."""
+    programs: list[str] = [
+        str(file) for folder in folders for file in folder.rglob("*") if file.suffix == ".so" or file.parent.name == "bin"]
+    needed: set[str] = {
+        path for path in map(os.path.normpath, libraries([BUSYBOX, "/bin/bash", *programs]))
+        if not any(Path(path).is_relative_to(folder) for folder in folders)}
+    paths: set[str] = {BUSYBOX, "/bin/bash", *needed, *map(str, folders)}
+    tools: list[str] = subprocess.run([BUSYBOX, "--list"], text=True, stdout=subprocess.PIPE, check=True).stdout.split()
+    links: dict[str, str] = {f"/bin/{tool}": "busybox" for tool in tools if tool != "busybox"} | {"/usr/bin/env": BUSYBOX}
+    write_image(archive, name, {path: path for path in paths}, links, command, environment)

@@ -16,14 +16,10 @@ INSIDE: str = "MUSTER_MACHINE"
 
 @contextlib.contextmanager
 def unchanged_host(group: str) -> Iterator[None]:
-    """Puts back what a kubelet changes on this machine, and takes its control groups away."""
-    files: list[Path] = [Path("/proc/sys", name) for name in SETTINGS]
-    values: dict[Path, str] = {file: file.read_text() for file in files if file.exists()}
+    """Takes the kubelets' control groups away."""
     try:
         yield
     finally:
-        for file, value in values.items():
-            file.write_text(value)
         for folder in sorted(CONTROL_GROUPS.glob(f"**/{group}"), key=lambda path: len(path.parts)):
             for path, _, _ in os.walk(folder, topdown=False):
                 with contextlib.suppress(OSError):
@@ -37,6 +33,12 @@ def run_inside(group: str, folder: Path) -> None:
     """
     if os.environ.get(INSIDE):
         subprocess.run(["mount", "-t", "tmpfs", "tmpfs", "/run"], check=True)
+        # The kubelets write to copies, so that this machine keeps its settings.
+        for setting in (Path("/proc/sys", name) for name in SETTINGS):
+            if setting.exists():
+                copy: Path = Path("/run", setting.name)
+                copy.write_text(setting.read_text())
+                subprocess.run(["mount", "--bind", copy, setting], check=True)
         return
     # A run that is called off cleans up as well.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
