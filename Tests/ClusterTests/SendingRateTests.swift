@@ -9,7 +9,8 @@ import Testing
         var capacity: UInt64
         var now = Instant(nanoseconds: .seconds(1_000))
         var rate = SendingRate(at: Instant(nanoseconds: .seconds(1_000)))
-        var (laggards, isUrgent) = (0, false)
+        var laggards = 0
+        var isUrgent = false
 
         var sent: UInt64 { min(capacity, rate.throttle) }
 

@@ -1,3 +1,4 @@
+import ArgumentParser
 import Placement
 import PlacementFiles
 import Testing

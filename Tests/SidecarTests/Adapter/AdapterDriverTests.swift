@@ -56,6 +56,7 @@ import Testing
                 _ = ledger?.take(look, beganAt: beganAt, clock: clock, in: cluster, at: .now())
                 output.reports = ledger?.reports
             case .look: failures.add(1, ordering: .relaxed)
+            case .throttle: break
             case .ready: output.turns = ledger?.turns(for: steps, in: cluster, at: .now()) ?? []
             case .answers(let steps, let answers):
                 for (step, answer) in zip(steps, answers) { ledger?.end(step, answer, at: .now()) }
