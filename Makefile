@@ -21,7 +21,8 @@ PACKAGES := libsodium-dev libssl-dev pkg-config libc6-dev libstdc++-12-dev iprou
 LINT_PACKAGES = shellcheck python3 python3-venv $(if $(shell command -v javac),,default-jdk-headless)
 # What `make image` needs, and `make check-kubernetes`.
 IMAGE_PACKAGES = busybox dpkg-dev $(if $(shell command -v docker),,buildah) $(if $(shell command -v javac),,default-jdk-headless)
-KUBERNETES_PACKAGES = iproute2 python3-yaml $(if $(shell command -v containerd),,containerd runc) $(if $(filter rabbitmq,$(BROKER)),python3-pika)
+KUBERNETES_PACKAGES = iproute2 python3-yaml $(if $(shell command -v containerd),,containerd runc) \
+	$(if $(filter rabbitmq,$(BROKER)),python3-pika) $(if $(filter kafka%,$(BROKER)),python3-confluent-kafka)
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
 DOCUMENTED := SWIM PacketSecurity Placement PlacementFiles Cluster Simulator Muster MusterAPI MusterClient \
 	SidecarConfiguration DirectoryBroker Sidecar
@@ -121,12 +122,12 @@ check-image: image
 
 # Runs the manifests and the image on a real Kubernetes with three hosts, for about six minutes. VERSION=1.29 selects another version than
 # the newest. Then checks every manifest against the schemas of all versions. Needs root, Debian, micromamba and PyPI.
-# With BROKER it adds Muster to a real broker instead: nats with NATS_CHART, or rabbitmq.
+# With BROKER it adds Muster to a real broker instead: nats with NATS_CHART, rabbitmq, and kafka or kafka-apart with KAFKA_HOME.
 # QUICKLY=1 leaves out the same events without Muster.
 check-kubernetes: image
 	$(call install,$(KUBERNETES_PACKAGES))
 	$(TESTED) --product muster
-	@$(SUDO) env NATS_CHART="$(NATS_CHART)" /usr/bin/python3 -B Tests/Integration/Kubernetes \
+	@$(SUDO) env NATS_CHART="$(NATS_CHART)" KAFKA_HOME="$(KAFKA_HOME)" /usr/bin/python3 -B Tests/Integration/Kubernetes \
 		.build/dist/muster-*-image.tar $(VERSION) $(if $(BROKER),--broker $(BROKER)) $(if $(QUICKLY),--quick)
 	@PATH="$$PATH:$$(echo $$PWD/.build/kubernetes-*/bin | tr ' ' :)" Tests/Integration/check-kubernetes .build/tested/debug/muster
 

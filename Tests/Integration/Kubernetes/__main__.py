@@ -27,7 +27,9 @@ from monitor import Monitor
 BUILD: Path = ROOT / ".build"
 NEWEST: str = "1.34"
 # The modules and classes. Each module needs its broker's client library.
-DEPLOYMENTS: dict[str, tuple[str, str]] = {"nats": ("nats_chart", "Chart"), "rabbitmq": ("rabbitmq_operator", "Operator")}
+DEPLOYMENTS: dict[str, tuple[str, str]] = {
+    "nats": ("nats_chart", "Chart"), "rabbitmq": ("rabbitmq_operator", "Operator"), "kafka": ("kafka_set", "KafkaSet"),
+    "kafka-apart": ("kafka_set", "KafkaApart")}
 HOSTS: list[str] = ["h1", "h2", "h3"]
 PODS: list[str] = ["muster-0", "muster-1", "muster-2"]
 # The example broker. Where LAGS is set, it has lost what it had when it comes back, and copies for 16 s.

@@ -47,7 +47,8 @@ class BrokerTrial:
             ("a wrong key, taken back", self.change_key, twice), ("4 to 5", lambda: self.scale(5), up),
             ("5 to 3", lambda: self.scale(3), down), ("Muster is removed", lambda: self.set_muster(False), rolling),
         ):
-            self.report(event, self.measure(action), without)
+            if self.deployment.has_sidecars or action not in (self.misspell, self.change_key):
+                self.report(event, self.measure(action), without)
 
     def end(self) -> None:
         confirmed, lost = self.applications.end()
@@ -94,11 +95,13 @@ class BrokerTrial:
 
     def await_rollout(self) -> None:
         self.kubectl("rollout", "status", "statefulset", self.deployment.name, "--timeout=10m")
+        if self.agent and not self.deployment.has_sidecars:
+            self.kubectl("rollout", "status", "statefulset", "muster", "--timeout=10m")
 
     # Events
 
     def set_muster(self, is_wanted: bool) -> None:
-        self.deployment.has_muster, self.agent = is_wanted, self.deployment.names[0] if is_wanted else None
+        self.deployment.has_muster, self.agent = is_wanted, self.deployment.agent(self.deployment.names[0]) if is_wanted else None
         self.deployment.apply()
         self.await_rollout()
 
@@ -125,7 +128,7 @@ class BrokerTrial:
         self.replace(pod, lambda: self.delete_claim(pod))
         if self.agent:
             self.settle()
-            if self.muster("members").count(f"{pod} ") != 1:
+            if self.muster("members").count(f"{self.deployment.agent(pod)} ") != 1:
                 self.faults.append(f"{pod} is not listed once:\n{self.muster('members')}")
 
     def delete_claim(self, pod: str) -> None:
@@ -156,7 +159,7 @@ class BrokerTrial:
         while deployment.replicas > replicas:
             pod = deployment.names[deployment.replicas - 1]
             if self.agent:
-                self.muster("drain", pod, "--wait", "--timeout", "5m")
+                self.muster("drain", deployment.agent(pod), "--wait", "--timeout", "5m")
             self.remove_last()
             self.settle()
         deployment.replicas = replicas

@@ -22,6 +22,8 @@ class Deployment(ABC):
     """The demonstration's broker. Only its applications are used."""
     port: int
     program = "/opt/muster/bin/muster"
+    has_sidecars = True
+    """Otherwise the agents are the StatefulSet `muster`."""
 
     def __init__(self, cluster: Cluster) -> None:
         self.cluster = cluster
@@ -64,6 +66,10 @@ class Deployment(ABC):
     @abstractmethod
     def forget(self, pod: str) -> None:
         """The broker's own clean-up after a Pod is gone for good."""
+
+    def agent(self, pod: str) -> str:
+        """The Pod of the agent that speaks for the broker of a Pod."""
+        return pod
 
     def serving(self) -> list[str]:
         return self.pods.serving(self.name)

@@ -64,6 +64,7 @@ def write_python(archive: Path, name: str) -> None:
 
 def write_system(
     archive: Path, name: str, folders: list[Path], command: list[str], environment: dict[str, str] | None = None,
+    links: dict[str, str] | None = None,
 ) -> None:
     """Folders of this machine under their own paths, with bash and the usual small programs."""
     programs: list[str] = [
@@ -73,5 +74,5 @@ def write_system(
         if not any(Path(path).is_relative_to(folder) for folder in folders)}
     paths: set[str] = {BUSYBOX, "/bin/bash", *needed, *map(str, folders)}
     tools: list[str] = subprocess.run([BUSYBOX, "--list"], text=True, stdout=subprocess.PIPE, check=True).stdout.split()
-    links: dict[str, str] = {f"/bin/{tool}": "busybox" for tool in tools if tool != "busybox"} | {"/usr/bin/env": BUSYBOX}
+    links = {f"/bin/{tool}": "busybox" for tool in tools if tool != "busybox"} | {"/usr/bin/env": BUSYBOX} | (links or {})
     write_image(archive, name, {path: path for path in paths}, links, command, environment)

@@ -1,4 +1,4 @@
-# A Kafka as it may already run. ../check-kubernetes applies the component to it.
+# A Kafka as it may already run. The first three brokers are its controllers, too.
 apiVersion: v1
 kind: Service
 metadata: {name: kafka}
@@ -25,6 +25,34 @@ spec:
       containers:
         - name: kafka
           image: apache/kafka:4.3.1
+          command:
+            - sh
+            - -c
+            - |
+              id=$((INDEX + 1)) roles=broker listeners=PLAINTEXT://:9092
+              [ $id -gt 3 ] || roles=$roles,controller listeners=$listeners,CONTROLLER://:9093
+              cat >$LOG_DIR/server.properties <<END
+              process.roles=$roles
+              node.id=$id
+              controller.quorum.voters=1@kafka-0.kafka:9093,2@kafka-1.kafka:9093,3@kafka-2.kafka:9093
+              controller.listener.names=CONTROLLER
+              listeners=$listeners
+              advertised.listeners=PLAINTEXT://$POD_IP:9092
+              listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT
+              log.dirs=/data
+              log.cleaner.enable=false
+              offsets.topic.num.partitions=1
+              auto.create.topics.enable=false
+              END
+              [ -e /data/meta.properties ] || /opt/kafka/bin/kafka-storage.sh format -t MusterDemonstration0AA -c $LOG_DIR/server.properties
+              exec /opt/kafka/bin/kafka-run-class.sh kafka.Kafka $LOG_DIR/server.properties
+          env:
+            - {name: INDEX, valueFrom: {fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}}
+            - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+            - {name: LOG_DIR, value: /dev/shm}
+            - {name: KAFKA_HEAP_OPTS, value: -Xmx256m -Xms64m}
+            - {name: KAFKA_JVM_PERFORMANCE_OPTS, value: "-XX:+UseSerialGC -XX:TieredStopAtLevel=1"}
+            - {name: KAFKA_JMX_OPTS, value: -Djava.net.preferIPv4Stack=true}
           readinessProbe: {tcpSocket: {port: 9092}, periodSeconds: 5}
           volumeMounts:
             - {name: data, mountPath: /data}

@@ -1,0 +1,70 @@
+"""Kafka in a StatefulSet: with the component's sidecars, or with agents apart. KAFKA_HOME has its programs."""
+import json
+import os
+import shutil
+from pathlib import Path
+
+import images
+from deployment import MANIFESTS, Deployment
+from kafka import Kafka
+
+PLAIN = Path(__file__).with_name("kafka.yaml")
+
+
+class Client(Kafka):
+    numbers = {f"kafka-{number}": number + 1 for number in range(5)}
+    controllers, offsets = {}, {}
+    # With `min.insync.replicas` 1, a lost volume could lose confirmed messages whatever Muster does.
+    two_replicas = set()
+
+    def settings(self, *names: str) -> dict[str, object]:
+        return super().settings(*names or [self.turn(0)])
+
+
+class KafkaSet(Deployment):
+    name, protocol, port = "kafka", Client, 9092
+
+    @staticmethod
+    def install() -> None:
+        if not Path(os.environ.get("KAFKA_HOME", ""), "bin/kafka-run-class.sh").exists():
+            raise SystemExit("set KAFKA_HOME to Kafka's folder, the one with bin and libs")
+
+    def images(self) -> list[Path]:
+        archive, home = self.cluster.folder / "kafka.tar", Path(os.environ["KAFKA_HOME"]).resolve()
+        java = Path(shutil.which("java") or "java").resolve().parents[1]
+        images.write_system(
+            archive, "docker.io/apache/kafka:4.3.1", [home, java, *Path("/etc").glob("java-*")], ["sh"], {"PATH": f"{java}/bin:/bin"},
+            links={} if home == Path("/opt/kafka") else {"/opt/kafka": str(home)})
+        return [archive]
+
+    def render(self) -> str:
+        if not self.has_muster:
+            return PLAIN.read_text()
+        folder = self.cluster.folder / "manifests"
+        shutil.copytree(MANIFESTS / "kafka", folder / "muster", dirs_exist_ok=True)
+        shutil.copy(PLAIN, folder)
+        (folder / "kustomization.yaml").write_text(json.dumps({"resources": [PLAIN.name], "components": ["muster"]}))
+        return self.cluster.kubectl("kustomize", folder)
+
+    def is_whole(self) -> bool:
+        views = {key: view for report in self.client.reports(self.serving()).values() for key, view in report.views.items()}
+        return all(key in views and len(views[key].in_sync) == views[key].wants for key in self.client.queues)
+
+    def forget(self, pod: str) -> None:
+        self.client.forget(pod, at=self.names[0])
+
+
+class KafkaApart(KafkaSet):
+    has_sidecars = False
+
+    def agent(self, pod: str) -> str:
+        return f"muster-{Client.numbers[pod]}"
+
+    def render(self) -> str:
+        if not self.has_muster:
+            self.cluster.kubectl("delete", "--filename", MANIFESTS / "kafka-apart/agents.yaml", "--ignore-not-found")
+            return PLAIN.read_text()
+        # The marked lines: the brokers' ids begin with 1.
+        agents = (MANIFESTS / "kafka-apart/agents.yaml").read_text()
+        agents = agents.replace("[muster-0, muster-1, muster-2]", "[muster-1, muster-2, muster-3]").replace("{start: 0}", "{start: 1}")
+        return f"{PLAIN.read_text()}\n---\n{agents}"
