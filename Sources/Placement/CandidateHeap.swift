@@ -31,6 +31,9 @@ struct CandidateHeap {
         for index in stride(from: keys.count / 2 - 1, through: 0, by: -1) { sink(index) }
     }
 
+    /// The number of candidates.
+    var count: Int { keys.count }
+
     /// The best candidate.
     var top: Candidate? {
         guard let key = keys.first else { return nil }
@@ -43,6 +46,20 @@ struct CandidateHeap {
         targets[Int(keys[0] & Self.positions)] = target
         keys[0] = worth << Self.worthShift | keys[0] & (1 << Self.worthShift - 1)
         sink(0)
+    }
+
+    /// Lowers the worth of each candidate to at most a bound, and removes those that are worth nothing. O(n).
+    @inline(__always)
+    mutating func lowerAll(to bound: (_ slot: Int32) -> UInt64) {
+        var kept = 0
+        for index in keys.indices {
+            let key = keys[index]
+            let worth = min(key >> Self.worthShift, bound(slots[Int(key & Self.positions)]))
+            keys[kept] = worth << Self.worthShift | key & (1 << Self.worthShift - 1)
+            if worth > 0 { kept += 1 }
+        }
+        keys.removeLast(keys.count - kept)
+        order()
     }
 
     /// Removes the best candidate.
@@ -65,7 +82,8 @@ struct CandidateHeap {
         let key = keys[start]
         var (index, child) = (start, 2 * start + 1)
         while child < keys.count {
-            if child + 1 < keys.count, keys[child + 1] > keys[child] { child += 1 }
+            // Without a branch, because the larger child is unpredictable.
+            if child + 1 < keys.count { child += keys[child + 1] > keys[child] ? 1 : 0 }
             if keys[child] <= key { break }
             keys[index] = keys[child]
             (index, child) = (child, 2 * child + 1)

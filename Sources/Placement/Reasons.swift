@@ -144,7 +144,9 @@ struct Reasons {
     }
 
     /// The purpose of the move whose reasons were created last.
-    func cause(_ kind: Move.Class, _ change: borrowing Change) -> Move.Cause {
+    ///
+    /// It changes nothing. But without `mutating` the compiler copies `self`, with the whole draft, for each move.
+    mutating func cause(_ kind: Move.Class, _ change: borrowing Change) -> Move.Cause {
         if hasSaid(.succeeds) { return .succession }
         switch kind {
         case .drain:

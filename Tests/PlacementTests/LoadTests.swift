@@ -108,6 +108,15 @@ struct LoadTests {
         #expect(after.bytes == [1000, 1000] && after.replicas == [1000, 1000])
     }
 
+    /// Without either large replica the first node would lack more than it has too much now.
+    @Test func aLargeReplicaMovesIfSmallOnesCanTakeItsPlace() throws {
+        let others = Array(repeating: [UInt64](repeating: 49, count: 20), count: 9)
+        var cluster = single([[650, 450] + [UInt64](repeating: 0, count: 10)] + others)
+        cluster = cluster.applying(try cluster.plan())
+        #expect(Portions(cluster).bytes.allSatisfy { (900...1050).contains($0) }, "\(Portions(cluster))")
+        #expect(try cluster.plan().isEmpty)
+    }
+
     @Test func aPartitionThatIsTooLargeIsNamedAndSetsTheFloor() throws {
         let cluster = single([[200], [50], [50]])
         let plan = try cluster.plan()

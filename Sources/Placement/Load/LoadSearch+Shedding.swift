@@ -63,7 +63,7 @@ extension LoadSearch {
     }
 
     /// Moves replicas to a node from the nodes that have most. At first these keep their share.
-    private mutating func fill(_ target: Int32, with part: Load.Part, in draft: inout Draft) {
+    mutating func fill(_ target: Int32, with part: Load.Part, in draft: inout Draft) {
         let givers = givers(of: part, to: target, in: draft)
         for keepsShare in [true, false] {
             var idle = 0

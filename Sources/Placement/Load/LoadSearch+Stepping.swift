@@ -7,6 +7,8 @@ extension LoadSearch {
     private static let leastPatience: Int = 48
     /// About 2 % of a worth. Without it, each step would make all equal items be examined again.
     private static let slack: UInt64 = 16
+    /// All items are rated again once this part of them, one in so many, was found outdated since the last step.
+    private static let outdatedPart: Int = 16
     /// A step that gathers a topic on a node is worth about a fifth less.
     private static let gatheringPenalty: UInt64 = 160
 
@@ -25,13 +27,15 @@ extension LoadSearch {
     }
 
     /// The partitions that a node holds, and whose leadership may be worth handing to it.
-    func leaderships(for target: Int32, in draft: borrowing Draft) -> [Offer] {
-        var offers: [Offer] = []
-        var slot = draft.lists.first[Int(target)]
+    mutating func leaderships(for target: Int32, in draft: borrowing Draft) -> [Offer] {
+        var slot = heldPartitions[Int(target)].isEmpty ? draft.lists.first[Int(target)] : Draft.none
         while slot >= 0 {
-            let partition = Int(draft.slotPartition[Int(slot)])
-            let source = draft.leader[partition]
+            heldPartitions[Int(target)].append(draft.slotPartition[Int(slot)])
             slot = draft.lists.next(after: slot)
+        }
+        var offers: [Offer] = []
+        for partition in heldPartitions[Int(target)].lazy.map(Int.init) {
+            let source = draft.leader[partition]
             guard source >= 0, source != target, draft.topology.receives[Int(source)], isBalanced(partition, in: draft)
             else { continue }
             let entry = entry(for: partition, in: draft)
@@ -54,7 +58,7 @@ extension LoadSearch {
         var candidates = Self.heap(offers)
         // The fewer nodes there are, the more each item matters, and the more time there is.
         let patience = role == .replica ? max(Self.leastPatience, 8_192 / draft.topology.count) : .max
-        var misses = 0
+        var (misses, outdated) = (0, 0)
         while let top = candidates.top, misses < patience, isWanted(self) {
             let (entry, source, _) = offers[Int(top.slot)]
             let item = Int(entry.item)
@@ -67,10 +71,17 @@ extension LoadSearch {
                 {
                     candidates.removeTop()
                     move(item, to: step.target, in: &draft)
-                    misses = 0
+                    (misses, outdated) = (0, 0)
                     continue
                 }
                 misses += 1
+            } else if outdated < candidates.count / Self.outdatedPart {
+                outdated += 1
+            } else {
+                // When a part of the load reaches its limit, all items lose worth. One pass is cheaper than the heap.
+                candidates.lowerAll { mostWorth(of: offers[Int($0)].entry, from: offers[Int($0)].source, to: target) }
+                outdated = 0
+                continue
             }
             if worth > 0 { candidates.updateTop(target: Draft.none, worth: worth) } else { candidates.removeTop() }
         }

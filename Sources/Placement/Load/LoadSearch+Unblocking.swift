@@ -1,7 +1,7 @@
 /// Steps that pay only together.
 ///
 /// A node with two very large items stays above its limit, because each of them would strain any other node more. But
-/// that node could then give up small items.
+/// that node could then give up small items. And if the first node is left with too little, it can be filled again.
 extension LoadSearch {
     /// How many items are tried for a node, how many other nodes, and how many attempts may fail in one round.
     private static let itemsTried: Int = 4
@@ -35,7 +35,10 @@ extension LoadSearch {
     /// The first steps that may relieve a node.
     private func steps(from source: Int32, in draft: borrowing Draft) -> [(item: Int, target: Int32)] {
         var steps: [(item: Int, target: Int32)] = []
-        let rated = rated(on: source, removing: excess(of: source)) { relief(of: source, without: $0) }
+        // The shortfall that a large item leaves behind does not count, because the attempt fills it.
+        let rated = rated(on: source, removing: excess(of: source)) {
+            excess(of: source) - limits[Int(source)].excess(amounts[Int(source)] - $0)
+        }
         for item in rated.prefix(Self.itemsTried) {
             var targets: [Int32] = []
             while targets.count < Self.nodesTried, let step = bestStep(for: item, in: draft, barred: targets) {
@@ -83,12 +86,17 @@ extension LoadSearch {
         steps.firstIndex { attempt($0.item, to: $0.target, in: &draft) } ?? max(1, steps.count)
     }
 
-    /// Takes a step, and relieves its target. Undoes everything unless all steps together are worth their price.
+    /// Takes a step, relieves its target, and fills its source if the step has left that short. Undoes everything
+    /// unless all steps together are worth their price.
     private mutating func attempt(_ item: Int, to target: Int32, in draft: inout Draft) -> Bool {
-        let before = strain
+        let source = node(of: item, in: draft)
+        let (before, shortfallBefore) = (strain, shortfall(of: source))
         trail = []
         move(item, to: target, in: &draft)
         relieve(target, keeping: item, in: &draft)
+        if role == .replica, let lifted, shortfall(of: source) > shortfallBefore {
+            fill(source, with: lifted, in: &draft)
+        }
         let steps = trail.take() ?? []
         let price = steps.reduce(0) { $0 + loads.mean + load(of: $1.item, in: draft).bytes }
         if isWorth(before - strain, price / Self.discount) { return true }

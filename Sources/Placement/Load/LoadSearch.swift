@@ -39,6 +39,8 @@ struct LoadSearch {
     private(set) var ranking: [Int64] = []
     /// Whether an item that the plan has moved costs less to move again.
     var prefersMoved = true
+    /// The partitions of the nodes that were offered leaderships. Each round reads them, and linked lists are slow.
+    var heldPartitions: [[Int32]]
     /// The steps of an attempt that may be undone.
     var trail: [(item: Int, source: Int32)]?
 
@@ -70,6 +72,7 @@ struct LoadSearch {
                 Int64(draft.catalog.classes[Int(draft.catalog.class[partition])].factor)
         }
         self.topicSizes = topicSizes
+        heldPartitions = Array(repeating: [], count: nodes.amounts.count)
         amounts = nodes.amounts
         strains = [Int64](repeating: 0, count: amounts.count)
         for node in draft.topology.members {
