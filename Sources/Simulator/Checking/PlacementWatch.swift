@@ -166,7 +166,7 @@ struct PlacementWatch {
                     "\(step.partition) goes back to a node that it has just left, though nothing happened in between"
                 )
             }
-        case .transferLeader(let heir) where isByLoad:
+        case .transferLeader(let heir) where isByLoad && step.goal?.leader ?? heir == heir:
             courses[index].leads.removeAll { time - $0.at > 21_600_000_000_000 }
             // The steps of one move may pass the lead back and forth.
             if courses[index].leads.contains(where: { $0.member == heir && time - $0.at > 60_000_000_000 }) {
