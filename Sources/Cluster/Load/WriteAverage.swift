@@ -19,6 +19,8 @@ package struct WriteAverage: Hashable, Codable, Sendable {
     package private(set) var span: UInt64 = 0
     private var counter: UInt64?
     private var countedAt = Instant(nanoseconds: 0)
+    /// Whether `countedAt` is the time of a change. The first value that is seen may be older.
+    private var isTimed = false
     /// The figure to publish, in bytes per second; nil while the average is too young. It follows only changes of more
     /// than 3 %.
     package private(set) var rate: UInt64?
@@ -36,11 +38,12 @@ package struct WriteAverage: Hashable, Codable, Sendable {
     package mutating func note(_ written: UInt64?, at now: Instant) {
         let time = now - countedAt
         guard let written, let former = counter, written >= former, time < 2 * Self.longestPause else {
-            return (counter, countedAt) = (written, now)
+            return (counter, countedAt, isTimed) = (written, now, false)
         }
         guard written > former && time >= .seconds(1) || time >= Self.longestPause else { return }
         let milliseconds = time / .milliseconds(1)
-        (counter, countedAt) = (written, now)
+        defer { (counter, countedAt, isTimed) = (written, now, true) }
+        guard isTimed || time >= Self.longestPause else { return }
         bytes += min(written - former, Self.largestRate / 1_000 * milliseconds)
         span += milliseconds
         let memory = Mutant.followsEverySample.isActive ? Self.youngest : Self.memory
