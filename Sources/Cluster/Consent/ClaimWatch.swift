@@ -41,8 +41,9 @@ struct ClaimWatch: Codable {
             if let held = situation.directives.active(.claim(entry.name))?.claim, held.isForReplicas || !isForReplicas {
                 continue
             }
-            let led = isForReplicas || Mutant.returnsMoreLeaders.isActive ? nil : leads.map { $0[entry.name] ?? 0 }
-            found.append(Claim(node: entry.name, isForReplicas: isForReplicas, leaders: led ?? Claim.anyLeaders))
+            let isCapped = !isForReplicas && leads != nil && !Mutant.returnsMoreLeaders.isActive
+            let leaders = isCapped ? leads?[entry.name] ?? 0 : Claim.anyLeaders
+            found.append(Claim(node: entry.name, isForReplicas: isForReplicas, leaders: leaders))
         }
     }
 

@@ -88,9 +88,9 @@ extension Coordinator {
             consent.approved.removeAll { tried.contains($0.move.partition) }
         }
         let up = Dictionary(uniqueKeysWithValues: basis.nodes.filter { $0.state == .up }.map { ($0.id, $0) })
-        let demands = Dictionary(configuration.topics.map { ($0.name, $0.constraints) }) { first, _ in first }
+        let byTopic = Dictionary(configuration.topics.map { ($0.name, $0.constraints) }) { first, _ in first }
         let moves = consent.approved.filter { $0.applies(to: basis) }.map(\.move).filter { move in
-            let demands = demands[move.partition.topic] ?? []
+            let demands = byTopic[move.partition.topic] ?? []
             let takers = move.add + (move.leaderAfter == move.leaderBefore ? [] : [move.leaderAfter ?? ""])
             return isAdoptable(move) && !move.remove.contains { demands.contains(.pin($0)) }
                 && takers.allSatisfy { name in

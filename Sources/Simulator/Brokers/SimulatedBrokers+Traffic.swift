@@ -19,7 +19,7 @@ extension SimulatedBrokers {
 
     /// Makes the groups of a topic differ, and lets applications write to them.
     mutating func apply(_ load: TopicLoad, to indices: Range<Int>, seed: UInt64) {
-        guard load != TopicLoad() else { return }
+        guard load != TopicLoad(topic: load.topic) else { return }
         var stream = RandomStream(seed: seed, .scenario, UInt64(indices.lowerBound))
         func ranks() -> [Int] {
             var ranks = Array(0..<indices.count)

@@ -148,8 +148,8 @@ struct SimulatedBrokers {
                 groups[groups.count - 1].isHidden = model.hiddenTopics.contains(topic.name)
             }
             apply(
-                model.topicLoads[topic.name] ?? TopicLoad(), to: groups.count - topic.partitions..<groups.count,
-                seed: seed)
+                model.topicLoads.first { $0.topic == topic.name } ?? TopicLoad(topic: topic.name),
+                to: groups.count - topic.partitions..<groups.count, seed: seed)
         }
         order = groups.indices.sorted { groups[$0].partition < groups[$1].partition }
     }

@@ -1,5 +1,6 @@
 /// How the partitions of a topic differ, and what applications write to them.
 struct TopicLoad: Hashable, Sendable {
+    var topic: String
     /// The bytes that are written to the busiest partition per second, on average; nil: the brokers do not count them.
     var traffic: UInt64?
     /// How many times larger the largest partition is than the smallest, in thousandths. The same goes for the traffic,

@@ -185,8 +185,7 @@ public struct Scenario: Sendable {
         var getsStraySteps = false
         /// The size of one replica of each topic, in bytes, in the order of the declarations.
         package var topicBytes: [UInt64] = []
-        /// By the name of the topic. Never iterated.
-        var topicLoads: [String: TopicLoad] = [:]
+        var topicLoads: [TopicLoad] = []
 
         /// The broker that foreign ones behave like.
         var kind: Kind { likeness ?? (voting == .none ? .kafka : .rabbitmq) }

@@ -23,12 +23,12 @@ extension ScenarioParser {
             scenario.brokers.topicBytes.append(
                 try reader.value("size", "a number of bytes with a unit, for example 64MB", Quantity.bytes) ?? 1_000_000
             )
-            scenario.brokers.topicLoads[name] = try load(reader)
+            scenario.brokers.topicLoads.append(try load(of: name, reader))
         }
     }
 
-    private func load(_ reader: MappingReader) throws(ScenarioError) -> TopicLoad {
-        var load = TopicLoad()
+    private func load(of topic: String, _ reader: MappingReader) throws(ScenarioError) -> TopicLoad {
+        var load = TopicLoad(topic: topic)
         load.traffic = try reader.value("traffic", "a rate of at most 10GB/s, for example 2MB/s") { text in
             Quantity.rate(text).flatMap { $0 <= 10_000_000_000 ? $0 : nil }
         }
