@@ -50,6 +50,13 @@ import Testing
         #expect(host.orders.map { $0.hasPrefix(Self.move) } == [false, true])
     }
 
+    @Test func aServersBareNameServesAsItsTag() {
+        host.reports = [report("n2", tags: ["n2"])]
+        host.answers[Self.move] = [[:]]
+        #expect(add() == "{}")
+        #expect(host.orders == [Self.move + #" {"server":"n1","tags":["n2"]}"#])
+    }
+
     @Test func aMoveThatIsUnderWayCausesNoElection() {
         let cluster = raft("n2", ["n1", "n3", "n4"].map { peer($0) })
         host.reports = [report("n4")]

@@ -5,12 +5,10 @@
 # Helm replaces lists. If your values have `server_tags`, `initContainers` or one of these `patch` lists, join the two lists.
 config:
   merge:
-    # NATS expands no variable inside a text, so the whole tag is a variable.
-    server_tags: ["<< $NODE_TAG >>"]
+    # A move names its target by this tag. Pods without Muster have the variable, too.
+    server_tags: ["<< $SERVER_NAME >>"]
 
 container:
-  env:
-    NODE_TAG: node:$(SERVER_NAME)
   patch:
     # The chart's own hook comes after the two hyphens.
     - op: replace

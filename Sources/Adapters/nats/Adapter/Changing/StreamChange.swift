@@ -52,7 +52,7 @@ struct StreamChange {
         // Otherwise NATS would choose any server that has this tag by mistake.
         guard !target.lacksNodeTag else { return .refused("\(coming) lacks the tag \(target.nodeTag)") }
         if system.greeting.resetsLogsAfterMoves, let end = try renewSnapshot(beforeMoveFrom: going) { return end }
-        let answer = try system.ask(Subject.move(key), ["server": .text(going), "tags": .texts(["node:\(coming)"])])
+        let answer = try system.ask(Subject.move(key), ["server": .text(going), "tags": .texts([target.nodeTag])])
         guard answer["error"]["err_code"].number == Self.unknownServer else { return Outcome(answer) }
 
         // The server that decides has forgotten the name. It can still remove that replica, and chooses the new place

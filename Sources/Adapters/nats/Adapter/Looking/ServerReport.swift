@@ -92,8 +92,11 @@ struct ServerReport {
         }
     }
 
-    /// The tag by which a move names this server.
-    var nodeTag: String { "node:\(name)".lowercased() }
+    /// The tag by which a move names this server. Its bare name will do, because NATS expands no variable in a text.
+    var nodeTag: String {
+        let (bare, usual) = (name.lowercased(), "node:\(name)".lowercased())
+        return tags.contains(bare) && !tags.contains(usual) ? bare : usual
+    }
 
     /// Whether no move can name this server.
     var lacksNodeTag: Bool { meta != nil && !tags.contains(nodeTag) }
