@@ -85,7 +85,7 @@ enum Synonyms {
             ("rollback", ["undo", "revert", "back"]), ("cancel", ["abort", "stop", "kill", "delete"]),
             ("pause", ["hold", "suspend", "freeze"]), ("resume", ["continue", "unpause", "start", "go", "restart"]),
             ("show", ["status", "list", "get", "ls", "progress", "describe", "apply", "execute", "run"]),
-            ("wait", ["verify", "follow", "join"]), ("confirm", ["approve", "accept", "force", "ack"]),
+            ("wait", ["verify", "follow", "join"]), ("confirm", ["accept", "force", "ack"]),
             ("explain", ["why"]), ("make", ["generate", "create", "new", "propose"]),
         ],
         "muster partitions": [

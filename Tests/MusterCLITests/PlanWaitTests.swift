@@ -113,7 +113,7 @@ import Testing
         record.moves[1].wait = .init(rule: "budget", text: "n3 receives 2 of 2")
         let text = PlanTable.report(record, isColoured: false)
         #expect(
-            text.contains("t/0        drain  n2 > n3  catchingUp     42%  12.0 MiB/s; 15s to go; n2 is being drained"))
+            text.contains("t/0        drain  n2 > n3  catchingUp     42%  42 B of 100 B; 12.0 MiB/s; 15s to go; n2 is"))
         #expect(text.contains("waits: n3 receives 2 of 2"))
     }
 

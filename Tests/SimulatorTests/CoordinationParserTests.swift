@@ -42,6 +42,10 @@ import Testing
             ("renew: 3s", { $0.renewInterval = .seconds(3) }),
             ("gossip: 300ms", { $0.gossipInterval = .milliseconds(300) }),
             ("expected_members: 2", { $0.expectedMembers = 2 }),
+            ("act: never", { $0.act = .never }),
+            ("balance: load", { $0.balance = .load }),
+            ("balance_after: 9m", { $0.balanceAfter = .seconds(540) }),
+            ("balance_except: audit", { $0.unbalancedPatterns = ["audit"] }),
         ]
         #expect(
             changes.map { $0.text.prefix { $0 != ":" } }.sorted()

@@ -44,7 +44,7 @@ extension SystemTests {
                 try await client.plan()?.proposal?.moves?.isEmpty == false
             }
             let proposal = try #require(try await client.status().proposal)
-            #expect(proposal.copies == 4 && proposal.bytes == 4 * 20_480 && proposal.seconds > 0)
+            #expect(proposal.copies == 3 && proposal.bytes == 3 * 20_480 && proposal.seconds > 0, "\(proposal)")
             #expect(proposal.balance.contains { $0.load == "replicas" && $0.before > $0.after })
             let shown = try await muster("plan", "show")
             #expect(shown.status == 0 && shown.output.contains("muster plan approve \(proposal.id)"), "\(shown)")
@@ -56,8 +56,9 @@ extension SystemTests {
             // One careful voter is enough.
             try await change("n2", "act: on-events", "act: never")
             try await cluster.wait(for: "the mode", within: .seconds(10)) { try await client.status().act == "never" }
-            for refused in [try await muster("plan", "approve"), try await muster("drain", "n3")] {
-                #expect(refused.status == 4 && refused.errors.contains("placement.act is never"), "\(refused)")
+            for (refused, status) in [(try await muster("plan", "approve"), 4), (try await muster("drain", "n3"), 7)] {
+                #expect(
+                    refused.status == Int32(status) && refused.errors.contains("placement.act is never"), "\(refused)")
             }
             #expect(try await replicasOfFirst() == 4)
 
@@ -67,7 +68,7 @@ extension SystemTests {
             #expect(approved.status == 0, "\(approved)")
             let ended = try await muster("plan", "wait", "--timeout", "30s")
             #expect(ended.status == 0, "\(ended)")
-            #expect(try await replicasOfFirst() == 8)
+            #expect(try await replicasOfFirst() == 7)
         }
     }
 }

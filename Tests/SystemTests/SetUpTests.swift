@@ -15,7 +15,7 @@ import Testing
                 case $request in
                     *describe*) echo '{"broker":"NATS 0","node":"n1","hosts":["localhost"]}' ;;
                     *check*) [ -e "$1" ] && echo '{"problems":[]}' || echo '{"problems":["hunter2 is refused"]}' ;;
-                    *3,*) echo '{"node":"n1","groups":[],"checks":true}' ;;
+                    *4,*) echo '{"node":"n1","groups":[],"checks":true}' ;;
                     *) echo '{"node":"n1","groups":[]}' ;;
                 esac
             done

@@ -34,7 +34,7 @@ import Testing
             (
                 group(#""key":["a"],"members":{"r1":0},"want":3"#),
                 "groups[0]: unknown key \"want\"; expected only becomes, bytes, failed, key, leader, members, needs, "
-                    + "order, partition, prefers, requires, votes, wants"
+                    + "order, partition, prefers, requires, traffic, votes, wants, written"
             ),
         ]
         for (text, expected) in cases { #expect(problem(text) == expected) }
@@ -76,7 +76,10 @@ import Testing
 
     /// The examples of the article are real messages: the agent writes these requests, and reads these answers.
     @Test func theArticleIsRight() throws {
-        let examples = try PageExamples.read("Adapters.md")
+        var examples = try PageExamples.read("Adapters.md")
+        let throttle = BrokerThrottle(bytesPerSecond: 7_200_000, groups: [.init(key: ["orders"], partition: 3)])
+        let throttled = String(decoding: AdapterRequest.look.line(throttle: throttle), as: UTF8.self)
+        #expect(throttled.contains(examples.remove(at: 2).dropFirst()))
         #expect(examples.count == 12)
         var change = BrokerChange(
             key: ["/", "orders"], now: ["r1@localhost", "r2@localhost", "r3@localhost"],
