@@ -196,6 +196,14 @@ public final class MusterNode: Service {
         await ask { $0.stopAnswer(for: id, askedAt: askedAt) } ?? nil
     }
 
+    /// Announces that this node stops now, although it was told not to.
+    package func stopAnyway() async {
+        _ = await order {
+            $0.stopAnyway(at: $1, into: &$2)
+            return nil
+        }
+    }
+
     /// Announces that this node does not stop after all.
     package func cancelStop() async {
         _ = await order {

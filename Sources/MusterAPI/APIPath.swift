@@ -12,7 +12,8 @@ public enum APIPath {
     /// The last part of the path of a member's ``StopRecord``: `/v1/members/{name}/stop`.
     public static let memberStop = "stop"
     /// `POST`: announces that the agent's node is about to stop. Its leaders move off, and the ``StopRecord`` says whether it can stop now.
-    /// Repeat the request until it can. `DELETE`: the node does not stop after all.
+    /// Repeat the request until it can. With `?anyway` a node that was told not to stop says that it does, so
+    /// that the others count it as gone. `DELETE`: the node does not stop after all.
     public static let stop = "/v1/stop"
     /// Tests how the asked agent reaches the other members, as an array of ``ExaminationRecord``. Takes about a second.
     public static let examination = "/v1/examination"

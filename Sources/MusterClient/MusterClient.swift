@@ -119,6 +119,14 @@ public final class MusterClient: Sendable {
         return try MusterClient.decode(body, status: status)
     }
 
+    /// Like ``prepareStop()``, but within the client's timeout even if the broker is slow.
+    ///
+    /// - Parameter anyway: whether the node stops now, although it was told not to.
+    package func prepareStop(anyway: Bool) async throws(MusterClientError) -> StopRecord {
+        let (status, body) = try await send(APIPath.stop + (anyway ? "?anyway" : ""), method: .POST, accepting: [200])
+        return try MusterClient.decode(body, status: status)
+    }
+
     /// Withdraws the announcement that the agent's node is about to stop.
     public func cancelStop() async throws(MusterClientError) {
         _ = try await send(APIPath.stop, method: .DELETE, accepting: [200])

@@ -72,6 +72,17 @@ import Testing
         #expect(harness.run(atMost: .seconds(90)) { Self.ask(harness, 4).isYes })
     }
 
+    @Test(arguments: [(3, 4), (4, 3)]) func aNodeThatStopsAnywayCountsAsGone(first: Int, second: Int) throws {
+        let harness = try ReplacementTests.settled(seed: 143)
+        try #require(!Self.ask(harness, first).isYes)
+        _ = harness.order(first) { node, now, effects in
+            node.stopAnyway(at: now, into: &effects)
+            return nil
+        }
+        harness.run(for: .seconds(3))
+        #expect(Self.ask(harness, second).earlier == [harness.nodes[first].id])
+    }
+
     /// All brokers fail because of a new configuration. The nodes can be stopped to correct it.
     @Test func aBrokerThatIsDownContributesNothing() throws {
         let harness = try ReplacementTests.settled(seed: 144) { $1.recoverAfter = .seconds(600) }

@@ -30,13 +30,13 @@ struct StopHoldTests {
 
     @Test func knownHarmHoldsAPodWhileTheAgentLives() {
         #expect(end { _ in no(hurts: true) } == 600)
-        #expect(end { $0 <= 100 ? no(hurts: true) : nil } == 105)
-        #expect(end { (50..<53).contains($0) ? nil : no(hurts: true) } == 600)
+        #expect(end { $0 <= 100 ? no(hurts: true) : nil } == 130)
+        #expect(end { (50..<70).contains($0) ? no() : no(hurts: true) } == 600)
     }
 
     @Test func aHandOverHoldsAPodWhileItProgresses() {
         #expect(end { _ in no(leaders: 3, handsOver: true) } == 24)
         #expect(end { no(leaders: max(1, 11 - $0 / 10), handsOver: true) } == 124)
-        #expect(end { no(leaders: 3, hurts: $0 <= 100, handsOver: true) } == 124)
+        #expect(end { no(leaders: 3, hurts: $0 <= 100, handsOver: true) } == 130)
     }
 }

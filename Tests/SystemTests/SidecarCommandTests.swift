@@ -10,8 +10,11 @@ extension SystemTests {
     func aSidecarOutlivesEveryFaultOfItsAgent() async throws {
         try await LocalCluster.with { cluster in
             let socket = cluster.path("n1.sock")
-            var agent = LocalAgentConfiguration(
-                cluster: "sidecar", name: "n1", rack: "a", port: try LoopbackSocket.freePorts(1)[0])
+            let ports = try LoopbackSocket.freePorts(2)
+            var agent = LocalAgentConfiguration(cluster: "sidecar", name: "n1", rack: "a", port: ports[0])
+            var peer = LocalAgentConfiguration(cluster: "sidecar", name: "n2", rack: "a", port: ports[1])
+            peer.seeds = [ports[0]]
+            try cluster.configure(peer)
             agent.more = "placment: {}\n"
             try cluster.configure(agent)
             let sidecar = try ChildProcess(
@@ -40,8 +43,12 @@ extension SystemTests {
                 agent.more = ""
                 try cluster.configure(agent)
                 let hanging = try await nextAgent()
-                try await cluster.wait(for: "the keys to be remembered", within: .seconds(10)) {
-                    FileManager.default.fileExists(atPath: cluster.path("n1.state/key-fingerprints"))
+                let fingerprints = cluster.path("n1.state/key-fingerprints")
+                try await Task.sleep(for: .seconds(2))
+                #expect(!FileManager.default.fileExists(atPath: fingerprints), "no other member has proved the key")
+                try cluster.start("n2")
+                try await cluster.wait(for: "the keys to be remembered", within: .seconds(20)) {
+                    FileManager.default.fileExists(atPath: fingerprints)
                 }
                 kill(hanging, SIGSTOP)
                 let crashing = try await nextAgent(after: hanging)
@@ -61,6 +68,19 @@ extension SystemTests {
                 #expect(cluster.logTail("n1", lines: 50).contains { $0.contains("SIGTERM") })
             }
         }
+    }
+
+    @Test
+    func aVariableMakesTheAgentASidecar() async throws {
+        let directory = try LocalDirectory(prefix: "muster-system")
+        let socket = directory.path + "/api.sock"
+        let sidecar = try ChildProcess(
+            Program.path, arguments: ["agent", "--config", directory.path + "/missing.yaml"],
+            output: directory.path + "/log", environment: ["MUSTER_API_SOCKET": socket, "MUSTER_SIDECAR": ""])
+        defer { sidecar.killAndReap() }
+        #expect(await eventually(within: .seconds(10)) { FileManager.default.fileExists(atPath: socket) })
+        let health = try await Program.run("health", "--socket", socket)
+        #expect(sidecar.isRunning && health.status == 1 && health.errors.contains("missing.yaml"), "\(health)")
     }
 
     @Test

@@ -9,6 +9,7 @@ package enum NodeInput: Codable, Sendable {
     case announceBroker(name: String, isDrained: Bool)
     case announceKeys([String])
     case prepareStop(askedAt: Instant)
+    case stopAnyway
     case cancelStop
     case remove(name: String, isForced: Bool)
     case declare([TopicDeclaration])
@@ -46,6 +47,7 @@ extension NodeInput {
         case .announceBroker: "the broker's name"
         case .announceKeys: "other keys"
         case .prepareStop: "the question whether the node can stop"
+        case .stopAnyway: "the order to stop anyway"
         case .cancelStop: "the order not to stop"
         case .remove(let name, _): "the order to forget \(name)"
         case .declare: "the declaration of topics"
@@ -75,6 +77,7 @@ extension ClusterNode {
             announce(brokerName: name, isDrained: isDrained, at: now, into: &effects)
         case .announceKeys(let keys): announce(keys: keys, at: now, into: &effects)
         case .prepareStop(let askedAt): _ = prepareStop(askedAt: askedAt, at: now, into: &effects)
+        case .stopAnyway: stopAnyway(at: now, into: &effects)
         case .cancelStop: cancelStop(at: now, into: &effects)
         case .remove(let name, let isForced): _ = remove(name, isForced: isForced, at: now, into: &effects)
         case .declare(let topics): _ = declare(topics, at: now, into: &effects)

@@ -33,6 +33,19 @@ extension ClusterNode {
         return answer
     }
 
+    /// Announces that this node stops now, whatever the answer was. Other nodes count it as gone.
+    package mutating func stopAnyway(at now: Instant, into effects: inout ClusterEffects) {
+        if isRecorded { record(.stopAnyway, at: now) }
+        defer { if isRecorded { record(effects) } }
+        firstEvent = effects.network.events.count
+        anchorDirectives(at: now)
+        guard stopRequest != nil, !isSilent else { return }
+        stopRequest?.stage = .agreed
+        describeItself(at: now) { $0.stopping = .agreed }
+        settle(at: now, into: &effects)
+        updateDeadline()
+    }
+
     /// Announces that this node does not stop after all.
     package mutating func cancelStop(at now: Instant, into effects: inout ClusterEffects) {
         if isRecorded { record(.cancelStop, at: now) }

@@ -155,6 +155,11 @@ struct AgentCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
+        // A variable, so that one manifest also runs the images of releases without `muster sidecar`.
+        if let directory = ProcessInfo.processInfo.environment["MUSTER_SIDECAR"], !check, !stopWithInput {
+            return await Supervisor(file: config, settings: settings).run(
+                copyingTo: directory.isEmpty ? nil : directory)
+        }
         let read = { @Sendable [config, settings] in
             try AgentConfiguration(
                 contentsOf: config, environment: ProcessInfo.processInfo.environment, arguments: settings)

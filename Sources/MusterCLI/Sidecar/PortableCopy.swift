@@ -18,13 +18,17 @@ struct PortableCopy {
 
     /// Copies everything. The programs of an earlier copy keep running.
     func make() throws {
-        let source = InstalledAdapters(environment: ProcessInfo.processInfo.environment).folder
-        let names = try Files.names(in: source)
         for folder in [bin, adapters] {
             try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         }
         var files: Set<String> = []
-        for name in names {
+        // The program comes first, because the broker's stop hook needs it.
+        guard let path = ChildProcess.ownExecutable, let program = try ProgramFile(path: path) else {
+            throw CommandFailure("this program's own file cannot be read")
+        }
+        try copy(program, as: "muster", besides: &files)
+        let source = InstalledAdapters(environment: ProcessInfo.processInfo.environment).folder
+        for name in try Files.names(in: source) {
             guard let program = try ProgramFile(path: "\(source)/\(name)") else {
                 try copy("\(source)/\(name)", to: "\(adapters)/\(name)")
                 continue
@@ -34,10 +38,6 @@ struct PortableCopy {
             try FileManager.default.createSymbolicLink(
                 atPath: "\(adapters)/\(name)", withDestinationPath: "../../bin/muster-\(name)")
         }
-        guard let path = ChildProcess.ownExecutable, let program = try ProgramFile(path: path) else {
-            throw CommandFailure("this program's own file cannot be read")
-        }
-        try copy(program, as: "muster", besides: &files)
     }
 
     /// Copies a program and its libraries.

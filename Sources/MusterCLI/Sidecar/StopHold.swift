@@ -4,6 +4,8 @@ import MusterAPI
 struct StopHold {
     /// How long to wait without a reason. In this time an agent restarts, or hears which others are about to stop.
     static let patience = Duration.seconds(5)
+    /// How long a known harm counts without being confirmed. A look at the broker may fail, or the agent may restart.
+    static let harmMemory = Duration.seconds(30)
     /// How long to wait for a coordinator that moves no leader.
     static let handOverPatience = Duration.seconds(20)
 
@@ -28,8 +30,10 @@ struct StopHold {
             // Leaders may be unable to move until the other replicas are in sync.
             if record.hurts == true || record.leaders < fewestLeaders { progressAt = now }
             fewestLeaders = min(fewestLeaders, record.leaders)
-            if record.hurts == true || record.handsOver == true && now - progressAt < Self.handOverPatience {
-                deadline = now + Self.patience
+            if record.hurts == true {
+                deadline = now + Self.harmMemory
+            } else if record.handsOver == true, now - progressAt < Self.handOverPatience {
+                deadline = max(deadline, now + Self.patience)
             }
         }
         return now < min(deadline, limit)

@@ -2,6 +2,7 @@ import Foundation
 import Glibc
 import LocalCluster
 import Logging
+import MusterAPI
 import MusterClient
 import Sidecar
 import Synchronization
@@ -18,34 +19,42 @@ final class Supervisor: Sendable {
     private let settings: [String]
     /// Whether a keyring without any former key keeps the agent from starting.
     private let guardsKey: Bool
-    /// How long an agent may be silent before it is killed. It gets ten times as long to start, and half as long
-    /// to stop.
+    /// How long an agent may be silent before it is killed. It gets half as long again to start, which is less
+    /// than a startup probe allows, and half as long to stop.
     private let patience: Duration
     private let running = Mutex<ChildProcess?>(nil)
 
-    init(file: String, settings: [String], guardsKey: Bool, patience: Duration) {
+    init(file: String, settings: [String], guardsKey: Bool = false, patience: Duration? = nil) {
         self.file = file
         self.settings = settings
         self.guardsKey = guardsKey
-        self.patience = patience
+        self.patience = patience ?? .seconds(30)
     }
 
     private var environment: [String: String] { ProcessInfo.processInfo.environment }
 
-    func read() throws -> AgentConfiguration {
+    private func read() throws -> AgentConfiguration {
         try AgentConfiguration(contentsOf: file, environment: environment, arguments: settings)
     }
 
     /// Runs until SIGTERM or SIGINT. The agent gets each SIGHUP.
     ///
-    /// - Parameter prepare: work before the first start.
-    func run(logger: Logger, after prepare: @escaping @Sendable () -> Void) async {
+    /// - Parameter directory: where to put a ``PortableCopy`` first.
+    func run(copyingTo directory: String?) async {
         // This comes before anything slow: the first process of a container loses signals that it does not wait for.
         let signals = await UnixSignalsSequence(trapping: [.sigterm, .sigint, .sighup])
+        let log = AgentLog(level: .info, isJSON: (try? read())?.logsJSON ?? false)
+        LoggingSystem.bootstrap { log.makeHandler(label: $0) }
+        defer { _ = log.flush() }
+        let logger = Logger(label: "muster")
         await withTaskGroup(of: Void.self) { tasks in
             tasks.addTask {
-                prepare()
-                await self.keepRunning(logger: logger)
+                var isCopied = directory.map { Self.copy(to: $0, logger: logger) } ?? true
+                async let agent: Void = self.keepRunning(logger: logger)
+                while let directory, !isCopied, (try? await Task.sleep(for: Self.longestPause)) != nil {
+                    isCopied = Self.copy(to: directory, logger: logger)
+                }
+                await agent
             }
             if Children.areInherited { tasks.addTask { await AgentCommand.reapInherited() } }
             for await signal in signals {
@@ -53,6 +62,16 @@ final class Supervisor: Sendable {
                 running.withLock { $0?.send(SIGHUP) }
             }
             tasks.cancelAll()
+        }
+    }
+
+    private static func copy(to directory: String, logger: Logger) -> Bool {
+        do {
+            try PortableCopy(directory: directory).make()
+            return true
+        } catch {
+            logger.error("the program cannot be copied", metadata: ["error": "\(error)"])
+            return false
         }
     }
 
@@ -112,14 +131,16 @@ final class Supervisor: Sendable {
             environment: environment)
         running.withLock { $0 = agent }
         let client = MusterClient(socketPath: configuration.socketPath, timeout: patience / 6)
-        var keys = keys
+        var (keys, hasMetOthers) = (keys, false)
         var askAt = SuspendingClock.now
-        var deadline = askAt + patience * 10
+        var deadline = askAt + patience * 1.5
         while agent.isRunning, (try? await Task.sleep(for: Self.tick)) != nil {
             guard SuspendingClock.now >= askAt else { continue }
             if await client.isLive() {
                 (askAt, deadline) = (.now + patience / 6, .now + patience)
-                keys.update()
+                // Only another member proves that the key is right.
+                if !hasMetOthers { hasMetOthers = (try? await client.members())?.count { $0.state == .alive } ?? 0 > 1 }
+                if hasMetOthers { keys.update() }
             } else if SuspendingClock.now >= deadline {
                 logger.error("the agent does not answer, and is killed", metadata: ["event": "agent-hangs"])
                 agent.killAndReap()

@@ -29,7 +29,10 @@ extension APIRouter {
         router.get(route(APIPath.members + "/:name/" + APIPath.memberStop)) { _, context in
             try Self.answer(await queries.stop(Self.parameter("name", context)))
         }
-        router.post(route(APIPath.stop)) { _, _ in try Self.answer(await queries.stop(nil)) }
+        router.post(route(APIPath.stop)) { request, _ in
+            if request.uri.query == "anyway" { await queries.source.stopAnyway() }
+            return try Self.answer(await queries.stop(nil))
+        }
         router.delete(route(APIPath.stop)) { _, _ in
             await queries.source.cancelStop()
             return try Self.answer(await queries.stop(queries.source.localMember.name))

@@ -30,6 +30,8 @@ protocol AgentSource: Sendable {
     /// Whether a member can stop. Without an identity: whether this node can stop, which is about to. Nil if the node
     /// is not running.
     func stopAnswer(for id: MemberID?, askedAt: Instant) async -> StopAnswer?
+    /// Lets the others count this node as gone, if it has announced its stop.
+    func stopAnyway() async
     /// Cancels the announced stop of this node.
     func cancelStop() async
     /// Lets the members agree on topics. Returns why they cannot; nil if they do.
@@ -59,6 +61,7 @@ extension AgentSource {
     func obstacle(to directive: Directive) async -> DirectiveObjection? { nil }
     func remove(_ name: String, isForced: Bool) async -> Reason? { nil }
     func stopAnswer(for id: MemberID?, askedAt: Instant) async -> StopAnswer? { nil }
+    func stopAnyway() async {}
     func cancelStop() async {}
     func approve(_ proposal: UInt32) async -> Reason? { nil }
     func declare(_ topics: [TopicDeclaration]) async -> Reason? { nil }

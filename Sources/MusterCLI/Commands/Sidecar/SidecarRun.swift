@@ -1,7 +1,4 @@
 import ArgumentParser
-import Foundation
-import Logging
-import Sidecar
 
 extension SidecarCommand {
     /// `muster sidecar run`.
@@ -15,6 +12,8 @@ extension SidecarCommand {
 
                 While no agent runs, the log and 'muster health' say why, and the metric muster_ready is 0. Set MUSTER_API_LISTEN, so \
                 that the metrics have their address even if the file cannot be read.
+
+                With the variable MUSTER_SIDECAR=DIRECTORY, 'muster agent' does the same as this command with --copy-to.
 
                 EXAMPLES
                   muster sidecar run --config /etc/muster/muster.yaml
@@ -31,7 +30,8 @@ extension SidecarCommand {
 
         @Option(
             help: ArgumentHelp(
-                "First do what 'muster sidecar copy' does. A failure is only logged.", valueName: "directory"),
+                "First do what 'muster sidecar copy' does. A failure is logged, and the copy is tried again.",
+                valueName: "directory"),
             completion: .directory)
         var copyTo: String?
 
@@ -43,19 +43,8 @@ extension SidecarCommand {
         var settings: [String] = []
 
         func run() async throws {
-            let supervisor = Supervisor(
-                file: config, settings: settings, guardsKey: guardKey, patience: patience?.duration ?? .seconds(30))
-            let log = AgentLog(level: .info, isJSON: (try? supervisor.read())?.logsJSON ?? false)
-            LoggingSystem.bootstrap { log.makeHandler(label: $0) }
-            defer { _ = log.flush() }
-            let logger = Logger(label: "muster")
-            await supervisor.run(logger: logger) { [copyTo] in
-                do {
-                    if let copyTo { try PortableCopy(directory: copyTo).make() }
-                } catch {
-                    logger.error("the program cannot be copied", metadata: ["error": "\(error)"])
-                }
-            }
+            await Supervisor(file: config, settings: settings, guardsKey: guardKey, patience: patience?.duration)
+                .run(copyingTo: copyTo)
         }
     }
 }

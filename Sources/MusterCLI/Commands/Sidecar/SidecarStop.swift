@@ -48,19 +48,21 @@ extension SidecarCommand {
             let release = Files.parent(of: agent.path) + "/broker-may-stop"
             let start = ContinuousClock.now
             var hold = StopHold(limit: wait?.duration ?? .seconds(55 * 60))
+            var record: StopRecord?
+            var line = "\(release) exists"
             while !Files.exists(release) {
-                var record: StopRecord?
-                let line: String
                 do {
-                    let answer = try await client.prepareStop()
+                    let answer = try await client.prepareStop(anyway: false)
                     (record, line) = (answer, StopText.line(answer))
                 } catch {
-                    line = "\(error)"
+                    (record, line) = (nil, "\(error)")
                 }
-                guard hold.continues(after: record, at: .now - start) else { return line }
+                guard hold.continues(after: record, at: .now - start) else { break }
                 try await Task.sleep(for: StopQuestion.interval)
             }
-            return "\(release) exists"
+            // Otherwise a node that asks next would count on this broker while it shuts down.
+            if record?.safe == false { _ = try? await client.prepareStop(anyway: true) }
+            return line
         }
     }
 }
