@@ -15,6 +15,9 @@ data:
       bind: 0.0.0.0:7946
       seeds: ["muster:7946"]
       state_directory: /var/lib/muster/state
+    placement:
+      act: on-events
+      balance: load
     security:
       keyring: keyring.json
     api:

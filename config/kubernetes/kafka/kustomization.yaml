@@ -24,6 +24,9 @@ patches:
                 node:
                   bind: 0.0.0.0:7946
                   state_directory: /var/lib/muster/state
+                placement:
+                  act: on-events
+                  balance: load
                 security:
                   keyring: keyring.json
                 driver:

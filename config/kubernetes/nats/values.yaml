@@ -93,6 +93,9 @@ extraResources:
             bind: 0.0.0.0:7946
             seeds: ["{{ .Values.headlessService.name }}:7946"]
             state_directory: /var/lib/muster/state
+          placement:
+            act: on-events
+            balance: load
           security:
             keyring: keyring.json
           driver:
