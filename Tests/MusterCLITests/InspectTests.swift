@@ -197,6 +197,13 @@ import Testing
         #expect(inspection.nodes.map(\.planned.replicas) == [4, 1, 3])
     }
 
+    @Test func bytesAreEvenedOutUnlessTheyAreTrifling() throws {
+        for (unit, isMoved) in [(1 << 30, true), (1 << 10, false)] {
+            let groups = (0..<8).map { group("t\($0)", $0 < 4 ? "1" : "2", ["bytes": $0 < 4 ? 3 * unit : unit]) }
+            #expect(try moves(inspect(nodes("aa"), groups)).isEmpty != isMoved)
+        }
+    }
+
     // MARK: - Outputs
 
     @Test func theClusterFileIsReadBack() throws {

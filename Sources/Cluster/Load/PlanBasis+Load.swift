@@ -3,9 +3,6 @@ import SWIM
 
 /// The planner's input if the load is evened out.
 extension PlanBasis {
-    /// Below these means per node the bytes, and the bytes per second, are not worth a move.
-    private static let (triflingBytes, triflingTraffic): (UInt64, UInt64) = (64 << 20, 64 << 10)
-
     /// The nodes with their rooms, and the partitions without trifling loads: such sizes count as equal, and such
     /// traffic as unknown.
     ///
@@ -21,8 +18,8 @@ extension PlanBasis {
         let count = Mutant.weighsTrifles.isActive ? 0 : UInt64(nodes.count { $0.state == .up })
         var weighed = partitions
         for index in weighed.indices {
-            if bytes < count * Self.triflingBytes { weighed[index].bytes = max(1, bytes / max(1, replicas)) }
-            weighed[index].load = traffic < count * Self.triflingTraffic ? nil : weighed[index].load ?? 0
+            if bytes < count * LoadTrigger.triflingBytes { weighed[index].bytes = max(1, bytes / max(1, replicas)) }
+            weighed[index].load = traffic < count * LoadTrigger.triflingTraffic ? nil : weighed[index].load ?? 0
         }
         return (rooms.limiting(nodes, holding: weighed), weighed)
     }

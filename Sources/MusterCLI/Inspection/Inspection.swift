@@ -85,12 +85,17 @@ struct Inspection {
         }
     }
 
-    /// Plans as a coordinator does, unless options say otherwise. With capacities the planner is slower, and cannot prove
-    /// that it copies as little as possible. So they count only if the plan does not fit without them.
+    /// Plans as a coordinator does after `muster init`, unless options say otherwise. With capacities the planner is
+    /// slower, and cannot prove that it copies as little as possible. So they count only if the plan does not fit
+    /// without them.
     private static func plan(
         for file: ClusterFile, on nodes: [InspectedCluster.Node], choice: PlanChoice
     ) throws -> PlanResult {
-        var unlimited = file
+        var (unlimited, choice) = (file, choice)
+        let bytes = file.partitions.reduce(0) { $0 + Double($1.bytes) * Double($1.replicas.count) }
+        if !choice.namesBalance, bytes > Double(LoadTrigger.triflingBytes) * Double(file.nodes.count) {
+            choice.balance = .load
+        }
         for index in unlimited.nodes.indices { unlimited.nodes[index].capacity = nil }
         let first = try plan(for: unlimited, choice: choice)
         var received: [String: UInt64] = [:]

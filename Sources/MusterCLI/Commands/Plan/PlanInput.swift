@@ -140,7 +140,10 @@ struct PlanChoice: ParsableArguments {
     var exact = false
 
     @Option(
-        help: "Even out the numbers of replicas and leaders, or the nodes' bytes and traffic. (default: counts)")
+        help: """
+            Even out the numbers of replicas and leaders, or the nodes' bytes and traffic. (default: counts; load for \
+            'muster inspect')
+            """)
     var balance: Balance?
 
     @Option(
@@ -210,6 +213,9 @@ struct PlanChoice: ParsableArguments {
             throw ValidationError("--freeze \(text): expected topic:NAME, node:ID or rack:NAME")
         }
     }
+
+    /// Whether an option says what is evened out.
+    var namesBalance: Bool { balance != nil || loadPercent != nil || balanceTopics || exact }
 
     private var purposes: Set<Move.Class> { goal.reduce(into: []) { $0.formUnion($1.classes) } }
 
