@@ -410,6 +410,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case balancesAtItsAim = "balances-at-its-aim"
     /// Balancing begins as soon as the load is uneven.
     case balancesAtOnce = "balances-at-once"
+    /// Balancing by load ends when anything calls for another plan.
+    case dropsBegunBalancing = "drops-begun-balancing"
     /// Loads of a few kilobytes are balanced.
     case weighsTrifles = "weighs-trifles"
     /// A full disk is not relieved.

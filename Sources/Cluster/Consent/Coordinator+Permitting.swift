@@ -18,9 +18,6 @@ extension Coordinator {
 
     mutating func licence(for basis: PlanBasis) -> Licence {
         var licence = Licence(act: situation.act, balancing: configuration.balancing, isCalm: isCalm)
-        if licence.isCalm, !situation.directives.records.contains(where: { $0.isActive && $0.claim != nil }) {
-            claimWatch.noteCalm(basis.partitions)
-        }
         licence.approval = situation.directives.active(.approval)?.approval
         for record in situation.directives.records where record.isActive {
             guard let claim = record.claim else { continue }
@@ -31,9 +28,17 @@ extension Coordinator {
             }
             if entry.isPresent, situation.node(for: entry)?.state == .up { licence.claims.append(claim) }
         }
+        if licence.isCalm, licence.claims.isEmpty { claimWatch.noteCalm(basis.partitions) }
         guard basis.isByLoad else { return licence }
         licence.wanted = licence.isCalm || isOnlyWatching || basis.hasFullDisk ? basis.need : .none
         licence.due = loadTrigger.note(licence.wanted, patience: configuration.balanceAfter, at: situation.now)
+        // Balancing that has begun goes on to its aim, also if something else calls for another plan.
+        let begun = self.basis.licence.due
+        if begun < .relief, target.goals.contains(where: { $0.move.isBalance && !$0.isOver }),
+            !Mutant.dropsBegunBalancing.isActive
+        {
+            licence.due = max(licence.due, begun)
+        }
         return licence
     }
 
@@ -50,11 +55,11 @@ extension Coordinator {
         guard !isOnlyWatching else { return try watchedPlan() }
         var plan = try licensedPlan()
         let isIdle = !plan.moves.contains(where: isAdoptable)
-        if isIdle, basis.licence.isCalm { try propose() } else { consent.proposal = nil }
+        // A full disk cannot wait until every node is back.
+        let isSettled = isIdle && (basis.licence.isCalm || basis.licence.wanted == .relief && target.isReached)
+        if isSettled { try propose() } else { consent.proposal = nil }
         let planned = Set(plan.moves.map(\.partition))
-        let approved = approvedMoves(isSettled: isIdle && basis.licence.isCalm).filter {
-            !planned.contains($0.partition)
-        }
+        let approved = approvedMoves(isSettled: isSettled).filter { !planned.contains($0.partition) }
         if !basis.isByLoad { plan.lowerBound += approved.reduce(0) { $0 + $1.add.count } }
         plan.moves += approved
         guard isIdle, target.isReached else { return plan }
