@@ -26,11 +26,19 @@ import Testing
         }
     }
 
-    @Test(arguments: [12_000_000, 120_000_000, 3_000_000_000] as [UInt64])
+    @Test(arguments: [40_000_000, 120_000_000, 3_000_000_000] as [UInt64])
     func aLinkIsSeldomFullAndMostlyUsed(capacity: UInt64) {
         var link = Link(capacity: capacity)
         #expect(link.run(for: 3_600) < 100)
         #expect((capacity / 2..<capacity).contains(link.sent), "\(link.sent)")
+    }
+
+    @Test func aSlowLinkIsThrottledOnlyForItsFollowers() {
+        var link = Link(capacity: 12_000_000)
+        #expect(link.run(for: 40) == 40 && link.rate.usual < link.capacity)
+        link.laggards = 1
+        link.run(for: 5)
+        #expect(link.sent < link.capacity / 2)
     }
 
     @Test func theRateFallsWhileFollowersLagAndRecovers() {
@@ -61,8 +69,22 @@ import Testing
         #expect(link.rate.permitsStart(in: .other, isUrgent: false, isThrottled: false))
     }
 
+    @Test func aStarvedCopyDoesNotSpeedUpTheNextOnes() {
+        var link = Link(capacity: 120_000_000)
+        link.run(for: 20)
+        let stalledAt = link.now
+        for _ in 0..<45 {
+            link.now = link.now + .seconds(1)
+            link.rate.note(.init(lacking: 1 << 40, achieved: link.sent, gainedAt: stalledAt), at: link.now)
+        }
+        #expect(link.sent == link.capacity)
+        link.rate.noteEnd(of: 1)
+        #expect(link.run(for: 60) < 10)
+    }
+
     @Test func anUrgentRepairFillsTheLink() {
-        var link = Link(capacity: 12_000_000, isUrgent: true)
+        var link = Link(capacity: 120_000_000, isUrgent: true)
+        link.run(for: 10)
         #expect(link.run(for: 100) == 100)
     }
 }

@@ -74,6 +74,18 @@ def evens_out(cluster: Cluster, adapter: Adapter) -> None:
     wait("the value of a pause", lambda: value(901_000_000, 200_000_000) == "496878")
 
 
+def pauses_slow_copies(cluster: Cluster, adapter: Adapter) -> None:
+    """a slow copy pauses for every third look, and a fast one does not"""
+    for growth, expected in ((2_000_000, [False, True, False] * 2), (500_000_000, [False] * 6)):
+        pauses = []
+        for number in range(7):
+            with cluster.change():
+                cluster.partitions[ORDERS] = Partition([1, 2, 4, 3], [1, 2, 3], 1, [4], [3], 9_000_000_000, number * growth)
+            pauses.append(look(cluster, adapter, throttle(32_000_000))[1]["1"] == "6878")
+            time.sleep(0.55)
+        expect(f"the pauses at {growth} bytes for each look", pauses[1:], expected)
+
+
 def removes_own(cluster: Cluster, adapter: Adapter) -> None:
     """an agent that knows of no copy keeps the throttles of reassignments, until they end or another broker leads"""
     with cluster.change():
@@ -143,4 +155,4 @@ def does_without(cluster: Cluster, adapter: Adapter) -> None:
     expect("a look with the right", look(cluster, adapter, throttle() | {"fresh": True})[:2], (True, OWN))
 
 
-TESTS = [sets_throttles, evens_out, removes_own, removes_orphans, respects_foreign, does_without]
+TESTS = [sets_throttles, evens_out, pauses_slow_copies, removes_own, removes_orphans, respects_foreign, does_without]

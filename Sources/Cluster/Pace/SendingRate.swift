@@ -67,8 +67,11 @@ struct SendingRate: Codable {
         (capacity + Self.margin).dividingFullWidth(capacity.multipliedFullWidth(by: capacity)).quotient
     }
 
-    /// The limit for a broker that can slow its copies down.
-    var throttle: UInt64 { sample.isUrgent ? max(usual, trial ?? capacity) : usual }
+    /// The limit for a broker that can slow its copies down. A slow link is measured too coarsely to stay just below
+    /// its capacity, so there the adapter's pauses leave room for the applications.
+    var throttle: UInt64 {
+        max(usual, isReduced ? 0 : Self.first, sample.isUrgent ? trial ?? capacity : 0)
+    }
 
     // MARK: - Starts
 
@@ -90,6 +93,7 @@ struct SendingRate: Codable {
 
     /// A copy is complete. If it was too quick to be measured, the link has room for more.
     mutating func noteEnd(of bytes: UInt64) {
+        floor = Self.least
         guard !isReduced, !Mutant.staysSlow.isActive else { return }
         trial = trial.map { min($0 + 2 * min(bytes, Self.most), Self.most) }
     }

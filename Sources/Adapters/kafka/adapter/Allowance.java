@@ -23,11 +23,18 @@ import org.apache.kafka.common.TopicPartitionInfo;
  *
  * <p>Kafka limits the mean of the last ten to eleven seconds. After a pause it sends the bytes of all these seconds at once, and repeats
  * that burst whenever it leaves the window. So the value permits what was sent within the window, and what a token bucket holds.
+ *
+ * <p>While a copy fills a slow link, each write waits for a fetch of that copy, and a producer's requests pile up. A short pause lets the
+ * broker answer them all. So slow copies pause for every third look, also if the rate is far too high for the link.
  */
 final class Allowance {
     private static final long WINDOW_SECONDS = 10;
     /** The largest credit, and the largest debt. */
     private static final long LONGEST_SECONDS = 3;
+    /** Above so many bytes per second, a fetch of a megabyte holds no write up for long. */
+    private static final long FAST = 25_000_000;
+    /** How long slow copies go on after the look that has found them. */
+    private static final long LONGEST_FLOW = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** The sizes of the throttled partitions at the last look, by broker. */
     private Map<Integer, Map<TopicPartition, Long>> sizes = Map.of();
@@ -38,12 +45,16 @@ final class Allowance {
 
     /** The bucket, in seconds of the rate. It holds one second, or a few if looks take long. Negative: too much was sent. */
     private double credit = 1;
+    /** Since when each look has found slow copies; null after a pause. */
+    private Long slowSince;
+    private boolean isPaused;
 
     /** The value if nothing was sent lately. */
     static long first(long rate) { return rate / WINDOW_SECONDS; }
 
     /** The value now. One that is nearly the rate is the rate, so that it need not be written again and again. */
     long value(long rate) {
+        if (isPaused) return 0;
         long now = System.nanoTime();
         sent.removeIf(each -> now - each[0] >= TimeUnit.SECONDS.toNanos(WINDOW_SECONDS + 1));
         long bytes = sent.stream().mapToLong(each -> each[1]).sum(), value = first((long) (rate * credit) + bytes);
@@ -58,6 +69,8 @@ final class Allowance {
         if (throttled.isEmpty() && lacking.isEmpty()) {
             sizes = Map.of();
             credit = 1;
+            slowSince = null;
+            isPaused = false;
             return;
         }
         Map<Integer, Set<TopicPartition>> watched = new HashMap<>(Map.of(own, new HashSet<>(throttled)));
@@ -73,7 +86,7 @@ final class Allowance {
         }
         watched.keySet().retainAll(alive);
         Map<Integer, Map<TopicPartition, Long>> found = new HashMap<>();
-        long bytes = 0, deadline = Looks.deadline(1);
+        long bytes = 0, copied = 0, deadline = Looks.deadline(1);
         for (Map.Entry<Integer, KafkaFuture<Map<String, LogDirDescription>>> answer :
             admin.describeLogDirs(watched.keySet()).descriptions().entrySet()) {
             int broker = answer.getKey();
@@ -87,6 +100,7 @@ final class Allowance {
                     long size = logs.get(partition).size();
                     long growth = Math.max(0, size - before.getOrDefault(partition, broker == own ? size : 0));
                     bytes += broker == own ? growth * (info.isr().size() - 1) : growth;
+                    if (broker != own) copied += growth;
                     now.put(partition, size);
                 }
                 found.put(broker, now);
@@ -97,6 +111,9 @@ final class Allowance {
         double pause = sizes.isEmpty() || sent.isEmpty() ? 1 : (System.nanoTime() - sent.getLast()[0]) / 1e9;
         double most = Math.max(1, Math.min(LONGEST_SECONDS, Math.floor(pause * 1.5)));
         if (throttle != null) credit = Math.max(-LONGEST_SECONDS, Math.min(most, credit + pause - (double) bytes / throttle.rate));
+        if (isPaused || copied == 0 || copied >= FAST * pause) slowSince = null;
+        else if (slowSince == null) slowSince = System.nanoTime();
+        isPaused = slowSince != null && System.nanoTime() - slowSince >= LONGEST_FLOW;
         sizes = found;
         sent.add(new long[] {System.nanoTime(), bytes});
     }
