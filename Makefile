@@ -20,7 +20,7 @@ PACKAGES := libsodium-dev libssl-dev pkg-config libc6-dev libstdc++-12-dev iprou
 # What `make lint` needs for shell, Python and Java.
 LINT_PACKAGES = shellcheck python3 python3-venv $(if $(shell command -v javac),,default-jdk-headless)
 # What `make image` needs, and `make check-kubernetes`.
-IMAGE_PACKAGES = busybox dpkg-dev $(if $(shell command -v docker),,buildah) $(if $(shell command -v javac),,default-jdk-headless)
+IMAGE_PACKAGES = busybox dpkg-dev $(if $(shell docker ps 2>/dev/null),,buildah) $(if $(shell command -v javac),,default-jdk-headless)
 KUBERNETES_PACKAGES = iproute2 python3-yaml $(if $(shell command -v containerd),,containerd runc) \
 	$(if $(filter rabbitmq,$(BROKER)),python3-pika) $(if $(filter kafka%,$(BROKER)),python3-confluent-kafka)
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
