@@ -45,7 +45,8 @@ class Round:
 
     def __str__(self) -> str:
         faults = ", ".join(map(str, self.blows)) or "no fault"
-        return f"act {self.act}, balance {self.balance}; {faults}; after {self.delay:.0f} s {self.task} ({' '.join(self.order)}); {self.seconds:.0f} s"
+        modes = f"act {self.act}, balance {self.balance}"
+        return f"{modes}; {faults}; after {self.delay:.0f} s {self.task} ({' '.join(self.order)}); {self.seconds:.0f} s"
 
 
 def draw(seed: int, count: int) -> list[Round]:

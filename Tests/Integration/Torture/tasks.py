@@ -47,9 +47,11 @@ class Operator:
 
     def approve(self) -> None:
         """Approves what Muster proposes, so that the next faults meet those moves."""
-        cluster = self.cluster
-        if "act" in cluster.agents.settings["placement"]:
-            cluster.wait(lambda: self.say("plan approve") or time.sleep(2), 5)
+        if "act" in self.cluster.agents.settings["placement"]:
+            for _ in range(3):
+                if self.say("plan approve"):
+                    return
+                time.sleep(2)
 
     def pay(self) -> bool:
         """Undoes the orders. Returns whether none is left."""
