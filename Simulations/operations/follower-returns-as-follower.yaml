@@ -1,11 +1,11 @@
-# One broker leads every group. Another one restarts.
+# One broker leads every group. Another one restarts, whose agent does not coordinate.
 #
 # Why this exists: a rolling restart would otherwise even out leaders that were placed on purpose, without an approval.
 format: 1
 name: follower-returns-as-follower
 about: With on-events, a node gets no more leaders after a restart than it had.
 seeds: {count: 3, first: 1}
-voters: [n1, n2, n3]
+voters: [n1, n3, n4]
 run: {warmup: 30s, until: 160s}
 nodes: {count: 4, config: {act: on-events}}
 topics: [{name: orders, partitions: 12, replicas: 3, size: 1MB}]
