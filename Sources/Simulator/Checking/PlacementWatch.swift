@@ -172,7 +172,7 @@ struct PlacementWatch {
             if courses[index].leads.contains(where: { $0.member == heir && time - $0.at > 60_000_000_000 }) {
                 return (.noThrashing, "the lead of \(step.partition) swings between the same nodes")
             }
-            courses[index].leads.append((heir, time))
+            if !isLate { courses[index].leads.append((heir, time)) }
         case .create, .transferLeader: break
         }
         // Each replica is added, promoted, demoted and removed once, and the leader may change each time.
