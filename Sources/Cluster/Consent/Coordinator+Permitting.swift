@@ -31,6 +31,7 @@ extension Coordinator {
         if licence.isCalm, licence.claims.isEmpty { claimWatch.noteCalm(basis.partitions) }
         guard basis.isByLoad else { return licence }
         licence.wanted = licence.isCalm || isOnlyWatching || basis.hasFullDisk ? basis.need : .none
+        if basis.nodes != self.basis.nodes || !licence.claims.isEmpty { loadTrigger.noteEvent() }
         licence.due = loadTrigger.note(licence.wanted, patience: configuration.balanceAfter, at: situation.now)
         // Balancing that has begun goes on to its aim, also if something else calls for another plan.
         let begun = self.basis.licence.due

@@ -33,13 +33,20 @@ package struct LoadTrigger: Codable {
     static let threshold = 1_100
     /// How long a relieved disk has to show its new room. Brokers delete the files of a replica some time after it.
     private static let reliefPause: Nanoseconds = .seconds(300)
+    /// How long the averages of the traffic need to say something new.
+    private static let leaderPause: Nanoseconds = .seconds(6 * 3_600)
 
     /// Since when leaders, and copies, have been called for without a break.
     private var leadersSince: Instant?
     private var copiesSince: Instant?
     private var relievedAt: Instant?
+    /// When other leaders were due last; nil if more than the load has changed since.
+    private var ledAt: Instant?
 
     package init() {}
+
+    /// The nodes have changed, so that the leaders may be uneven for another reason than noise.
+    mutating func noteEvent() { ledAt = nil }
 
     /// What a balance calls for. A peak that one large partition forces calls for nothing.
     package static func need(of balance: LoadBalance) -> Need {
@@ -58,13 +65,15 @@ package struct LoadTrigger: Codable {
         leadersSince = need >= .leaders ? leadersSince ?? now : nil
         copiesSince = need >= .copies ? copiesSince ?? now : nil
         var due = Need.none
-        if let leadersSince, now - leadersSince >= patience { due = .leaders }
+        if let leadersSince, now - leadersSince >= patience, ledAt.map({ now - $0 >= Self.leaderPause }) ?? true {
+            (due, ledAt) = (.leaders, now)
+        }
         if let copiesSince, now - copiesSince >= patience { due = .copies }
         if need == .relief, relievedAt.map({ now - $0 >= Self.reliefPause }) ?? true {
             (due, relievedAt) = (.relief, now)
         }
         if due >= .leaders { leadersSince = nil }
-        if due >= .copies { copiesSince = nil }
+        if due >= .copies { (copiesSince, ledAt) = (nil, nil) }
         return due
     }
 }
