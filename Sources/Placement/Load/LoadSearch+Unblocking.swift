@@ -91,22 +91,16 @@ extension LoadSearch {
     private mutating func attempt(_ item: Int, to target: Int32, in draft: inout Draft) -> Bool {
         let source = node(of: item, in: draft)
         let (before, shortfallBefore) = (strain, shortfall(of: source))
-        let outer = trail
         trail = []
         move(item, to: target, in: &draft)
         relieve(target, keeping: item, in: &draft)
         if role == .replica, let lifted, shortfall(of: source) > shortfallBefore {
             fill(source, with: lifted, in: &draft)
         }
-        // A lead can only go to the few nodes with a replica, so room may have to be made two nodes away.
-        if role == .leader, outer == nil, strain >= before {
-            _ = attempt(self.steps(from: target, in: draft).filter { $0.item != item }, in: &draft)
-        }
         let steps = trail.take() ?? []
         let price = steps.reduce(0) { $0 + loads.mean + load(of: $1.item, in: draft).bytes }
-        let pays = isWorth(before - strain, price / Self.discount)
-        for (item, source) in steps.reversed() where !pays { move(item, to: source, in: &draft) }
-        trail = outer.map { $0 + (pays ? steps : []) }
-        return pays
+        if isWorth(before - strain, price / Self.discount) { return true }
+        for (item, source) in steps.reversed() { move(item, to: source, in: &draft) }
+        return false
     }
 }
