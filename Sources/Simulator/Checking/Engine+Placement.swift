@@ -42,6 +42,7 @@ extension Engine {
         }
         let view = nodes[node].view(at: hosts[node].clock(at: now))
         guard let plan = view.plan, plan.epoch == stamp.epoch, plan.generation == stamp.generation else { return }
+        placement.note(measured: view.partitions.count { $0.traffic != nil }, at: now)
         var names: [String] = []
         var abandoned: [String] = []
         for host in hosts.indices {

@@ -55,6 +55,8 @@ struct PlacementWatch {
     /// The time of the last disturbance.
     private(set) var disturbedAt: UInt64 = 0
     private var courses: [Course]
+    /// The most partitions whose traffic a planner has known.
+    private var measured = 0
     /// When orders of operators expire.
     private var windowEnds: [UInt64] = []
     /// By node: since when it has been down, if it is.
@@ -125,6 +127,14 @@ struct PlacementWatch {
             if isUnreached, !isOpen { unreached[node] = (time, nil) }
             if !isUnreached, isOpen { unreached[node]?.until = time }
         }
+    }
+
+    /// A planner knows the traffic of so many partitions. The first figure of one is news that can change a plan by
+    /// load; later figures are not.
+    mutating func note(measured count: Int, at time: UInt64) {
+        guard isByLoad, count > measured else { return }
+        measured = count
+        disturb(at: time)
     }
 
     /// An operator gives an order.
