@@ -62,6 +62,14 @@ import Testing
         }
     }
 
+    @Test func thePartitionsThatAreWrittenToAreNamed() {
+        var view = FakeSource.twoMembers
+        view.partitions[0].traffic = 4_096
+        let name = "muster_partition_write_bytes_per_second"
+        #expect(
+            metrics(of: view).filter { $0.hasPrefix(name) } == ["\(name){partition=\"\(view.partitions[0].id)\"} 4096"])
+    }
+
     @Test func nothingIsMadeUpBeforeTheNodeRuns() {
         let lines = metrics(of: ClusterView())
         #expect(lines.contains("muster_partitions 0"))
