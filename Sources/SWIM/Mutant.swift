@@ -412,6 +412,10 @@ package enum Mutant: String, CaseIterable, Sendable {
     case balancesAtOnce = "balances-at-once"
     /// Balancing by load ends when anything calls for another plan.
     case dropsBegunBalancing = "drops-begun-balancing"
+    /// With `on-events`, a joiner gets only those moves of a free plan that add nothing to another node.
+    case thinsJoinersPlans = "thins-joiners-plans"
+    /// Leaders change for load as often as the averages differ.
+    case leadsAgainAtOnce = "leads-again-at-once"
     /// Loads of a few kilobytes are balanced.
     case weighsTrifles = "weighs-trifles"
     /// A full disk is not relieved.

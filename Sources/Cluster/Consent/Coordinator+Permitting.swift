@@ -78,8 +78,10 @@ extension Coordinator {
         guard !isReplacing else { return try plan(basis, for: duties) }
         let isDue = licence.act == .always && (licence.due >= .copies || basis.hasSurplus)
         if isDue || !licence.joiners.isEmpty || Mutant.balancesUnasked.isActive {
-            let relieves = licence.act == .always && licence.due == .relief
-            let plan = try permitted(plan(relieves ? basis.relievingFullDisks : basis))
+            var input = licence.act == .always && licence.due == .relief ? basis.relievingFullDisks : basis
+            // The rest of a plan is uneven if its copies between the other nodes are left out.
+            if licence.act != .always, !Mutant.thinsJoinersPlans.isActive { input.takers = licence.joiners }
+            let plan = try permitted(plan(input))
             // Its leaders are balanced for copies that may have been left out.
             if plan.moves.contains(where: { $0.class != .leader && isAdoptable($0) }) { return plan }
         }

@@ -188,6 +188,8 @@ struct PlanBasis: Equatable, Codable {
     var constraints: [PlacementRule] = []
     /// The topics that balancing leaves alone.
     var unbalancedTopics: [String] = []
+    /// If there are any, balancing by load copies only to these nodes.
+    var takers: [String] = []
     var rooms = Rooms()
     /// Whether the settings of a node contradict its broker's rack.
     var areRacksInDoubt = false

@@ -14,6 +14,7 @@ extension Draft {
 
         var replicas = LoadSearch(self, loads, .replica, tolerance: tolerance, refinements: policy.refinements)
         replicas.placeAgain(&self)
+        if !policy.takers.isEmpty { replicas.isTaker = topology.nodes.map { policy.takers.contains($0.id) } }
         if purposes.balances { reserving(policy.balanceReserve) { replicas.balance(&$0) } }
         followReplicas()
 

@@ -22,12 +22,18 @@ extension LoadSearch {
         let partition = partition(of: item, in: draft)
         let isPossible =
             role == .replica
-            ? draft.fits(partition, on: target, leaving: draft.slots[item])
+            ? mayCopy(partition, to: target, in: draft) && draft.fits(partition, on: target, leaving: draft.slots[item])
             : draft.holds(partition, target) && draft.mayLead(partition, Int(target))
         guard isPossible else { return nil }
         return Step(
             target: target, harm: harm(to: target, with: loads[partition, role]),
             gathers: gathers(partition, on: target, adding: 1, in: draft))
+    }
+
+    /// A replica may always go back to where it was, because that is no copy.
+    @inline(__always)
+    private func mayCopy(_ partition: Int, to node: Int32, in draft: borrowing Draft) -> Bool {
+        isTaker.isEmpty || isTaker[Int(node)] || draft.hadReplica(of: partition, on: node)
     }
 
     private func bestNode(for slot: Int, in draft: borrowing Draft, mayStay: Bool, barred: [Int32]) -> Step? {
@@ -52,9 +58,9 @@ extension LoadSearch {
                 continue
             }
             examined |= bit
-            guard !draft.holds(partition, node), draft.isOpen(partition, Int(node)), !barred.contains(node) else {
-                continue
-            }
+            guard !draft.holds(partition, node), draft.isOpen(partition, Int(node)), !barred.contains(node),
+                mayCopy(partition, to: node, in: draft)
+            else { continue }
             let harm = harm(to: node, with: load)
             if harm <= best.harm {
                 let gathers = gathers(partition, on: node, adding: 1, in: draft)

@@ -37,6 +37,8 @@ struct LoadSearch {
     /// The nodes that may receive replicas, the least full first: the fullness in the upper half, the node in the
     /// lower.
     private(set) var ranking: [Int64] = []
+    /// Whether each node may get further replicas; empty if all may.
+    var isTaker: [Bool] = []
     /// Whether an item that the plan has moved costs less to move again.
     var prefersMoved = true
     /// The partitions of the nodes that were offered leaderships. Each round reads them, and linked lists are slow.

@@ -56,6 +56,8 @@ public struct Policy: Hashable, Sendable {
     /// The topics that are left out of balancing, as names or as patterns in which `*` stands for any text. Their
     /// replicas and leaders move for every other purpose, and for capacities. They count towards their nodes' shares.
     package var unbalancedTopics: [String] = []
+    /// If there are any, a plan by load balances only with copies to these nodes.
+    package var takers: [String] = []
     /// What a plan by load does besides lowering the peaks.
     package var refinements: Refinements = [.lifting, .spreadingTopics]
 
