@@ -21,4 +21,5 @@ timeline:
 expect:
   eventually:
     - {says: quorum controllers, within: 10s, after: 75s}
+    - {says: "If that node is to stay, start its agent", at: [n1, n2, n3, n4], within: 15s, after: 90s}
     - {says: "run: forget n5", at: [n1, n2, n3, n4], within: 15s, after: 90s}

@@ -51,10 +51,13 @@ extension ClusterNode {
             let kept =
                 replication.state.attributes(of: id).map { $0.facts.unmoved } ?? "any group that Muster does not move"
             let command = rules.command(toForget: node).map { "run: \($0)" } ?? "remove it from the broker's cluster"
+            let agent = views[id].map { "agent \($0.member.name)" } ?? "agent"
+            let part = kept.map { " and its part in \($0)" } ?? ""
             return Reason(
                 rule: "node-still-counted",
-                text: "the broker still counts its node \(node), whose agent is gone. If you can do without that node"
-                    + (kept.map { " and its part in \($0)" } ?? "") + ", stop it and " + command)
+                text:
+                    "the broker still counts its node \(node), whose \(agent) is gone. If that node is to stay, start "
+                    + "its agent. If you can do without that node\(part), stop it and \(command)")
         }
     }
 }
