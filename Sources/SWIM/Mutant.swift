@@ -389,6 +389,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case keepsLeadersAway = "keeps-leaders-away"
     /// A node that returns gets its share of the leaders, also if it led fewer groups before.
     case returnsMoreLeaders = "returns-more-leaders"
+    /// While a node is drained, the others get only as many leaders back as they had before the drain.
+    case keepsOldLeaderCounts = "keeps-old-leader-counts"
     /// Every small change makes another proposal.
     case proposesAnew = "proposes-anew"
     /// A new coordinator drops the approved moves of the previous one.
@@ -420,6 +422,12 @@ package enum Mutant: String, CaseIterable, Sendable {
     case weighsTrifles = "weighs-trifles"
     /// A full disk is not relieved.
     case leavesDisksFull = "leaves-disks-full"
+    /// Nothing is balanced while a disk is full, even if no replica can leave it.
+    case waitsForFullDisks = "waits-for-full-disks"
+    /// A joiner's claim ends while a node is in maintenance, although no plan by load fills a node then.
+    case endsClaimsEarly = "ends-claims-early"
+    /// The relief of a full disk is proposed only when no node is away.
+    case proposesReliefLate = "proposes-relief-late"
 
     // In the pace of copies.
 

@@ -28,9 +28,12 @@ extension Coordinator {
             }
             if entry.isPresent, situation.node(for: entry)?.state == .up { licence.claims.append(claim) }
         }
-        if licence.isCalm, licence.claims.isEmpty { claimWatch.noteCalm(basis.partitions) }
+        let isFrozen =
+            Mutant.keepsOldLeaderCounts.isActive
+            && situation.directives.records.contains { $0.isActive && $0.claim != nil }
+        if licence.isCalm, licence.claims.isEmpty, !isFrozen { claimWatch.noteCalm(basis.partitions) }
         guard basis.isByLoad else { return licence }
-        licence.wanted = licence.isCalm || isOnlyWatching || basis.hasFullDisk ? basis.need : .none
+        licence.wanted = canRelieve(basis) ? .relief : licence.isCalm || isOnlyWatching ? basis.need : .none
         if basis.nodes != self.basis.nodes || !licence.claims.isEmpty { loadTrigger.noteEvent() }
         licence.due = loadTrigger.note(licence.wanted, patience: configuration.balanceAfter, at: situation.now)
         // Balancing that has begun goes on to its aim, also if something else calls for another plan.
@@ -57,14 +60,18 @@ extension Coordinator {
         var plan = try licensedPlan()
         let isIdle = !plan.moves.contains(where: isAdoptable)
         // A full disk cannot wait until every node is back.
-        let isSettled = isIdle && (basis.licence.isCalm || basis.licence.wanted == .relief && target.isReached)
+        let isUrgent = basis.licence.wanted == .relief && target.isReached && !Mutant.proposesReliefLate.isActive
+        let isSettled = isIdle && (basis.licence.isCalm || isUrgent)
         if isSettled { try propose() } else { consent.proposal = nil }
         let planned = Set(plan.moves.map(\.partition))
         let approved = approvedMoves(isSettled: isSettled).filter { !planned.contains($0.partition) }
         if !basis.isByLoad { plan.lowerBound += approved.reduce(0) { $0 + $1.add.count } }
         plan.moves += approved
         guard isIdle, target.isReached else { return plan }
-        for claim in basis.licence.claims {
+        // No plan by load fills a node while another one is in maintenance.
+        let isPostponed =
+            basis.isByLoad && basis.nodes.contains { $0.state == .maintenance } && !Mutant.endsClaimsEarly.isActive
+        for claim in basis.licence.claims where !(isPostponed && claim.isForReplicas) {
             guard let record = situation.directives.active(.claim(claim.node)) else { continue }
             end(record, "done", "\(claim.node) has its share")
         }

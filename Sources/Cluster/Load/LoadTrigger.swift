@@ -65,9 +65,8 @@ package struct LoadTrigger: Codable {
         leadersSince = need >= .leaders ? leadersSince ?? now : nil
         copiesSince = need >= .copies ? copiesSince ?? now : nil
         var due = Need.none
-        if let leadersSince, now - leadersSince >= patience, ledAt.map({ now - $0 >= Self.leaderPause }) ?? true {
-            (due, ledAt) = (.leaders, now)
-        }
+        let isPausing = ledAt.map { now - $0 < Self.leaderPause && !Mutant.leadsAgainAtOnce.isActive } ?? false
+        if let leadersSince, now - leadersSince >= patience, !isPausing { (due, ledAt) = (.leaders, now) }
         if let copiesSince, now - copiesSince >= patience { due = .copies }
         if need == .relief, relievedAt.map({ now - $0 >= Self.reliefPause }) ?? true {
             (due, relievedAt) = (.relief, now)

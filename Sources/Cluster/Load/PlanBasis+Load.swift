@@ -26,9 +26,8 @@ extension PlanBasis {
 
     var hasFullDisk: Bool { nodes.contains(where: isFull) && !Mutant.leavesDisksFull.isActive }
 
-    /// What the load calls for now.
+    /// What the load calls for now, apart from full disks.
     var need: LoadTrigger.Need {
-        if hasFullDisk { return .relief }
         let (nodes, partitions) = weighed
         let balance = LoadBalance(nodes: nodes, partitions: partitions, rules: constraints)
         // Without figures of the traffic, each leader counts the same.
@@ -54,6 +53,13 @@ extension PlanBasis {
 }
 
 extension Coordinator {
+    /// Whether a disk is full, and a replica can leave it.
+    func canRelieve(_ basis: PlanBasis) -> Bool {
+        guard basis.hasFullDisk else { return false }
+        let moves = (try? plan(basis.relievingFullDisks))?.moves ?? []
+        return moves.contains { $0.cause == .capacity && isAdoptable($0) } || Mutant.waitsForFullDisks.isActive
+    }
+
     /// How often the load is checked: twice a minute, and less often if that takes long.
     var loadInterval: Nanoseconds {
         max(
