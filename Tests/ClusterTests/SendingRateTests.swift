@@ -26,6 +26,17 @@ import Testing
         }
     }
 
+    @Test(
+        arguments: [
+            (["r1": 0, "r2": nil, "r3": 9], 2, true), (["r1": 0, "r2": 0, "r3": 9], 2, false),
+            (["r1": 0, "r2": 9], 1, false), (["r1": 0, "r2": 0, "r3": nil, "r4": 9], 3, false),
+        ] as [([String: UInt64?], Int, Bool)])
+    func onlyTheCopyOfALastReplicaIsUrgent(lags: [String: UInt64?], wants: Int, isUrgent: Bool) {
+        var group = LedgerBench.group(lags)
+        (group.wants, group.voting) = (wants, .none)
+        #expect(Throttle(bytesPerSecond: 1, groups: [group]).isUrgent == isUrgent)
+    }
+
     @Test(arguments: [40_000_000, 120_000_000, 3_000_000_000] as [UInt64])
     func aLinkIsSeldomFullAndMostlyUsed(capacity: UInt64) {
         var link = Link(capacity: capacity)

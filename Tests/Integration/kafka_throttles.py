@@ -5,6 +5,7 @@ from kafka_stand_in import CARTS, ORDERS, Adapter, Cluster, Json, Partition, exp
 
 # A little more than the seconds for which an idle throttle of the own broker stays.
 GRACE = 2.2
+PAUSE = "6878"
 OWN = {"1": "496878", "orders": "0:001"}
 
 
@@ -75,15 +76,19 @@ def evens_out(cluster: Cluster, adapter: Adapter) -> None:
 
 
 def pauses_slow_copies(cluster: Cluster, adapter: Adapter) -> None:
-    """a slow copy pauses for every third look, and a fast one does not"""
-    for growth, expected in ((2_000_000, [False, True, False] * 2), (500_000_000, [False] * 6)):
-        pauses = []
+    """a slow copy pauses for every third look, unless it is urgent or hardly gains on the writes; a fast one does not"""
+    for copied, written, is_urgent, expected in (
+        (2_000_000, 0, False, [False, True, False] * 2), (2_000_000, 0, True, [False] * 6), (2_000_000, 1_200_000, False, [False] * 6),
+        (500_000_000, 0, False, [False] * 6),
+    ):
+        pauses, request = [], {"throttle": throttle(32_000_000)["throttle"] | {"urgent": is_urgent}}
         for number in range(7):
             with cluster.change():
-                cluster.partitions[ORDERS] = Partition([1, 2, 4, 3], [1, 2, 3], 1, [4], [3], 9_000_000_000, number * growth)
-            pauses.append(look(cluster, adapter, throttle(32_000_000))[1]["1"] == "6878")
+                size = 9_000_000_000 + number * written
+                cluster.partitions[ORDERS] = Partition([1, 2, 4, 3], [1, 2, 3], 1, [4], [3], size, number * copied)
+            pauses.append(look(cluster, adapter, request)[1]["1"] == PAUSE)
             time.sleep(0.55)
-        expect(f"the pauses at {growth} bytes for each look", pauses[1:], expected)
+        expect(f"the pauses at {copied} copied and {written} written bytes for each look, urgent: {is_urgent}", pauses[1:], expected)
 
 
 def removes_own(cluster: Cluster, adapter: Adapter) -> None:
@@ -96,6 +101,9 @@ def removes_own(cluster: Cluster, adapter: Adapter) -> None:
     with cluster.change():
         cluster.partitions["orders", 1].leader = 2
     expect("those after a change of leader", settle(cluster, adapter), OWN)
+    with cluster.change():
+        cluster.throttles["1"] = PAUSE
+    expect("those after a pause that an earlier run has left", settle(cluster, adapter), {"orders": "0:001"})
     cancel = move(ORDERS, [1, 2, 3, 4], [1, 2, 3]) | {"becomes": ["1", "2", "4"], "next": {"cancel": True}}
     expect("the answer to a cancel", adapter.ask(cancel), {})
     expect("those after it", settle(cluster, adapter), {"orders": ""})
@@ -118,6 +126,15 @@ def removes_orphans(cluster: Cluster, adapter: Adapter) -> None:
         cluster.brokers.append(5)
     del left["5"]
     expect("the throttles when broker 5 is back", look(cluster, adapter)[1], left | {"orders": "0:3"})
+
+
+def ends_pauses(cluster: Cluster, adapter: Adapter) -> None:
+    """a copy goes on if the agent of its sender was killed during a pause"""
+    with cluster.change():
+        cluster.partitions[CARTS] = Partition([2, 4, 3], [2, 3], 2, [4], [3])
+        cluster.throttles = {"2": PAUSE, "carts": "0:002"}
+    expect("the throttles while that agent may still act", settle(cluster, adapter), {"2": PAUSE, "carts": "0:002"})
+    wait("the pause to end", lambda: look(cluster, adapter)[1] == {"carts": "0:002"})
 
 
 def respects_foreign(cluster: Cluster, adapter: Adapter) -> None:
@@ -155,4 +172,4 @@ def does_without(cluster: Cluster, adapter: Adapter) -> None:
     expect("a look with the right", look(cluster, adapter, throttle() | {"fresh": True})[:2], (True, OWN))
 
 
-TESTS = [sets_throttles, evens_out, pauses_slow_copies, removes_own, removes_orphans, respects_foreign, does_without]
+TESTS = [sets_throttles, evens_out, pauses_slow_copies, removes_own, removes_orphans, ends_pauses, respects_foreign, does_without]

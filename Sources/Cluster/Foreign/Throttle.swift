@@ -6,6 +6,14 @@ package struct Throttle: Hashable, Sendable {
     /// For all of them together.
     package var bytesPerSecond: UInt64
     package var groups: [Look.Group]
+
+    /// Whether one of the groups lacks a replica and cannot bear another failure. Its copy must not pause.
+    package var isUrgent: Bool {
+        groups.contains { group in
+            let whole = group.members.count { $0.lag == 0 }
+            return whole < group.wants && whole <= group.voting.quorum(of: group.wants)
+        }
+    }
 }
 
 extension ForeignBroker {

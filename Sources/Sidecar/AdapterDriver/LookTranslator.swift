@@ -74,7 +74,7 @@ extension BrokerThrottle {
     init(_ throttle: Throttle) {
         self.init(
             bytesPerSecond: throttle.bytesPerSecond,
-            groups: throttle.groups.map { Group(key: $0.key, partition: $0.number) })
+            groups: throttle.groups.map { Group(key: $0.key, partition: $0.number) }, isUrgent: throttle.isUrgent)
     }
 }
 

@@ -104,9 +104,11 @@ package struct BrokerThrottle: Hashable, Encodable, Sendable {
 
     var bytesPerSecond: UInt64
     var groups: [Group]
+    /// True if the copies must not pause; nil otherwise.
+    var urgent: Bool?
 
-    package init(bytesPerSecond: UInt64, groups: [Group]) {
-        (self.bytesPerSecond, self.groups) = (bytesPerSecond, groups)
+    package init(bytesPerSecond: UInt64, groups: [Group], isUrgent: Bool = false) {
+        (self.bytesPerSecond, self.groups, urgent) = (bytesPerSecond, groups, isUrgent ? true : nil)
     }
 }
 

@@ -80,6 +80,8 @@ import Testing
         let throttle = BrokerThrottle(bytesPerSecond: 7_200_000, groups: [.init(key: ["orders"], partition: 3)])
         let throttled = String(decoding: AdapterRequest.look.line(throttle: throttle), as: UTF8.self)
         #expect(throttled.contains(examples.remove(at: 2).dropFirst()))
+        let urgent = AdapterRequest.look.line(throttle: BrokerThrottle(bytesPerSecond: 1, groups: [], isUrgent: true))
+        #expect(String(decoding: urgent, as: UTF8.self).contains(#""urgent":true"#))
         #expect(examples.count == 12)
         var change = BrokerChange(
             key: ["/", "orders"], now: ["r1@localhost", "r2@localhost", "r3@localhost"],

@@ -25,7 +25,8 @@ import org.apache.kafka.common.TopicPartitionInfo;
  * that burst whenever it leaves the window. So the value permits what was sent within the window, and what a token bucket holds.
  *
  * <p>While a copy fills a slow link, each write waits for a fetch of that copy, and a producer's requests pile up. A short pause lets the
- * broker answer them all. So slow copies pause for every third look, also if the rate is far too high for the link.
+ * broker answer them all. So slow copies pause for every third look, also if the rate is far too high for the link. Urgent
+ * copies do not, nor do those that would then gain too little on the writes.
  */
 final class Allowance {
     private static final long WINDOW_SECONDS = 10;
@@ -86,7 +87,7 @@ final class Allowance {
         }
         watched.keySet().retainAll(alive);
         Map<Integer, Map<TopicPartition, Long>> found = new HashMap<>();
-        long bytes = 0, copied = 0, deadline = Looks.deadline(1);
+        long bytes = 0, copied = 0, written = 0, deadline = Looks.deadline(1);
         for (Map.Entry<Integer, KafkaFuture<Map<String, LogDirDescription>>> answer :
             admin.describeLogDirs(watched.keySet()).descriptions().entrySet()) {
             int broker = answer.getKey();
@@ -100,7 +101,8 @@ final class Allowance {
                     long size = logs.get(partition).size();
                     long growth = Math.max(0, size - before.getOrDefault(partition, broker == own ? size : 0));
                     bytes += broker == own ? growth * (info.isr().size() - 1) : growth;
-                    if (broker != own) copied += growth;
+                    if (broker == own) written += growth;
+                    else copied += growth;
                     now.put(partition, size);
                 }
                 found.put(broker, now);
@@ -111,7 +113,8 @@ final class Allowance {
         double pause = sizes.isEmpty() || sent.isEmpty() ? 1 : (System.nanoTime() - sent.getLast()[0]) / 1e9;
         double most = Math.max(1, Math.min(LONGEST_SECONDS, Math.floor(pause * 1.5)));
         if (throttle != null) credit = Math.max(-LONGEST_SECONDS, Math.min(most, credit + pause - (double) bytes / throttle.rate));
-        if (isPaused || copied == 0 || copied >= FAST * pause) slowSince = null;
+        boolean mayPause = throttle != null && !throttle.isUrgent && copied > 2 * written && copied < FAST * pause;
+        if (isPaused || !mayPause) slowSince = null;
         else if (slowSince == null) slowSince = System.nanoTime();
         isPaused = slowSince != null && System.nanoTime() - slowSince >= LONGEST_FLOW;
         sizes = found;

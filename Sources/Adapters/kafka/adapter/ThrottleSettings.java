@@ -71,6 +71,9 @@ final class ThrottleSettings {
     /** Muster's rates, by broker. */
     Map<Integer, Long> rates() { return rates; }
 
+    /** Whether a broker has Muster's lowest rate, at which copies stand still. */
+    boolean isPaused(int broker) { return rates.getOrDefault(broker, 0L) == MARK; }
+
     Set<Entry> entries() { return entries.values().stream().flatMap(Set::stream).collect(Collectors.toSet()); }
 
     /** Names a throttle of others that a rate of this broker would replace or change; null if there is none. */

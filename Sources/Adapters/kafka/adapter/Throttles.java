@@ -42,7 +42,7 @@ final class Throttles {
     boolean arePossible() { return obstacle == null; }
 
     /**
-     * @param wish null if the agent knows of no copy. Then the throttles of reassignments under way stay as they are.
+     * @param wish null if the agent knows of no copy. Then the throttles of reassignments under way stay as they are, but for a pause.
      * @param copies the partitions that are being reassigned, each with its leader.
      */
     void keep(Admin admin, int own, Throttle wish, Set<Entry> copies, Set<String> topics, Set<Integer> alive, boolean isFresh)
@@ -62,6 +62,8 @@ final class Throttles {
         }
         edits.change(overdue(idleEntries, settings.entries(), needed, entry -> entry.broker), AlterConfigOp.OpType.SUBTRACT);
         Set<Integer> senders = needed.stream().map(entry -> entry.broker).collect(Collectors.toSet());
+        // Only the broker's own agent ends a pause, and it may be gone.
+        senders.removeIf(broker -> settings.isPaused(broker) && (broker != own || wish == null));
         overdue(idleRates, settings.rates().keySet(), senders, broker -> broker).forEach(edits::removeRate);
         if (!rights.mayWrite()) return;
         Throwable refusal = edits.send(admin, known);
@@ -82,7 +84,7 @@ final class Throttles {
         }
         // Only a broker itself answers for its settings.
         Set<Integer> brokers = new HashSet<>(settings.rates().keySet());
-        copies.stream().filter(entry -> entry.broker != own).forEach(entry -> brokers.remove(entry.broker));
+        copies.stream().filter(entry -> entry.broker != own && !settings.isPaused(entry.broker)).forEach(entry -> brokers.remove(entry.broker));
         brokers.stream().filter(alive::contains).forEach(broker -> due.add(ThrottleSettings.broker(broker)));
         return due;
     }
