@@ -94,20 +94,21 @@ patches:
       - {op: add, path: /spec/template/spec/containers/0/volumeMounts/-, value: {name: muster-program, mountPath: /opt/muster, readOnly: true}}
       - {op: add, path: /spec/template/spec/containers/0/volumeMounts/-, value: {name: muster-socket, mountPath: /run/muster}}
 
+# The names in these paths are regular expressions.
 replacements:
   - source: {kind: StatefulSet, fieldPath: spec.template.spec.containers.0.image}
     targets:
       - select: {kind: StatefulSet}
-        fieldPaths: ["spec.template.spec.initContainers.[name=muster].image"]
+        fieldPaths: ["spec.template.spec.initContainers.[name=^muster$].image"]
   - source: {kind: StatefulSet, fieldPath: spec.serviceName}
     targets:
       - select: {kind: StatefulSet}
-        fieldPaths: ["spec.template.spec.initContainers.[name=muster].env.[name=SERVICE].value"]
+        fieldPaths: ["spec.template.spec.initContainers.[name=^muster$].env.[name=SERVICE].value"]
   - source: {kind: StatefulSet, fieldPath: metadata.name}
     targets:
       - select: {kind: StatefulSet}
-        fieldPaths: ["spec.template.spec.initContainers.[name=muster].env.[name=MUSTER_CLUSTER_NAME].value"]
+        fieldPaths: ["spec.template.spec.initContainers.[name=^muster$].env.[name=MUSTER_CLUSTER_NAME].value"]
   - source: {kind: StatefulSet, fieldPath: spec.volumeClaimTemplates.0.metadata.name}
     targets:
       - select: {kind: StatefulSet}
-        fieldPaths: ["spec.template.spec.initContainers.[name=muster].volumeMounts.0.name"]
+        fieldPaths: ["spec.template.spec.initContainers.[name=^muster$].volumeMounts.0.name"]
