@@ -1,6 +1,7 @@
 """What happens to a real broker on Kubernetes: first without Muster, and then with it."""
 import json
 import secrets
+import time
 from base64 import b64encode
 from collections.abc import Callable
 
@@ -36,16 +37,17 @@ class BrokerTrial:
 
     def run(self, compares: bool) -> None:
         """`compares`: whether to go through the events without Muster first."""
-        rolling = twice = lost = up = down = None
+        rolling = twice = lost = up = down = rolling_three = None
         if compares:
             rolling, twice = self.measure(self.roll), self.measure(lambda: (self.replace_last(), self.replace_last()))
             lost, up, down = map(self.measure, (self.lose_volume, lambda: self.scale(5), lambda: self.scale(3)))
+            rolling_three = self.measure(self.roll)
             self.scale(4)
         for event, action, without in (
             ("Muster is added", lambda: self.set_muster(True), rolling), ("rolling update", self.roll, rolling),
             ("a Pod is deleted with its volume", self.lose_volume, lost), ("a misspelt setting, taken back", self.misspell, twice),
             ("a wrong key, taken back", self.change_key, twice), ("4 to 5", lambda: self.scale(5), up),
-            ("5 to 3", lambda: self.scale(3), down), ("Muster is removed", lambda: self.set_muster(False), rolling),
+            ("5 to 3", lambda: self.scale(3), down), ("Muster is removed", lambda: self.set_muster(False), rolling_three),
         ):
             if self.deployment.has_sidecars or action not in (self.misspell, self.change_key):
                 self.report(event, self.measure(action), without)
@@ -136,14 +138,19 @@ class BrokerTrial:
         self.kubectl("delete", "pvc", *(claim for claim in claims if claim.endswith(pod)), "--wait=false")
 
     def expect_trouble(self, pod: str, words: str) -> None:
-        """The Pod's own agent says what is wrong, and the others notice it."""
+        """The Pod's own agent says what is wrong, and the others name the Pod. For them a node without replicas is only a warning."""
         for asked, expected in ((pod, words), (self.agent, pod)):
-            try:
-                answer = "no fault: " + self.muster("health", pod=asked)
-            except RuntimeError as error:
-                answer = str(error)
-            if answer.startswith("no fault") or expected not in answer:
-                self.faults.append(f"'muster health' on {asked} does not fail with '{expected}': {answer}")
+            end = time.monotonic() + 30
+            while expected not in (answer := self.health(asked)) and time.monotonic() < end:
+                time.sleep(2)
+            if expected not in answer or asked == pod and answer.startswith("no fault"):
+                self.faults.append(f"'muster health' on {asked} does not report '{expected}': {answer}")
+
+    def health(self, pod: str | None) -> str:
+        try:
+            return "no fault: " + self.muster("health", pod=pod)
+        except RuntimeError as error:
+            return str(error)
 
     def misspell(self) -> None:
         self.expect_trouble(self.replace_last(lambda: self.deployment.apply(only_last=True, is_misspelt=True)), "expected_membres")

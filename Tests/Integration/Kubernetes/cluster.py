@@ -71,7 +71,7 @@ class Cluster:
         """Runs a command to its end. What it says is in the error if it fails."""
         result = subprocess.run(list(map(str, command)), text=True, input=text, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
         if result.returncode:
-            raise RuntimeError(f"{' '.join(map(str, command))}: {result.stderr or result.stdout}")
+            raise RuntimeError(f"{' '.join(map(str, command))}: {result.stdout}{result.stderr}")
         return result.stdout
 
     def kubectl_command(self, *words: str | Path) -> list[str | Path]:
