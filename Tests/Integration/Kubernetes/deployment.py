@@ -82,6 +82,7 @@ class Deployment(ABC):
             if each["kind"] == "StatefulSet":
                 strategy = {"rollingUpdate": {"partition": self.replicas - 1 if only_last else 0}}
                 each["spec"] |= {"replicas": self.replicas, "updateStrategy": strategy}
+            if each["kind"] == "StatefulSet" and each["metadata"]["name"] == self.name:
                 metadata = each["spec"]["template"]["metadata"]
                 metadata["annotations"] = (metadata.get("annotations") or {}) | {"updates": str(self.updates)}
         self.cluster.apply(objects)

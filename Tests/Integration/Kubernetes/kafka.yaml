@@ -52,7 +52,7 @@ spec:
             - {name: LOG_DIR, value: /dev/shm}
             - {name: KAFKA_HEAP_OPTS, value: -Xmx256m -Xms64m}
             - {name: KAFKA_JVM_PERFORMANCE_OPTS, value: "-XX:+UseSerialGC -XX:TieredStopAtLevel=1"}
-            - {name: KAFKA_JMX_OPTS, value: -Djava.net.preferIPv4Stack=true}
+            - {name: KAFKA_JMX_OPTS, value: "-Djava.net.preferIPv4Stack=true -Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1"}
           readinessProbe: {tcpSocket: {port: 9092}, periodSeconds: 5}
           volumeMounts:
             - {name: data, mountPath: /data}

@@ -2,11 +2,12 @@
 import json
 import os
 import shutil
+import struct
 from pathlib import Path
 
 import images
 from deployment import MANIFESTS, Deployment
-from kafka import Kafka
+from kafka import Kafka, ask
 
 PLAIN = Path(__file__).with_name("kafka.yaml")
 
@@ -51,7 +52,15 @@ class KafkaSet(Deployment):
         return all(key in views and len(views[key].in_sync) == views[key].wants for key in self.client.queues)
 
     def forget(self, pod: str) -> None:
+        if not self.has_muster and not self.is_whole():     # Kafka replaces no replica by itself
+            for topic, index in self.client.queues:
+                self.reassign(topic, int(index), [1 + (int(index) + step) % 3 for step in range(3)])
         self.client.forget(pod, at=self.names[0])
+
+    def reassign(self, topic: str, index: int, replicas: list[int]) -> None:
+        """Sends AlterPartitionReassignments, which Python's client lacks."""
+        body = struct.pack(f">xiBB{len(topic)}sBiB3ixxx", 10_000, 2, len(topic) + 1, topic.encode(), 2, index, 4, *replicas)
+        ask(self.pods.address(self.names[0]), self.port, (45, 0), body, 10)
 
 
 class KafkaApart(KafkaSet):
