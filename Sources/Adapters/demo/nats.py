@@ -159,8 +159,9 @@ system_account: SYS
             for stream in account.get("stream_detail") or []:
                 cluster, wants = stream.get("cluster") or {}, stream["config"]["num_replicas"]
                 peers = {names[peer["peer"]]: is_in_sync(peer) for peer in cluster.get("replicas") or []} | {name: True}
+                needs = max(wants, len(peers)) // 2 + 1     # the target of a move votes at once
                 views[account["name"], stream["name"]] = View(
-                    cluster.get("leader"), sorted(peers), sorted(peer for peer in peers if peers[peer]), wants, wants // 2 + 1)
+                    cluster.get("leader"), sorted(peers), sorted(peer for peer in peers if peers[peer]), wants, needs)
         # A server that has run out of room switches JetStream off, and deletes what it could not finish.
         return Report(views, (data.get("meta_cluster") or {}).get("leader") == name, is_full=data.get("disabled", False))
 
