@@ -1,4 +1,4 @@
-# A broker is drained. Its links carry 100 MB/s, but followers fall behind while copies take more than 30 MB/s.
+# A broker is drained. Its links carry 100 MB/s, but followers fall behind while copies take more than 40 MB/s.
 #
 # Why this exists: a drain with the defaults raised the producers' 99th percentile from 56 ms to 36 s.
 format: 1
@@ -11,14 +11,16 @@ nodes:
   config: {act: on-events}
 voters: [n1, n2, n3]
 topics:
-  - {name: orders, partitions: 2, replicas: 3, size: 3GB}
-brokers: {like: kafka, spare: 30MB/s}
+  - {name: orders, partitions: 1, replicas: 3, size: 6GB}
+brokers: {like: kafka, spare: 40MB/s}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:
   - {at: 150s, direct: {drain: n3}}
 expect:
   eventually:
+    # At the speed of the links it would be over by now.
+    - {replicas: ">= 1", at: n3, within: 2s, after: 240s}
     - {replicas: "== 0", at: n3, within: 500s, after: 150s}
   measure:
     swamped: "<= 85"

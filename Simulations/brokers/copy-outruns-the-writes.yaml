@@ -1,5 +1,5 @@
-# A broker is drained over links of 10 MB/s. Applications write 2 MB/s to its partition, and Kafka counts the followers'
-# share of that against the throttle.
+# A broker is drained. Applications write 12 MB/s to its partition, and Kafka counts the followers' share of that against
+# the throttle.
 #
 # Why this exists: a throttle below the rate of the writes never ends.
 format: 1
@@ -12,8 +12,8 @@ nodes:
   config: {act: on-events}
 voters: [n1, n2, n3]
 topics:
-  - {name: orders, partitions: 1, replicas: 3, size: 500MB, traffic: 3MB/s}
-brokers: {like: kafka, bandwidth: 10MB/s}
+  - {name: orders, partitions: 1, replicas: 3, size: 1GB, traffic: 12MB/s}
+brokers: {like: kafka}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:

@@ -16,11 +16,11 @@ voters: [n1, n2, n3]
 topics:
   - {name: orders, partitions: 1, replicas: 2}
   - {name: logs, partitions: 3, replicas: 3}
-brokers: {like: nats}
+brokers: {like: rabbitmq}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:
   - {at: 37s, stop-when-safe: {nodes: n1, down: 5s}}
-  - {at: 47s, for: 40s, broker-fault: {nodes: n2, how: other-cluster}}
+  - {at: 41s, for: 40s, broker-fault: {nodes: n2, how: other-cluster}}
 expect:
   always: [stops-unnoticed]
