@@ -16,7 +16,7 @@ extension SystemTests {
             // A broker has to restart within `expire_after`, and Python starts slowly while other tests run.
             let more = """
                 topics: [{name: t, partitions: 4, replication_factor: 3}]
-                driver: {kind: watch, watch: {expire_after: 10s, bookmark_interval: 500ms}}
+                driver: {kind: watch, watch: {expire_after: 20s, bookmark_interval: 500ms}}
 
                 """
             try cluster.start(names.map { ($0, "rack-\($0)") }, cluster: "system-test") { agent in
@@ -57,7 +57,7 @@ extension SystemTests {
 
             // A broker that stays away no longer counts as in sync, but its replicas are not replaced.
             brokers["n2"]?.process.killAndReap()
-            try await cluster.wait(for: "the report to expire", within: .seconds(15)) {
+            try await cluster.wait(for: "the report to expire", within: .seconds(25)) {
                 let broker = try? await cluster.agent("n2").client.status().broker
                 return broker?.state == .expired
             }
