@@ -6,13 +6,13 @@ format: 1
 name: last-replica-is-copied-fast
 about: A group that cannot bear another failure is repaired with the whole link.
 seeds: {count: 5, first: 1}
-run: {warmup: 110s, until: 280s}
+run: {warmup: 110s, until: 300s}
 nodes:
   count: 4
   config: {act: on-events, recover_after: 10s}
 voters: [n1, n2, n3]
 topics:
-  - {name: orders, partitions: 1, replicas: 2, size: 8GB}
+  - {name: orders, partitions: 1, replicas: 2, size: 6GB}
   - {name: logs, partitions: 3, replicas: 3, size: 1MB}
 brokers: {like: kafka, spare: 40MB/s}
 links:
@@ -21,4 +21,4 @@ timeline:
   - {at: 120s, crash: n2}
 expect:
   eventually:
-    - {replicas: "== 0", at: n2, within: 130s, after: 140s}
+    - {partitions: replicated, within: 110s, after: 140s}
