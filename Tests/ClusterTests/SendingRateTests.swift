@@ -64,10 +64,19 @@ import Testing
         #expect(link.sent >= usual)
     }
 
-    @Test func followersThatWereBehindBeforeSlowNothingDown() {
+    @Test func theRateFallsForFollowersThatLagAtTheFirstCount() {
         var link = Link(capacity: 120_000_000, laggards: 3)
         link.run(for: 60)
+        #expect(link.sent < 10_000_000)
+    }
+
+    @Test func followersThatLagAtAnyRateSlowCopiesDownOnlyForAWhile() {
+        var link = Link(capacity: 120_000_000, laggards: 3)
+        link.run(for: 300)
         #expect(link.sent > 100_000_000)
+        link.laggards = 4
+        link.run(for: 25)
+        #expect(link.sent < 30_000_000)
     }
 
     @Test func searchesDuringALongCopyChargeItOnce() {

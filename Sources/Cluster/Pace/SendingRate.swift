@@ -29,6 +29,8 @@ struct SendingRate: Codable {
     private static let horizon: UInt64 = 2
     /// The time between two changes for followers, and between two steps of a search.
     private static let (lagInterval, searchInterval): (Nanoseconds, Nanoseconds) = (.seconds(10), .seconds(3))
+    /// The least share, and for how long followers may stay behind at it before the copies no longer count as the cause.
+    private static let (leastShare, patience): (UInt64, Nanoseconds) = (32, .seconds(120))
     /// How long copies may come no closer to their ends before the rate is doubled.
     private static let starvation: Nanoseconds = .seconds(20)
 
@@ -42,8 +44,8 @@ struct SendingRate: Codable {
     /// How much of the rate the followers allow, in thousandths, and when that changed.
     private var share: UInt64 = 1_000
     private var sharedAt = Instant(nanoseconds: 0)
-    /// How many followers were behind before the copies began; nil until they are counted.
-    private var formerLaggards: Int?
+    /// How many followers are behind for another reason than the copies.
+    private var otherLaggards = 0
     private var floor = SendingRate.least
     private var flooredAt = Instant(nanoseconds: 0)
     /// When there was a copy last.
@@ -108,7 +110,7 @@ struct SendingRate: Codable {
         budget.advance(to: now)
         defer { budget.rate = trial == nil || isReduced ? usual : 0 }
         guard sample.lacking > 0 else {
-            if now - busyAt >= Self.lagInterval { (formerLaggards, floor) = (nil, Self.least) }
+            if now - busyAt >= Self.lagInterval { floor = Self.least }
             return
         }
         busyAt = now
@@ -137,13 +139,15 @@ struct SendingRate: Codable {
         }
     }
 
+    /// Only a lower rate shows whether the copies are the cause: they may have begun under another leader or coordinator.
+    ///
     /// - Parameter laggards: how many of the node's followers are behind in groups that are not being moved.
     mutating func note(laggards: Int, at now: Instant) {
-        let former = min(formerLaggards ?? laggards, laggards)
-        formerLaggards = former
+        let isInVain = share == Self.leastShare && now - sharedAt >= Self.patience && !Mutant.yieldsForEver.isActive
+        otherLaggards = isInVain ? laggards : min(otherLaggards, laggards)
         guard now - sharedAt >= Self.lagInterval else { return }
-        if laggards > former, now - busyAt < Self.lagInterval, !Mutant.ignoresLag.isActive {
-            (share, sharedAt) = (max(32, share / 2), now)
+        if laggards > otherLaggards, now - busyAt < Self.lagInterval, !Mutant.ignoresLag.isActive {
+            if share > Self.leastShare { (share, sharedAt) = (max(Self.leastShare, share / 2), now) }
         } else if isReduced {
             (share, sharedAt) = (min(1_000, share + share / 2), now)
         }
