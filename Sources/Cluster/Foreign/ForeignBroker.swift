@@ -102,16 +102,21 @@ struct ForeignBroker: Codable {
     /// answer, or while too little is known to say whether these are all.
     var reports: [ReplicaReport]? {
         guard hasReported, isAnswering else { return nil }
-        return entries.compactMap { entry in
-            var report = entry.report
-            report?.refusal = entry.refusal?.text
-            return report
+        var reports: [ReplicaReport] = []
+        reports.reserveCapacity(entries.count)
+        // Entries and groups are large. What runs at each look reads their fields by index, which copies nothing else.
+        for place in entries.indices {
+            guard var report = entries[place].report else { continue }
+            report.refusal = entries[place].refusal?.text
+            reports.append(report)
         }
+        return reports
     }
 
     /// The groups with a member that no agent reports as its broker, in order.
     var groupsWithStrangers: [Look.Group] {
-        zip(look?.groups ?? [], entries).lazy.filter(\.1.hasStranger).map(\.0)
+        let groups = look?.groups ?? []
+        return groups.indices.filter { entries[$0].hasStranger }.map { groups[$0] }
     }
 
     /// The first member of a group that no agent reports as its broker.
@@ -132,7 +137,9 @@ struct ForeignBroker: Codable {
         guard isAnswering, look?.heading.relays == true, let lookedAt, !Mutant.missesHungLeaders.isActive else {
             return false
         }
-        return entries.contains { $0.leaderlessSince.map { $0 + Self.electionPatience <= lookedAt } ?? false }
+        return entries.indices.contains { place in
+            entries[place].leaderlessSince.map { $0 + Self.electionPatience <= lookedAt } ?? false
+        }
     }
 
     /// Whether the last look allows that a member's broker is gone: each of its groups has a leader that does not reach it.
@@ -194,21 +201,22 @@ struct ForeignBroker: Codable {
         let rack = look.rules.rack.map(Member.plainName) ?? (keepsRack ? self.rack : nil)
         if names != self.names || rack != self.rack { isUnsaved = true }
         self.rack = rack
-        entries = entries(for: look)
+        let hasOtherGroups = look.groups != self.look?.groups ?? []
+        if hasOtherGroups { entries = entries(for: look) }
         (self.look, self.names, self.speaking, lookedAt, isAnswering) = (look, names, speaking, beganAt, true)
         restored = ForeignMemory()
         if isPassOver { (cursor, isPassOver) = (nil, false) }
 
         var isWaiting = false
         for place in entries.indices {
-            let group = look.groups[place]
-            if let change = entries[place].underWay, change.until <= now || change.next.isDone(in: group) {
+            let (partition, leader) = (look.groups[place].partition, look.groups[place].leader)
+            if let change = entries[place].underWay, change.until <= now || change.next.isDone(in: look.groups[place]) {
                 entries[place].underWay = nil
             }
-            let leaderlessSince = group.leader == nil ? entries[place].leaderlessSince ?? beganAt : nil
+            let leaderlessSince = leader == nil ? entries[place].leaderlessSince ?? beganAt : nil
             defer { entries[place].leaderlessSince = leaderlessSince }
             // Another broker may have led meanwhile. Then its configuration has the higher number.
-            let heard = group.leader == look.heading.node ? cluster.group(of: group.partition)?.0.index ?? 0 : 0
+            let heard = leader == look.heading.node ? cluster.group(of: partition)?.0.index ?? 0 : 0
             guard isAllStale || entries[place].isStale || heard > entries[place].configuration?.index ?? 0 else {
                 continue
             }
@@ -217,7 +225,7 @@ struct ForeignBroker: Codable {
         }
         // The first report must be complete, because other members would treat missing replicas as lost.
         if !isWaiting { hasReported = true }
-        requirements = look.groups.compactMap(TagRequirement.init)
+        if hasOtherGroups { requirements = look.groups.compactMap(TagRequirement.init) }
         // A node without replicas may be about to leave.
         if unmoved?.isDue(at: now) ?? true || entries.allSatisfy({ $0.report == nil }) {
             unmoved = UnmovedGroups(of: look, at: now)
@@ -228,7 +236,6 @@ struct ForeignBroker: Codable {
     /// The entries for the groups of a new look: those of the last look, marked if their groups have changed.
     private mutating func entries(for look: Look) -> [Entry] {
         let former = self.look?.groups ?? []
-        guard former != look.groups else { return entries }
         var (place, saved) = (0, restored.configurations[...])
         return look.groups.map { group in
             while place < former.count, former[place].partition < group.partition { place += 1 }

@@ -99,7 +99,7 @@ struct AdapterProgram: ~Copyable {
             child.wait(milliseconds: isOver ? 0 : BrokerCommand.pollMilliseconds)
             answer.drain(child.output)
             errors.drain(child.errors)
-            if let end = answer.bytes[searched...].firstIndex(of: UInt8(ascii: "\n")) {
+            if let end = answer.lineEnd(from: searched) {
                 guard end == answer.bytes.count - 1 else { return .failure(oneLine) }
                 return isOver ? .lastAnswer(answer.bytes) : .answer(answer.bytes)
             }

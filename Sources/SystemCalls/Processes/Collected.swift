@@ -26,4 +26,14 @@ package struct Collected {
             if isBounded, count > room { isExceeded = true }
         }
     }
+
+    /// The index of the first line feed from `start` on.
+    package func lineEnd(from start: Int) -> Int? {
+        bytes.withUnsafeBytes { bytes in
+            guard start < bytes.count, let base = bytes.baseAddress else { return nil }
+            return memchr(base + start, Int32(UInt8(ascii: "\n")), bytes.count - start).map {
+                UnsafeRawPointer($0) - base
+            }
+        }
+    }
 }
