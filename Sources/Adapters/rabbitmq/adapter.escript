@@ -16,6 +16,8 @@
 -define(KEPT_FOR, 4000).
 %% The size of a message, in bytes, until its queue shows one.
 -define(NOMINAL_SIZE, 1024).
+%% The agent decodes each group whose text has changed. So among more quorum queues than this, whole ones show new figures seldom.
+-define(MANY_QUEUES, 100).
 
 main([]) -> main([""]);
 main(["" | Rest]) -> main(["rabbit" | Rest]);
@@ -128,13 +130,20 @@ describe(Node) ->
     Version = call(Node, rabbit_misc, version, []),
     #{broker => iolist_to_binary(["RabbitMQ ", Version]), node => Node, hosts => lists:usort(Hosts)}.
 
+%% The records of all queues, with their digest. They seldom change, so the node sends them only if they differ from `Earlier`.
 %% Versions that have `list_durable` ask all nodes for `list`, and wait 10 s for one that does not answer.
-all_queues(Node) ->
+all_queues(Node, {Known, _} = Earlier) ->
     IsThere = call(Node, erlang, function_exported, [rabbit_amqqueue, list_durable, 0]),
     List = case IsThere of true -> list_durable; false -> list end,
-    call(Node, rabbit_amqqueue, List, []).
+    {ok, Tokens, _} = erl_scan:string(
+        "(fun(All) -> case erlang:md5(term_to_binary(All)) of Known -> same; New -> {New, All} end end)(rabbit_amqqueue:List())."),
+    {ok, Expressions} = erl_parse:parse_exprs(Tokens),
+    case call(Node, erl_eval, exprs, [Expressions, [{'Known', Known}, {'List', List}]]) of
+        {value, same, _} -> Earlier;
+        {value, Changed, _} -> Changed
+    end.
 
-queues(Node) -> lists:filter(fun is_quorum_queue/1, all_queues(Node)).
+queues(Node) -> lists:filter(fun is_quorum_queue/1, element(2, all_queues(Node, {none, []}))).
 
 is_quorum_queue(Q) -> amqqueue:get_type(Q) =:= rabbit_quorum_queue.
 
@@ -182,8 +191,9 @@ contract(Request) -> maps:get(<<"contract">>, Request, 1).
 
 look(Node, Look, Turn, Earlier) ->
     #{up := Up} = Survey = survey(Node, maps:get(<<"fresh">>, Look, false), Turn),
-    #{groups := Known, others := Others} = Memory = take_stock(Survey, all_queues(Node), contract(Look) >= 4, Earlier),
-    Groups = groups(Survey, Known),
+    {_, Queues} = Records = all_queues(Node, maps:get(records, Earlier, {none, []})),
+    #{groups := Known, others := Others} = Memory = take_stock(Survey, Queues, contract(Look) >= 4, Earlier#{records => Records}),
+    Groups = renew_figures(Turn, groups(Survey, Known)),
     Answer = #{node => Node, drained => not lists:member(Node, Up), groups => [Group || #{group := Group} <- maps:values(Groups)]},
     case contract(Look) of
         Contract when Contract < 2 -> {Answer, Memory#{groups => Groups}};
@@ -266,8 +276,20 @@ groups(#{node := Node, fresh := IsFresh, time := Time} = Survey, Known) ->
         #{facts := Facts} = Seen = group(Q, wants(Q, Sizes), Running, State, Before),
         #{total := Total} = Meter = meter(State, Time, maps:get(meter, Before, #{total => 0, size => ?NOMINAL_SIZE})),
         Group = case Counts andalso State =/= none of true -> Facts#{written => Total}; false -> Facts end,
-        {Name, Seen#{now => Now, meter => Meter, group => encoded(Group)}}
+        Text = case not IsFresh andalso map_size(Known) > ?MANY_QUEUES andalso has_only_grown(Before, Seen) of
+            true -> maps:get(group, Before);
+            false -> encoded(Group)
+        end,
+        {Name, Seen#{now => Now, meter => Meter, latest => Group, group => Text}}
     end || {Name, #{now := {Q, Running, Counts} = Now} = Before, Request} <- Asked])).
+
+has_only_grown(#{whole := true, facts := Earlier}, #{whole := true, facts := Facts}) -> Earlier#{bytes => 0} =:= Facts#{bytes => 0};
+has_only_grown(_, _) -> false.
+
+%% All queues show their latest figures in the same look, because the agent has least to do for a look that is like the one before.
+renew_figures(Turn, Groups) when Turn rem 32 =:= 0 ->
+    maps:map(fun(_, #{latest := Group} = Seen) -> Seen#{group => encoded(Group)} end, Groups);
+renew_figures(_, Groups) -> Groups.
 
 %% The statuses of leaders that are likely to answer, with one request for each node, which costs less than one for each queue. If one
 %% leader fails or is slow, all leaders on its node are left out.
