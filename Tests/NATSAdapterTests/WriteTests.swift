@@ -74,14 +74,14 @@ import Testing
         }
     }
 
-    @Test func amongManyStreamsAWholeOneKeepsItsTextForHalfAMinute() {
-        let texts = (1...5).map { step in
+    @Test func amongManyStreamsAWholeOneKeepsItsTextForAMinute() {
+        let texts = (1...8).map { step in
             serve(end: 10 * step, held: 10 * step, count: 101)
             let stream = first()
             return "\(stream.json("bytes") ?? "") \(stream.json("written") ?? "")"
         }
-        #expect(texts == ["1000 0", "1000 0", "1000 0", "4000 3000", "4000 3000"])
-        #expect(first(after: 0, fresh: true).json("written") == "4000")
+        #expect(texts == Array(repeating: "1000 0", count: 6) + ["7000 6000", "7000 6000"])
+        #expect(first(after: 0, fresh: true).json("written") == "7000")
     }
 
     @Test func badNewsIsNotKeptBack() {

@@ -19,13 +19,15 @@ import org.apache.kafka.common.TopicPartitionInfo;
 final class Disks {
     /** A new size is news that the agent spreads. So the sizes are renewed only this often, unless the own broker copies something. */
     static final long GOOD_FOR = TimeUnit.SECONDS.toNanos(30);
+    /** With more replicas than this, the sizes are good for twice as long. */
+    private static final int MANY = 100;
     private static final long PATIENCE = TimeUnit.SECONDS.toNanos(4);
 
     private final Volumes volumes = new Volumes();
     private int own;
     private Set<TopicPartition> held = Set.of();
     private Map<Integer, Map<TopicPartition, ReplicaInfo>> logs = Map.of();
-    private long last = System.nanoTime() - GOOD_FOR;
+    private long last = System.nanoTime() - 2 * GOOD_FOR;
     private boolean areNew;
 
     /**
@@ -58,7 +60,7 @@ final class Disks {
         }
         held = logs.get(own).keySet();
         boolean isCopying = logs.size() > 1 || this.logs.size() > 1;        // also once more after the end
-        areNew = isCopying || System.nanoTime() - last >= GOOD_FOR;
+        areNew = isCopying || System.nanoTime() - last >= (held.size() > MANY ? 2 : 1) * GOOD_FOR;
         if (!areNew) return;
         this.logs = logs;
         last = System.nanoTime();

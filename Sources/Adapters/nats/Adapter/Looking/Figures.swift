@@ -1,7 +1,7 @@
 /// The figures that change with every message to a stream: its size, and the bytes that were written to it.
 ///
 /// The agent decodes each group whose text has changed. So among many streams, a whole one shows the same figures for
-/// about half a minute.
+/// about a minute.
 struct Figures {
     private struct Entry {
         var counter = WriteCounter()
@@ -10,8 +10,8 @@ struct Figures {
 
     /// Up to this many streams get new figures at each listing.
     private static let mostFreshStreams = 100
-    /// Many streams are listed every 10 s, so every third listing renews the figures.
-    private static let lifetime = Duration.seconds(25)
+    /// Many streams are listed every 10 s, so every sixth listing renews the figures.
+    private static let lifetime = Duration.seconds(55)
 
     private var entries: [GroupKey: Entry] = [:]
     private var renewedAt = Duration.zero
