@@ -10,7 +10,8 @@ from machine import make_control_group
 
 ADDRESS: str = "10.0.0.1"
 ETCD: str = "http://127.0.0.1:2379"
-# As kubeadm sets it up, with the cache that remembers for half a minute that a name did not exist.
+# The cache remembers for half a minute that a name did not exist, as in many clusters. It keeps addresses for a second: a broker
+# that is given a Pod's former address waits in vain, for a time that depends on chance.
 NAMES: str = """.:53 {
     bind %s
     errors
@@ -18,7 +19,9 @@ NAMES: str = """.:53 {
         kubeconfig %s
         ttl 30
     }
-    cache 30
+    cache 30 {
+        success 9984 1 1
+    }
 }
 """
 
