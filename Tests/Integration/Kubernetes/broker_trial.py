@@ -43,11 +43,13 @@ class BrokerTrial:
             lost, up, down = map(self.measure, (self.lose_volume, lambda: self.scale(5), lambda: self.scale(3)))
             rolling_three = self.measure(self.roll)
             self.scale(4)
+        # Agents apart come and go while no broker restarts.
+        adding, removing = (rolling, rolling_three) if self.deployment.has_sidecars else (Outcome(), Outcome())
         for event, action, without in (
-            ("Muster is added", lambda: self.set_muster(True), rolling), ("rolling update", self.roll, rolling),
+            ("Muster is added", lambda: self.set_muster(True), adding), ("rolling update", self.roll, rolling),
             ("a Pod is deleted with its volume", self.lose_volume, lost), ("a misspelt setting, taken back", self.misspell, twice),
             ("a wrong key, taken back", self.change_key, twice), ("4 to 5", lambda: self.scale(5), up),
-            ("5 to 3", lambda: self.scale(3), down), ("Muster is removed", lambda: self.set_muster(False), rolling_three),
+            ("5 to 3", lambda: self.scale(3), down), ("Muster is removed", lambda: self.set_muster(False), removing),
         ):
             if self.deployment.has_sidecars or action not in (self.misspell, self.change_key):
                 self.report(event, self.measure(action), without)
