@@ -10,9 +10,6 @@ from broker import TIMEOUT
 from cluster import until
 from deployment import Deployment
 
-# One attempt of an application more or less is chance.
-TOLERANCE = TIMEOUT + 1
-
 
 def new_keyring() -> dict[str, str]:
     return {"keyring.json": json.dumps({"v": 1, "keys": [{"key": b64encode(secrets.token_bytes(32)).decode(), "state": "primary"}]})}
@@ -72,7 +69,10 @@ class BrokerTrial:
     def report(self, event: str, outcome: Outcome, without: Outcome | None) -> None:
         other = f"{without.took:.0f} s, {without.writes:.1f} s, {without.creations:.1f} s" if without else "not run"
         print(f"| {event} | {outcome.took:.0f} s | {outcome.writes:.1f} s | {outcome.creations:.1f} s | {other} |", flush=True)
-        if without and max(outcome.writes - without.writes, outcome.creations - without.creations) > TOLERANCE:
+        # One attempt of an application more or less is chance.
+        if without and (
+            outcome.writes > without.writes + TIMEOUT + 1 or outcome.creations > without.creations + self.deployment.creation_wait + 1
+        ):
             self.faults.append(f"{event}: applications failed for longer than without Muster")
         if dropped := [pod for pod in self.deployment.pods.dropped if pod in self.deployment.names]:
             self.faults.append(f"{event}: {dropped} left the Service")

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import yaml
 
-from broker import Broker
+from broker import TIMEOUT, Broker
 from cluster import Cluster
 from pods import Pods
 
@@ -21,6 +21,8 @@ class Deployment(ABC):
     protocol: type[Broker]
     """The demonstration's broker. Only its applications are used."""
     port: int
+    creation_wait: float = TIMEOUT
+    """How long an application waits for a new queue."""
     program = "/opt/muster/bin/muster"
     has_sidecars = True
     """Otherwise the agents are the StatefulSet `muster`."""

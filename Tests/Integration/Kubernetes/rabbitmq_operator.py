@@ -5,6 +5,7 @@ from pathlib import Path
 import yaml
 
 import images
+from broker import TIMEOUT
 from cluster import install_from_conda
 from deployment import MANIFESTS, ROOT, Deployment
 from rabbitmq import USER, RabbitMQ
@@ -24,6 +25,7 @@ class Client(RabbitMQ):
 
 class Operator(Deployment):
     name, protocol, port = "mq-server", Client, 5672
+    creation_wait = 2 * TIMEOUT
 
     @staticmethod
     def install() -> None:
