@@ -11,7 +11,8 @@ nodes:
   config: {act: on-events}
 voters: [n1, n2, n3]
 topics:
-  - {name: orders, partitions: 1, replicas: 3, size: 6GB}
+  - {name: orders, partitions: 1, replicas: 3, size: 6GB, constraints: {exclude_leader: [n2, n4]}}
+  - {name: logs, partitions: 1, replicas: 2, size: 1MB}
 brokers: {like: kafka, spare: 40MB/s}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}

@@ -435,6 +435,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case ignoresLag = "ignores-lag"
     /// A node's rate stays low for a follower that lags whatever the copies do.
     case yieldsForEver = "yields-for-ever"
+    /// A node's rate falls for a follower that is throttled together with a copy.
+    case yieldsToTheThrottled = "yields-to-the-throttled"
     /// A node's rate does not rise.
     case staysSlow = "stays-slow"
     /// A node's rate falls below what is written to a partition that is copied.

@@ -110,13 +110,17 @@ extension Coordinator {
         }
     }
 
-    /// By leader: how many of its followers are behind, apart from those that copy, have failed or are being emptied.
+    /// By leader: how many of its followers are behind, apart from those that have failed or are being emptied.
+    ///
+    /// Groups that are copied do not count. Kafka throttles all their followers that are behind, so a lower rate would
+    /// keep them there.
     private func laggards(in table: ReplicaTable) -> [MemberID: Int] {
         let active = target.active
         var counts: [MemberID: Int] = [:]
         for row in table.rows where row.holders.contains(where: { $0.report.peers?.isEmpty == false }) {
             guard let group = situation.group(of: row), let leader = group.leader else { continue }
             let receivers = active[row.id].map { target.goals[$0].receivers } ?? []
+            guard receivers.isEmpty || Mutant.yieldsToTheThrottled.isActive else { continue }
             counts[leader, default: 0] += group.voters.count { id in
                 !receivers.contains(id) && situation.roster.condition(of: id, in: group, row) == .behind
                     && situation.roster.signs(of: id).canTake
