@@ -10,6 +10,8 @@ import Testing
         var now = Instant(nanoseconds: .seconds(1_000))
         var rate = SendingRate(at: Instant(nanoseconds: .seconds(1_000)))
         var laggards = 0
+        /// Further laggards, in groups that are being copied.
+        var throttled = 0
         var isUrgent = false
 
         var sent: UInt64 { min(capacity, rate.throttle) }
@@ -20,7 +22,7 @@ import Testing
             (0..<seconds).count { _ in
                 now = now + .seconds(1)
                 rate.note(.init(lacking: 1 << 40, achieved: sent, gainedAt: now, isUrgent: isUrgent), at: now)
-                rate.note(laggards: laggards, at: now)
+                rate.note(.init(all: laggards + throttled, free: laggards), at: now)
                 return sent == capacity
             }
         }
@@ -79,13 +81,35 @@ import Testing
         #expect(link.sent < 30_000_000)
     }
 
+    @Test func aLaggardIsNotNewAfterItsGroupWasCopied() {
+        var link = Link(capacity: 120_000_000, laggards: 3)
+        link.run(for: 300)
+        (link.laggards, link.throttled) = (2, 1)
+        link.run(for: 30)
+        (link.laggards, link.throttled) = (3, 0)
+        link.run(for: 30)
+        #expect(!link.rate.isReduced)
+    }
+
+    @Test func anUrgentRepairYieldsToNoLaggardAndExcusesNone() {
+        var link = Link(capacity: 120_000_000, laggards: 3)
+        link.run(for: 30)
+        link.isUrgent = true
+        link.run(for: 100)
+        #expect(link.sent == link.capacity)
+        link.run(for: 300)
+        link.isUrgent = false
+        link.run(for: 30)
+        #expect(link.sent < 10_000_000)
+    }
+
     @Test func searchesDuringALongCopyChargeItOnce() {
         var link = Link(capacity: 120_000_000)
         for second in 0..<1_000 as Range<UInt64> {
             link.now = link.now + .seconds(1)
             link.rate.note(.init(lacking: (999 - second) * link.capacity, achieved: link.capacity), at: link.now)
         }
-        link.rate.note(.init(), at: link.now + .seconds(100))
+        link.rate.note(SendingRate.Sample(), at: link.now + .seconds(100))
         #expect(link.rate.permitsStart(in: .other, isUrgent: false, isThrottled: false))
     }
 

@@ -106,26 +106,24 @@ extension Coordinator {
             var sample = samples[id] ?? SendingRate.Sample()
             if unmeasured.contains(id) { sample.achieved = nil }
             rates.senders[place].rate.note(sample, at: now)
-            if let laggards { rates.senders[place].rate.note(laggards: laggards[id] ?? 0, at: now) }
+            if let laggards { rates.senders[place].rate.note(laggards[id] ?? .init(), at: now) }
         }
     }
 
-    /// By leader: how many of its followers are behind, apart from those that have failed or are being emptied.
-    ///
-    /// Groups that are copied do not count. Kafka throttles all their followers that are behind, so a lower rate would
-    /// keep them there.
-    private func laggards(in table: ReplicaTable) -> [MemberID: Int] {
+    /// By leader: its followers that are behind, apart from those that copy, have failed or are being emptied.
+    private func laggards(in table: ReplicaTable) -> [MemberID: SendingRate.Laggards] {
         let active = target.active
-        var counts: [MemberID: Int] = [:]
+        var counts: [MemberID: SendingRate.Laggards] = [:]
         for row in table.rows where row.holders.contains(where: { $0.report.peers?.isEmpty == false }) {
             guard let group = situation.group(of: row), let leader = group.leader else { continue }
             let receivers = active[row.id].map { target.goals[$0].receivers } ?? []
-            guard receivers.isEmpty || Mutant.yieldsToTheThrottled.isActive else { continue }
-            counts[leader, default: 0] += group.voters.count { id in
+            let count = group.voters.count { id in
                 !receivers.contains(id) && situation.roster.condition(of: id, in: group, row) == .behind
                     && situation.roster.signs(of: id).canTake
                     && situation.directives.emptying(of: situation.roster.name(of: id)) == nil
             }
+            counts[leader, default: .init()].all += count
+            if receivers.isEmpty || Mutant.yieldsToTheThrottled.isActive { counts[leader]?.free += count }
         }
         return counts
     }

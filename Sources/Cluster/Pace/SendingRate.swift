@@ -20,6 +20,14 @@ struct SendingRate: Codable {
         var isUrgent = false
     }
 
+    /// How many of the node's followers are behind.
+    struct Laggards {
+        var all = 0
+        /// Those in groups that are not being copied. Kafka throttles the others together with the copy, so a lower
+        /// rate would keep them behind.
+        var free = 0
+    }
+
     /// The rate before anything is known.
     static let first: UInt64 = 32_000_000
     private static let (least, most): (UInt64, UInt64) = (1_000_000, 1 << 36)
@@ -46,6 +54,8 @@ struct SendingRate: Codable {
     private var sharedAt = Instant(nanoseconds: 0)
     /// How many followers are behind for another reason than the copies.
     private var otherLaggards = 0
+    /// Since when the copies have kept to the least share.
+    private var yieldingSince = Instant(nanoseconds: 0)
     private var floor = SendingRate.least
     private var flooredAt = Instant(nanoseconds: 0)
     /// When there was a copy last.
@@ -107,6 +117,7 @@ struct SendingRate: Codable {
 
     mutating func note(_ sample: Sample, at now: Instant) {
         self.sample = sample
+        if share > Self.leastShare || sample.isUrgent || sample.achieved ?? 0 > 2 * usual { yieldingSince = now }
         budget.advance(to: now)
         defer { budget.rate = trial == nil || isReduced ? usual : 0 }
         guard sample.lacking > 0 else {
@@ -119,7 +130,7 @@ struct SendingRate: Codable {
         {
             (floor, flooredAt) = (min(2 * usual, Self.most), now)
         }
-        if trial == nil, searchAt <= now, !isReduced, !Mutant.staysSlow.isActive {
+        if trial == nil, searchAt <= now, !isReduced || sample.isUrgent, !Mutant.staysSlow.isActive {
             // The link may have become slower. The next measurement has to be about the higher rate.
             (trial, capacity) = (min(2 * max(usual, capacity), Self.most), capacity - capacity / 8)
             searchAt = now + Self.searchInterval
@@ -140,13 +151,11 @@ struct SendingRate: Codable {
     }
 
     /// Only a lower rate shows whether the copies are the cause: they may have begun under another leader or coordinator.
-    ///
-    /// - Parameter laggards: how many of the node's followers are behind in groups that are not being moved.
-    mutating func note(laggards: Int, at now: Instant) {
-        let isInVain = share == Self.leastShare && now - sharedAt >= Self.patience && !Mutant.yieldsForEver.isActive
-        otherLaggards = isInVain ? laggards : min(otherLaggards, laggards)
+    mutating func note(_ laggards: Laggards, at now: Instant) {
+        let isInVain = now - yieldingSince >= Self.patience && !Mutant.yieldsForEver.isActive
+        otherLaggards = isInVain ? laggards.all : min(otherLaggards, laggards.all)
         guard now - sharedAt >= Self.lagInterval else { return }
-        if laggards > otherLaggards, now - busyAt < Self.lagInterval, !Mutant.ignoresLag.isActive {
+        if laggards.free > otherLaggards, now - busyAt < Self.lagInterval, !Mutant.ignoresLag.isActive {
             if share > Self.leastShare { (share, sharedAt) = (max(Self.leastShare, share / 2), now) }
         } else if isReduced {
             (share, sharedAt) = (min(1_000, share + share / 2), now)
