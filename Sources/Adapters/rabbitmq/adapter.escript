@@ -5,8 +5,8 @@
 %%     adapter.escript [NODE [COOKIE_FILE]]      one request per line in, one answer per line out, both JSON
 %%
 %% Without NODE, or if it is empty, it is the node that a package installs: rabbit@ and the host's short name.
-%% It stays connected to its node, as a hidden one without a port of its own, and calls only functions that are there already: the
-%% names of queues are data and never become code. Its host needs Erlang, and none of RabbitMQ's files.
+%% It stays connected to its node, as a hidden one without a port of its own, and loads no code into the node. The one expression that it
+%% has evaluated there is constant: the names of queues never become code. Its host needs Erlang, and none of RabbitMQ's files.
 -mode(compile).
 -compile([no_copt, no_ssa_opt, no_postopt]).       % it is compiled at each start, and optimizing would double that time
 
@@ -18,6 +18,8 @@
 -define(NOMINAL_SIZE, 1024).
 %% The agent decodes each group whose text has changed. So among more quorum queues than this, whole ones show new figures seldom.
 -define(MANY_QUEUES, 100).
+%% The least time for which they keep their figures, in milliseconds.
+-define(FIGURES_FOR, 40000).
 
 main([]) -> main([""]);
 main(["" | Rest]) -> main(["rabbit" | Rest]);
@@ -182,7 +184,7 @@ recall(Name, Now, Memory) ->
         _ -> (maps:get(Name, Memory, #{}))#{now => Now, whole => false}
     end.
 
-%% A whole queue is asked again every 16th time, or for a fresh look. Until then its JSON is kept, too, however much is written to it.
+%% A whole queue is asked again every 16th time, or for a fresh look. Until then its JSON stays, however much is written to it.
 is_at_rest(#{fresh := IsFresh, turn := Turn}, Name, #{whole := IsWhole}) ->
     IsWhole andalso not IsFresh andalso (Turn + erlang:phash2(Name)) rem 16 > 0.
 
@@ -192,15 +194,15 @@ contract(Request) -> maps:get(<<"contract">>, Request, 1).
 look(Node, Look, Turn, Earlier) ->
     #{up := Up} = Survey = survey(Node, maps:get(<<"fresh">>, Look, false), Turn),
     {_, Queues} = Records = all_queues(Node, maps:get(records, Earlier, {none, []})),
-    #{groups := Known, others := Others} = Memory = take_stock(Survey, Queues, contract(Look) >= 4, Earlier#{records => Records}),
-    Groups = renew_figures(Turn, groups(Survey, Known)),
+    #{groups := Known, others := Others} = Stock = take_stock(Survey, Queues, contract(Look) >= 4, Earlier#{records => Records}),
+    #{groups := Groups} = Memory = renew_figures(Survey, groups(Survey, Known), Stock),
     Answer = #{node => Node, drained => not lists:member(Node, Up), groups => [Group || #{group := Group} <- maps:values(Groups)]},
     case contract(Look) of
-        Contract when Contract < 2 -> {Answer, Memory#{groups => Groups}};
-        2 -> {Answer#{relays => true}, Memory#{groups => Groups}};
+        Contract when Contract < 2 -> {Answer, Memory};
+        2 -> {Answer#{relays => true}, Memory};
         _ ->
             {Rules, Next} = rules(Survey, Others, Memory),
-            {maps:merge(Answer#{relays => true}, Rules), Next#{groups => Groups}}
+            {maps:merge(Answer#{relays => true}, Rules), Next}
     end.
 
 %% A look with the facts of all nodes that run RabbitMQ. They are asked through this node: the adapter may not reach them.
@@ -287,9 +289,14 @@ has_only_grown(#{whole := true, facts := Earlier}, #{whole := true, facts := Fac
 has_only_grown(_, _) -> false.
 
 %% All queues show their latest figures in the same look, because the agent has least to do for a look that is like the one before.
-renew_figures(Turn, Groups) when Turn rem 32 =:= 0 ->
-    maps:map(fun(_, #{latest := Group} = Seen) -> Seen#{group => encoded(Group)} end, Groups);
-renew_figures(_, Groups) -> Groups.
+%% That is a 16th look, so that each queue's figures are always of the same age.
+renew_figures(#{turn := Turn, time := Time}, Groups, Memory) ->
+    case Turn rem 16 =:= 0 andalso Time >= maps:get(figures_until, Memory, Time) of
+        true ->
+            Renewed = maps:map(fun(_, #{latest := Group} = Seen) -> Seen#{group => encoded(Group)} end, Groups),
+            Memory#{groups => Renewed, figures_until => Time + ?FIGURES_FOR};
+        false -> Memory#{groups => Groups}
+    end.
 
 %% The statuses of leaders that are likely to answer, with one request for each node, which costs less than one for each queue. If one
 %% leader fails or is slow, all leaders on its node are left out.

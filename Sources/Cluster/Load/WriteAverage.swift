@@ -2,7 +2,7 @@ package import SWIM
 
 /// How many bytes per second are written to a partition, averaged over about six hours.
 ///
-/// A younger average is the plain mean of what has been seen. Brokers may renew their counters only every half minute,
+/// A younger average is the plain mean of what has been seen. Brokers may renew their counters only once a minute,
 /// so time is measured from one change of the counter to the next.
 package struct WriteAverage: Hashable, Codable, Sendable {
     /// How far the average looks back, in milliseconds.
