@@ -23,10 +23,12 @@ def counts_writes(cluster: Cluster, adapter: Adapter) -> None:
     with cluster.change():
         for topic, (offsets, size, _) in logs.items():
             cluster.facts[f"offsets.{topic}"], cluster.partitions[topic, 0].bytes = offsets, size
+        cluster.partitions["young", 0] = Partition([2, 1], [2, 1], 2)
+    first["young"] = None
     time.sleep(5)
     expect("the counters soon after", written(), first)
     wait("new counters", lambda: written() != first)
-    expect("the counters", written(), first | {topic: count for topic, (_, _, count) in logs.items()})
+    expect("the counters", written(), first | {"young": 0} | {topic: count for topic, (_, _, count) in logs.items()})
 
 
 def measures_traffic(cluster: Cluster, adapter: Adapter) -> None:

@@ -41,7 +41,8 @@ public final class Adapter {
         System.setOut(System.err);
         BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line; (line = requests.readLine()) != null;) {
-            answers.print(Json.write(adapter.answer(line)) + "\n");
+            answers.write(Json.write(adapter.answer(line)).getBytes(StandardCharsets.UTF_8));
+            answers.write('\n');
             answers.flush();
         }
         System.exit(0);

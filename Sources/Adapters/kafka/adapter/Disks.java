@@ -40,7 +40,7 @@ final class Disks {
         this.own = own;
         Set<Integer> brokers = new HashSet<>(Set.of(own));
         for (TopicPartitionInfo info : partitions.values()) {
-            if (Looks.hasLeader(info) && isIn(Looks.numbers(info.replicas())) && !isIn(Looks.numbers(info.isr()))) {
+            if (Looks.hasLeader(info) && !isIn(Looks.numbers(info.isr())) && isIn(Looks.numbers(info.replicas()))) {
                 brokers.add(info.leader().id());
             }
         }

@@ -139,6 +139,13 @@ final class Json {
 
     // Writing
 
+    /** A value that is written once, and used many times. */
+    static final class Text {
+        private final String text;
+
+        Text(Object value) { text = write(value); }
+    }
+
     static String write(Object value) {
         StringBuilder text = new StringBuilder();
         write(value, text);
@@ -146,7 +153,9 @@ final class Json {
     }
 
     private static void write(Object value, StringBuilder text) {
-        if (value instanceof Map) {
+        if (value instanceof Text) {
+            text.append(((Text) value).text);
+        } else if (value instanceof Map) {
             char before = '{';
             for (Map.Entry<?, ?> member : ((Map<?, ?>) value).entrySet()) {
                 write(member.getKey(), text.append(before));

@@ -47,8 +47,8 @@ final class Looks {
     private Map<TopicPartition, PartitionReassignment> moving;
     /** Since when the controller has not answered; null if it answered the last look. */
     private Long silentSince;
-    /** How many replicas each partition had, apart from those that come or go. */
-    private Map<TopicPartition, Integer> factors = Map.of();
+    /** The groups of the last look. */
+    private Map<TopicPartition, Group> shown = Map.of();
 
     Looks(Connection connection) {
         this.connection = connection;
@@ -78,34 +78,15 @@ final class Looks {
         if (contract >= 3) rules.controllers().read(admin, silentSince == null);
         if (contract >= 4 && silentSince == null) throttles.keep(admin, own, throttle, copies(partitions), topics.get(), alive, isFresh);
 
-        Map<TopicPartition, Integer> factors = new HashMap<>();
-        List<Object> groups = new ArrayList<>();
+        Map<TopicPartition, Group> shown = new HashMap<>(2 * partitions.size());
+        List<Object> groups = new ArrayList<>(partitions.size());
         partitions.forEach((partition, info) -> {
-            List<Integer> replicas = numbers(info.replicas());
-            List<Integer> goal = goal(partition, replicas);
-            factors.put(partition, moving.containsKey(partition) ? goal.size() : replicas.size());
-            Map<String, Object> group = group(partition, info, goal);
-            if (moving.containsKey(partition) || goal.size() < replicas.size()) group.put("becomes", names(goal));
-            Long bytes = disks.size(partition, info);
-            if (bytes != null) group.put("bytes", bytes);
-            Set<Integer> whole = new HashSet<>(numbers(info.isr()));
-            if (contract >= 4 && whole.contains(own)) group.put("written", writes.written(partition));
-            Map<String, Object> members = Json.object();
-            for (int replica : replicas) {
-                Long lag = null;
-                if (alive.contains(replica)) lag = whole.contains(replica) ? 0 : disks.lag(partition, info, replica);
-                members.put(Integer.toString(replica), lag);
-            }
-            group.put("members", members);
-            Integer needs = contract >= 3 ? rules.minimums().needs(partition.topic(), replicas) : null;
-            if (needs != null) group.put("needs", needs);
-            if (contract >= 3 && disks.hasFailed(partition, replicas)) {
-                members.put(node.idString(), null);
-                group.put("failed", List.of(node.idString()));
-            }
-            groups.add(group);
+            Group earlier = this.shown.get(partition), group = group(partition, info, earlier, own, alive, contract);
+            if (group.isLike(earlier)) group = earlier;
+            shown.put(partition, group);
+            groups.add(group.text(own));
         });
-        this.factors = factors;
+        this.shown = shown;
         Map<String, Object> answer = Json.object("node", Integer.toString(own), "batch", BATCH, "groups", groups);
         if (disks.volumes().areCordoned()) answer.put("drained", true);
         if (contract < 2) return answer;
@@ -124,22 +105,30 @@ final class Looks {
             .map(partition -> new ThrottleSettings.Entry(partition, partitions.get(partition).leader().id())).collect(Collectors.toSet());
     }
 
-    /** The keys that every group has, apart from `members`. */
-    static Map<String, Object> group(TopicPartition partition, TopicPartitionInfo info, List<Integer> goal) {
-        return Json.object(
-            "key", List.of(partition.topic()), "partition", partition.partition(), "wants", goal.size(), "votes", "none",
-            "leader", hasLeader(info) ? info.leader().idString() : null, "prefers", goal.get(0).toString());
+    /** `earlier` is null for a partition that the last look did not show. */
+    private Group group(TopicPartition partition, TopicPartitionInfo info, Group earlier, int own, Set<Integer> alive, long contract) {
+        List<Integer> replicas = numbers(info.replicas()), whole = numbers(info.isr());
+        PartitionReassignment change = moving.get(partition);
+        Group group = new Group(partition, info, replicas, change != null ? goal(change) : goal(replicas, earlier), change != null);
+        group.bytes = disks.size(partition, info);
+        if (contract >= 4 && whole.contains(own)) group.written = writes.written(partition);
+        if (contract >= 3) group.needs = rules.minimums().needs(partition.topic(), replicas);
+        group.hasFailed = contract >= 3 && disks.hasFailed(partition, replicas);
+        for (Integer replica : replicas) {
+            Long lag = null;
+            boolean isReached = alive.contains(replica) && !(group.hasFailed && replica == own);
+            if (isReached) lag = whole.contains(replica) ? 0 : disks.lag(partition, info, replica);
+            group.lags.add(lag);
+        }
+        return group;
+    }
+
+    /** The broker that was asked may hear later than the controller that a move has ended. Replicas that go are the last ones. */
+    private static List<Integer> goal(List<Integer> replicas, Group earlier) {
+        return earlier != null && earlier.factor() < replicas.size() ? replicas.subList(0, earlier.factor()) : replicas;
     }
 
     /** The replicas that a partition will have, the preferred leader first. */
-    private List<Integer> goal(TopicPartition partition, List<Integer> replicas) {
-        PartitionReassignment change = moving.get(partition);
-        if (change != null) return goal(change);
-        // The broker that was asked may hear later than the controller that a move has ended. Replicas that go are the last ones.
-        int factor = factors.getOrDefault(partition, replicas.size());
-        return replicas.subList(0, Math.min(factor, replicas.size()));
-    }
-
     static List<Integer> goal(PartitionReassignment change) {
         return change.replicas().stream().filter(replica -> !change.removingReplicas().contains(replica)).collect(Collectors.toList());
     }
@@ -184,7 +173,12 @@ final class Looks {
 
     static boolean hasLeader(TopicPartitionInfo info) { return info.leader() != null && !info.leader().isEmpty(); }
 
-    static List<Integer> numbers(Collection<Node> nodes) { return nodes.stream().map(Node::id).collect(Collectors.toList()); }
+    /** A look calls it several times for each partition, and a stream would cost several times as much. */
+    static List<Integer> numbers(Collection<Node> nodes) {
+        List<Integer> numbers = new ArrayList<>(nodes.size());
+        for (Node node : nodes) numbers.add(node.id());
+        return numbers;
+    }
 
     static List<String> names(List<Integer> replicas) {
         return replicas.stream().map(String::valueOf).collect(Collectors.toList());

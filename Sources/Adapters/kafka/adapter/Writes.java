@@ -50,5 +50,6 @@ final class Writes {
         });
     }
 
-    long written(TopicPartition partition) { return written.getOrDefault(partition, 0L); }
+    /** Null before the first sample: a counter that stood still until then would show a busy partition as idle. */
+    Long written(TopicPartition partition) { return samples.containsKey(partition) ? written.getOrDefault(partition, 0L) : null; }
 }
