@@ -96,9 +96,12 @@ test: setup
 	@Tests/Tools/run .build/tested/debug
 endif
 
+# SECTIONS selects some sections. REFERENCE is a command that plans by load, to compare with. The section `brokers` uses those that are
+# installed, and Kafka if KAFKA_HOME is set.
 bench: build
+	$(RELEASED) --product muster-nats
 	MUSTER_EXTRAS=bench $(RELEASED) --product MusterBench
-	@.build/release/MusterBench $(if $(JSON),--json)
+	@.build/release/MusterBench $(if $(JSON),--json) $(if $(REFERENCE),--reference "$$REFERENCE") $(SECTIONS)
 
 # Checks that the optimised program computes the same results as the tested one.
 check-release: build

@@ -6,9 +6,12 @@ enum LoadBenchmark {
     private static let seeds: ClosedRange<UInt64> = 101...105
     private static let policy: Policy = Policy(loadTolerance: 50)
 
-    static func run() throws -> BenchTable {
+    static func run(against reference: ReferencePlanner?) throws -> BenchTable {
         var table = BenchTable(title: "Planner by load: replication factor 3, aimed at 1.05, medians of five clusters")
-        for shape in SkewedCluster.Shape.allCases { try quality(of: shape, into: &table) }
+        for shape in SkewedCluster.Shape.allCases {
+            try quality(of: shape, into: &table)
+            if let reference { try compare(shape, with: reference, into: &table) }
+        }
         try DriftBenchmark.run(into: &table)
         // For each shape: 50,000 replicas on about 40 nodes, and a million on about 1,000.
         let sizes: [(shape: SkewedCluster.Shape, small: (Int, Int), large: (Int, Int))] = [
@@ -57,6 +60,22 @@ enum LoadBenchmark {
         table.add("\(shape), moves of all second plans", Double(again), "", "budget 0")
         let restarts = try planned.reduce(0) { try $0 + copiesInRollingRestart(of: $1) }
         table.add("\(shape), copies in all rolling restarts", Double(restarts), "", "budget 0")
+    }
+
+    private static func compare(
+        _ shape: SkewedCluster.Shape, with reference: ReferencePlanner, into table: inout BenchTable
+    ) throws {
+        var plain = policy
+        plain.refinements = []
+        let ratios = try seeds.map { seed in
+            let cluster = try SkewedCluster(shape, seed: seed)
+            let (own, other) = (try cluster.applying(plain).plan.bytesMoved, try reference.bytesMoved(in: cluster))
+            return own == other ? 1 : Double(own) / Double(max(1, other))
+        }
+        let worst = ratios.max() ?? 0
+        table.add(
+            "\(shape), bytes moved for the three loads ÷ the reference's", median(ratios), "",
+            "budget 1.10; worst \(decimals(worst))", details: ["budget": 1.10, "worst": worst])
     }
 
     /// Puts each node into maintenance and back, and carries out a plan after each change.

@@ -19,15 +19,19 @@ struct MusterBench: AsyncParsableCommand {
 
     /// A part of the report.
     enum Section: String, CaseIterable, ExpressibleByArgument {
-        case core, packets, planner, load, simulator, agent, interface, detection
+        case core, packets, planner, load, simulator, agent, interface, detection, brokers
     }
 
     @Flag(help: "Print one JSON document instead of tables.")
     var json = false
 
+    @Option(help: "A command that plans by load, to compare with. It gets a cluster file, and prints an assignment.")
+    var reference: String?
+
     @Argument(
         help: """
-            The sections to run: core, packets, planner, load, simulator, agent, interface, detection. All of them if none is named.
+            The sections to run: core, packets, planner, load, simulator, agent, interface, detection, brokers. \
+            All of them if none is named.
             """)
     var sections: [Section] = []
 
@@ -49,11 +53,12 @@ struct MusterBench: AsyncParsableCommand {
                 case .core: CoreBenchmark.run()
                 case .packets: PacketBenchmark.run()
                 case .planner: try PlannerBenchmark.run()
-                case .load: try LoadBenchmark.run()
+                case .load: try LoadBenchmark.run(against: reference.map(ReferencePlanner.init))
                 case .simulator: try SimulatorBenchmark.run()
                 case .agent: try await AgentBenchmark.run()
                 case .interface: try await InterfaceBenchmark.run()
                 case .detection: try await DetectionBenchmark.run()
+                case .brokers: try BrokerCostBenchmark.run()
                 }
             if !json { print(table.text) }
             tables.append(table)
