@@ -9,7 +9,7 @@ import org.apache.kafka.common.TopicPartitionInfo;
 
 /** What a look says about one partition. Most are as in the look before, and keep their text. */
 final class Group {
-    private final TopicPartition partition;
+    final TopicPartition partition;
     private final TopicPartitionInfo info;
     private final List<Integer> replicas, goal;
     private final boolean isMoving;

@@ -1,10 +1,11 @@
 package muster.kafka;
 
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,8 @@ final class Looks {
      * such a broker after 9 s, and the client forgets it within 5 s more.
      */
     private static final long GRACE = TimeUnit.SECONDS.toNanos(15);
+    private static final Comparator<TopicPartition> ORDER = (one, other) ->
+        one.topic().equals(other.topic()) ? Integer.compare(one.partition(), other.partition()) : one.topic().compareTo(other.topic());
 
     private final Connection connection;
     private final Disks disks = new Disks();
@@ -47,8 +50,8 @@ final class Looks {
     private Map<TopicPartition, PartitionReassignment> moving;
     /** Since when the controller has not answered; null if it answered the last look. */
     private Long silentSince;
-    /** The groups of the last look. */
-    private Map<TopicPartition, Group> shown = Map.of();
+    /** The groups of the last look, in `ORDER`. A hash table would be slow, because partitions of numbered topics have equal hashes. */
+    private final Deque<Group> shown = new ArrayDeque<>();
 
     Looks(Connection connection) {
         this.connection = connection;
@@ -78,15 +81,15 @@ final class Looks {
         if (contract >= 3) rules.controllers().read(admin, silentSince == null);
         if (contract >= 4 && silentSince == null) throttles.keep(admin, own, throttle, copies(partitions), topics.get(), alive, isFresh);
 
-        Map<TopicPartition, Group> shown = new HashMap<>(2 * partitions.size());
+        Deque<Group> before = new ArrayDeque<>(shown);
+        shown.clear();
         List<Object> groups = new ArrayList<>(partitions.size());
         partitions.forEach((partition, info) -> {
-            Group earlier = this.shown.get(partition), group = group(partition, info, earlier, own, alive, contract);
+            Group earlier = take(partition, before), group = group(partition, info, earlier, own, alive, contract);
             if (group.isLike(earlier)) group = earlier;
-            shown.put(partition, group);
+            shown.add(group);
             groups.add(group.text(own));
         });
-        this.shown = shown;
         Map<String, Object> answer = Json.object("node", Integer.toString(own), "batch", BATCH, "groups", groups);
         if (disks.volumes().areCordoned()) answer.put("drained", true);
         if (contract < 2) return answer;
@@ -97,6 +100,12 @@ final class Looks {
         if (contract >= 3) rules.add(answer, node, disks.volumes(), hidden.names());
         if (contract >= 4) answer.put("throttles", throttles.arePossible());
         return answer;
+    }
+
+    /** Removes the groups up to that of a partition, and returns that one; null if there is none. */
+    private static Group take(TopicPartition partition, Deque<Group> groups) {
+        while (!groups.isEmpty() && ORDER.compare(groups.peek().partition, partition) < 0) groups.remove();
+        return !groups.isEmpty() && groups.peek().partition.equals(partition) ? groups.remove() : null;
     }
 
     /** The partitions that are being reassigned, each with the broker that sends its copies. */
@@ -154,8 +163,7 @@ final class Looks {
 
     /** The partitions of topics, in an order that stays. */
     static Map<TopicPartition, TopicPartitionInfo> partitions(Admin admin, Collection<String> topics) throws Exception {
-        Map<TopicPartition, TopicPartitionInfo> partitions =
-            new TreeMap<>(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
+        Map<TopicPartition, TopicPartitionInfo> partitions = new TreeMap<>(ORDER);
         for (Map.Entry<String, KafkaFuture<TopicDescription>> topic : admin.describeTopics(topics).topicNameValues().entrySet()) {
             try {
                 for (TopicPartitionInfo info : topic.getValue().get().partitions()) {
