@@ -93,12 +93,14 @@ struct LoadLimits {
 
     @inline(__always)
     private static func strain(_ distance: Int64, _ inverse: Int64) -> Int64 {
-        distance > 0 ? distance + (distance * ratio(distance, inverse)) &>> fractionBits : 0
+        // Without a branch, because the sign is unpredictable.
+        let distance = distance & ~(distance &>> 63)
+        return distance &+ (distance &* ratio(distance, inverse)) &>> fractionBits
     }
 
     /// An amount divided by a share. It is at most 1,024, so that no product overflows.
     @inline(__always)
     private static func ratio(_ amount: Int64, _ inverse: Int64) -> Int64 {
-        min((amount * inverse) &>> (42 - fractionBits), 1 << 26 - 1)
+        min((amount &* inverse) &>> (42 - fractionBits), 1 << 26 - 1)
     }
 }

@@ -63,8 +63,9 @@ extension LoadSearch {
             else { continue }
             let harm = harm(to: node, with: load)
             if harm <= best.harm {
-                let gathers = gathers(partition, on: node, adding: 1, in: draft)
-                let found = (harm, gathers ? 1 : 0, fullness(of: node, with: load))
+                // The counts of topics are seldom in the caches, so they are read last.
+                var found = (harm: harm, gathers: 0, fullness: fullness(of: node, with: load))
+                if found < best, gathers(partition, on: node, adding: 1, in: draft) { found.gathers = 1 }
                 if found < best { (best, target) = (found, node) }
             }
             compared += 1

@@ -5,10 +5,10 @@ extension LoadSearch {
 
     /// After how many items in a row without a step the search for a replica's step ends, in a large cluster.
     private static let leastPatience: Int = 48
-    /// About 2 % of a worth. Without it, each step would make all equal items be examined again.
-    private static let slack: UInt64 = 16
+    /// About 7 % of a worth. Without it, each step would make all equal items be examined again.
+    private static let slack: UInt64 = 48
     /// All items are rated again once this part of them, one in so many, was found outdated since the last step.
-    private static let outdatedPart: Int = 16
+    private static let outdatedPart: Int = 32
     /// A step that gathers a topic on a node is worth about a fifth less.
     private static let gatheringPenalty: UInt64 = 160
 
