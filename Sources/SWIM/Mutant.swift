@@ -437,6 +437,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case yieldsForEver = "yields-for-ever"
     /// A node's rate falls for a follower that is throttled together with a copy.
     case yieldsToTheThrottled = "yields-to-the-throttled"
+    /// The bytes of a follower that lags count as those of a copy, and hide its progress.
+    case countsLaggardsAsCopies = "counts-laggards-as-copies"
     /// A node's rate does not rise.
     case staysSlow = "stays-slow"
     /// A node's rate falls below what is written to a partition that is copied.

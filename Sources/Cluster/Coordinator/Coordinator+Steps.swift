@@ -47,7 +47,7 @@ extension Coordinator {
         let members = group.voters + group.learners + goal.change.target
         var health = situation.health(of: members, in: group, row: row)
         transfer.copied += goal.receivers.filter { health[$0] == .caughtUp && !transfer.copied.contains($0) }
-        transfer.notice(Transfer.Seen(group, health, row), at: now)
+        transfer.notice(Transfer.Seen(group, health, row, receivers: goal.receivers), at: now)
         if !goal.receivers.isEmpty {
             let copied = goal.copiedBytes(in: row)
             transfer.pace.measure(copied, at: now)

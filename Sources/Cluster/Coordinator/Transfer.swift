@@ -37,21 +37,38 @@ struct Transfer: Codable {
         var voters: [MemberID] = []
         /// The learners of the group.
         var learners: [MemberID] = []
-        /// The most bytes that the copying members have had so far.
-        var bytes: UInt64 = 0
+        /// What the new members have copied.
+        var copies = Height()
+        /// What the other members hold that are behind. One of them would hide the progress of a copy.
+        var laggards = Height()
         /// The most members so far that held everything.
         var caughtUp = 0
         /// The most members so far that reported the replica.
         var holders = 0
-        /// How often a copy started again.
-        var restarts = 0
+    }
+
+    /// The most bytes that some members have had so far.
+    struct Height: Codable {
+        var bytes: UInt64 = 0
+        /// How often they started again.
+        private var restarts = 0
+
+        /// Returns whether what they have now is progress.
+        mutating func notice(_ now: UInt64) -> Bool {
+            let isRestart =
+                now < bytes / 2 && restarts < Transfer.mostRestarts && !Mutant.countsFreshStartsAsStuck.isActive
+            guard now > bytes || isRestart else { return false }
+            if isRestart { restarts += 1 }
+            bytes = now
+            return true
+        }
     }
 
     /// How often a copy may start again before that does not count as progress any more.
     static let mostRestarts = 3
 
-    /// The most bytes that the copying members have had so far.
-    var copiedBytes: UInt64 { seen.bytes }
+    /// The most bytes that the new members have had so far.
+    var copiedBytes: UInt64 { seen.copies.bytes }
 
     /// Compares with what there is now. Only values that were not reached before are progress: a replica that comes and
     /// goes, or bytes that rise and fall, lead nowhere.
@@ -61,14 +78,8 @@ struct Transfer: Codable {
             progressAt = time
             return
         }
-        var isProgress = now.caughtUp > seen.caughtUp || now.holders > seen.holders || now.bytes > seen.bytes
-        if now.bytes < seen.bytes / 2, seen.restarts < Transfer.mostRestarts, !Mutant.countsFreshStartsAsStuck.isActive
-        {
-            seen.restarts += 1
-            seen.bytes = now.bytes
-            isProgress = true
-        }
-        seen.bytes = max(seen.bytes, now.bytes)
+        let (hasCopied, hasGained) = (seen.copies.notice(now.copies.bytes), seen.laggards.notice(now.laggards.bytes))
+        let isProgress = hasCopied || hasGained || now.caughtUp > seen.caughtUp || now.holders > seen.holders
         seen.caughtUp = max(seen.caughtUp, now.caughtUp)
         seen.holders = max(seen.holders, now.holders)
         if isProgress { progressAt = time }
@@ -76,14 +87,18 @@ struct Transfer: Codable {
 }
 
 extension Transfer.Seen {
-    init(_ group: GroupConfiguration, _ health: GroupHealth, _ row: ReplicaTable.Row) {
+    init(_ group: GroupConfiguration, _ health: GroupHealth, _ row: ReplicaTable.Row, receivers: [MemberID]) {
         voters = group.voters
         learners = group.learners
         holders = row.holders.count
         for holder in row.holders {
             let id = holder.owner
             guard health[id] == .copying || group.learners.contains(id) && health[id] == .caughtUp else { continue }
-            bytes = bytes &+ holder.report.bytes
+            if receivers.contains(id) || group.learners.contains(id) || Mutant.countsLaggardsAsCopies.isActive {
+                copies.bytes &+= holder.report.bytes
+            } else {
+                laggards.bytes &+= holder.report.bytes
+            }
         }
         caughtUp = (group.voters + group.learners).count { health[$0] == .caughtUp }
     }
