@@ -53,6 +53,8 @@ spec:
             - {name: KAFKA_HEAP_OPTS, value: -Xmx256m -Xms64m}
             - {name: KAFKA_JVM_PERFORMANCE_OPTS, value: "-XX:+UseSerialGC -XX:TieredStopAtLevel=1"}
             - {name: KAFKA_JMX_OPTS, value: "-Djava.net.preferIPv4Stack=true -Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1"}
+          # Without a request it would get almost no processor time while agents start on its host.
+          resources: {requests: {cpu: 250m}}
           readinessProbe: {tcpSocket: {port: 9092}, periodSeconds: 5}
           volumeMounts:
             - {name: data, mountPath: /data}
