@@ -1,4 +1,4 @@
-# A broker is drained over links of 1 GB/s.
+# A broker is drained over links of 1 GB/s. Each new rate takes a while to reach the sender.
 #
 # Why this exists: a rate that is safe on a slow link would take hours on a fast one.
 format: 1
@@ -14,7 +14,7 @@ topics:
   - {name: orders, partitions: 2, replicas: 3, size: 10GB}
 brokers: {like: kafka, bandwidth: 1GB/s}
 links:
-  default: {latency: {uniform: {min: 1ms, max: 10ms}}}
+  default: {latency: {uniform: {min: 50ms, max: 150ms}}}
 timeline:
   - {at: 60s, direct: {drain: n3}}
 expect:

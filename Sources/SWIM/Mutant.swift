@@ -437,8 +437,16 @@ package enum Mutant: String, CaseIterable, Sendable {
     case yieldsForEver = "yields-for-ever"
     /// A node's rate falls for a follower that is throttled together with a copy.
     case yieldsToTheThrottled = "yields-to-the-throttled"
+    /// Followers count as slow by themselves although the copies have not kept to the lowest rate.
+    case excusesWithoutYielding = "excuses-without-yielding"
+    /// An urgent repair does not search for a higher rate while followers lag.
+    case repairsAtKnownRate = "repairs-at-known-rate"
+    /// The search for a higher rate ends while the copies still speed up.
+    case endsSearchEarly = "ends-search-early"
     /// The bytes of a follower that lags count as those of a copy, and hide its progress.
     case countsLaggardsAsCopies = "counts-laggards-as-copies"
+    /// A copy that was held once seems to starve from then on, so that its rate doubles again and again.
+    case starvesAfterAHold = "starves-after-a-hold"
     /// A node's rate does not rise.
     case staysSlow = "stays-slow"
     /// A node's rate falls below what is written to a partition that is copied.

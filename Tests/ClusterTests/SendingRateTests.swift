@@ -10,8 +10,6 @@ import Testing
         var now = Instant(nanoseconds: .seconds(1_000))
         var rate = SendingRate(at: Instant(nanoseconds: .seconds(1_000)))
         var laggards = 0
-        /// Further laggards, in groups that are being copied.
-        var throttled = 0
         var isUrgent = false
 
         var sent: UInt64 { min(capacity, rate.throttle) }
@@ -22,7 +20,7 @@ import Testing
             (0..<seconds).count { _ in
                 now = now + .seconds(1)
                 rate.note(.init(lacking: 1 << 40, achieved: sent, gainedAt: now, isUrgent: isUrgent), at: now)
-                rate.note(.init(all: laggards + throttled, free: laggards), at: now)
+                rate.note(laggards: laggards, at: now)
                 return sent == capacity
             }
         }
@@ -44,6 +42,17 @@ import Testing
         var link = Link(capacity: capacity)
         #expect(link.run(for: 3_600) < 100)
         #expect((capacity / 2..<capacity).contains(link.sent), "\(link.sent)")
+    }
+
+    @Test func aSearchWaitsForABrokerThatGetsEachRateLate() {
+        var link = Link(capacity: 3_000_000_000)
+        var onTheWay = Array(repeating: link.sent, count: 4)
+        for _ in 0..<50 {
+            link.now = link.now + .seconds(1)
+            link.rate.note(.init(lacking: 1 << 40, achieved: onTheWay.removeFirst(), gainedAt: link.now), at: link.now)
+            onTheWay.append(link.sent)
+        }
+        #expect(link.sent > link.capacity / 2, "\(link.sent)")
     }
 
     @Test func aSlowLinkIsThrottledOnlyForItsFollowers() {
@@ -79,16 +88,6 @@ import Testing
         link.laggards = 4
         link.run(for: 25)
         #expect(link.sent < 30_000_000)
-    }
-
-    @Test func aLaggardIsNotNewAfterItsGroupWasCopied() {
-        var link = Link(capacity: 120_000_000, laggards: 3)
-        link.run(for: 300)
-        (link.laggards, link.throttled) = (2, 1)
-        link.run(for: 30)
-        (link.laggards, link.throttled) = (3, 0)
-        link.run(for: 30)
-        #expect(!link.rate.isReduced)
     }
 
     @Test func anUrgentRepairYieldsToNoLaggardAndExcusesNone() {

@@ -73,16 +73,16 @@ extension Coordinator {
             else { continue }
             var rate = rates[source.id] ?? SendingRate(at: now)
             // A copy that cannot go on takes no bandwidth.
+            let isHeld = goal.ending != nil || goal.wait != nil || now - transfer.progressAt >= .seconds(60)
             let copying = goal.receivers.filter { id in
-                !transfer.copied.contains(id) && row.holder(id)?.report.isCaughtUp != true
+                !isHeld && !transfer.copied.contains(id) && row.holder(id)?.report.isCaughtUp != true
                     && situation.roster.signs(of: id).canTake
             }
-            let isHeld = goal.ending != nil || goal.wait != nil || now - transfer.progressAt >= .seconds(60)
-            let lacking =
-                isHeld
-                ? 0 : copying.reduce(0) { $0 + max(1, row.bytes - min(row.bytes, row.holder($1)?.report.bytes ?? 0)) }
+            let lacking: UInt64 = copying.reduce(0) {
+                $0 + max(1, row.bytes - min(row.bytes, row.holder($1)?.report.bytes ?? 0))
+            }
             if lacking == 0, !isHeld, transfer.flow.lacking != 0 { rate.noteEnd(of: goal.bytes) }
-            transfer.flow.note(copied: goal.copiedBytes(in: row), lacking: lacking, at: now)
+            transfer.flow.note(copied: goal.copiedBytes(in: row), lacking: lacking, receivers: copying.count, at: now)
             target.goals[index].transfer = transfer
             rates[source.id] = rate
 
@@ -106,24 +106,24 @@ extension Coordinator {
             var sample = samples[id] ?? SendingRate.Sample()
             if unmeasured.contains(id) { sample.achieved = nil }
             rates.senders[place].rate.note(sample, at: now)
-            if let laggards { rates.senders[place].rate.note(laggards[id] ?? .init(), at: now) }
+            if let laggards { rates.senders[place].rate.note(laggards: laggards[id] ?? 0, at: now) }
         }
     }
 
     /// By leader: its followers that are behind, apart from those that copy, have failed or are being emptied.
-    private func laggards(in table: ReplicaTable) -> [MemberID: SendingRate.Laggards] {
+    private func laggards(in table: ReplicaTable) -> [MemberID: Int] {
         let active = target.active
-        var counts: [MemberID: SendingRate.Laggards] = [:]
+        var counts: [MemberID: Int] = [:]
         for row in table.rows where row.holders.contains(where: { $0.report.peers?.isEmpty == false }) {
             guard let group = situation.group(of: row), let leader = group.leader else { continue }
             let receivers = active[row.id].map { target.goals[$0].receivers } ?? []
-            let count = group.voters.count { id in
+            // Kafka throttles the followers together with the copy, so a lower rate would keep them behind.
+            if receivers.contains(where: group.voters.contains), !Mutant.yieldsToTheThrottled.isActive { continue }
+            counts[leader, default: 0] += group.voters.count { id in
                 !receivers.contains(id) && situation.roster.condition(of: id, in: group, row) == .behind
                     && situation.roster.signs(of: id).canTake
                     && situation.directives.emptying(of: situation.roster.name(of: id)) == nil
             }
-            counts[leader, default: .init()].all += count
-            if receivers.isEmpty || Mutant.yieldsToTheThrottled.isActive { counts[leader]?.free += count }
         }
         return counts
     }

@@ -19,6 +19,7 @@ struct CopyFlow: Codable {
     /// When it last came closer to its end. A partition that is written to grows meanwhile.
     private(set) var gainedAt: Instant?
     private var leastLacking = UInt64.max
+    private var receivers = 0
     private var copied: UInt64 = 0
     /// The last three measurements. Reports are not on time, so two in a row would overrate the link.
     private var marks: [Mark] = []
@@ -29,7 +30,10 @@ struct CopyFlow: Codable {
     /// The copy has a much higher rate, so its earlier speed says nothing.
     mutating func noteNewRate() { (marks, bytesPerSecond) = ([], nil) }
 
-    mutating func note(copied: UInt64, lacking: UInt64, at now: Instant) {
+    /// - Parameter receivers: how many members can copy now. What the others lack is no part of `lacking`.
+    mutating func note(copied: UInt64, lacking: UInt64, receivers: Int, at now: Instant) {
+        if receivers != self.receivers, !Mutant.starvesAfterAHold.isActive { leastLacking = .max }
+        self.receivers = receivers
         let isNews = copied != self.copied
         (self.copied, self.lacking) = (copied, lacking)
         if leastLacking - min(leastLacking, lacking) >= Self.leastGain { (leastLacking, gainedAt) = (lacking, now) }

@@ -20,14 +20,6 @@ struct SendingRate: Codable {
         var isUrgent = false
     }
 
-    /// How many of the node's followers are behind.
-    struct Laggards {
-        var all = 0
-        /// Those in groups that are not being copied. Kafka throttles the others together with the copy, so a lower
-        /// rate would keep them behind.
-        var free = 0
-    }
-
     /// The rate before anything is known.
     static let first: UInt64 = 32_000_000
     private static let (least, most): (UInt64, UInt64) = (1_000_000, 1 << 36)
@@ -117,7 +109,8 @@ struct SendingRate: Codable {
 
     mutating func note(_ sample: Sample, at now: Instant) {
         self.sample = sample
-        if share > Self.leastShare || sample.isUrgent || sample.achieved ?? 0 > 2 * usual { yieldingSince = now }
+        let takesMore = (sample.isUrgent || sample.achieved ?? 0 > 2 * usual) && !Mutant.excusesWithoutYielding.isActive
+        if share > Self.leastShare || takesMore { yieldingSince = now }
         budget.advance(to: now)
         defer { budget.rate = trial == nil || isReduced ? usual : 0 }
         guard sample.lacking > 0 else {
@@ -130,7 +123,8 @@ struct SendingRate: Codable {
         {
             (floor, flooredAt) = (min(2 * usual, Self.most), now)
         }
-        if trial == nil, searchAt <= now, !isReduced || sample.isUrgent, !Mutant.staysSlow.isActive {
+        let maySearch = !isReduced || sample.isUrgent && !Mutant.repairsAtKnownRate.isActive
+        if trial == nil, searchAt <= now, maySearch, !Mutant.staysSlow.isActive {
             // The link may have become slower. The next measurement has to be about the higher rate.
             (trial, capacity) = (min(2 * max(usual, capacity), Self.most), capacity - capacity / 8)
             searchAt = now + Self.searchInterval
@@ -139,6 +133,8 @@ struct SendingRate: Codable {
         capacity = max(capacity, achieved)
         guard let tried = trial, searchAt <= now else { return }
         if capacity < tried / 4 * 3 {
+            // The first measurements may be from before the broker had this rate.
+            guard now - searchAt >= Self.searchInterval || Mutant.endsSearchEarly.isActive else { return }
             searchPause = min(2 * searchPause, .seconds(600))
             // Links as slow as that are rarer than a broker that has stalled for a moment.
             (trial, searchAt) = (nil, now + (capacity < Self.margin ? searchPause / 8 : searchPause))
@@ -151,11 +147,11 @@ struct SendingRate: Codable {
     }
 
     /// Only a lower rate shows whether the copies are the cause: they may have begun under another leader or coordinator.
-    mutating func note(_ laggards: Laggards, at now: Instant) {
+    mutating func note(laggards: Int, at now: Instant) {
         let isInVain = now - yieldingSince >= Self.patience && !Mutant.yieldsForEver.isActive
-        otherLaggards = isInVain ? laggards.all : min(otherLaggards, laggards.all)
+        otherLaggards = isInVain ? laggards : min(otherLaggards, laggards)
         guard now - sharedAt >= Self.lagInterval else { return }
-        if laggards.free > otherLaggards, now - busyAt < Self.lagInterval, !Mutant.ignoresLag.isActive {
+        if laggards > otherLaggards, now - busyAt < Self.lagInterval, !Mutant.ignoresLag.isActive {
             if share > Self.leastShare { (share, sharedAt) = (max(Self.leastShare, share / 2), now) }
         } else if isReduced {
             (share, sharedAt) = (min(1_000, share + share / 2), now)
