@@ -61,8 +61,9 @@ struct LoadTests {
         #expect(Portions(cluster.applying(try cluster.plan())).bytes.contains { $0 > 1050 })
     }
 
-    @Test func leaderTrafficCausesNoCopy() throws {
-        var cluster = try skewed(seed: 2)
+    /// The node with room often shares a rack with the one that leads too much, and so no partition.
+    @Test(arguments: UInt64(0)..<12) func leaderTrafficCausesNoCopy(seed: UInt64) throws {
+        var cluster = try skewed(seed: seed)
         cluster = cluster.applying(try cluster.plan())
         for index in cluster.partitions.indices { cluster.partitions[index].replicas.sort() }
         let plan = try cluster.plan()

@@ -91,16 +91,29 @@ extension LoadSearch {
     private mutating func attempt(_ item: Int, to target: Int32, in draft: inout Draft) -> Bool {
         let source = node(of: item, in: draft)
         let (before, shortfallBefore) = (strain, shortfall(of: source))
-        trail = []
+        let (outer, preferred) = (trail, prefersMoved)
+        // The next plan does not know what this one has moved, and has to fail at the same attempts.
+        (trail, prefersMoved) = ([], preferred && role == .replica)
         move(item, to: target, in: &draft)
         relieve(target, keeping: item, in: &draft)
         if role == .replica, let lifted, shortfall(of: source) > shortfallBefore {
             fill(source, with: lifted, in: &draft)
         }
+        // A leadership can only go to the few nodes with a replica, so the room may be two nodes away.
+        if role == .leader, outer == nil, !trailPays(since: before, in: draft) {
+            _ = attempt(self.steps(from: target, in: draft).filter { $0.item != item }, in: &draft)
+        }
+        let pays = trailPays(since: before, in: draft)
         let steps = trail.take() ?? []
-        let price = steps.reduce(0) { $0 + loads.mean + load(of: $1.item, in: draft).bytes }
-        if isWorth(before - strain, price / Self.discount) { return true }
-        for (item, source) in steps.reversed() { move(item, to: source, in: &draft) }
-        return false
+        for (item, source) in steps.reversed() where !pays { move(item, to: source, in: &draft) }
+        (trail, prefersMoved) = (outer.map { pays ? $0 + steps : $0 }, preferred)
+        return pays
+    }
+
+    /// Whether the steps of an attempt have lowered the strain enough for their price.
+    private func trailPays(since before: Int64, in draft: borrowing Draft) -> Bool {
+        var price: Int64 = 0
+        for (item, _) in trail ?? [] { price += loads.mean + load(of: item, in: draft).bytes }
+        return isWorth(before - strain, price / Self.discount)
     }
 }
