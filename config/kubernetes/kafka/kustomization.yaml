@@ -37,7 +37,8 @@ patches:
           spec:
             # A broker may wait for up to an hour until the others are in sync.
             terminationGracePeriodSeconds: 3600
-            # The group of the image's user. The agent needs a group for its keys and its state.
+            # The group of the image's user. The agent needs a group for its keys and its state. If your Pods have an fsGroup, delete
+            # the next line.
             securityContext: {fsGroup: 1000, fsGroupChangePolicy: OnRootMismatch}
             initContainers:
               - name: muster-copy

@@ -22,7 +22,7 @@ podTemplate:
     spec:
       # A server may wait for up to an hour until the others are in sync.
       terminationGracePeriodSeconds: 3600
-      # Any group will do. The agent needs one for its keys and its state.
+      # Any group will do. The agent needs one for its keys and its state. If your Pods have an fsGroup, delete the next line.
       securityContext: {fsGroup: 7946, fsGroupChangePolicy: OnRootMismatch}
       initContainers:
         # It has no probe and no memory limit, because either could take the server out of its Service.
