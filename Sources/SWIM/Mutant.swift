@@ -447,6 +447,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case countsLaggardsAsCopies = "counts-laggards-as-copies"
     /// A copy that was held once seems to starve from then on, so that its rate doubles again and again.
     case starvesAfterAHold = "starves-after-a-hold"
+    /// The same for a copy that waits for its start.
+    case starvesBeforeItsStart = "starves-before-its-start"
     /// A node's rate does not rise.
     case staysSlow = "stays-slow"
     /// A node's rate falls below what is written to a partition that is copied.

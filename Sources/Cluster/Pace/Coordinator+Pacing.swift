@@ -82,7 +82,9 @@ extension Coordinator {
                 $0 + max(1, row.bytes - min(row.bytes, row.holder($1)?.report.bytes ?? 0))
             }
             if lacking == 0, !isHeld, transfer.flow.lacking != 0 { rate.noteEnd(of: goal.bytes) }
-            transfer.flow.note(copied: goal.copiedBytes(in: row), lacking: lacking, receivers: copying.count, at: now)
+            // No rate helps a copy that has not begun. It may wait for a follower, whose gains are progress, too.
+            let begun = copying.count { row.holder($0) != nil || Mutant.starvesBeforeItsStart.isActive }
+            transfer.flow.note(copied: goal.copiedBytes(in: row), lacking: lacking, receivers: begun, at: now)
             target.goals[index].transfer = transfer
             rates[source.id] = rate
 
@@ -92,7 +94,7 @@ extension Coordinator {
                 sample.achieved = min(speed + (sample.achieved ?? 0), 1 << 62)
             }
             if transfer.flow.isUnderWay, transfer.flow.bytesPerSecond == nil { unmeasured.insert(source.id) }
-            if lacking > 0, let gainedAt = transfer.flow.gainedAt, throttles(source.id) {
+            if begun > 0, let gainedAt = transfer.flow.gainedAt, throttles(source.id) {
                 sample.gainedAt = max(sample.gainedAt ?? gainedAt, gainedAt)
             }
             samples[source.id] = sample

@@ -30,7 +30,7 @@ struct CopyFlow: Codable {
     /// The copy has a much higher rate, so its earlier speed says nothing.
     mutating func noteNewRate() { (marks, bytesPerSecond) = ([], nil) }
 
-    /// - Parameter receivers: how many members can copy now. What the others lack is no part of `lacking`.
+    /// - Parameter receivers: how many members copy now. When that changes, gains count from the present `lacking`.
     mutating func note(copied: UInt64, lacking: UInt64, receivers: Int, at now: Instant) {
         if receivers != self.receivers, !Mutant.starvesAfterAHold.isActive { leastLacking = .max }
         self.receivers = receivers
