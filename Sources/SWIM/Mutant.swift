@@ -449,6 +449,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case starvesAfterAHold = "starves-after-a-hold"
     /// The same for a copy that waits for its start.
     case starvesBeforeItsStart = "starves-before-its-start"
+    /// The end of a slow copy raises the rate, so that several copies share a full link.
+    case hurriesAfterSlowCopies = "hurries-after-slow-copies"
     /// A node's rate does not rise.
     case staysSlow = "stays-slow"
     /// A node's rate falls below what is written to a partition that is copied.

@@ -121,7 +121,7 @@ import Testing
             link.rate.note(.init(lacking: 1 << 40, achieved: link.sent, gainedAt: stalledAt), at: link.now)
         }
         #expect(link.sent == link.capacity)
-        link.rate.noteEnd(of: 1)
+        link.rate.noteEnd(of: 1, after: 0)
         #expect(link.run(for: 60) < 10)
     }
 

@@ -81,7 +81,9 @@ extension Coordinator {
             let lacking: UInt64 = copying.reduce(0) {
                 $0 + max(1, row.bytes - min(row.bytes, row.holder($1)?.report.bytes ?? 0))
             }
-            if lacking == 0, !isHeld, transfer.flow.lacking != 0 { rate.noteEnd(of: goal.bytes) }
+            if lacking == 0, !isHeld, transfer.flow.lacking != 0 {
+                rate.noteEnd(of: goal.bytes, after: now - (transfer.flow.underWaySince ?? now))
+            }
             // No rate helps a copy that has not begun. It may wait for a follower, whose gains are progress, too.
             let begun = copying.count { row.holder($0) != nil || Mutant.starvesBeforeItsStart.isActive }
             transfer.flow.note(copied: goal.copiedBytes(in: row), lacking: lacking, receivers: begun, at: now)

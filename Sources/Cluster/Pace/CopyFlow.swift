@@ -18,6 +18,8 @@ struct CopyFlow: Codable {
     private(set) var bytesPerSecond: UInt64?
     /// When it last came closer to its end. A partition that is written to grows meanwhile.
     private(set) var gainedAt: Instant?
+    /// When a report first found it under way.
+    private(set) var underWaySince: Instant?
     private var leastLacking = UInt64.max
     private var receivers = 0
     private var copied: UInt64 = 0
@@ -38,6 +40,7 @@ struct CopyFlow: Codable {
         (self.copied, self.lacking) = (copied, lacking)
         if leastLacking - min(leastLacking, lacking) >= Self.leastGain { (leastLacking, gainedAt) = (lacking, now) }
         guard isUnderWay else { return (marks, bytesPerSecond) = ([], nil) }
+        underWaySince = underWaySince ?? now
         guard isNews else { return }
         guard let first = marks.first, let last = marks.last, copied > last.bytes else {
             return marks = [Mark(bytes: copied, at: now)]

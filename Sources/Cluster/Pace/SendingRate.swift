@@ -96,9 +96,12 @@ struct SendingRate: Codable {
     }
 
     /// A copy is complete. If it was too quick to be measured, the link has room for more.
-    mutating func noteEnd(of bytes: UInt64) {
+    ///
+    /// - Parameter duration: for how long reports have found it under way.
+    mutating func noteEnd(of bytes: UInt64, after duration: Nanoseconds) {
         floor = Self.least
-        guard !isReduced, !Mutant.staysSlow.isActive else { return }
+        let wasQuick = duration < .seconds(Self.horizon) || Mutant.hurriesAfterSlowCopies.isActive
+        guard wasQuick, !isReduced, !Mutant.staysSlow.isActive else { return }
         trial = trial.map { min($0 + 2 * min(bytes, Self.most), Self.most) }
     }
 
