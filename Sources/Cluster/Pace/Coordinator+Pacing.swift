@@ -65,7 +65,7 @@ extension Coordinator {
     mutating func measureCopies(in table: ReplicaTable) {
         let now = situation.now
         var samples: [MemberID: SendingRate.Sample] = [:]
-        var unmeasured: Set<MemberID> = []
+        var (unmeasured, sending): (Set<MemberID>, Set<MemberID>) = ([], [])
         for index in target.goals.indices where target.goals[index].isActive {
             let goal = target.goals[index]
             guard var transfer = goal.transfer, let source = source(of: goal, in: table),
@@ -96,6 +96,7 @@ extension Coordinator {
                 sample.achieved = min(speed + (sample.achieved ?? 0), 1 << 62)
             }
             if transfer.flow.isUnderWay, transfer.flow.bytesPerSecond == nil { unmeasured.insert(source.id) }
+            if begun > 0 || transfer.step != nil || lacking == 0 { sending.insert(source.id) }
             if begun > 0, let gainedAt = transfer.flow.gainedAt, throttles(source.id) {
                 sample.gainedAt = max(sample.gainedAt ?? gainedAt, gainedAt)
             }
@@ -110,7 +111,9 @@ extension Coordinator {
             var sample = samples[id] ?? SendingRate.Sample()
             if unmeasured.contains(id) { sample.achieved = nil }
             rates.senders[place].rate.note(sample, at: now)
-            if let laggards { rates.senders[place].rate.note(laggards: laggards[id] ?? 0, at: now) }
+            // Copies that all wait for their start are not why followers lag.
+            guard let laggards, samples[id] == nil || sending.contains(id) else { continue }
+            rates.senders[place].rate.note(laggards: laggards[id] ?? 0, at: now)
         }
     }
 
