@@ -451,6 +451,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case starvesBeforeItsStart = "starves-before-its-start"
     /// The end of a slow copy raises the rate, so that several copies share a full link.
     case hurriesAfterSlowCopies = "hurries-after-slow-copies"
+    /// A move fails if its former members drop the group before the new ones report it.
+    case failsQuickMoves = "fails-quick-moves"
     /// A node's rate does not rise.
     case staysSlow = "stays-slow"
     /// A node's rate falls below what is written to a partition that is copied.

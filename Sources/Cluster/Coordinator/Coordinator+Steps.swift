@@ -35,7 +35,8 @@ extension Coordinator {
         let now = situation.now
         guard let row = table.row(of: goal.partition), let group = situation.group(of: row), !group.voters.isEmpty
         else {
-            return create(&goal, former, brakes)
+            if !isBetweenReports(goal, former) { create(&goal, former, brakes) }
+            return
         }
         // The partition has turned up on other members. It exists, and the next plan begins with what it has.
         if goal.change.isCreation, group.voters.sorted() != goal.change.target.sorted(),
@@ -107,6 +108,14 @@ extension Coordinator {
         if now - transfer.progressAt >= configuration.stallAfter, !Mutant.neverStalls.isActive {
             stall(&goal, transfer, group: group, health: health)
         }
+    }
+
+    /// Whether a group that no member reports may just have reached its goal. If all members change and the copy is
+    /// quick, the former ones can drop it before the new ones have looked. A plan made then would miss its load.
+    private func isBetweenReports(_ goal: Goal, _ transfer: Transfer) -> Bool {
+        transfer.added != nil && situation.now - transfer.progressAt < configuration.reportPatience
+            && goal.change.target.allSatisfy { !transfer.formerVoters.contains($0) && situation.roster.isPresent($0) }
+            && !Mutant.failsQuickMoves.isActive
     }
 
     /// The group does not exist yet.
