@@ -43,6 +43,7 @@ extension SystemTests {
 
             // A broker restarts before its last report expires. Its groups may elect other leaders, as they always can.
             // Its agent sees a new session but no silence, and nothing is copied.
+            let expirations = try await cluster.agent("n2").client.broker()?.counters["expirations"]
             brokers["n2"]?.process.killAndReap()
             brokers["n2"] = try ExampleBroker(beside: "n2", in: cluster)
             try await cluster.wait(for: "the broker to be back", within: .seconds(10)) {
@@ -53,7 +54,7 @@ extension SystemTests {
                 await cluster.isPlaced(on: first, partitions: 4, at: first)
             }
             let broker = try #require(try await cluster.agent("n2").client.broker())
-            #expect(broker.counters["expirations"] == nil && broker.counters["sessions"] == 2, "\(broker)")
+            #expect(broker.counters["expirations"] == expirations && broker.counters["sessions"] == 2, "\(broker)")
 
             // A broker that stays away no longer counts as in sync, but its replicas are not replaced.
             brokers["n2"]?.process.killAndReap()
