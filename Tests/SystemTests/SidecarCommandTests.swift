@@ -70,6 +70,27 @@ extension SystemTests {
         }
     }
 
+    /// The sidecar stops answering for a moment whenever the fault changes.
+    @Test
+    func aSidecarOutlivesConnectionsAmidAChange() async throws {
+        let directory = try LocalDirectory(prefix: "muster-system")
+        let (socket, file) = (directory.path + "/api.sock", directory.path + "/muster.yaml")
+        let sidecar = try ChildProcess(
+            Program.path, arguments: ["sidecar", "run", "--config", file], output: directory.path + "/log",
+            environment: ["MUSTER_API_SOCKET": socket])
+        defer { sidecar.killAndReap() }
+        for key in (1...8).map({ "mistake\($0)" }) {
+            try "\(key): 1\n".write(toFile: file, atomically: true, encoding: .utf8)
+            var reason = ""
+            let deadline = ContinuousClock.now + .seconds(100)
+            while !reason.contains(key), sidecar.isRunning, .now < deadline {
+                let answer = try? await MusterClient.withClient(socketPath: socket) { try await $0.readiness() }
+                reason = answer?.reason ?? ""
+            }
+            try #require(reason.contains(key), "the sidecar's status: \(String(describing: sidecar.status))")
+        }
+    }
+
     @Test
     func aVariableMakesTheAgentASidecar() async throws {
         let directory = try LocalDirectory(prefix: "muster-system")

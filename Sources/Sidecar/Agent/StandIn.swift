@@ -37,19 +37,20 @@ package struct StandIn: Sendable {
             // Other hosts do not learn the reason, because it may quote the configuration.
             groups.append(group(on: .hostname(address.host, port: Int(address.port)), saying: "the log says why") {})
         }
-        await withTaskGroup(of: Void.self) { tasks in
-            for group in groups {
-                tasks.addTask {
-                    do {
-                        try await group.run()
-                    } catch {
-                        if !Task.isCancelled { logger.warning("cannot answer for the agent: \(error)") }
-                    }
+        // A cancelled server drops the connections that it has just accepted, and NIO traps then. So the servers have
+        // tasks of their own, and shut down gracefully.
+        let servers = groups.map { group in
+            Task {
+                do {
+                    try await group.run()
+                } catch {
+                    logger.warning("cannot answer for the agent: \(error)")
                 }
             }
-            await wait()
-            tasks.cancelAll()
         }
+        await wait()
+        for group in groups { await group.triggerGracefulShutdown() }
+        for server in servers { await server.value }
     }
 
     private func group(
@@ -59,7 +60,10 @@ package struct StandIn: Sendable {
             responder: Self.router(saying: reason).buildResponder(),
             configuration: .init(address: address, availableConnectionsDelegate: MaximumAvailableConnections(128)),
             logger: logger, isRunning: { _ in isRunning() })
-        return ServiceGroup(configuration: .init(services: [service], logger: logger))
+        var configuration = ServiceGroupConfiguration(services: [service], logger: logger)
+        // A client that does not finish its request must not hold up the agent's start.
+        configuration.maximumGracefulShutdownDuration = .seconds(2)
+        return ServiceGroup(configuration: configuration)
     }
 
     private static func router(saying reason: String) -> Router<ConnectionContext> {
