@@ -84,8 +84,14 @@ extension SystemTests {
             var reason = ""
             let deadline = ContinuousClock.now + .seconds(100)
             while !reason.contains(key), sidecar.isRunning, .now < deadline {
-                let answer = try? await MusterClient.withClient(socketPath: socket) { try await $0.readiness() }
-                reason = answer?.reason ?? ""
+                reason = await withTaskGroup(of: String?.self) { clients in
+                    for _ in 0..<16 {
+                        clients.addTask {
+                            try? await MusterClient.withClient(socketPath: socket) { try await $0.readiness().reason }
+                        }
+                    }
+                    return await clients.reduce("") { $1 ?? $0 }
+                }
             }
             try #require(reason.contains(key), "the sidecar's status: \(String(describing: sidecar.status))")
         }
