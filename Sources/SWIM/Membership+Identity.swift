@@ -226,11 +226,16 @@ extension Membership {
     /// lost or restored, it learns which incarnation to exceed.
     mutating func answerFormerProcess(_ slot: Int, at sender: Sender, into effects: inout Effects) {
         statistics.formerProcessPackets &+= 1
-        guard identity.admitsAnswer(to: sender.id, at: clock, every: configuration.probeInterval) else { return }
+        show(slot, to: sender.id, at: sender.endpoint, into: &effects)
+    }
+
+    /// Sends a process that is not listed the entry that stands in its way.
+    private mutating func show(_ slot: Int, to id: MemberID, at endpoint: Endpoint, into effects: inout Effects) {
+        guard identity.admitsAnswer(to: id, at: clock, every: configuration.probeInterval) else { return }
         var writer = effects.makeWriter()
         header(.gossip).write(to: &writer)
         _ = Update.write(slot: slot, of: table, asPageAt: clock, to: &writer)
-        send(writer, kind: .gossip, to: sender.endpoint, receiver: sender.id, into: &effects)
+        send(writer, kind: .gossip, to: endpoint, receiver: id, into: &effects)
     }
 
     // MARK: - Names
@@ -258,12 +263,17 @@ extension Membership {
         guard claim < (holder.incarnation.bootEpoch, holder.id) else {
             refuse(.nameHeld)
             publishConflict(of: claimant, into: &effects)
+            // Gossip goes only to listed members, so the claimant may never have heard of the holder.
+            if informant?.id == claimant.id, !Mutant.refusesNamesSilently.isActive {
+                show(slot, to: claimant.id, at: claimant.endpoint, into: &effects)
+            }
             return false
         }
         guard slot != 0 else {
             // The others accept only the older member. This one stays in its own list until it is ended.
             refuse(.nameHeld)
             publishConflict(of: claimant, into: &effects)
+            identity.nameRefusedAt = clock
             if identity.nameWinner != claimant.id {
                 identity.nameWinner = claimant.id
                 effects.loseName(to: claimant)
@@ -273,6 +283,17 @@ extension Membership {
         publishConflict(of: holder, into: &effects)
         forget(slot, into: &effects)
         return true
+    }
+
+    /// Notes whether the sender of an ack lists this member. Once no member has refused the name for ten periods, it is
+    /// this member's again: the news of the winner's end goes only to listed members, too.
+    mutating func noteAck(isListed: Bool) {
+        guard identity.nameWinner != nil, let refusedAt = identity.nameRefusedAt else { return }
+        if !isListed {
+            identity.nameRefusedAt = clock
+        } else if clock - refusedAt >= 10 * configuration.probeInterval, !Mutant.losesNamesForGood.isActive {
+            identity.nameWinner = nil
+        }
     }
 
     private mutating func publishConflict(of claimant: Member, into effects: inout Effects) {

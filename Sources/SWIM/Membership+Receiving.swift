@@ -80,6 +80,7 @@ extension Membership {
             acknowledge(header.sequence, to: sender, slot: slot, isUnknown: isNew, into: &effects)
         case .ack:
             recordAck(header.sequence, from: slot, into: &effects)
+            noteAck(isListed: header.flags & Header.isUnknown == 0)
             if !identity.claimants.isEmpty { recordOriginal(sender, sequence: header.sequence) }
             if !identity.reportedLeaves.isEmpty {
                 identity.reportedLeaves.removeAll { $0.id == sender.id && $0.sequences.contains(header.sequence) }

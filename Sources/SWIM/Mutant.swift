@@ -85,6 +85,10 @@ package enum Mutant: String, CaseIterable, Sendable {
     case keepsRemoved = "keeps-removed"
     /// A reinstalled node gets its name only once its former member is found dead.
     case waitsForFormerTenants = "waits-for-former-tenants"
+    /// A member that claims the name of an older one is not told of it.
+    case refusesNamesSilently = "refuses-names-silently"
+    /// A member that has missed the end of its name's winner reports the conflict for ever.
+    case losesNamesForGood = "loses-names-for-good"
     /// Claims by others about a member count as if the member had made them.
     case believesHearsay = "believes-hearsay"
     /// A member that missed the removal of a dead member waits for that one for ever.

@@ -63,6 +63,25 @@ import Testing
         #expect(loopback.nodes[4].membership.localMember.state == .alive)
     }
 
+    @Test(arguments: [1, 4, 12]) func aDisplacedMemberLearnsOfTheConflictAndOfItsEnd(observers: Int) {
+        let loopback = Loopback(count: observers)
+        loopback.joinAll()
+        let (younger, older) = (observers, observers + 1)
+        for (joiner, bootEpoch) in [(younger, 8), (older, 7)] as [(Int, UInt64)] {
+            loopback.add(claimant(20 + joiner, bootEpoch: bootEpoch), at: joiner)
+            loopback.withNode(joiner) { $0.join(through: [loopback.nodes[0].local.endpoint], at: $1, into: &$2) }
+            loopback.run(for: .seconds(40))
+        }
+        #expect(loopback.nodes[younger].nameWinners.map(\.id) == [loopback.nodes[older].local.id])
+        #expect(loopback.nodes[younger].membership.nameWinner == loopback.nodes[older].local.id)
+        // After a restart the winner is the younger of the two. No member has seen it end.
+        loopback.add(claimant(20 + older, bootEpoch: 9), at: older)
+        loopback.withNode(older) { $0.join(through: [loopback.nodes[0].local.endpoint], at: $1, into: &$2) }
+        loopback.run(for: .seconds(20))
+        #expect(loopback.nodes[younger].membership.nameWinner == nil)
+        #expect(loopback.nodes[older].membership.nameWinner == loopback.nodes[younger].local.id)
+    }
+
     @Test func aDeadMembersNameIsFreeAndTheLoserMayComeBack() {
         let loopback = Loopback(count: 1)
         let (older, younger) = (claimant(11, bootEpoch: 1), claimant(12, bootEpoch: 2))

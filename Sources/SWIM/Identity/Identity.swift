@@ -9,12 +9,14 @@ struct Identity: Codable {
     /// How many members of either kind are remembered. Messages about further ones are not sent.
     static let muteLimit = 64
 
-    /// Former processes that were answered within the present period.
+    /// Former processes and claimants of held names that were answered within the present period.
     private var answered: [Mute] = []
     /// Members whose name conflicts were published.
     private var refusedClaimants: [Mute] = []
     /// The older member that has this member's name.
     var nameWinner: MemberID?
+    /// When there was last a sign that the others refuse this member because of that.
+    var nameRefusedAt: Instant?
     /// The check whether another process has taken over this member's identity; nil if there is none.
     var succession: Succession? { didSet { updateDeadline() } }
     /// The processes that claim the identities of listed members, with other names and other addresses.
@@ -34,7 +36,7 @@ struct Identity: Codable {
         for leave in reportedLeaves { deadline = min(deadline ?? leave.nextRound, leave.nextRound) }
     }
 
-    /// Whether a former process of a member may be answered now.
+    /// Whether a process that is not listed may be answered now.
     mutating func admitsAnswer(to id: MemberID, at now: Instant, every interval: Nanoseconds) -> Bool {
         Identity.admit(id, in: &answered, at: now, for: interval)
     }

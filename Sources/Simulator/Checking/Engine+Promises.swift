@@ -31,7 +31,7 @@ extension Engine {
     func isGreen(at node: Int) -> Bool { ClusterHealth(nodes[node].view(at: hosts[node].clock(at: now))).isGreen }
 
     /// Whether a text is part of a node's faults, warnings, holds, refusals, drains, proposal or approval, or of the
-    /// groups that Muster does not move.
+    /// groups that Muster does not move, or of what it knows of its name.
     func says(_ text: String, at node: Int) -> Bool {
         let view = nodes[node].view(at: hosts[node].clock(at: now))
         let reasons =
@@ -43,7 +43,8 @@ extension Engine {
         }
         let traffic = view.partitions.contains { $0.traffic != nil } ? ["the traffic is known"] : []
         let unmoved = view.members.map { $0.attributes?.facts.unmoved }
-        return (reasons.map(\.text) + drains + traffic + (consent + unmoved).compactMap(\.self)).contains {
+        let name: [String?] = [nodes[node].membership.nameWinner == nil ? "its name is its own" : "its name is taken"]
+        return (reasons.map(\.text) + drains + traffic + (consent + unmoved + name).compactMap(\.self)).contains {
             $0.contains(text)
         }
     }
