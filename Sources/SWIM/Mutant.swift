@@ -326,6 +326,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case ignoresRoom = "ignores-room"
     /// Copies stop at 85 % of a disk, even if the broker's own limit strikes earlier.
     case fillsToTheLimit = "fills-to-the-limit"
+    /// The room from before a node's first report stays, although it lacks the node's replicas.
+    case keepsFirstRoom = "keeps-first-room"
     /// A planned copy starts although its target has lost the room for it since.
     case startsWithoutRoom = "starts-without-room"
     /// Balancing takes all of a broker's room, and leaves none for repairs.

@@ -84,6 +84,10 @@ extension ClusterNode {
     ) {
         let shown = (foreign?.look?.rules.nodes, foreign?.unmoved?.text)
         if let look {
+            // Until the first report the room lacks the node's replicas. Adding them is no rise that has to last.
+            if foreign?.hasReported == false, look.rules.room != nil, !Mutant.keepsFirstRoom.isActive {
+                roomWatch = RoomWatch()
+            }
             let (cluster, look) = (surroundings, isOfOtherCluster(look.rules) ? look.ofOtherCluster : look)
             output.rival = foreign?.take(look, beganAt: beganAt, clock: clock, in: cluster, at: now)
         } else {

@@ -77,7 +77,7 @@ struct ForeignBroker: Codable {
     private var restored: ForeignMemory
     /// The members whose agents could ask their brokers at the last look.
     private var speaking: [MemberID] = []
-    private var hasReported = false
+    private(set) var hasReported = false
 
     init(local: MemberID, memory: ForeignMemory, changeTimeout: Nanoseconds) {
         self.local = local
