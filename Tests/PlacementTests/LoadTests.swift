@@ -102,6 +102,15 @@ struct LoadTests {
         #expect(plan.moves.first?.reasons.starts(with: reasons) == true, "\(plan.moves)")
     }
 
+    @Test(
+        arguments: [[[4, 8, 5], [6, 12, 12], [10, 3, 1]], [[4, 9, 2], [4, 10, 10], [2, 7, 7]]] as [[[UInt64]]])
+    func aNodeMakesRoomByPassingOnALargeReplica(sizes: [[UInt64]]) throws {
+        var cluster = single(sizes.map { $0.map { $0 * 1_000 } })
+        cluster = cluster.applying(try cluster.plan())
+        #expect(Portions(cluster).bytes.allSatisfy { $0 <= 1050 })
+        #expect(try cluster.plan().isEmpty)
+    }
+
     /// Either large replica alone would make the other node fuller than the first one is.
     @Test func aLargeReplicaMovesIfSmallOnesCanMakeRoom() throws {
         let cluster = single([[600, 600], [UInt64](repeating: 100, count: 8)])

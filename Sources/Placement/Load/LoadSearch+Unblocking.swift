@@ -93,14 +93,14 @@ extension LoadSearch {
         let (before, shortfallBefore) = (strain, shortfall(of: source))
         let (outer, preferred) = (trail, prefersMoved)
         // The next plan does not know what this one has moved, and has to fail at the same attempts.
-        (trail, prefersMoved) = ([], preferred && role == .replica)
+        (trail, prefersMoved) = ([], false)
         move(item, to: target, in: &draft)
         relieve(target, keeping: item, in: &draft)
         if role == .replica, let lifted, shortfall(of: source) > shortfallBefore {
             fill(source, with: lifted, in: &draft)
         }
-        // A leadership can only go to the few nodes with a replica, so the room may be two nodes away.
-        if role == .leader, outer == nil, !trailPays(since: before, in: draft) {
+        // The target may be blocked as well: it has to pass on a large item, or the room is two nodes away.
+        if outer == nil, !trailPays(since: before, in: draft) {
             _ = attempt(self.steps(from: target, in: draft).filter { $0.item != item }, in: &draft)
         }
         let pays = trailPays(since: before, in: draft)
