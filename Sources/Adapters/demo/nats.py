@@ -12,7 +12,7 @@ from pathlib import Path
 
 from broker import TIMEOUT, Broker, Key, Publisher, Report, View
 from children import Child, Failure, free_ports
-from nats_client import Message, Server
+from nats_client import Message, NoResponders, Server
 
 NO_SUCH_SERVER, NO_SUCH_STREAM = 10044, 10059
 
@@ -166,7 +166,7 @@ system_account: SYS
         return Report(views, (data.get("meta_cluster") or {}).get("leader") == name, is_full=data.get("disabled", False))
 
     def publisher(self, node: str, queue: Key) -> Publisher:
-        return Connection(Server(self.address(queue[0], node), seconds=1), queue[1])
+        return Connection(Server(self.address(queue[0], node), seconds=1, fails_fast=True), queue[1])
 
     def consume(self, node: str, queue: Key) -> Generator[int | None, None, None]:
         account, name = queue
@@ -240,9 +240,18 @@ class Connection(Publisher):
         self.name = name
 
     def publish(self, number: int, body: bytes) -> None:
-        answer = self.server.ask(self.name, {"number": number, "body": body.decode()}, TIMEOUT)
+        answer = self.send({"number": number, "body": body.decode()})
         if "error" in answer:
             raise OSError(answer["error"])
+
+    def send(self, message: Message) -> Message:
+        """No server listens while the leader changes. NATS's client for Go then tries twice more, after the same pauses."""
+        for _ in range(2):
+            try:
+                return self.server.ask(self.name, message, TIMEOUT)
+            except NoResponders:
+                time.sleep(0.25)
+        return self.server.ask(self.name, message, TIMEOUT)
 
     def close(self) -> None:
         self.server.close()

@@ -12,13 +12,21 @@ from typing import Any, Self
 Message = dict[str, Any]
 
 
+class NoResponders(ConnectionError):
+    """No subscriber has received the request."""
+
+
 class Server:
     """A connection to a server."""
 
     def __init__(
         self, url: str, tls: ssl.SSLContext | None = None, sign: Callable[[str], Message] | None = None, seconds: float = 5,
+        fails_fast: bool = False,
     ) -> None:
-        """Logs in as the user in `url`, or with what `sign` makes of the server's challenge."""
+        """Logs in as the user in `url`, or with what `sign` makes of the server's challenge.
+
+        `fails_fast`: the server refuses a request to which no subscriber listens, as it does for NATS's own clients.
+        """
         parts = urllib.parse.urlsplit(url)
         self.buffer = bytearray()
         self.inbox = f"_INBOX.{secrets.token_hex(8)}"
@@ -31,7 +39,8 @@ class Server:
             if tls:
                 self.socket = tls.wrap_socket(self.socket, server_hostname=parts.hostname)
             user = sign(self.info["nonce"]) if sign else {"user": parts.username, "pass": parts.password}
-            self.send(b"CONNECT " + json.dumps({"verbose": False, **user}).encode(), b"PING")
+            options = {"verbose": False, "headers": fails_fast, "no_responders": fails_fast}
+            self.send(b"CONNECT " + json.dumps(options | user).encode(), b"PING")
             while self.line(deadline) != b"PONG":
                 pass
             self.subscribe(f"{self.inbox}.*")
@@ -78,8 +87,9 @@ class Server:
     def message(self, seconds: float) -> tuple[str, bytes]:
         """The subject and the payload of the next message. Raises TimeoutError if none comes in time."""
         deadline = time.monotonic() + seconds
-        while (words := self.line(deadline).split())[0] != b"MSG":
-            pass
+        while (words := self.line(deadline).split())[:1] != [b"MSG"]:
+            if words[:2] == [b"NATS/1.0", b"503"]:
+                raise NoResponders("no responders")
         size, self.reply = int(words[-1]), words[3] if len(words) == 5 else b""
         while len(self.buffer) < size + 2:
             self.receive(time.monotonic() + 5)
