@@ -403,6 +403,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case forgetsApprovals = "forgets-approvals"
     /// An approval stands although the nodes have changed.
     case approvesForEver = "approves-for-ever"
+    /// A proposal and its approval stand although the topics' constraints have changed.
+    case approvesAgainstConstraints = "approves-against-constraints"
     /// Topics that are left out of balancing are balanced.
     case balancesEveryTopic = "balances-every-topic"
 

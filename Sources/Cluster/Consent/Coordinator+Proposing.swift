@@ -87,16 +87,10 @@ extension Coordinator {
             let tried = Set(target.goals.lazy.filter { !$0.isWaiting }.map(\.partition))
             consent.approved.removeAll { tried.contains($0.move.partition) }
         }
-        let up = Dictionary(uniqueKeysWithValues: basis.nodes.filter { $0.state == .up }.map { ($0.id, $0) })
-        let byTopic = Dictionary(configuration.topics.map { ($0.name, $0.constraints) }) { first, _ in first }
+        let present = Set(basis.nodes.lazy.filter { $0.state == .up }.map(\.id)).subtracting(basis.away)
         let moves = consent.approved.filter { $0.applies(to: basis) }.map(\.move).filter { move in
-            let demands = byTopic[move.partition.topic] ?? []
             let takers = move.add + (move.leaderAfter == move.leaderBefore ? [] : [move.leaderAfter ?? ""])
-            return isAdoptable(move) && !move.remove.contains { demands.contains(.pin($0)) }
-                && takers.allSatisfy { name in
-                    guard let node = up[name], !basis.away.contains(name) else { return false }
-                    return demands.allSatisfy { $0.permits(node) }
-                }
+            return isAdoptable(move) && takers.allSatisfy(present.contains)
         }
         let fitting = moves.count - basis.rooms.misfits(among: moves).count
         if fitting > 0 { consent.proposal = nil } else if isSettled { end(record, "done", "its moves are over") }

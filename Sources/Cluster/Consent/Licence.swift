@@ -42,6 +42,9 @@ struct Licence: Equatable, Codable {
 }
 
 extension ClusterConfiguration {
-    /// The settings that say what is balanced, as words.
-    var balancing: [String] { [balance.rawValue] + unbalancedPatterns.sorted() }
+    /// The settings that say what is balanced and where it may go, as words.
+    var balancing: [String] {
+        let constraints = Mutant.approvesAgainstConstraints.isActive ? 0 : constraintsHash
+        return [balance.rawValue, "\(constraints)"] + unbalancedPatterns.sorted()
+    }
 }

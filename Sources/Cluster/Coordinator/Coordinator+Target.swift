@@ -26,7 +26,7 @@ extension Coordinator {
     /// Whether the members or the settings of balancing have changed since the target was made. Then another one is
     /// made at once, so that no long copy holds up what has become urgent. Groups that are on their way go on.
     ///
-    /// - Complexity: O(members) while the target is not reached
+    /// - Complexity: O(members + declared topics) while the target is not reached
     var isSuperseded: Bool {
         !target.isReached && !target.isRollback && !Mutant.followsStalePlans.isActive
             && (nodes.compactMap(\.self) != basis.nodes || situation.areRacksInDoubt != basis.areRacksInDoubt

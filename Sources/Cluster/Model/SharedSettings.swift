@@ -38,6 +38,13 @@ struct SharedSettings: Hashable, Codable {
     }
 }
 
+extension ClusterConfiguration {
+    /// A hash of the topics' constraints.
+    var constraintsHash: UInt64 {
+        topics.reduce(0) { $1.constraints.isEmpty ? $0 : $0 &+ SettingsHash([$1.name], $1.constraints).value }
+    }
+}
+
 /// FNV-1a over texts. Sums of it do not depend on the order in which things stand in a file.
 private struct SettingsHash {
     private(set) var value: UInt64 = 0xCBF2_9CE4_8422_2325
@@ -47,9 +54,13 @@ private struct SettingsHash {
     }
 
     init(_ topic: TopicDeclaration) {
-        self.init([topic.name, "\(topic.partitions)", "\(topic.replicationFactor)"])
+        self.init([topic.name, "\(topic.partitions)", "\(topic.replicationFactor)"], topic.constraints)
+    }
+
+    init(_ texts: [String], _ constraints: [PlacementRule.Demand]) {
+        self.init(texts)
         var sum: UInt64 = 0
-        for demand in topic.constraints { sum &+= SettingsHash(demand).value }
+        for demand in constraints { sum &+= SettingsHash(demand).value }
         add("\(sum)")
     }
 
