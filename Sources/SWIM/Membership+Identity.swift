@@ -232,10 +232,7 @@ extension Membership {
     /// Sends a process that is not listed the entry that stands in its way.
     private mutating func show(_ slot: Int, to id: MemberID, at endpoint: Endpoint, into effects: inout Effects) {
         guard identity.admitsAnswer(to: id, at: clock, every: configuration.probeInterval) else { return }
-        var writer = effects.makeWriter()
-        header(.gossip).write(to: &writer)
-        _ = Update.write(slot: slot, of: table, asPageAt: clock, to: &writer)
-        send(writer, kind: .gossip, to: endpoint, receiver: id, into: &effects)
+        sendEntry(slot, to: id, at: endpoint, into: &effects)
     }
 
     // MARK: - Names

@@ -203,9 +203,14 @@ extension Membership {
     }
 
     mutating func introduceSelf(to sender: Sender, into effects: inout Effects) {
+        sendEntry(0, to: sender.id, at: sender.endpoint, into: &effects)
+    }
+
+    /// Sends one entry of the list in a packet of its own.
+    mutating func sendEntry(_ slot: Int, to id: MemberID, at endpoint: Endpoint, into effects: inout Effects) {
         var writer = effects.makeWriter()
         header(.gossip).write(to: &writer)
-        _ = Update.write(slot: 0, of: table, asPageAt: clock, to: &writer)
-        send(writer, kind: .gossip, to: sender.endpoint, receiver: sender.id, into: &effects)
+        _ = Update.write(slot: slot, of: table, asPageAt: clock, to: &writer)
+        send(writer, kind: .gossip, to: endpoint, receiver: id, into: &effects)
     }
 }
