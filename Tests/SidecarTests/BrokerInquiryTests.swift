@@ -1,5 +1,6 @@
 import Foundation
 import SidecarConfiguration
+import SystemCalls
 import Testing
 
 @testable import Sidecar
@@ -16,7 +17,11 @@ import Testing
         defer { try? FileManager.default.removeItem(at: folder) }
         let program = folder.appending(path: "rabbitmq")
         if let script {
-            try Data("#!/bin/sh\n\(script)\n".utf8).write(to: program)
+            // Another test's child could inherit the file if this process wrote it. Then it would be "busy", and not run.
+            let tee = BoundedCommand(
+                path: "/usr/bin/tee", arguments: [program.path], environment: [:], timeout: .seconds(600),
+                outputLimit: 1 << 20)
+            _ = try tee.run(input: Array("#!/bin/sh\n\(script)\n".utf8)).output.get()
             try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: program.path)
         }
         var adapter = kind == "adapter" ? ", adapter: {command: [\(program.path)]}" : ""
