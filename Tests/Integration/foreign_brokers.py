@@ -37,6 +37,7 @@ class Check(ABC):
 
     broker: Broker
     observer: Observer
+    muster: Path
 
     @abstractmethod
     def __init__(self, directory: Path) -> None:
@@ -63,14 +64,33 @@ class Check(ABC):
         finally:
             self.stop()
 
-    def hold_to_contract(self, program: Path) -> None:
+    def hold_to_contract(self) -> None:
         """Runs `muster adapter check` on the adapter beside the first node."""
         self.wait("the groups", lambda: self.observer.are_whole(self.broker.names))
-        command = [str(program), "adapter", "check", "--", *self.broker.adapter(self.broker.names[0])]
+        command = [str(self.muster), "adapter", "check", "--", *self.broker.adapter(self.broker.names[0])]
         result = subprocess.run(command, env=self.broker.environment, capture_output=True, text=True, timeout=180)
         if result.returncode != 0:
             raise Failure(f"muster adapter check ends with status {result.returncode}:\n{result.stdout}{result.stderr}")
         print("the adapter passes muster adapter check", flush=True)
+
+    def inspect(self, *options: str, **variables: str) -> dict[str, Any]:
+        """The report of `muster inspect`."""
+        result = subprocess.run(
+            [self.muster, "inspect", "--json", *options], env=self.broker.environment | variables, capture_output=True, text=True,
+            timeout=180)
+        if result.returncode != 0:
+            raise Failure(f"muster inspect ends with status {result.returncode}: {result.stderr}")
+        return json.loads(result.stdout)
+
+    def is_inspected(self) -> None:
+        """Runs `muster inspect` with the settings of the first node's agent."""
+        driver: dict[str, Any] = self.broker.driver(self.broker.names[0])
+        kind, page = driver["kind"], self.broker.directory / "inspection.html"
+        options = [f"--driver-{kind}-{key.replace('_', '-')}={value}" for key, value in driver[kind].items()]
+        nodes = self.inspect(*options, "--html", str(page))["nodes"]
+        if len(nodes) != len(self.broker.names) or any(node["state"] != "up" or node["name"] not in page.read_text() for node in nodes):
+            raise Failure(f"muster inspect shows the nodes {nodes}")
+        print("muster inspect shows all nodes", flush=True)
 
     def stop(self) -> None:
         if hasattr(self, "observer"):
@@ -123,7 +143,9 @@ def main(check: type[Check], versions: Mapping[str, Install]) -> int:
             os.environ["PATH"] = f"{folder}:{path}" if folder else path
             with tempfile.TemporaryDirectory(prefix=f"muster-{broker}.", ignore_cleanup_errors=True) as directory:
                 with check(Path(directory)).running() as nodes:
-                    nodes.hold_to_contract(program)
+                    nodes.muster = program
+                    nodes.hold_to_contract()
+                    nodes.is_inspected()
                     nodes.run()
             demonstration = [sys.executable, "-B", ROOT / "Sources/Adapters/demo", broker, "--muster", program, "--short"]
             if subprocess.run(demonstration).returncode != 0:

@@ -256,6 +256,8 @@ import Testing
         #expect(kafka?.command.dropFirst() == ["--bootstrap", "k1:9092"] && kafka?.variables["NATS_URL"] == nil)
         let nats = try source([], environment: login).configuration.adapter
         #expect(nats?.command.count == 1 && nats?.variables == login)
+        let api = try source([], environment: ["RABBITMQ_MANAGEMENT_URL": "http://u:p@mq1:15672"])
+        #expect(api.kind == .rabbitmq && api.management?.address == "http://mq1:15672/api/")
         let file = try source(["--driver-nats-users", "/u"], environment: login).configuration.adapter
         #expect(file?.command.dropFirst() == ["/u"])
         for settings in [["--node-weight", "2"], ["--driver-kind", "watch"]] {

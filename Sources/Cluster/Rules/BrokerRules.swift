@@ -4,9 +4,9 @@
 package struct BrokerRules: Hashable, Codable, Sendable {
     /// The space for the node's replicas, in bytes. No number is above 2^53 - 1.
     package struct Room: Hashable, Codable, Sendable {
-        /// May be 0.
+        /// 0 if it is not known.
         package var capacity: UInt64
-        /// What is really free, at most ``capacity``. Data that Muster does not manage counts as used.
+        /// What is really free, at most a known ``capacity``. Data that Muster does not manage counts as used.
         package var free: UInt64
         /// The free space at which the broker's own limit strikes.
         package var reserve: UInt64

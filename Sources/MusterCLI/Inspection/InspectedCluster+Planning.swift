@@ -72,8 +72,9 @@ extension InspectedCluster {
 }
 
 extension InspectedCluster.Node {
-    /// The bytes that moves may add to its disk; nil if its room is not known.
-    var spare: UInt64? { rules.room.flatMap { $0.capacity > 0 ? $0.spare : nil } }
+    /// The bytes that moves may add to its disk; nil if its room is not known. The usual margins are shares of the
+    /// disk's size. Without a size, half of the space stays free.
+    var spare: UInt64? { rules.room.flatMap { $0.capacity > 0 ? $0.spare : $0.isKnown ? $0.left / 2 : nil } }
 
     /// Whether it runs, and its broker's state forbids new replicas.
     var isClosed: Bool { state == .up && (!rules.alarms.isEmpty || !rules.failedDisks.isEmpty || spare == 0) }

@@ -127,8 +127,10 @@ extension Inspection {
 }
 
 extension BrokerRules.Room {
-    /// `42 %, 1.5 TiB left`; nil if the size is not known.
-    var text: String? { usedShare.map { "\(Int($0 * 100)) %, \(Units.bytes(left)) left" } }
+    /// `42 %, 1.5 TiB left`, or as much of that as is known.
+    var text: String? {
+        isKnown ? (usedShare.map { "\(Int($0 * 100)) %, " } ?? "") + "\(Units.bytes(left)) left" : nil
+    }
 
     /// Nil if there is enough space.
     var severity: Risk.Severity? {

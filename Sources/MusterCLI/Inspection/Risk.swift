@@ -179,6 +179,9 @@ struct Risk: Encodable, Equatable {
 }
 
 extension BrokerRules.Room {
+    /// Whether the broker has told the free space, if not the size.
+    var isKnown: Bool { capacity > 0 || free > 0 }
+
     /// The bytes that can be written before the broker's own limit strikes.
     var left: UInt64 { free - min(free, reserve) }
 

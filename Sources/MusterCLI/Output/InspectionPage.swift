@@ -105,8 +105,9 @@ struct InspectionPage {
                 return "\(bars)"
             }
             var disk: Piece = ""
-            if let room = node.room, let share = room.usedShare, let text = room.text {
-                disk = bar(share, text, kind: "disk " + (room.severity?.rawValue ?? "now"))
+            if let room = node.room, let text = room.text {
+                let kind = "disk " + (room.severity?.rawValue ?? "now")
+                disk = room.usedShare.map { bar($0, text, kind: kind) } ?? "\(text)"
             }
             let state: Piece = "<span class=\"\(node.state.rawValue)\">\(node.state.rawValue)</span>"
             return ["<b>\(node.name)</b>", "\(node.rack ?? "-")", state] + loads + [disk]

@@ -62,10 +62,9 @@ struct InspectionTable {
         }
         if nodes.contains(where: { $0.room?.text != nil }) {
             let cells = nodes.map { node in
-                guard let room = node.room, let share = room.usedShare, let text = room.text else {
-                    return Table.Cell("")
-                }
-                return Table.Cell(Self.bar(share, cells: barCells) + " " + text, room.severity.map(style) ?? .plain)
+                guard let room = node.room, let text = room.text else { return Table.Cell("") }
+                let bar = room.usedShare.map { Self.bar($0, cells: barCells) + " " } ?? ""
+                return Table.Cell(bar + text, room.severity.map(style) ?? .plain)
             }
             columns.append(("DISK", cells))
         }

@@ -18,6 +18,12 @@ extension BrokerLook {
         /// Whether the adapter can make the leader step down.
         package var handsOver: Bool
 
+        /// A group as its leader sees it.
+        init(kind: String, key: [String], leader: String?, members: [Group.Member], needs: UInt64? = nil) {
+            (self.kind, self.key, self.leader, self.members, self.needs) = (kind, key, leader, members, needs)
+            (isRelayed, handsOver) = (true, false)
+        }
+
         private enum CodingKeys: String, CodingKey, CaseIterable {
             case kind, key, leader, members, relayed, needs, handsOver
         }

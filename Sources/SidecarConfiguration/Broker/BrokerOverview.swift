@@ -37,6 +37,11 @@ package struct BrokerOverview: Hashable, Decodable, Sendable {
     package var broker: String?
     package var nodes: [String: Node]
 
+    init(broker: String?, nodes: [String: Node]) {
+        self.broker = broker
+        self.nodes = nodes
+    }
+
     private enum CodingKeys: String, CodingKey, CaseIterable {
         case broker, nodes
     }

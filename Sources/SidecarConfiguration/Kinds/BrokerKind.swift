@@ -75,7 +75,8 @@ private enum RabbitMQ {
         credential: .init(
             name: "erlang.cookie", title: "Erlang's cookie", setting: "driver.rabbitmq.cookie",
             usualPath: RabbitMQInstallation.usualCookie),
-        remoteInspection: "muster inspect --driver-rabbitmq-node rabbit@mq1 --driver-rabbitmq-cookie FILE")
+        remoteInspection: "\(RabbitMQManagement.variable)=http://USER:PASSWORD@mq1:15672 muster inspect",
+        loginVariable: RabbitMQManagement.variable, lookByAPI: RabbitMQManagement.look(asking:))
 }
 
 // MARK: - NATS

@@ -2,6 +2,13 @@
 package struct BrokerProfile: Sendable {
     /// Reads a setting that is a path.
     typealias PathReader = (String) throws(ConfigurationError) -> String?
+    /// Gets a path below `/api` from a broker's HTTP server.
+    package typealias APIRequest = (String) throws -> (status: Int, body: [UInt8])
+
+    /// A broker's HTTP server has not answered a request that a look needs.
+    package struct APIRefusal: Error {
+        package var reason: String
+    }
 
     /// A secret of the broker that only the broker's user may read. systemd gives the agent a copy.
     package struct Credential: Sendable {
@@ -51,8 +58,10 @@ package struct BrokerProfile: Sendable {
     package var remoteInspection: String
     /// Variables that let the adapter describe a large cluster at once.
     package var inspectionVariables: [String: String] = [:]
-    /// The variable with an address and a login that the adapter uses if it gets no arguments; nil if there is none.
+    /// The variable with an address and a login that takes the place of the driver's settings; nil if there is none.
     package var loginVariable: String?
+    /// Looks at the HTTP server that ``loginVariable`` names; nil if that variable is for the adapter.
+    package var lookByAPI: (@Sendable (APIRequest) throws -> BrokerLook)?
 }
 
 extension BrokerKind {

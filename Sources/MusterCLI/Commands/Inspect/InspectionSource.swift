@@ -10,6 +10,8 @@ struct InspectionSource {
     /// Nil for an adapter that does not come with Muster.
     let kind: BrokerKind?
     let configuration: AgentConfiguration
+    /// What is asked in the place of the adapter.
+    let management: ManagementInquiry?
     private let environment: [String: String]
     /// Whether the user has said where the broker is.
     private let isNamed: Bool
@@ -51,16 +53,24 @@ struct InspectionSource {
         adapter.lookTimeout = max(adapter.lookTimeout, Self.patience)
         adapter.outputLimit = Self.largestAnswer
         configuration.adapter = adapter
+        management = try login.flatMap {
+            try ManagementInquiry(
+                $0.kind.profile, environment: host.environment, timeout: Self.patience, outputLimit: Self.largestAnswer)
+        }
         (kind, self.configuration, environment) = (broker?.kind, configuration, host.environment)
     }
 
     /// Asks the broker.
     func read() async throws -> InspectedCluster {
+        InspectedCluster(
+            try await survey(), kind: kind, managed: TopicPatterns(configuration.node.cluster.managedPatterns))
+    }
+
+    private func survey() async throws -> ClusterSurvey {
+        if let management { return try management.survey() }
         let title = kind?.title ?? "the broker"
         switch await BrokerInquiry(configuration, environment: environment)?.survey() {
-        case .success(let survey)?:
-            return InspectedCluster(
-                survey, kind: kind, managed: TopicPatterns(configuration.node.cluster.managedPatterns))
+        case .success(let survey)?: return survey
         case .failure(let failure)?:
             let example = isNamed || failure.isMissingProgram ? nil : kind?.profile.remoteInspection
             throw CommandFailure("cannot ask \(title): \(failure)" + (example.map { "\n  to name it: \($0)" } ?? ""))
