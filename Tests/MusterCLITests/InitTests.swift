@@ -165,6 +165,7 @@ import Testing
         let settings = try AgentSettings(parsing: text, file: "m.yaml") { _, _ in "" }
         #expect(settings.name == "k1" && settings.cluster.voters.count == 3 && settings.cluster.expectedMembers == 3)
         #expect(settings.seeds == ["[fd00::3]:7946", "k2.example:7946"])
+        #expect(settings.cluster.act == .onEvents && settings.cluster.balance == .load)
         #expect(settings.cluster.attributes.domain == ["eu-a"] && settings.broker == .kafka && settings.warnings == [])
         #expect("\(try #require(settings.advertise))" == "192.0.2.2:7946")
         #expect(!text.contains { $0 == "\t" } && text.split(separator: "\n").allSatisfy { $0.count <= 140 })

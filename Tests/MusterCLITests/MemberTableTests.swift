@@ -22,6 +22,16 @@ import Testing
         #expect(mixed[1].hasSuffix("2  -") && mixed[2].hasSuffix("1  -") && mixed[3].hasSuffix("-  -"))
     }
 
+    @Test func loadsAreShownOnceTheyAreKnown() {
+        var member = MemberRecord(id: "", name: "n1", address: "192.0.2.1:7946", state: .alive, incarnation: "1.0")
+        #expect(!MemberTable.render([member], isColoured: false).contains("WRITES"))
+        (member.bytes, member.traffic, member.leaderTraffic, member.hottest) = (3 << 30, 2 << 20, 1 << 20, "orders/3")
+        let lines = MemberTable.render([member], isColoured: false).split(separator: "\n")
+            .map { $0.split(separator: " ").joined(separator: " ") }
+        #expect(lines[0].hasSuffix("BYTES WRITES AS LEADER HOTTEST TAGS"))
+        #expect(lines[1].hasSuffix("3.0 GiB 2.0 MiB/s 1.0 MiB/s orders/3 -"))
+    }
+
     @Test func theWideTableHasWhatIdentifiesAMember() {
         var member = MemberRecord(
             id: "0a1b", name: "n1", address: "192.0.2.1:7946", state: .alive, incarnation: "17.0")

@@ -46,6 +46,15 @@ extension SystemTests {
             let proposal = try #require(try await client.status().proposal)
             #expect(proposal.copies == 3 && proposal.bytes == 3 * 20_480 && proposal.seconds > 0, "\(proposal)")
             #expect(proposal.balance.contains { $0.load == "replicas" && $0.before > $0.after })
+            let metrics = try await client.metrics()
+            for start in [
+                "moves \(proposal.moveCount)\n", "bytes 61440\n", "duration_seconds ",
+                "imbalance_ratio{load=\"replicas\",when=\"after\"} 1",
+            ] {
+                #expect(metrics.contains("\nmuster_proposal_" + start))
+            }
+            let status = try await muster("status")
+            #expect(status.output.hasPrefix("healthy") && status.output.contains(proposal.id), "\(status)")
             let shown = try await muster("plan", "show")
             #expect(shown.status == 0 && shown.output.contains("muster plan approve \(proposal.id)"), "\(shown)")
             #expect(try await muster("plan", "wait", "--timeout", "10s").status == 0)

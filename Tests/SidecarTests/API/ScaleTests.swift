@@ -34,7 +34,9 @@ import Testing
                 PartitionView(
                     id: PartitionID(topic: "orders", index: index), replicationFactor: replicas, group: nil,
                     replicas: holders.map {
-                        .init(member: $0, isVoter: true, state: .inSync, bytes: 0, totalBytes: size * Self.gigabyte)
+                        .init(
+                            member: $0, isVoter: true, state: .inSync, bytes: size * Self.gigabyte,
+                            totalBytes: size * Self.gigabyte)
                     }))
         }
         return view
@@ -63,6 +65,14 @@ import Testing
         let record = advice(view(count, room: 10))
         #expect(record.needed == 4 && rules(record) == ["capacity 4", "replicas 3"])
         #expect(record.advice == (count < 4 ? .more : count == 4 ? .keep : .fewer))
+    }
+
+    /// The members hold 5 GiB each. A full disk has room for that and no more.
+    @Test(arguments: [(10, 4), (0, 7)] as [(UInt64, Int)])
+    func theBrokersRoomCounts(room: UInt64, needed: Int) {
+        var view = view(6)
+        for index in view.members.indices { view.members[index].attributes?.facts.room = room * Self.gigabyte }
+        #expect(rules(advice(view)) == ["capacity \(needed)", "replicas 3"])
     }
 
     /// A member without a capacity can hold any number of replicas.

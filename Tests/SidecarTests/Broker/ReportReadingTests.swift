@@ -46,6 +46,12 @@ import Testing
         #expect(try Self.read(Self.report(leaderless)).first?.report.group.leader == nil)
     }
 
+    @Test func theWriteCounterIsOptional() throws {
+        let replicas = try Self.read(
+            Self.report(Self.replica(["written": "70"]), Self.replica(["partition": "\"t/2\""])))
+        #expect(replicas.map(\.report.written) == [70, nil])
+    }
+
     /// In Raft a follower that lags behind may know the new leader before it learns that this leader has become a
     /// voter.
     @Test func aLeaderThatDoesNotVoteYetIsUnknown() throws {
