@@ -5,6 +5,10 @@ import Placement
 enum LoadBenchmark {
     private static let seeds: ClosedRange<UInt64> = 101...105
     private static let policy: Policy = Policy(loadTolerance: 50)
+    /// The median percentage of all bytes that Cruise Control moved in five other clusters of each shape.
+    private static let movedByCruiseControl: [SkewedCluster.Shape: Double] = [
+        .logs: 7.2, .grown: 22.6, .queues: 12.8, .cruise: 0.48,
+    ]
 
     static func run(against reference: ReferencePlanner?) throws -> BenchTable {
         var table = BenchTable(title: "Planner by load: replication factor 3, aimed at 1.05, medians of five clusters")
@@ -54,7 +58,10 @@ enum LoadBenchmark {
             var policy = policy
             policy.refinements = refinements
             let moved = try clusters.map { Double(try $0.applying(policy).plan.bytesMoved) / Double($0.bytes) * 100 }
-            table.add("\(shape), bytes moved \(name)", median(moved), "%")
+            let limit = movedByCruiseControl[shape] ?? 0
+            table.add(
+                "\(shape), bytes moved \(name)", median(moved), "%", "budget \(limit), as Cruise Control",
+                details: ["budget": limit])
         }
         let again = try planned.reduce(0) { try $0 + $1.applying(policy).plan.moves.count }
         table.add("\(shape), moves of all second plans", Double(again), "", "budget 0")
