@@ -125,8 +125,8 @@ check-image: image
 
 # Runs the manifests and the image on a real Kubernetes with three hosts, for about six minutes. VERSION=1.29 selects another version than
 # the newest. Then checks every manifest against the schemas of all versions. Needs root, Debian, micromamba and PyPI.
-# With BROKER it adds Muster to a real broker instead: nats with NATS_CHART, rabbitmq, and kafka or kafka-apart with KAFKA_HOME.
-# QUICKLY=1 leaves out the same events without Muster.
+# With BROKER it adds Muster to a real broker instead: nats, rabbitmq, and kafka or kafka-apart with KAFKA_HOME. NATS_CHART names a copy of
+# NATS's chart, to use in place of a stand-in. QUICKLY=1 leaves out the same events without Muster.
 check-kubernetes: image
 	$(call install,$(KUBERNETES_PACKAGES))
 	$(TESTED) --product muster

@@ -1,6 +1,6 @@
 # Adds Muster to a release of NATS's official chart: see config/manual/kubernetes-nats.md.
 #
-#     helm upgrade nats nats/nats --values YOURS.yaml --values values.yaml
+#     helm upgrade nats nats/nats --version VERSION --values YOURS.yaml --values values.yaml
 #
 # Helm replaces lists. If your values have `server_tags`, `initContainers` or one of these `patch` lists, join the two lists.
 config:
