@@ -82,13 +82,17 @@ class Check(ABC):
             raise Failure(f"muster inspect ends with status {result.returncode}: {result.stderr}")
         return json.loads(result.stdout)
 
+    def storing(self) -> list[str]:
+        """The nodes that can hold replicas."""
+        return self.broker.names
+
     def is_inspected(self) -> None:
         """Runs `muster inspect` with the settings of the first node's agent."""
         driver: dict[str, Any] = self.broker.driver(self.broker.names[0])
         kind, page = driver["kind"], self.broker.directory / "inspection.html"
         options = [f"--driver-{kind}-{key.replace('_', '-')}={value}" for key, value in driver[kind].items()]
         nodes = self.inspect(*options, "--html", str(page))["nodes"]
-        if len(nodes) != len(self.broker.names) or any(node["state"] != "up" or node["name"] not in page.read_text() for node in nodes):
+        if len(nodes) != len(self.storing()) or any(node["state"] != "up" or node["name"] not in page.read_text() for node in nodes):
             raise Failure(f"muster inspect shows the nodes {nodes}")
         print("muster inspect shows all nodes", flush=True)
 
