@@ -44,6 +44,7 @@ class NATS(Broker):
         self.program = self.adapters / "nats"
         self.password = secrets.token_hex()
         self.accounts = list(dict.fromkeys(account for account, _ in self.queues))
+        self.admitted: set[str] = set()
 
     def pack(self, muster: Path | None) -> None:
         """The adapter is the program `muster-nats` beside the program `muster`."""
@@ -87,15 +88,36 @@ system_account: SYS
             self.environment | {"PATH": f"{self.environment['PATH']}:/usr/sbin"})
 
     def wait(self, name: str) -> None:
-        super().wait(name)
+        """In a new cluster, 2.10 sometimes leaves a server out of the meta group until that server restarts."""
+        for _ in range(3):
+            super().wait(name)
+            leader = self.meta_leader(name)
+            if name in self.admitted or leader == name or self.lists(leader, name):
+                return self.admitted.add(name)
+            self.children[name].kill()
+            self.start(name)
+        raise Failure(f"the meta group does not admit {name}")
+
+    def meta_leader(self, name: str) -> str:
+        """Waits until a server knows the leader of the meta group."""
         server, deadline = Server(self.address("SYS", name)), time.monotonic() + 30
         self.names_leaders = [int(part) for part in server.info["version"].split(".")[:2]] >= [2, 11]
         while time.monotonic() < deadline:
             answer = server.ask(f"$SYS.REQ.SERVER.{server.info['server_id']}.JSZ", {})
-            if answer.get("data", {}).get("meta_cluster", {}).get("leader"):
-                return server.close()
+            if leader := answer.get("data", {}).get("meta_cluster", {}).get("leader"):
+                server.close()
+                return str(leader)
             time.sleep(0.1)
         raise Failure(f"JetStream on {name} finds no leader")
+
+    def lists(self, leader: str, name: str) -> bool:
+        """Whether the leader of the meta group lists a server within five seconds."""
+        for _ in range(50):
+            with contextlib.suppress(*self.errors):
+                if any(peer["name"] == name for peer in self.monitor(leader)["meta_cluster"].get("replicas") or []):
+                    return True
+            time.sleep(0.1)
+        return False
 
     def adapter(self, name: str) -> list[str]:
         return [str(self.program), str(self.directory / f"{name}.users")]
