@@ -41,8 +41,8 @@ SEED ?= 1
 WITH_NATS = $(if $(filter system,$(VERSION)),,nats=$$(python3 -B Tests/Integration/nats_versions.py $(or $(VERSION),newest)) && \
 	export PATH="$$nats:$$PATH" &&)
 
-.PHONY: setup setup-lint setup-image build dist image demo test bench check-release check-package check-dist check-image check-kubernetes \
-	check-prometheus check-page check-api check-rabbitmq check-nats check-kafka check-pace check-lint check-torture torture \
+.PHONY: setup setup-lint setup-image build dist image demo test build-tests bench check-release check-package check-dist check-image \
+	check-kubernetes check-prometheus check-page check-api check-rabbitmq check-nats check-kafka check-pace check-lint check-torture torture \
 	soak mutants fuzz fuzz-corpus lint format docs clean
 
 # Installs those of the given system packages that are missing.
@@ -91,10 +91,12 @@ test: setup
 	MUSTER_TESTS=$(ONLY) $(QUICK) --product musterPackageTests
 	@Tests/Tools/run .build/debug '^$(ONLY)\.'
 else
-test: setup
-	$(TESTED) --build-tests
+test: build-tests
 	@Tests/Tools/run .build/tested/debug
 endif
+
+build-tests: setup
+	$(TESTED) --build-tests
 
 # SECTIONS selects some sections. REFERENCE is a command that plans by load, to compare with. The section `brokers` uses those that are
 # installed, and Kafka if KAFKA_HOME is set.
