@@ -19,7 +19,7 @@ brokers: {like: kafka, throttles: false}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:
-  - {at: 13806ms, for: 29859ms, broker-fault: {nodes: n4, how: adapter-fails}}
+  - {at: 20300ms, for: 30s, broker-fault: {nodes: n3, how: adapter-fails}}
 expect:
   always: [recovery-after-delay, replacement-first]
   eventually:
