@@ -18,12 +18,12 @@ topics:
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:
-  - {at: 59s, for: 3s, reorder: {rate: 100%, by: 100ms}}
-  - {at: 60s, leave: n6}
+  - {at: 59s, for: 3s, reorder: {rate: 70%, by: 2s}}
+  - {at: 60s, leave: n4}
 expect:
   always: [quorum-kept, plan-settles, everything-explained, moves-near-optimum]
   eventually:
-    - {replicas: 0, at: n6, within: 30s, after: 60s}
+    - {replicas: 0, at: n4, within: 30s, after: 60s}
     - {partitions: replicated, within: 5s, after: 90s}
   measure:
     moves: "== 6"
