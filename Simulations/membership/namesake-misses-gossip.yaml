@@ -21,6 +21,6 @@ expect:
     - {says: its name is taken, at: n7, within: 8s, after: 70s}
     - {says: its name is taken, at: n7, within: 1s, after: 98s}
     - {says: its name is its own, at: n7, within: 20s, after: 100s}
-    # Gossip may miss a member. Anti-entropy then needs three periods more, and a little.
+    # Gossip may miss a member. That member then learns of n7 by anti-entropy, a few periods later.
     - {member: n7, is: alive, at: [n1, n2, n4, n5, n6], within: 7s, after: 103s}
   sometimes: [name-conflict]
