@@ -6,11 +6,8 @@ SWIFT ?= swift
 DOCC ?= $(SWIFT:%swift=%docc)
 # More options for `swift build`.
 BUILD_OPTIONS ?=
-# The build for tests and scenarios. Only the modules that compute much are optimised, with assertions on. See MUSTER_EXTRAS in
-# Package.swift.
-TESTED := MUSTER_EXTRAS=tests $(SWIFT) build --scratch-path .build/tested -debug-info-format none $(BUILD_OPTIONS)
-# The build for demonstrations and for single modules' tests. Debug information would only make it slower.
-QUICK := $(SWIFT) build -debug-info-format none $(BUILD_OPTIONS)
+# The build for the demonstration, the tests and the checks. Debug information would only make it slower.
+TESTED := Tests/Tools/briefly $(SWIFT) build -debug-info-format none $(BUILD_OPTIONS)
 # The build for installation. It is optimised and contains Swift's libraries, so that it runs on hosts without Swift. libsodium and OpenSSL are
 # linked dynamically, so that the system can update them.
 RELEASED := $(SWIFT) build $(BUILD_OPTIONS) -c release -debug-info-format none --static-swift-stdlib
@@ -78,21 +75,21 @@ image: setup-image dist
 	@Sources/Packaging/image
 
 demo: setup
-	$(QUICK) --product muster
-	$(if $(filter nats,$(BROKER)),$(QUICK) --product muster-nats)
+	$(TESTED) --product muster
+	$(if $(filter nats,$(BROKER)),$(TESTED) --product muster-nats)
 	@$(if $(BROKER),/usr/bin/python3 -B Sources/Adapters/demo $(BROKER) --muster .build/debug/muster,.build/debug/muster demo) \
 		$(if $(JSON),--json)
 
 ifdef ONLY
-# One module's tests, built like the demonstration. They run slower, but only changed files are compiled.
+# One module's tests. Builds only what they need.
 test: setup
-	$(if $(filter $(ONLY),SimulatorTests SystemTests),$(QUICK) --product muster)
-	$(if $(filter $(ONLY),SystemTests),$(QUICK) --product muster-nats)
-	MUSTER_TESTS=$(ONLY) $(QUICK) --product musterPackageTests
+	$(if $(filter $(ONLY),SimulatorTests SystemTests CompatibilityTests),$(TESTED) --product muster)
+	$(if $(filter $(ONLY),SystemTests),$(TESTED) --product muster-nats)
+	MUSTER_TESTS=$(ONLY) $(TESTED) --product musterPackageTests
 	@Tests/Tools/run .build/debug '^$(ONLY)\.'
 else
 test: build-tests
-	@Tests/Tools/run .build/tested/debug
+	@Tests/Tools/run .build/debug
 endif
 
 build-tests: setup
@@ -109,7 +106,7 @@ bench: build
 check-release: build
 	$(TESTED) --product muster
 	@for scenario in fault-swarm security/sealed-replay operations/orders-amid-faults; do \
-		.build/tested/debug/muster sim verify Simulations/$$scenario.yaml --seed 7 --hashes .build/release.hashes && \
+		.build/debug/muster sim verify Simulations/$$scenario.yaml --seed 7 --hashes .build/release.hashes && \
 		.build/release/muster sim verify Simulations/$$scenario.yaml --seed 7 --compare .build/release.hashes || exit 1; \
 	done
 
@@ -134,41 +131,41 @@ check-kubernetes: image
 	$(TESTED) --product muster
 	@$(SUDO) env NATS_CHART="$(NATS_CHART)" KAFKA_HOME="$(KAFKA_HOME)" /usr/bin/python3 -B Tests/Integration/Kubernetes \
 		.build/dist/muster-*-image.tar $(VERSION) $(if $(BROKER),--broker $(BROKER)) $(if $(QUICKLY),--quick)
-	@PATH="$$PATH:$$(echo $$PWD/.build/kubernetes-*/bin | tr ' ' :)" Tests/Integration/check-kubernetes .build/tested/debug/muster
+	@PATH="$$PATH:$$(echo $$PWD/.build/kubernetes-*/bin | tr ' ' :)" Tests/Integration/check-kubernetes .build/debug/muster
 
 # Runs Prometheus beside three agents, and checks the metrics, the rules and the dashboard.
 check-prometheus: setup
 	$(TESTED) --product muster
-	@Tests/Integration/check-prometheus .build/tested/debug/muster
+	@Tests/Integration/check-prometheus .build/debug/muster
 
 # Checks the agent's status page and the page of a simulated run in a headless Chromium. Needs Debian's chromium.
 check-page: setup
 	$(TESTED) --product muster
-	@Tests/Integration/check-replay .build/tested/debug/muster
-	@Tests/Integration/check-page .build/tested/debug/muster
+	@Tests/Integration/check-replay .build/debug/muster
+	@Tests/Integration/check-page .build/debug/muster
 
 # Checks the agent's answers against its OpenAPI description. Needs PyPI.
 check-api: setup
 	$(TESTED) --product muster
-	@Tests/Integration/check-api .build/tested/debug/muster
+	@Tests/Integration/check-api .build/debug/muster
 
 # Runs the adapter and the short demonstration with the system's RabbitMQ, 4.0 and 4.2. VERSION=system, 4.0 or 4.2 selects one. 4.0 needs
 # root and debootstrap, 4.2 needs micromamba.
 check-rabbitmq: setup
 	@SUDO="$(SUDO)" Sources/Adapters/demo/install rabbitmq
 	$(TESTED) --product muster
-	@Tests/Integration/check-rabbitmq .build/tested/debug/muster $(VERSION)
+	@Tests/Integration/check-rabbitmq .build/debug/muster $(VERSION)
 
 # Runs Kafka's adapter beside a cluster that is only a file. With KAFKA_HOME also runs the short demonstration with that Kafka.
 check-kafka:
 	@SUDO="$(SUDO)" Sources/Adapters/demo/install kafka
 	$(if $(KAFKA_HOME),$(TESTED) --product muster)
-	@Tests/Integration/check-kafka .build/tested/debug/muster
+	@Tests/Integration/check-kafka .build/debug/muster
 
 # Drains a real Kafka broker while an application writes. AGAINST and AGAINST_ADAPTERS name an earlier Muster to compare with.
 check-pace: setup
 	@SUDO="$(SUDO)" Sources/Adapters/demo/install kafka
-	$(QUICK) --product muster
+	$(TESTED) --product muster
 	@Tests/Integration/check-pace .build/debug/muster $(if $(AGAINST),--against $(AGAINST)) \
 		$(if $(AGAINST_ADAPTERS),--against-adapters $(AGAINST_ADAPTERS))
 
@@ -177,14 +174,14 @@ check-pace: setup
 check-nats: setup
 	$(TESTED) --product muster
 	$(TESTED) --product muster-nats
-	@Tests/Integration/check-nats .build/tested/debug/muster $(VERSION)
+	@Tests/Integration/check-nats .build/debug/muster $(VERSION)
 
 # Five real brokers with agents, faults, an operator, and a judge of the five promises: see config/manual/promises.md. BROKER is nats,
 # rabbitmq, or kafka with KAFKA_HOME. Needs root.
 torture: setup
 	$(if $(BROKER),,$(error name a broker: make torture BROKER=nats))
-	$(QUICK) --product muster
-	$(if $(filter nats,$(BROKER)),$(QUICK) --product muster-nats)
+	$(TESTED) --product muster
+	$(if $(filter nats,$(BROKER)),$(TESTED) --product muster-nats)
 	@$(if $(filter nats,$(BROKER)),$(WITH_NATS)) \
 		/usr/bin/python3 -B Tests/Integration/Torture $(BROKER) --seed $(SEED) $(if $(ROUNDS),--rounds $(ROUNDS))
 
@@ -194,7 +191,7 @@ check-torture: setup
 	$(TESTED) --product muster
 	$(TESTED) --product muster-nats
 	@/usr/bin/python3 -B Tests/Integration/Torture/test_judge.py
-	@round() { /usr/bin/python3 -B Tests/Integration/Torture nats --seed 3 --rounds 1 --no-modes --muster .build/tested/debug/muster; }; \
+	@round() { /usr/bin/python3 -B Tests/Integration/Torture nats --seed 3 --rounds 1 --no-modes --muster .build/debug/muster; }; \
 		$(WITH_NATS) round || { [ $$? = 6 ] && round; }
 
 # Checks that `make lint` rejects bad Python, shell and Java, and additions to its exemptions.

@@ -1,7 +1,7 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-/// Parts that only the Makefile needs, for work on Muster: `tests` with optimised code, `bench`, `mutants`, `fuzz`.
+/// For work on Muster: the programs `bench`, `mutants` and `fuzz`, and `unoptimised` code for a debugger.
 let extras = (Context.environment["MUSTER_EXTRAS"] ?? "").split(separator: " ")
 
 /// The settings of every target. swift-nio, swift-configuration and Hummingbird use the same ones.
@@ -14,17 +14,17 @@ let swiftSettings: [SwiftSetting] = [
     .enableExperimentalFeature("Lifetimes"),
 ]
 
-/// The modules in which the simulator, the planner and NATS's adapter spend their time. The Makefile optimises them, with
-/// assertions on, even in debug builds. So one build serves the tests and the scenarios. SwiftPM refuses such flags in a
-/// package that others depend on, so without the Makefile they are off.
+/// The modules in which the simulator, the planner and NATS's adapter spend their time. Debug builds optimise them too, with
+/// assertions on: otherwise the tests would take ten times as long.
 let coreSettings =
     swiftSettings
-    + (extras.contains("tests")
-        ? [
+    + (extras.contains("unoptimised")
+        ? []
+        : [
             .unsafeFlags(
                 ["-O", "-whole-module-optimization", "-num-threads", "2", "-assert-config", "Debug"],
                 .when(configuration: .debug))
-        ] : [])
+        ])
 
 func core(_ name: String, _ dependencies: [Target.Dependency] = [], embedding files: [String] = []) -> Target {
     .target(
@@ -41,7 +41,7 @@ func executable(_ name: String, _ dependencies: [Target.Dependency], path: Strin
 }
 
 func test(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
-    .testTarget(name: name, dependencies: dependencies, swiftSettings: swiftSettings)
+    .testTarget(name: name, dependencies: dependencies + ["TestSupport"], swiftSettings: swiftSettings)
 }
 
 let heap = Target.Dependency.product(name: "HeapModule", package: "swift-collections")
@@ -151,6 +151,8 @@ let package = Package(
             path: "Sources/Adapters/nats/Adapter", swiftSettings: coreSettings),
         executable("NATSAdapterProgram", ["NATSAdapter"], path: "Sources/Adapters/nats/Program"),
 
+        // When tests run, and what they need.
+        .target(name: "TestSupport", path: "Tests/Support", swiftSettings: swiftSettings),
         test("SWIMTests", ["SWIM"]),
         test("PlacementTests", ["Placement"]),
         test("PlacementFilesTests", ["PlacementFiles", "Placement", "SWIM"]),

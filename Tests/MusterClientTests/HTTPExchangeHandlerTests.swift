@@ -1,12 +1,13 @@
 import NIOCore
 import NIOEmbedded
 import NIOHTTP1
+import TestSupport
 import Testing
 
 @testable import MusterClient
 
 /// One request, with a clock that only the test advances.
-@Suite struct HTTPExchangeHandlerTests {
+@Suite(.realTime) struct HTTPExchangeHandlerTests {
     private let channel = EmbeddedChannel()
     private let handler: HTTPExchangeHandler
 

@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import MusterClient
 
-@Suite struct LineBufferTests {
+@Suite(.realTime) struct LineBufferTests {
     func lines(_ buffer: inout LineBuffer) -> [String] {
         var lines: [String] = []
         while let line = buffer.next() { lines.append(String(decoding: line, as: UTF8.self)) }

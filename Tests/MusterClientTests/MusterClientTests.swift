@@ -1,9 +1,10 @@
 import MusterAPI
 import MusterClient
+import TestSupport
 import Testing
 
 /// How the client handles an agent that does not answer correctly.
-@Suite struct MusterClientTests {
+@Suite(.realTime) struct MusterClientTests {
     static let head = "HTTP/1.1 200 OK\r\ncontent-type: application/json\r\ntransfer-encoding: chunked\r\n\r\n"
     static let event = #"{"type":"snapshot","members":[],"revision":7}"#
 

@@ -1,11 +1,12 @@
 import SWIM
 import SidecarConfiguration
+import TestSupport
 import Testing
 
 @testable import Muster
 
 /// Address faults are reported at once, before the node waits for answers that cannot come.
-@Suite struct AddressCheckTests {
+@Suite(.realTime) struct AddressCheckTests {
     private static let names: [String: [String]] = [
         "both": ["10.0.0.7:1", "[fd00::7]:1"], "six": ["[fd00::7]:1"], "self": ["10.0.0.1:1"], "four": ["10.0.0.7:1"],
     ]

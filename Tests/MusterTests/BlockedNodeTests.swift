@@ -4,13 +4,14 @@ import Logging
 import SWIM
 import Synchronization
 import SystemCalls
+import TestSupport
 import Testing
 
 @testable import Muster
 
 /// A node takes part in its cluster even while it waits for a disk or a name server. These tests do not measure time.
 /// They block one thing, and wait for the others to go on.
-@Suite struct BlockedNodeTests {
+@Suite(.realTime) struct BlockedNodeTests {
     private let fixture: NodeFixture
 
     init() throws {

@@ -1,8 +1,9 @@
 import Muster
+import TestSupport
 import Testing
 
 /// Nodes made from an agent's configuration file.
-@Suite struct ConfigurationFileTests {
+@Suite(.realTime) struct ConfigurationFileTests {
     private let fixture: NodeFixture
 
     init() throws {

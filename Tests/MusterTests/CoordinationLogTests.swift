@@ -1,12 +1,13 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
 @testable import Muster
 
 /// A coordinator logs each event once.
-@Suite struct CoordinationLogTests {
+@Suite(.realTime) struct CoordinationLogTests {
     private let start = Instant(nanoseconds: 1_000_000_000_000)
 
     private func view(

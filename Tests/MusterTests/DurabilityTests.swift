@@ -1,11 +1,12 @@
 import Cluster
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Muster
 
 /// Which packets wait for the disk, and which do not.
-@Suite struct DurabilityTests {
+@Suite(.realTime) struct DurabilityTests {
     private let local = MemberID(high: 0, low: 1)
     private let other = MemberID(high: 0, low: 2)
     private let start = Instant(nanoseconds: 1_000_000_000)

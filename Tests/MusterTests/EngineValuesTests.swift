@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -5,7 +6,7 @@ import Testing
 @testable import PacketSecurity
 @testable import SWIM
 
-@Suite struct EngineValuesTests {
+@Suite(.realTime) struct EngineValuesTests {
     private func seconds(_ count: UInt64) -> Instant { Instant(nanoseconds: 0) + .seconds(count) }
 
     @Test func aWarningOfAKindIsAdmittedOncePerInterval() {

@@ -1,11 +1,12 @@
 import PacketSecurity
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Muster
 
 /// `muster doctor` finds out how members are reached.
-@Suite struct ExaminationTests {
+@Suite(.realTime) struct ExaminationTests {
     private let a = MemberID(high: 0, low: 1)
     private let b = MemberID(high: 0, low: 2)
     private let place = Endpoint(ipv4: 0x0A00_0002, port: 7946)

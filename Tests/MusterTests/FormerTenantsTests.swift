@@ -1,9 +1,10 @@
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Muster
 
-@Suite struct FormerTenantsTests {
+@Suite(.realTime) struct FormerTenantsTests {
     private let start = Instant(nanoseconds: 1_000_000_000)
     private let former = MemberID(high: 0, low: 1)
 

@@ -1,12 +1,13 @@
 import Cluster
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Muster
 
 /// Two processes with one identity, two nodes with one name, and lost start numbers: over real sockets, with encrypted
 /// packets.
-@Suite struct IdentityTests {
+@Suite(.realTime) struct IdentityTests {
     private let fixture: NodeFixture
 
     init() throws {

@@ -1,8 +1,9 @@
 import Muster
+import TestSupport
 import Testing
 
 /// This file has no other import. It does not compile if a program needs more.
-@Suite struct ImportTests {
+@Suite(.realTime) struct ImportTests {
     @Test func whatANodeSpeaksOfComesWithIt() throws {
         var configuration = ClusterConfiguration()
         configuration.topics = [TopicDeclaration(name: "orders", partitions: 3, replicationFactor: 3)]

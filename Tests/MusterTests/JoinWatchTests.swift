@@ -1,9 +1,10 @@
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Muster
 
-@Suite struct JoinWatchTests {
+@Suite(.realTime) struct JoinWatchTests {
     private func at(_ seconds: UInt64) -> Instant { Instant(nanoseconds: seconds * 1_000_000_000) }
 
     @Test func warnsOncePerLonelyTime() {

@@ -1,12 +1,13 @@
 import Cluster
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Muster
 @testable import PacketSecurity
 
 /// The next step of a key rotation follows from the members' reports about their keys.
-@Suite struct KeyExchangeTests {
+@Suite(.realTime) struct KeyExchangeTests {
     private let old = "00000000-00000001"
     private let new = "00000000-00000002"
 

@@ -1,9 +1,10 @@
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Muster
 
-@Suite struct MembershipEventsTests {
+@Suite(.realTime) struct MembershipEventsTests {
     private let hub = SubscriptionHub<MemberList>()
     private let local = Member(
         id: MemberID(high: 0, low: 1), name: "local", endpoint: Endpoint(ipv4: 0x7F00_0001, port: 1),

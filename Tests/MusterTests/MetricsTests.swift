@@ -1,11 +1,12 @@
 import SWIM
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import Muster
 
 /// Counters and timings outside of the protocol.
-@Suite struct MetricsTests {
+@Suite(.realTime) struct MetricsTests {
     private func at(_ seconds: UInt64) -> Instant { Instant(nanoseconds: seconds * 1_000_000_000) }
 
     private func event(_ kind: MembershipEvent.Kind, _ state: MemberState) -> MembershipEvent {

@@ -5,6 +5,7 @@ import Placement
 import SWIM
 import ServiceLifecycle
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import Muster
@@ -17,7 +18,7 @@ import Testing
     import Darwin
 #endif
 
-@Suite struct MusterNodeTests {
+@Suite(.realTime) struct MusterNodeTests {
     private let fixture: NodeFixture
 
     init() throws {

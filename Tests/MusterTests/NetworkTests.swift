@@ -1,10 +1,11 @@
 import Glibc
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Muster
 
-@Suite struct NetworkTests {
+@Suite(.realTime) struct NetworkTests {
     private func endpoint(_ text: String) throws -> Endpoint { try #require(Endpoint(text)) }
 
     @Test func addressesSurviveTheSystem() throws {

@@ -1,4 +1,5 @@
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Muster
@@ -12,7 +13,7 @@ extension DatagramSocket {
     }
 }
 
-@Suite struct NodeLoopTests {
+@Suite(.realTime) struct NodeLoopTests {
     private func socket() throws -> DatagramSocket { try .bind(Endpoint(ipv4: 0x7F00_0001, port: 0)) }
 
     @Test func aCallAndADatagramEndAWait() throws {

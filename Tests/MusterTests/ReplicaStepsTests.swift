@@ -1,11 +1,12 @@
 import Cluster
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Muster
 
-@Suite struct ReplicaStepsTests {
+@Suite(.realTime) struct ReplicaStepsTests {
     private func step(_ index: Int, epoch: UInt64 = 1, generation: UInt64 = 1) -> ReplicaStep {
         let member = MemberID(high: 0, low: 1)
         return ReplicaStep(

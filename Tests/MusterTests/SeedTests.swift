@@ -1,11 +1,12 @@
 import SWIM
 import SidecarConfiguration
 import SystemCalls
+import TestSupport
 import Testing
 
 @testable import Muster
 
-@Suite struct SeedTests {
+@Suite(.realTime) struct SeedTests {
     private let own = Endpoint(ipv4: 0x0A00_0001, port: 7946)
 
     @Test func addressesAndNames() {

@@ -2,12 +2,13 @@ import Cluster
 import Logging
 import PacketSecurity
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Muster
 
 /// Nodes with identities, on loopback.
-@Suite struct SignedMembersTests {
+@Suite(.realTime) struct SignedMembersTests {
     let fixture: NodeFixture
     let `operator`: SigningKey
 

@@ -1,9 +1,10 @@
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Muster
 
-@Suite struct StableSetTests {
+@Suite(.realTime) struct StableSetTests {
     private typealias Machine = SubscriptionMachine<StableSet, Int>
     private let local = StableSetTests.member(0)
 

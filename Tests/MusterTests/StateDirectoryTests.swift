@@ -1,4 +1,5 @@
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -12,7 +13,7 @@ import Testing
     import Darwin
 #endif
 
-@Suite struct StateDirectoryTests {
+@Suite(.realTime) struct StateDirectoryTests {
     private let temporary = TemporaryDirectory()
     private let year2025: UInt64 = 1_735_689_600_000
 
@@ -346,11 +347,10 @@ import Testing
         #expect(throws: StateDirectoryError.self) { try StateDirectory(path: "") }
     }
 
-    @Test(.enabled(if: geteuid() != 0, "root may write everywhere"))
-    func readOnlyDirectoryIsNamed() throws {
+    @Test func readOnlyDirectoryIsNamed() throws {
         _ = try open()
         chmod(temporary("state"), 0o500)
         defer { chmod(temporary("state"), 0o700) }
-        #expect(throws: StateDirectoryError.self) { try open() }
+        withoutRootsAccessToFiles { _ = #expect(throws: StateDirectoryError.self) { try open() } }
     }
 }

@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import Muster
 
-@Suite struct StateFileTests {
+@Suite(.realTime) struct StateFileTests {
     @Test func checksumMatchesThePublishedVectors() {
         // RFC 3720, appendix B.4.
         #expect(Checksum.crc32c([UInt8](repeating: 0, count: 32)) == 0x8A91_36AA)

@@ -1,9 +1,10 @@
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Muster
 
-@Suite struct SubscriptionMachineTests {
+@Suite(.realTime) struct SubscriptionMachineTests {
     private typealias Machine = SubscriptionMachine<MemberList, Int>
     private let local = SubscriptionMachineTests.member(0)
 

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import PacketSecurity
@@ -212,7 +213,7 @@ import Testing
             problem(directory.write(KeyringFileTests.valid, mode: mode)) == .permissions(mode: UInt32(mode)))
     }
 
-    @Test(.enabled(if: geteuid() == 0, "only root can give files away"))
+    @Test(.needsRoot)
     func refusesAForeignGroup() {
         let path = directory.write(KeyringFileTests.valid, mode: 0o640)
         #expect(chown(path, 0, 54321) == 0)

@@ -2,12 +2,13 @@ import Cluster
 import DirectoryBroker
 import Muster
 import SidecarConfiguration
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
 /// The agent's configuration, made from settings and the files that they name.
-@Suite struct AgentConfigurationTests {
+@Suite(.realTime) struct AgentConfigurationTests {
     /// The documented example is valid.
     @Test func exampleIsRight() throws {
         let root = #filePath.split(separator: "/").dropLast(3).joined(separator: "/")

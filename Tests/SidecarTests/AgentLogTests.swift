@@ -1,10 +1,11 @@
 import Foundation
 import Logging
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
-@Suite struct AgentLogTests {
+@Suite(.realTime) struct AgentLogTests {
     private func object(_ event: LogEvent, _ metadata: Logger.Metadata = [:]) throws -> [String: Any] {
         let bytes = LogLine(event, metadata: metadata, at: Date(timeIntervalSince1970: 1.25)).bytes
         #expect(bytes.last == UInt8(ascii: "\n") && !bytes.dropLast().contains(UInt8(ascii: "\n")))

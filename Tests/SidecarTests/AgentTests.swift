@@ -5,11 +5,12 @@ import PacketSecurity
 import SWIM
 import Synchronization
 import SystemCalls
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
-@Suite struct AgentTests {
+@Suite(.realTime) struct AgentTests {
     /// Keeps the logged messages.
     final class Log: Sendable {
         let lines = Mutex<[String]>([])

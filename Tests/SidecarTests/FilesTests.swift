@@ -3,11 +3,12 @@ import Glibc
 import Muster
 import Synchronization
 import SystemCalls
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
-@Suite struct FilesTests {
+@Suite(.realTime) struct FilesTests {
     /// Calls a function with the path of a pipe that contains some bytes, as with `<(…)` in a shell.
     static func withPipe<Result>(holding text: String, _ body: (String) throws -> Result) throws -> Result {
         var ends: [Int32] = [-1, -1]

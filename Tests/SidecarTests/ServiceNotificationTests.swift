@@ -3,12 +3,13 @@ import Foundation
 import Logging
 import PacketSecurity
 import SystemCalls
+import TestSupport
 import Testing
 
 @testable import Muster
 @testable import Sidecar
 
-@Suite struct ServiceNotificationTests {
+@Suite(.realTime) struct ServiceNotificationTests {
     /// A datagram socket like systemd's.
     private final class Manager: Sendable {
         private let descriptor: Int32

@@ -13,8 +13,8 @@ enum ScenarioLibrary {
 
     static let names = files.map { $0.deletingPathExtension().lastPathComponent }.sorted()
 
-    /// The files that take five seconds or more without optimisation, two thirds of the total time. `.ci/run` runs ten
-    /// seeds of these and of all others.
+    /// The files that take five seconds or more without optimisation, two thirds of the total time. `.ci/run` runs
+    /// three seeds of these and of all others.
     static let large: Set<String> = [
         "broker-opens-late", "cancel-in-mid-copy", "capacity-change", "coordinator-killed-after-each-step",
         "coordinator-killed-before-each-step", "coordinator-returns-in-outage", "drain-with-deadline", "flap-half-hour",

@@ -3,11 +3,12 @@ import Glibc
 import LocalCluster
 import MusterAPI
 import MusterClient
+import TestSupport
 import Testing
 
 /// Separate from the other system tests: it watches a few agents for some seconds, most of them with something that
 /// hangs.
-@Suite struct BlockedAgentTests {
+@Suite(.realTime) struct BlockedAgentTests {
     /// The first agent's disk hangs. The second one's log is not read. The third one's program never ends. Clients that
     /// never read take all connections of the fourth. This lasts longer than it takes to find a member dead, but no
     /// agent is declared dead.

@@ -1,13 +1,18 @@
 import Foundation
 import LocalCluster
+import TestSupport
 import Testing
 
+/// The demonstration with real brokers. There are five nodes: one comes late, one is killed, one is emptied. In the end the
+/// broker has every message that it confirmed.
 extension SystemTests {
-    /// The demonstration with real brokers, if they are installed. There are five nodes: one comes late, one is killed,
-    /// one is emptied. In the end the broker has every message that it confirmed.
-    @Test(arguments: ForeignBroker.tested)
-    private func noMessageIsLostWhileReplicasMove(broker: ForeignBroker) async throws {
-        try #require(broker.isInstalled, "CI needs every broker: run `make setup BROKER=\(broker.rawValue)`")
+    @Test(.long, .needs("`make setup BROKER=rabbitmq`", isMet: ForeignBroker.rabbitmq.isInstalled))
+    func noMessageIsLostInRabbitMQ() async throws { try await demonstrate(.rabbitmq) }
+
+    @Test(.long, .needs("`make setup BROKER=nats`", isMet: ForeignBroker.nats.isInstalled))
+    func noMessageIsLostInNATS() async throws { try await demonstrate(.nats) }
+
+    private func demonstrate(_ broker: ForeignBroker) async throws {
         let directory = try LocalDirectory(prefix: "muster-run")
         let (output, story) = (directory.path + "/out", directory.path + "/story")
         let demo = try ChildProcess(
@@ -25,7 +30,7 @@ extension SystemTests {
 }
 
 /// A broker that `Sources/Adapters/demo` supports.
-private enum ForeignBroker: String, CaseIterable {
+private enum ForeignBroker: String {
     case rabbitmq
     case nats
 
@@ -39,11 +44,7 @@ private enum ForeignBroker: String, CaseIterable {
         var lower_bound: Int
     }
 
-    static let demo =
-        "/" + #filePath.split(separator: "/").dropLast(3).joined(separator: "/") + "/Sources/Adapters/demo"
-
-    /// The brokers that are installed. With `CI=true` it is all brokers, so that a missing one fails its test.
-    static let tested = allCases.filter { $0.isInstalled || ProcessInfo.processInfo.environment["CI"] == "true" }
+    static let demo = Repository.path("Sources/Adapters/demo")
 
     /// Whether `make setup BROKER=…` has installed the broker, or it is in `PATH`.
     var isInstalled: Bool {

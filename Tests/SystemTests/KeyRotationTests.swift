@@ -2,11 +2,12 @@ import Foundation
 import LocalCluster
 import MusterAPI
 import MusterClient
+import TestSupport
 import Testing
 
 extension SystemTests {
     /// The whole cluster gets a new key while one datagram in twenty is lost, and no member is declared dead.
-    @Test(.enabled(if: NetworkNamespace.isAvailable, "needs root, ip and nft"))
+    @Test(.needs("root, ip and nft", isMet: NetworkNamespace.isAvailable))
     func keysAreExchangedUnderLoss() async throws {
         let namespace = try await NetworkNamespace()
         defer { namespace.remove() }

@@ -2,11 +2,12 @@ import Glibc
 import LocalCluster
 import MusterAPI
 import MusterClient
+import TestSupport
 import Testing
 
 extension SystemTests {
     /// As at boot, the agents start before the host has its address.
-    @Test(.enabled(if: NetworkNamespace.isAvailable, "needs root, ip and nft"))
+    @Test(.needs("root, ip and nft", isMet: NetworkNamespace.isAvailable))
     func anAddressThatComesLateIsWaitedFor() async throws {
         let namespace = try await NetworkNamespace()
         defer { namespace.remove() }

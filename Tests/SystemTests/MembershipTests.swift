@@ -2,12 +2,13 @@ import Glibc
 import LocalCluster
 import MusterAPI
 import MusterClient
+import TestSupport
 import Testing
 
 /// What the membership protocol guarantees, checked with real processes.
 extension SystemTests {
     /// All agents start at once and know one address. Later one of them is paused for half a minute.
-    @Test
+    @Test(.long)
     func aCrowdJoinsThroughOneSeedAndAPausedMemberComesBack() async throws {
         try await LocalCluster.with { cluster in
             let names = (1...64).map { "n\($0)" }
@@ -44,9 +45,9 @@ extension SystemTests {
 }
 
 /// Separate from the other system tests: it watches a few agents for a minute, in their own network.
-@Suite struct LossyNetworkTests {
+@Suite(.realTime) struct LossyNetworkTests {
     /// Every third datagram is lost for a minute, in the test's own network namespace.
-    @Test(.enabled(if: NetworkNamespace.isAvailable, "needs root, ip and nft"))
+    @Test(.long, .needs("root, ip and nft", isMet: NetworkNamespace.isAvailable))
     func nobodyDiesOfLoss() async throws {
         let namespace = try await NetworkNamespace()
         defer { namespace.remove() }

@@ -91,10 +91,9 @@ extension SystemTests {
                 await cluster.all(others, see: ["n3"], .dead)
             }
             // Three times as long as recovery takes after a death without maintenance.
-            let moved = await eventually(within: .seconds(5)) {
-                let now = (try? await cluster.agent("n4").client.partitions()) ?? held
-                return zip(now, held).contains { Set($0.replicas.map(\.member)) != Set($1.replicas.map(\.member)) }
-            }
+            try await Task.sleep(for: .seconds(5))
+            let now = try await cluster.agent("n4").client.partitions()
+            let moved = zip(now, held).contains { Set($0.replicas.map(\.member)) != Set($1.replicas.map(\.member)) }
             #expect(!moved, "replicas of n3 were moved")
             try cluster.restart("n3")
             try await cluster.wait(for: "n3 to be back", within: .seconds(10)) {

@@ -3,10 +3,11 @@ import Glibc
 import LocalCluster
 import MusterAPI
 import MusterClient
+import TestSupport
 import Testing
 
 /// Real processes on loopback. The tests mostly wait, so they run side by side. Each has its own directory and ports.
-@Suite struct SystemTests {
+@Suite(.realTime) struct SystemTests {
     /// An agent leaves at SIGTERM. A killed agent restarts as the same member. Two agents cannot share a state
     /// directory.
     @Test

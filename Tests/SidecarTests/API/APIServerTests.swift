@@ -9,13 +9,14 @@ import SWIM
 import ServiceLifecycle
 import Synchronization
 import SystemCalls
+import TestSupport
 import Testing
 
 @testable import Sidecar
 @testable import SidecarConfiguration
 
 /// The API over a real socket.
-@Suite struct APIServerTests {
+@Suite(.realTime) struct APIServerTests {
     static let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
 
     /// Serves a fake node while a function runs.

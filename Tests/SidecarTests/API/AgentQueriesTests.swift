@@ -2,11 +2,12 @@ import Cluster
 import Muster
 import MusterAPI
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
-@Suite struct AgentQueriesTests {
+@Suite(.realTime) struct AgentQueriesTests {
     let queries = AgentQueries(source: FakeSource(), cluster: "c", hasSeeds: true)
 
     @Test func status() {

@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
-@Suite struct ConnectionLimitsTests {
+@Suite(.realTime) struct ConnectionLimitsTests {
     /// Whatever the limit is, clients leave enough descriptors for the agent.
     @Test func clientsLeaveDescriptorsToTheAgent() {
         for free in 60...5_000 {

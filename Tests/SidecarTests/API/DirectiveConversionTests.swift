@@ -2,11 +2,12 @@ import Cluster
 import MusterAPI
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
-@Suite struct DirectiveConversionTests {
+@Suite(.realTime) struct DirectiveConversionTests {
     @Test(
         arguments: [
             .drain(node: "a", within: nil), .drain(node: "a", within: .seconds(90)), .cordon(node: "a"),

@@ -1,8 +1,9 @@
 import Foundation
 import MusterAPI
+import TestSupport
 import Testing
 
-@Suite struct DirectiveRequestTests {
+@Suite(.realTime) struct DirectiveRequestTests {
     private func read(_ text: String) throws -> DirectiveRequest {
         try JSONDecoder().decode(DirectiveRequest.self, from: Data(text.utf8))
     }

@@ -1,13 +1,14 @@
 import Cluster
 import MusterAPI
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Muster
 @testable import Sidecar
 
 /// The findings of `muster doctor`.
-@Suite struct ExaminationRecordTests {
+@Suite(.realTime) struct ExaminationRecordTests {
     private func member(_ number: UInt64, _ change: (inout MemberView) -> Void = { _ in }) -> MemberView {
         let member = Member(
             id: MemberID(high: 0, low: number), name: "n\(number)",

@@ -1,13 +1,14 @@
 import MusterAPI
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
 @testable import Sidecar
 
 /// `partitions explain` says what the coordinator goes by.
-@Suite struct ExplanationTests {
+@Suite(.realTime) struct ExplanationTests {
     private static func id(_ number: UInt64) -> MemberID { MemberID(high: 0, low: number) }
 
     /// Members n1 to n5, two in each rack, and orders/0 on some of them.

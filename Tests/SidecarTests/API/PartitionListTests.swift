@@ -1,10 +1,11 @@
 import Foundation
 import MusterAPI
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
-@Suite struct PartitionListTests {
+@Suite(.realTime) struct PartitionListTests {
     private func record(_ topic: String, leader: String?, away: [String]? = nil) -> PartitionRecord {
         var record = PartitionRecord(
             topic: topic, index: 3, replicationFactor: 2, leader: leader,

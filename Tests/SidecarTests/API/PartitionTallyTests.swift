@@ -1,12 +1,13 @@
 import MusterAPI
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
 @testable import Sidecar
 
-@Suite struct PartitionTallyTests {
+@Suite(.realTime) struct PartitionTallyTests {
     private static let ids = (1...3).map { MemberID(high: 0, low: $0) }
 
     /// All groups of up to three members, with every leader and every state. The last member is dead.

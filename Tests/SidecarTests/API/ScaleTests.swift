@@ -1,13 +1,14 @@
 import MusterAPI
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
 @testable import Sidecar
 
 /// How many members a cluster needs, and why.
-@Suite struct ScaleTests {
+@Suite(.realTime) struct ScaleTests {
     private static let gigabyte: UInt64 = 1 << 30
 
     /// Members n1, n2, … with the replicas of one topic.

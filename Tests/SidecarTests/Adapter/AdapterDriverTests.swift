@@ -6,13 +6,14 @@ import Placement
 import SWIM
 import Synchronization
 import SystemCalls
+import TestSupport
 import Testing
 
 @testable import Cluster
 @testable import Sidecar
 
 /// The driver with a real program: `config/examples/adapter.py`, whose broker is a file.
-@Suite struct AdapterDriverTests {
+@Suite(.realTime) struct AdapterDriverTests {
     private static let script = {
         let root = #filePath.split(separator: "/").dropLast(4).joined(separator: "/")
         return "/\(root)/config/examples/adapter.py"

@@ -2,12 +2,13 @@ import Dispatch
 import Foundation
 import Glibc
 import SystemCalls
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
 /// Real programs that answer line by line.
-@Suite struct AdapterProgramTests {
+@Suite(.realTime) struct AdapterProgramTests {
     private let queue = DispatchQueue(label: "test")
 
     init() { signal(SIGPIPE, SIG_IGN) }

@@ -1,10 +1,11 @@
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
 /// `muster adapter check`.
-@Suite struct AdapterTrialTests {
+@Suite(.realTime) struct AdapterTrialTests {
     /// An adapter that gives every key. It runs its argument before it prints `answer`.
     private static let script = """
         import fcntl, json, os, sys

@@ -1,11 +1,12 @@
 import Cluster
 import SidecarConfiguration
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
 /// The keys of contract 3, from the adapter's text to the node's look.
-@Suite struct BrokerRulesTests {
+@Suite(.realTime) struct BrokerRulesTests {
     private struct Reading {
         var reader = LookReader()
         var translator = LookTranslator()

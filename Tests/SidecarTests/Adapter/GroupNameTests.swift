@@ -1,9 +1,10 @@
 import Placement
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
-@Suite struct GroupNameTests {
+@Suite(.realTime) struct GroupNameTests {
     @Test(arguments: [
         (["/", "orders"], "orders/0"), (["orders"], "orders/0"), (["shop", "orders"], "shop/orders/0"),
         (["/", "mail:retry"], "mail:retry/0"), (["/", "Kunden-Aufträge"], "Kunden-Aufträge/0"),

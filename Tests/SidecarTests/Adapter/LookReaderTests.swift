@@ -1,10 +1,11 @@
 import Foundation
 import SidecarConfiguration
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
-@Suite struct LookReaderTests {
+@Suite(.realTime) struct LookReaderTests {
     private static func group(_ name: String, bytes: Int = 1) -> String {
         #"{"key":["/","\#(name)"],"wants":1,"leader":"r1","bytes":\#(bytes),"members":{"r1":0}}"#
     }

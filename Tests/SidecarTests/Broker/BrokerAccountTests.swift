@@ -2,11 +2,12 @@ import Cluster
 import MusterAPI
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
-@Suite struct BrokerAccountTests {
+@Suite(.realTime) struct BrokerAccountTests {
     private typealias F = ContractFixture
     private let start = SuspendingClock().now
 

@@ -2,12 +2,13 @@ import Dispatch
 import Foundation
 import Glibc
 import SystemCalls
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
 /// Real programs that print too much, hang, fork, or die.
-@Suite struct CommandTests {
+@Suite(.realTime) struct CommandTests {
     private let queue = DispatchQueue(label: "test")
 
     private func shell(

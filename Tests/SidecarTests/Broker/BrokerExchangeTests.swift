@@ -4,11 +4,12 @@ import Placement
 import SWIM
 import SidecarConfiguration
 import SystemCalls
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
-@Suite struct BrokerExchangeTests {
+@Suite(.realTime) struct BrokerExchangeTests {
     private typealias F = ContractFixture
     private let clock = HandClock()
     private let node = ReportingNode()

@@ -1,12 +1,13 @@
 import Cluster
 import MusterAPI
 import Placement
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
 /// Sessions, takeovers, and when waiters are resumed.
-@Suite struct BrokerMachineTests {
+@Suite(.realTime) struct BrokerMachineTests {
     private typealias F = ContractFixture
     private typealias Machine = BrokerMachine<Int>
     private let start = SuspendingClock().now

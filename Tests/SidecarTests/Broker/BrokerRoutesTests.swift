@@ -4,12 +4,13 @@ import NIOCore
 import NIOPosix
 import SWIM
 import ServiceLifecycle
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
 /// The broker contract over a real socket.
-@Suite struct BrokerRoutesTests {
+@Suite(.realTime) struct BrokerRoutesTests {
     private typealias F = ContractFixture
 
     private func serving(

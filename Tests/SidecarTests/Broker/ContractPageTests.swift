@@ -3,12 +3,13 @@ import Foundation
 import MusterAPI
 import SWIM
 import SidecarConfiguration
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
 /// The examples of the article are real messages: the real decoders read them, and the real encoder writes the same.
-@Suite struct ContractPageTests {
+@Suite(.realTime) struct ContractPageTests {
     private static let examples = (try? PageExamples.read("BrokerContract.md")) ?? []
 
     private static func read<Message: Codable>(_ type: Message.Type, _ text: String) throws -> Message {

@@ -1,10 +1,11 @@
 import Cluster
 import Placement
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
-@Suite struct DesiredStateTests {
+@Suite(.realTime) struct DesiredStateTests {
     private typealias F = ContractFixture
 
     private func told(_ state: DesiredState, after revision: UInt64, limit: Int = 100) -> [String]? {

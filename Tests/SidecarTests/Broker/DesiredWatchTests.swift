@@ -1,9 +1,10 @@
 import Cluster
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
-@Suite struct DesiredWatchTests {
+@Suite(.realTime) struct DesiredWatchTests {
     private typealias F = ContractFixture
 
     private func state(_ indices: Int...) -> DesiredState {

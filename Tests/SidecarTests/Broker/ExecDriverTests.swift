@@ -3,12 +3,13 @@ import Muster
 import MusterAPI
 import Placement
 import SystemCalls
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
 /// The driver with a real program.
-@Suite struct ExecDriverTests {
+@Suite(.realTime) struct ExecDriverTests {
     private typealias F = ContractFixture
 
     private func driver(

@@ -4,12 +4,13 @@ import MusterAPI
 import Placement
 import SWIM
 import SidecarConfiguration
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
 /// Impossible messages of a broker are refused, with the place of the mistake.
-@Suite struct ReportReadingTests {
+@Suite(.realTime) struct ReportReadingTests {
     static let id = String(repeating: "a1", count: 16)
     static let other = String(repeating: "b2", count: 16)
 

@@ -2,11 +2,12 @@ import Cluster
 import MusterAPI
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
-@Suite struct StepConversionTests {
+@Suite(.realTime) struct StepConversionTests {
     private static let (a, b, c) = (ContractFixture.a, ContractFixture.b, ContractFixture.c)
 
     private static let actions: [ReplicaStep.Action] = [

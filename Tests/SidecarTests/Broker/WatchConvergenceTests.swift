@@ -2,13 +2,14 @@ import Cluster
 import MusterAPI
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
 /// Whatever happens to the connection, and however slowly it is read: a watcher with a complete state has the desired
 /// steps.
-@Suite struct WatchConvergenceTests {
+@Suite(.realTime) struct WatchConvergenceTests {
     private typealias F = ContractFixture
 
     /// A broker that follows the contract.

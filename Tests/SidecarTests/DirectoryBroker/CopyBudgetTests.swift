@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import DirectoryBroker
 
-@Suite struct CopyBudgetTests {
+@Suite(.realTime) struct CopyBudgetTests {
     @Test func aSecondsWorthTakesASecond() {
         let start = ContinuousClock().now
         var now = start

@@ -7,13 +7,14 @@ import Logging
 import Placement
 import SWIM
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import DirectoryBroker
 @testable import SystemCalls
 
 /// Brokers that share a temporary directory. The tests run them turn by turn.
-@Suite struct DirectoryBrokerTests {
+@Suite(.realTime) struct DirectoryBrokerTests {
     typealias Steps = StepDecisionTests
 
     /// A broker, and its last report.

@@ -1,11 +1,12 @@
 import Cluster
 import SWIM
+import TestSupport
 import Testing
 
 @testable import DirectoryBroker
 
 /// Manifests may come from other processes, so everything in them is checked.
-@Suite struct ReplicaManifestTests {
+@Suite(.realTime) struct ReplicaManifestTests {
     static let member = "00000000000000000000000000000001"
 
     static func text(

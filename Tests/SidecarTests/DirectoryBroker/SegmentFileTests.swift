@@ -1,9 +1,10 @@
 import Placement
+import TestSupport
 import Testing
 
 @testable import DirectoryBroker
 
-@Suite struct SegmentFileTests {
+@Suite(.realTime) struct SegmentFileTests {
     @Test func contentIsDeterministicAndDiffers() {
         let one = SegmentFile.content(of: .init(topic: "orders", index: 3), number: 0, count: 1001)
         #expect(one == SegmentFile.content(of: .init(topic: "orders", index: 3), number: 0, count: 1001))

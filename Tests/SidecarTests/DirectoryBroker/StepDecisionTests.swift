@@ -1,12 +1,13 @@
 import Cluster
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import DirectoryBroker
 
 /// A table of decisions about steps.
-@Suite struct StepDecisionTests {
+@Suite(.realTime) struct StepDecisionTests {
     static let a = MemberID(high: 0, low: 1)
     static let b = MemberID(high: 0, low: 2)
     static let c = MemberID(high: 0, low: 3)

@@ -1,12 +1,13 @@
 import Foundation
 import MusterAPI
+import TestSupport
 import Testing
 
 @testable import Sidecar
 @testable import SidecarConfiguration
 
 /// Which requests are allowed over TCP.
-@Suite struct APIAccessTests {
+@Suite(.realTime) struct APIAccessTests {
     private func status(
         _ access: APIAccess, _ path: String = APIPath.status, host: String? = "localhost:7947", origin: String? = nil,
         authorization: String? = nil

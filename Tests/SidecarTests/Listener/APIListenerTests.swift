@@ -4,12 +4,13 @@ import MusterAPI
 import SWIM
 import ServiceLifecycle
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
 /// The API over TCP.
-@Suite struct APIListenerTests {
+@Suite(.realTime) struct APIListenerTests {
     /// Serves a fake node on loopback while a function runs.
     private func serving(_ access: APIAccess, _ body: (Int) async throws -> Void) async throws {
         let source = FakeSource()

@@ -2,12 +2,13 @@ import Muster
 import MusterAPI
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
 @testable import Sidecar
 
-@Suite struct AgentMetricsTests {
+@Suite(.realTime) struct AgentMetricsTests {
     private func metrics(of view: ClusterView = FakeSource.twoMembers, voters: [String] = ["n1"]) -> [Substring] {
         let queries = AgentQueries(source: FakeSource(view), cluster: "c", hasSeeds: false, voters: voters)
         return queries.metrics(MetricsRegistry()).split(separator: "\n")

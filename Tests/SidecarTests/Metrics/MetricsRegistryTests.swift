@@ -1,10 +1,11 @@
 import CoreMetrics
+import TestSupport
 import Testing
 
 @testable import Muster
 @testable import Sidecar
 
-@Suite struct MetricsRegistryTests {
+@Suite(.realTime) struct MetricsRegistryTests {
     private let registry = MetricsRegistry()
 
     /// The lines of a family without its description.

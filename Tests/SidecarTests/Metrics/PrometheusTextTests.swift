@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
-@Suite struct PrometheusTextTests {
+@Suite(.realTime) struct PrometheusTextTests {
     @Test func familiesComeInTheOrderOfTheirNames() {
         let families = [
             MetricFamily("muster_b", "Two.", by: "state", [("up", 1), ("down", 0)]),

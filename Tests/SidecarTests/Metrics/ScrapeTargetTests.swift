@@ -1,11 +1,12 @@
 import Cluster
 import Muster
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
-@Suite struct ScrapeTargetTests {
+@Suite(.realTime) struct ScrapeTargetTests {
     private func targets(tag: String?, port: UInt16?) -> [ScrapeTarget] {
         var view = FakeSource.twoMembers
         if let tag { view.members[0].attributes?.tags.append(.init(key: ScrapeTarget.tag, value: tag)) }

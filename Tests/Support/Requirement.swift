@@ -1,0 +1,29 @@
+import Glibc
+public import Testing
+
+/// Something that a test needs of its machine. Without it the test is skipped, and in CI it fails.
+public struct Requirement: TestTrait {
+    private struct Missing: Error, CustomStringConvertible {
+        var description: String
+    }
+
+    /// Whether the variable `CI` is set.
+    public static let isCI = getenv("CI").map { !["", "0", "false"].contains(String(cString: $0)) } ?? false
+
+    fileprivate let what: String
+    fileprivate let isMet: Bool
+
+    public func prepare(for test: Test) async throws {
+        if Self.isCI, !isMet { throw Missing(description: "CI needs \(what)") }
+        try await ConditionTrait.enabled(if: isMet, "needs \(what)").prepare(for: test)
+    }
+}
+
+extension Trait where Self == Requirement {
+    public static func needs(_ what: String, isMet: Bool) -> Self { Requirement(what: what, isMet: isMet) }
+
+    public static var needsRoot: Self { needs("root", isMet: geteuid() == 0) }
+
+    /// The test takes so long, or so much of the machine, that only CI runs it.
+    public static var long: Self { needs("CI=true, because it takes long", isMet: Requirement.isCI) }
+}
