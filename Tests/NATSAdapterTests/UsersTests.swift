@@ -21,6 +21,17 @@ import Testing
         #expect(bare.host == "127.0.0.1" && bare.port == 4222 && bare.tls.name == bare.host && bare.hasUnknownOption)
     }
 
+    @Test(arguments: [
+        ("ca=f", true), ("cert=c&key=k", true), ("tls_name=n", true), ("creds=creds", false),
+        ("handshake_first=false", false),
+    ])
+    func anyOptionForTLSRequiresIt(options: String, isEncrypted: Bool) {
+        let host = FakeHost()
+        host.files["users"] = "nats://sys:pw@h?\(options)"
+        _ = host.look()
+        #expect(host.sockets.map { $0.encryptedAfter != nil } == [isEncrypted])
+    }
+
     @Test(arguments: ["h:4222", "ws://h", "nats://h:70000", "nats://sys:pw", "nats://[::1", "SYS nats://h"])
     func aWrongAddressIsRefused(text: String) { #expect(parse(text) == nil) }
 

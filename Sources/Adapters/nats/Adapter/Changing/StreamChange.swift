@@ -51,6 +51,10 @@ struct StreamChange {
         guard target.hasJetStream else { return .refused("JetStream is off on \(coming)") }
         // Otherwise NATS would choose any server that has this tag by mistake.
         guard !target.lacksNodeTag else { return .refused("\(coming) lacks the tag \(target.nodeTag)") }
+        // The agent that acts is beside a member. NATS would move the whole stream to the cluster that has the tag.
+        if let home = system.greeting.cluster, target.cluster != home {
+            return .refused("\(coming) is not in the stream's cluster \(home)")
+        }
         if system.greeting.resetsLogsAfterMoves, let end = try renewSnapshot(beforeMoveFrom: going) { return end }
         let answer = try system.ask(Subject.move(key), ["server": .text(going), "tags": .texts([target.nodeTag])])
         guard answer["error"]["err_code"].number == Self.unknownServer else { return Outcome(answer) }

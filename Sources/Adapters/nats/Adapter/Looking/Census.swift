@@ -28,6 +28,8 @@ struct Census {
     private(set) var reports: [String: ServerReport] = [:]
     /// The bytes of all answers.
     private(set) var size = 0
+    /// Whether servers of several clusters have answered.
+    private var isSupercluster = false
 
     init(_ detail: Detail, through connection: Connection) throws(Failure) {
         let request = try connection.request(Subject.everyServer("JSZ"), detail.request)
@@ -54,6 +56,7 @@ struct Census {
             }
             if hasOwnAnswer, awaited?.allSatisfy({ reports[$0] != nil }) == true { break }
         }
+        isSupercluster = Set(reports.values.compactMap(\.cluster)).count > 1
         guard hasOwnAnswer else {
             throw .timeout(
                 "\(connection.name) does not say how JetStream is: it is overloaded, or the first user is not of the system account"
@@ -72,6 +75,16 @@ struct Census {
         guard let name = connection.greeting.cluster else { return "\(connection.name) alone" }
         return reports.values.allSatisfy { $0.cluster == name } ? name : nil
     }
+
+    /// The tag that keeps a stream in one cluster of a supercluster: only that cluster's servers have it, and its streams
+    /// require it. Empty if there is only one cluster.
+    func tags(ofCluster name: String?) -> [String] {
+        guard let name, isSupercluster else { return [] }
+        return ["in cluster \(name)"]
+    }
+
+    /// The tags that streams can require of a server, in order.
+    func tags(of report: ServerReport) -> [String] { Set(report.tags + tags(ofCluster: report.cluster)).sorted() }
 
     /// How many replicas of consumers all servers hold.
     var consumerCount: UInt64 { reports.values.reduce(0) { $0 + min($1.consumerCount, UInt64(UInt32.max)) } }

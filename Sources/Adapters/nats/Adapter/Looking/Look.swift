@@ -38,7 +38,7 @@ struct Look {
             ("nodes", nodes.map(JSONValue.texts) ?? .absent),
             ("forget", meta == nil ? .absent : "nats server cluster peer-remove {node}"),
             ("rack", JSONValue(own?.rack)),
-            ("tags", own.map { .texts(Set($0.tags).sorted()) } ?? .absent),
+            ("tags", own.map { .texts(census.tags(of: $0)) } ?? .absent),
             ("room", room.map { ["capacity": .number($0.capacity), "free": .number($0.free)] } ?? .absent),
             ("alarms", alarm.map { .texts([$0]) } ?? .absent),
             ("unseen", .texts(unseen).only(if: !unseen.isEmpty)),

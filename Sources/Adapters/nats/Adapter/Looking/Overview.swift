@@ -34,7 +34,7 @@ struct Overview {
         let unseen =
             Self.unseen(beside: meta, in: census)
             + (listsConsumers ? [] : ["the consumers, which have more than \(Lookout.mostConsumers) replicas"])
-        let nodes = census.ordered.map { ($0.name, Self.facts(of: $0)) }
+        let nodes = census.ordered.map { ($0.name, Self.facts(of: $0, in: census)) }
         value = [
             "node": .text(own), "relays": true, "cluster": JSONValue(census.cluster(of: connection)),
             "groups": .array(streams.keys.sorted().compactMap { streams[$0]?.value(key: $0, contract: 3) }),
@@ -53,9 +53,9 @@ struct Overview {
     }
 
     /// Only a server's own host can measure its disk. So the room is that of `max_file_store`.
-    private static func facts(of report: ServerReport) -> JSONValue {
+    private static func facts(of report: ServerReport, in census: Census) -> JSONValue {
         [
-            "rack": JSONValue(report.rack), "tags": .texts(Set(report.tags).sorted()),
+            "rack": JSONValue(report.rack), "tags": .texts(census.tags(of: report)),
             "room": report.store.map { ["capacity": .number($0.capacity), "free": .number($0.free)] } ?? .absent,
         ]
     }

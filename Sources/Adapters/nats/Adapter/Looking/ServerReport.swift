@@ -14,6 +14,8 @@ struct ServerReport {
         var isMirror: Bool
         /// The tags of the stream's placement, in lower case. One that begins with `!` excludes servers.
         var placement: [String]
+        /// The cluster that its placement names.
+        var cluster: String?
         /// The servers that it is being moved to. NATS says so since 2.15.
         var destination: [RaftView.Peer] = []
 
@@ -27,6 +29,7 @@ struct ServerReport {
             wants = configuration["num_replicas"].number ?? 1
             isMirror = configuration["mirror"].exists
             placement = configuration["placement"]["tags"].texts.map { $0.lowercased() }
+            self.cluster = configuration["placement"]["cluster"].text.flatMap { $0.isEmpty ? nil : $0 }
             if cluster["desired"]["origin"]["replicas"].number == wants {
                 destination = cluster["desired"]["replicas"].elements.map(RaftView.Peer.init)
             }

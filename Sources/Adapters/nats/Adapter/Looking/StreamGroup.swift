@@ -5,7 +5,7 @@ struct StreamGroup {
     var bytes: UInt64
     /// The sequence number of the leader's last message.
     var end: UInt64
-    /// The tags of its placement.
+    /// The tags of its placement, and that of its cluster.
     var placement: [String]
     /// The members after the move that NATS is making, in order.
     var becomes: [String]?
@@ -41,7 +41,8 @@ struct StreamGroup {
                 }
                 guard group.outranks(streams[key]?.group) else { continue }
                 var stream = StreamGroup(
-                    group: group, wants: copy.wants, bytes: copy.bytes, end: copy.end, placement: copy.placement)
+                    group: group, wants: copy.wants, bytes: copy.bytes, end: copy.end,
+                    placement: copy.placement + census.tags(ofCluster: copy.cluster ?? report.cluster))
                 stream.noteMove(to: copy.destination.map { names.name(of: $0) }, from: leaving[key], in: census)
                 streams[key] = stream
             }

@@ -14,7 +14,8 @@ struct Login: Equatable {
         case handshakeFirst = "handshake_first"
     }
 
-    var requiresTLS = false
+    /// Whether the address begins with `tls://`.
+    private var hasTLSScheme = false
     /// The user's name, or the token if there is no password.
     var user: String?
     var password: String?
@@ -26,6 +27,11 @@ struct Login: Equatable {
 
     var shakesHandsFirst: Bool { options[.handshakeFirst] == "true" }
 
+    /// Any option for TLS requires it, as in NATS's own clients. Otherwise a server could ask for the password in plain text.
+    var requiresTLS: Bool {
+        hasTLSScheme || shakesHandsFirst || [Option.ca, .cert, .key, .tlsName].contains { options[$0] != nil }
+    }
+
     var tls: TLSSettings {
         TLSSettings(
             name: options[.tlsName] ?? host, authorities: options[.ca], certificate: options[.cert], key: options[.key])
@@ -36,7 +42,7 @@ struct Login: Equatable {
         guard let separator = text.firstRange(of: "://".utf8) else { return nil }
         let scheme = String(decoding: text[..<separator.lowerBound], as: UTF8.self).lowercased()
         guard scheme == "nats" || scheme == "tls" else { return nil }
-        requiresTLS = scheme == "tls"
+        hasTLSScheme = scheme == "tls"
         var rest = text[separator.upperBound...]
         // The user ends at the last @ before the options, whose paths may contain one, too.
         let starts = Option.allCases.flatMap { ["?\($0.rawValue)=", "&\($0.rawValue)="] }

@@ -1,0 +1,45 @@
+import Testing
+
+@testable import NATSAdapter
+
+@Suite struct SuperclusterTests {
+    let host = FakeHost()
+
+    init() {
+        var bound = stream(raft("n2"), name: "t", wants: 1)
+        bound["config"] = ["num_replicas": 1, "placement": ["cluster": "west"]] as Object
+        host.reports = [
+            report("n1", [stream(raft("n1"), wants: 1)]), report("n2", [bound]), report("n3", cluster: "west"),
+        ]
+    }
+
+    private func requirements(in look: Object) -> [String?] {
+        (look["groups"] as? [Object] ?? []).map { $0.json("requires") }
+    }
+
+    @Test func aStreamRequiresTheTagOfItsCluster() {
+        let look = host.look()
+        #expect(look.json("tags") == #"["in cluster c","node:n1"]"#)
+        #expect(requirements(in: look) == [#"["in cluster c"]"#, #"["in cluster west"]"#])
+    }
+
+    @Test func anOverviewHasTheSameTags() {
+        let look = host.ask(["do": "look", "contract": 3, "overview": true])
+        let nodes = (look["overview"] as? Object)?["nodes"] as? [String: Object]
+        #expect(nodes?["n3"]?.json("tags") == #"["in cluster west","node:n3"]"#)
+        #expect(requirements(in: look) == [#"["in cluster c"]"#, #"["in cluster west"]"#])
+    }
+
+    @Test func oneClusterNeedsNoTag() {
+        host.reports[2] = report("n3")
+        #expect(requirements(in: host.look()) == [nil, nil])
+    }
+
+    @Test func aMoveToAnotherClusterIsRefused() {
+        let answer = host.ask([
+            "do": "change", "key": ["APP", "s"], "next": ["add": "n3"], "now": ["n1"], "replicas": ["n3"],
+        ])
+        #expect(answer["refused"] as? String == "n3 is not in the stream's cluster c")
+        #expect(host.orders.isEmpty)
+    }
+}
