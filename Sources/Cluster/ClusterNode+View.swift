@@ -14,7 +14,7 @@ extension ClusterNode {
         (view.partitions, view.places) = partitionViews(after: earlier)
         view.members = memberViews(view.places.parts, at: now)
         showStrangers(in: &view)
-        view.isCatchingUp = isCatchingUp(at: now)
+        view.catchingUpFor = catchingUpFor(at: now)
         view.comparingFor = comparingFor(at: now)
         let unplaced = view.members.filter { $0.attributes == nil }.map { PlacementRule.Selector.node($0.member.name) }
         view.constraints = configuration.topics.flatMap { $0.rules(unplaced: unplaced) }
@@ -139,18 +139,20 @@ extension ClusterNode {
         return members
     }
 
-    /// Whether this node joined so recently that it may not know yet what others hold. This ends after
-    /// ``ClusterConfiguration/reportPatience`` at the latest, because some brokers never report, and updates may never
-    /// end.
-    func isCatchingUp(at now: Instant) -> Bool {
-        guard membership.presentCount > 1, !replication.comparison.hasAgreed, let own = membership.slot(of: local),
-            now - membership.stateSince(at: own) < configuration.reportPatience
-        else { return false }
+    /// For how much longer, at most, this node may not know what others hold, because it has just joined. The limit is
+    /// ``ClusterConfiguration/reportPatience``, because some brokers never report, and updates may never end.
+    func catchingUpFor(at now: Instant) -> Nanoseconds {
+        guard membership.presentCount > 1, !replication.comparison.hasAgreed, let own = membership.slot(of: local)
+        else { return 0 }
+        let age = now - membership.stateSince(at: own)
+        guard age < configuration.reportPatience else { return 0 }
         for slot in 0..<membership.slotCount {
-            guard let member = membership.member(at: slot), member.state.isPresent else { continue }
-            if !replication.state.hasFullReport(of: member.id) { return true }
+            guard let member = membership.member(at: slot), member.state.isPresent,
+                replication.state.attributes(of: member.id)?.willReport ?? true
+            else { continue }
+            if !replication.state.hasFullReport(of: member.id) { return configuration.reportPatience - age }
         }
-        return false
+        return 0
     }
 
     // MARK: - The plan

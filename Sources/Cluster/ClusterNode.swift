@@ -134,6 +134,7 @@ public struct ClusterNode: ~Copyable {
         anchorDirectives(at: now)
         let isOwn = packet.byteCount > 0 && packet.unsafeLoad(as: UInt8.self) >= ClusterMessageKind.first
         var isStateTouched = isOwn
+        let hadAgreed = replication.comparison.hasAgreed
         if isOwn {
             receiveOwn(packet, from: sender, at: now, into: &effects)
         } else {
@@ -149,6 +150,8 @@ public struct ClusterNode: ~Copyable {
                 isStateTouched = true
             }
         }
+        // The view says that the node is catching up, and in a quiet cluster nothing else would renew it.
+        if replication.comparison.hasAgreed != hadAgreed { effects.markViewChanged() }
         if settle(at: now, into: &effects) { isStateTouched = true }
         if isStateTouched { updateDeadline() } else { updateMembershipDeadline() }
     }

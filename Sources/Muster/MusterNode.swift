@@ -82,6 +82,7 @@ public final class MusterNode: Service {
         self.keyring = keyring
         var described = configuration
         described.cluster.attributes.keys = keyring.fingerprints
+        described.cluster.attributes.isBrokerless = driver == nil
         described.cluster.membership.provesSenders = configuration.identities?.isRequired == true
         self.configuration = described
         let directory = try StateDirectory(path: configuration.stateDirectory)

@@ -55,6 +55,8 @@ public struct MemberRecord: Hashable, Codable, Sendable {
     public var room: UInt64?
     /// The groups on it that Muster does not move, for people: `classic queue postbox and 4 more`. Nil if there are none.
     public var unmoved: String?
+    /// What its broker has that Muster cannot see or cannot report, for people: `3 groups`. Nil if there is nothing.
+    public var unseen: String?
     /// The bytes of its replicas; nil from older agents.
     public var bytes: UInt64?
     /// The bytes that are written to its replicas per second, averaged over some hours. Nil if no broker has told that.

@@ -516,6 +516,14 @@ package enum Mutant: String, CaseIterable, Sendable {
     case guessesGoals = "guesses-goals"
     /// The leader is dropped while it leads.
     case dropsTheLeader = "drops-the-leader"
+    /// Plans wait for the report of a member that has no broker.
+    case waitsForNoBroker = "waits-for-no-broker"
+    /// A broker that runs on after its agent has left for good counts as dead.
+    case buriesRunningBrokers = "buries-running-brokers"
+    /// Leftovers are deleted although `placement.act` is `never`.
+    case tidiesWhileWatching = "tidies-while-watching"
+    /// The files of a replica that was removed while its node was down are never deleted.
+    case keepsLeftovers = "keeps-leftovers"
 
     // In the brokers.
 

@@ -110,6 +110,18 @@ def removes_own(cluster: Cluster, adapter: Adapter) -> None:
     expect("the next look", look(cluster, adapter), (True, {"orders": ""}, []))
 
 
+def removes_only_if_asked(cluster: Cluster, adapter: Adapter) -> None:
+    """with contract 5 a look removes nothing unless it is asked to"""
+    with cluster.change():
+        cluster.throttles = dict(OWN)
+    for request, left in (({}, OWN), ({"unthrottle": True}, {"orders": ""})):
+        adapter.rules(contract=5, **request)
+        time.sleep(GRACE)
+        adapter.rules(contract=5, **request)
+        with cluster.change():
+            expect(f"the throttles after two looks with {request}", cluster.throttles, left)
+
+
 def removes_orphans(cluster: Cluster, adapter: Adapter) -> None:
     """the idle throttles of other agents are removed later, and the rate of a dead broker when it is back"""
     left = {"2": "16878", "3": "26878", "4": "1000000", "5": "36878", "orders": "0:003,0:3,0:005", "carts": "0:002"}
@@ -172,4 +184,6 @@ def does_without(cluster: Cluster, adapter: Adapter) -> None:
     expect("a look with the right", look(cluster, adapter, throttle() | {"fresh": True})[:2], (True, OWN))
 
 
-TESTS = [sets_throttles, evens_out, pauses_slow_copies, removes_own, removes_orphans, ends_pauses, respects_foreign, does_without]
+TESTS = [
+    sets_throttles, evens_out, pauses_slow_copies, removes_own, removes_only_if_asked, removes_orphans, ends_pauses, respects_foreign,
+    does_without]

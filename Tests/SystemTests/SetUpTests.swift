@@ -1,9 +1,10 @@
 import Foundation
 import LocalCluster
+import TestSupport
 import Testing
 
 /// `muster init`, `muster agent --check` and `muster adapter check`, with a script in the place of a broker's adapter.
-@Suite struct SetUpTests {
+@Suite(.realTime) struct SetUpTests {
     @Test func whatInitHadInItsShellReachesTheCheck() async throws {
         let directory = try LocalDirectory(prefix: "muster-set-up")
         let (adapter, file) = (directory.path + "/nats", directory.path + "/m.yaml")
@@ -15,7 +16,7 @@ import Testing
                 case $request in
                     *describe*) echo '{"broker":"NATS 0","node":"n1","hosts":["localhost"]}' ;;
                     *check*) [ -e "$1" ] && echo '{"problems":[]}' || echo '{"problems":["hunter2 is refused"]}' ;;
-                    *4,*) echo '{"node":"n1","groups":[],"checks":true}' ;;
+                    *[3-9],*) echo '{"node":"n1","groups":[],"checks":true}' ;;
                     *) echo '{"node":"n1","groups":[]}' ;;
                 esac
             done

@@ -45,7 +45,6 @@ main([Given, CookieFile]) ->
         runs(Node, 10) orelse throw(absence(Node, CookieFile)),
         load(Node, amqqueue),
         process_flag(min_heap_size, 1000000),       % words: a look at 1,000 queues then needs few collections
-        spawn(fun() -> sweep(Node) end),
         ok = io:setopts([binary, {encoding, latin1}]),
         serve(Node, open_port({fd, 1, 1}, [out, binary]), 0, #{})       % `standard_io` would convert each answer twice
     catch
@@ -64,6 +63,8 @@ serve(Node, Output, Turn, Memory) ->
                 #{<<"do">> := <<"describe">>} -> {describe(Node), Memory};
                 #{<<"do">> := <<"change">>} = Change -> {change(Node, Change), Memory};
                 #{<<"do">> := <<"hand-over">>, <<"groups">> := Groups} -> {#{answers => hand_over(Node, Groups)}, Memory};
+                #{<<"do">> := <<"delete-leftovers">>, <<"groups">> := Groups} ->
+                    {#{answers => [delete_leftover(Node, Key) || #{<<"key">> := Key} <- Groups]}, Memory};
                 #{<<"do">> := <<"check">>} -> {#{problems => problems(Node)}, Memory};
                 _ -> {#{failed => <<"this version answers no such request">>}, Memory}
             end,
@@ -145,8 +146,6 @@ all_queues(Node, {Known, _} = Earlier) ->
         {value, Changed, _} -> Changed
     end.
 
-queues(Node) -> lists:filter(fun is_quorum_queue/1, element(2, all_queues(Node, {none, []}))).
-
 is_quorum_queue(Q) -> amqqueue:get_type(Q) =:= rabbit_quorum_queue.
 
 lookup(Node, Host, Name) -> call(Node, rabbit_amqqueue, lookup, [{resource, Host, queue, Name}]).
@@ -194,7 +193,7 @@ contract(Request) -> maps:get(<<"contract">>, Request, 1).
 look(Node, Look, Turn, Earlier) ->
     #{up := Up} = Survey = survey(Node, maps:get(<<"fresh">>, Look, false), Turn),
     {_, Queues} = Records = all_queues(Node, maps:get(records, Earlier, {none, []})),
-    #{groups := Known, others := Others} = Stock = take_stock(Survey, Queues, contract(Look) >= 4, Earlier#{records => Records}),
+    #{groups := Known, others := Others} = Stock = take_stock(Survey, Queues, contract(Look), Earlier#{records => Records}),
     #{groups := Groups} = Memory = renew_figures(Survey, groups(Survey, Known), Stock),
     Answer = #{node => Node, drained => not lists:member(Node, Up), groups => [Group || #{group := Group} <- maps:values(Groups)]},
     case contract(Look) of
@@ -249,17 +248,21 @@ look_with_traffic(Node, #{groups := Before} = Memory) ->
 %% Quorum queues
 
 %% Sorts the queues into the quorum queues and the others. That is needed only if a record, a node or a node's processes have changed.
-%% `Counts` says whether a quorum queue shows the bytes that were written to it.
-take_stock(#{up := Up, processes := Processes}, Queues, Counts, #{stock := {Queues, Up, Processes, Counts}} = Memory) -> Memory;
-take_stock(#{up := Up, processes := Processes}, Queues, Counts, Memory) ->
+%% `Shows` says whether a quorum queue shows the bytes that were written to it, and whether this node has files of a stopped replica.
+take_stock(#{up := Up, processes := Processes}, Queues, Contract, #{stock := {Queues, Up, Processes, Contract}} = Memory) -> Memory;
+take_stock(#{node := Node, up := Up, processes := Processes}, Queues, Contract, Memory) ->
     {Managed, Others} = lists:partition(fun is_quorum_queue/1, Queues),
     Sets = [{N, maps:from_keys(Names, true)} || {N, Names} <- Processes],
+    Stopped = case Contract >= 5 of true -> stopped_replicas(Node, Sets); false -> #{} end,
     Groups = [begin
         {Name, {Ra, Leader}} = {amqqueue:get_name(Q), amqqueue:get_pid(Q)},
         Running = [N || {N, Names} <- Sets, is_map_key(Ra, Names), N =:= Leader orelse lists:member(N, Up)],
-        {Name, recall(Name, {Q, Running, Counts}, maps:get(groups, Memory, #{}))}
+        Shows = {Contract >= 4, is_map_key(Ra, Stopped)},
+        {Name, recall(Name, {Q, Running, Shows}, maps:get(groups, Memory, #{}))}
     end || Q <- Managed],
-    Memory#{stock => {Queues, Up, Processes, Counts}, groups => maps:from_list(Groups), others => Others}.
+    %% Files go without a change of processes.
+    Stock = case map_size(Stopped) of 0 -> {Queues, Up, Processes, Contract}; _ -> again end,
+    Memory#{stock => Stock, groups => maps:from_list(Groups), others => Others}.
 
 %% The leaders are asked all at once, and have 1.5 s together.
 groups(#{node := Node, fresh := IsFresh, time := Time} = Survey, Known) ->
@@ -277,13 +280,14 @@ groups(#{node := Node, fresh := IsFresh, time := Time} = Survey, Known) ->
         State = with_majority(state(Request, Deadline), Node, Running),
         #{facts := Facts} = Seen = group(Q, wants(Q, Sizes), Running, State, Before),
         #{total := Total} = Meter = meter(State, Time, maps:get(meter, Before, #{total => 0, size => ?NOMINAL_SIZE})),
-        Group = case Counts andalso State =/= none of true -> Facts#{written => Total}; false -> Facts end,
+        IsLeftover = IsStopped andalso not is_map_key(Node, maps:get(members, Facts)),
+        Group = maps:merge(Facts, maps:from_list([{written, Total} || Counts, State =/= none] ++ [{leftover, true} || IsLeftover])),
         Text = case not IsFresh andalso map_size(Known) > ?MANY_QUEUES andalso has_only_grown(Before, Seen) of
             true -> maps:get(group, Before);
             false -> encoded(Group)
         end,
         {Name, Seen#{now => Now, meter => Meter, latest => Group, group => Text}}
-    end || {Name, #{now := {Q, Running, Counts} = Now} = Before, Request} <- Asked])).
+    end || {Name, #{now := {Q, Running, {Counts, IsStopped}} = Now} = Before, Request} <- Asked])).
 
 has_only_grown(#{whole := true, facts := Earlier}, #{whole := true, facts := Facts}) -> Earlier#{bytes => 0} =:= Facts#{bytes => 0};
 has_only_grown(_, _) -> false.
@@ -694,9 +698,21 @@ clear(Node, Server) ->
     catch call(Node, gen_statem, stop, [Server, {shutdown, delete}, 2000]),
     catch call(Node, ra, force_delete_server, [quorum_queues, Server]).
 
-%% Deletes the replicas that were removed while this node was down: they have a name, no process, and no place in their group.
-sweep(Node) ->
-    Names = [Ra || {Ra, _} <- call(Node, ra_directory, list_registered, [quorum_queues])],
-    [call(Node, ra, force_delete_server, [quorum_queues, {Ra, Node}]) || Q <- queues(Node),
-        {Ra, _} = Leader <- [amqqueue:get_pid(Q)], lists:member(Ra, Names), call(Node, erlang, whereis, [Ra]) =:= undefined,
-        {ok, Servers, _} <- [call(Node, ra, members, [Leader, 1000])], not lists:member({Ra, Node}, Servers)].
+%% The replicas that this node has files of, and no process. One that was removed while the node was down stays so for ever.
+stopped_replicas(Node, Sets) ->
+    Running = proplists:get_value(Node, Sets, #{}),
+    Registered = answer(erpc:send_request(Node, ra_directory, list_registered, [quorum_queues]), deadline(1500)),
+    maps:from_keys([Ra || is_list(Registered), map_size(Running) > 0, {Ra, _} <- Registered, not is_map_key(Ra, Running)], true).
+
+%% Deletes the files of a replica, if it still has no process, and its leader says that it is no member.
+delete_leftover(Node, [Host, Name]) ->
+    try
+        {_, {ok, Q}} = {"there is no such queue", lookup(Node, Host, Name)},
+        {Ra, _} = Leader = amqqueue:get_pid(Q),
+        {_, {ok, Servers, _}} = {"no leader answers", call(Node, ra, members, [Leader, 1000])},
+        {_, false} = {"this node is a member", lists:member({Ra, Node}, Servers)},
+        {_, undefined} = {"its replica here runs", call(Node, erlang, whereis, [Ra])},
+        outcome(erpc:send_request(Node, ra, force_delete_server, [quorum_queues, {Ra, Node}]), deadline(1000))
+    catch
+        error:{badmatch, {Why, _}} -> #{refused => unicode:characters_to_binary(Why)}
+    end.

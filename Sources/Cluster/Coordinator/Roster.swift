@@ -45,6 +45,8 @@ struct Roster {
 
         /// Whether the member has published its place itself, and its broker has reported what it holds.
         var hasSaidAll: Bool { attributes != nil && isSelfDescribed && hasReported }
+        /// Whether it has not said all yet, and will.
+        var owesReport: Bool { isPresent && !hasSaidAll && (attributes?.willReport ?? true) }
         var isPresent: Bool { state?.isPresent ?? false }
         var signs: BrokerSigns {
             BrokerSigns(

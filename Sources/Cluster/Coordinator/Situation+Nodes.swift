@@ -32,7 +32,10 @@ extension Situation {
         default: break
         }
         if !entry.isPresent, Mutant.recoversAtOnce.isActive { return node(.dead) }
-        if isGivenUp(entry) { return node(.dead) }
+        // A broker that runs on after its agent has left for good still serves its replicas until they have moved.
+        if isGivenUp(entry) {
+            return node(entry.isBrokerSeen && !Mutant.buriesRunningBrokers.isActive ? .draining : .dead)
+        }
         // Without its broker it keeps what it has, but leads nothing.
         return node(absent.isBrokerGone(entry.id) ? .maintenance : .cordoned)
     }

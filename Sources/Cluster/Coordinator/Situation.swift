@@ -104,7 +104,7 @@ struct Situation: Codable {
     var mayWaitForReports: Bool { now - beganAt < configuration.reportPatience }
 
     /// Present members that have not said yet where they are and what they hold.
-    var silent: [Roster.Entry] { roster.entries.filter { $0.isPresent && !$0.hasSaidAll } }
+    var silent: [Roster.Entry] { roster.entries.filter(\.owesReport) }
 
     // MARK: - Looking
 

@@ -23,12 +23,16 @@ package struct ForeignOutput: Sendable {
     package var turns: [Turn] = []
     /// The watched groups whose lead the broker should give up, after ``ForeignInput/ready``.
     package var handOvers: [WatchedGroup.ID] = []
+    /// The groups whose leftovers on this node the broker should delete, after ``ForeignInput/ready``.
+    package var leftovers: [Look.Group] = []
     /// After a look: the broker's replicas; nil if it is not known yet whether these are all.
     package var reports: [ReplicaReport]?
     /// After a look: the broker's groups that cannot be reported, each with the name of an unknown member.
     package var unreported: [(partition: PartitionID, stranger: String)] = []
     /// After ``ForeignInput/throttle`` and ``ForeignInput/ready``: how fast the broker may send copies.
     package var throttle: Throttle?
+    /// After ``ForeignInput/throttle``: whether the look should remove Muster's throttles that serve no copy.
+    package var removesThrottles = false
     /// After a look: whether the next one should follow soon.
     package var isPaced = false
     /// After a look: the member that has this broker's name already.
@@ -58,9 +62,11 @@ extension ClusterNode {
         case .look(let look, let beganAt, let clock):
             take(look, beganAt: beganAt, clock: clock, at: now, &output)
         case .throttle:
-            output.throttle = foreign?.throttle(for: inbox.steps)
+            output.throttle = takeThrottle()
+            output.removesThrottles = removesThrottles
         case .ready:
-            output.throttle = foreign?.throttle(for: inbox.steps)
+            output.throttle = takeThrottle()
+            output.leftovers = takeLeftovers(at: now)
             output.turns = takeTurns(at: now)
             output.handOvers = takeHandOvers(at: now)
             effects.note(output.turns)
@@ -106,6 +112,12 @@ extension ClusterNode {
         output.reports = reportForeign(at: now)
         output.isPaced = foreign?.isPaced ?? false
         describe(look, unreported: output.unreported.count + look.heading.hidden, at: now)
+    }
+
+    private mutating func takeThrottle() -> Throttle? {
+        let throttle = foreign?.throttle(for: inbox.steps)
+        if throttle != nil { foreign?.hasThrottled = true }
+        return throttle
     }
 
     /// Publishes what a look says about the node.

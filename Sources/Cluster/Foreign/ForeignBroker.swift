@@ -72,6 +72,10 @@ struct ForeignBroker: Codable {
     private(set) var requirements: [TagRequirement] = []
     /// The watched groups on this node; nil before the first look.
     private(set) var unmoved: UnmovedGroups?
+    /// When the leftovers were last listed for deletion.
+    var sweptAt: Instant?
+    /// True if this run has asked for a throttle.
+    var hasThrottled: Bool?
 
     /// What was saved by an earlier run, until the first look.
     private var restored: ForeignMemory

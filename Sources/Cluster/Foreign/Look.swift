@@ -31,6 +31,8 @@ package struct Look: Hashable, Codable, Sendable {
         package var failed: [String] = []
         /// ``ReplicaReport/written``
         package var written: UInt64?
+        /// True if this node still has the files of a replica that the group has removed.
+        package var hasLeftover: Bool?
 
         package init(_ partition: PartitionID, wants: Int, leader: String?, members: [Member]) {
             self.partition = partition

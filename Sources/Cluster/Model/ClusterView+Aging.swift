@@ -23,6 +23,7 @@ extension ClusterView {
         for index in coordination.holds.indices {
             coordination.holds[index].remaining = less(coordination.holds[index].remaining)
         }
+        catchingUpFor -= min(catchingUpFor, time)
         comparingFor -= min(comparingFor, time)
         coordination.quorumLost = coordination.quorumLost.map(older)
     }

@@ -26,7 +26,9 @@ public struct ClusterView: Sendable {
     /// The digest of the replicated state. Equal on nodes that hold the same.
     public var stateDigest: UInt64 = 0
     /// Whether this node was started so recently that it may not know yet what others hold.
-    package var isCatchingUp = false
+    package var isCatchingUp: Bool { catchingUpFor > 0 }
+    /// For how much longer that lasts, at most.
+    package var catchingUpFor: Nanoseconds = 0
     /// How long it may still take until this node has heard what a member missed or published while it was out of reach.
     package var comparingFor: Nanoseconds = 0
     /// The names of brokers that groups count on and whose agents are missing.

@@ -1,3 +1,5 @@
+import SWIM
+
 /// What a node publishes about itself beyond its membership record. Only the node changes it; all nodes have a copy.
 public struct NodeAttributes: Hashable, Codable, Sendable {
     /// The failure domains it is in, outermost first, for example `["eu-a", "r1"]`.
@@ -28,6 +30,16 @@ public struct NodeAttributes: Hashable, Codable, Sendable {
     /// Optional, so that values which earlier releases have encoded can be decoded.
     private var storedTroubles: Troubles?
     private var storedFacts: BrokerFacts?
+    private var storedIsBrokerless: Bool?
+
+    /// Whether the node has no broker, so that it will never report any replicas. Ignored in comparisons.
+    package var isBrokerless: Bool {
+        get { storedIsBrokerless ?? false }
+        set { storedIsBrokerless = newValue ? true : nil }
+    }
+
+    /// Whether a report of its replicas is worth waiting for.
+    var willReport: Bool { !isBrokerless || Mutant.waitsForNoBroker.isActive }
 
     /// What its broker says about the node. Ignored in comparisons.
     package var facts: BrokerFacts {
@@ -51,6 +63,12 @@ public struct NodeAttributes: Hashable, Codable, Sendable {
         package var missesLeaders = false
         /// What its broker says is wrong; at most one of each kind.
         package var complaints: [BrokerComplaint] = []
+
+        /// What its broker has that Muster cannot see or cannot report, as a noun phrase; nil if nothing.
+        package var unseen: String? {
+            if let text = complaints.lazy.compactMap(\.unseen).first { return text }
+            return unreported == 0 ? nil : unreported == 1 ? "1 group" : "\(unreported) groups"
+        }
 
         /// Whether its broker is in no state to take a replica.
         var isAlarmed: Bool { complaints.contains { [.alarm, .failedDisk, .otherCluster].contains($0.kind) } }

@@ -13,6 +13,7 @@ extension NodeAttributes {
     /// The broker's name and the settings that should be equal on all members are published in the same way.
     private static let brokerNameKey = "muster.broker"
     private static let drainedKey = "muster.drained"
+    private static let brokerlessKey = "muster.brokerless"
     private static let stoppingKey = "muster.stopping"
     private static let unreportedKey = "muster.unreported"
     private static let deafKey = "muster.deaf"
@@ -38,6 +39,8 @@ extension NodeAttributes {
                 brokerName = tag.value
             } else if tag.key == NodeAttributes.drainedKey {
                 isBrokerDrained = true
+            } else if tag.key == NodeAttributes.brokerlessKey {
+                isBrokerless = true
             } else if tag.key == NodeAttributes.stoppingKey {
                 stopping = StopStage(rawValue: tag.value) ?? .asked
             } else if tag.key == NodeAttributes.unreportedKey {
@@ -111,6 +114,7 @@ extension NodeAttributes {
             writer.write(stopping.rawValue)
         }
         var labels = shared.act.map { [Tag(key: NodeAttributes.actKey, value: $0.rawValue)] } ?? []
+        if isBrokerless { labels.append(Tag(key: NodeAttributes.brokerlessKey, value: "1")) }
         if troubles.unreported > 0 {
             labels.append(Tag(key: NodeAttributes.unreportedKey, value: "\(troubles.unreported)"))
         }

@@ -117,7 +117,7 @@ extension ClusterNode {
             answer.isEarly = !isHeard
             answer.isShutdown = isShutdown(since: request.askedAt, at: now)
         }
-        if isCatchingUp(at: now) || comparingFor(at: now) > 0 { answer.isEarly = true }
+        if catchingUpFor(at: now) > 0 || comparingFor(at: now) > 0 { answer.isEarly = true }
         if !isBrokerGone, !Mutant.takesSilenceForHealth.isActive {
             let troubles = replication.state.attributes(of: id)?.troubles ?? NodeAttributes.Troubles()
             answer.unreported = max(troubles.unreported, foreign?.unjudged(on: id, isKnown: judged.contains) ?? 0)

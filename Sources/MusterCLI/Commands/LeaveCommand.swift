@@ -8,20 +8,20 @@ struct LeaveCommand: AsyncParsableCommand {
         commandName: "leave",
         abstract: "Take this host's node out of the cluster for good.",
         discussion: """
-            The node's replicas and leaders move to other nodes first. Then the agent leaves the cluster and stops. Replicas that could \
-            not move in time are rebuilt on other nodes afterwards. If some replicas have no other place, nothing moves and the node \
-            stays. The command names the groups that Muster does not move, such as classic queues.
+            The node's replicas and leaders move to other nodes first, however long that takes. Then the agent leaves the cluster and \
+            stops. If some replicas have no other place, nothing moves and the node stays. The command names the groups that Muster does \
+            not move, such as classic queues.
 
             To stop an agent for a while, end its process instead: then the node keeps its replicas.
 
             EXAMPLES
               muster leave
-              muster leave --within 1h
+              muster leave --within 1h        the agent goes after an hour, and the moves go on
               muster leave --now              without moving its replicas first
 
             EXIT STATUS
               0 the node has left
-              4 the agent still runs
+              4 the agent still runs: the node has an only copy, or groups that Muster cannot see
               7 replicas have no other place: the node stays
             """)
 
@@ -29,7 +29,9 @@ struct LeaveCommand: AsyncParsableCommand {
     var agent: SocketOptions
 
     @Option(
-        help: ArgumentHelp("How long moving the replicas may take, for example 1h. (default: 10m)", valueName: "time"),
+        help: ArgumentHelp(
+            "Let the agent go after this time, for example 1h, unless the node has an only copy. (default: no limit)",
+            valueName: "time"),
         transform: PlainNumber.read)
     var within: Span?
 
@@ -76,31 +78,44 @@ struct LeaveCommand: AsyncParsableCommand {
 
     /// Moves the node's replicas to other nodes. Returns whether none is left.
     private func empty(_ status: Status, _ client: MusterClient) async throws -> Bool {
-        let members = try await client.members()
+        let own = try await client.member(status.name)
+        try Self.checkSeen(own)
         // A broker that has not reported yet may hold anything.
-        guard let own = members.first(where: { $0.name == status.name }),
-            own.replicas > 0 || status.broker?.state == .waiting
-        else { return true }
-        guard status.coordination.coordinator != nil else {
-            Terminal.say(
-                "there is no coordinator to move replicas: \(own.name) leaves with \(Units.count(own.replicas, "replica"))"
-            )
-            return false
-        }
+        guard own.replicas > 0 || status.broker?.state == .waiting else { return true }
         let drain = Directing(client: client, request: DirectiveRequest(.drain, node: own.name))
-        let (failure, isTaken) = try await drain.carryOut(within: within ?? LeaveCommand.patience)
-        // Ends the drain, so that the node gets replicas if it ever joins again.
-        if isTaken { try? await client.direct(DirectiveRequest(.uncordon, node: own.name)) }
-        guard let failure else { return true }
-        guard failure.status == Exit.refused else {
-            Terminal.say("\(own.name) leaves: \(failure.message)")
-            return false
+        let (failure, isTaken) = try await drain.carryOut(within: within)
+        if failure == nil || failure?.status == Exit.refused, isTaken {
+            // Ends the drain, so that the node gets replicas if it stays, or ever joins again.
+            try? await client.direct(DirectiveRequest(.uncordon, node: own.name))
         }
-        // No other node can hold them. If the node left anyway, partitions would lack replicas for good.
-        throw CommandFailure(
-            "\(own.name) stays: \(failure.message); to leave anyway, run 'muster leave --now'",
-            status: Exit.refused)
+        if let failure, failure.status != Exit.timedOut || within == nil {
+            throw Self.stay(of: own.name, because: failure.message, status: failure.status)
+        }
+        try Self.checkSeen(try await client.member(own.name))
+        guard let failure else { return true }
+        try Self.checkCopies(on: own.name, among: try await client.partitions())
+        Terminal.say("\(own.name) leaves: \(failure.message)")
+        return false
     }
 
-    private static let patience = Span(argument: "10m")!
+    /// Refuses if Muster cannot tell whether the node is empty.
+    static func checkSeen(_ own: MemberRecord) throws(CommandFailure) {
+        guard let unseen = own.unseen else { return }
+        throw stay(of: own.name, because: "Muster cannot see or move \(unseen) there ('muster status' says why)")
+    }
+
+    /// Refuses if no other node has a partition in sync. Without this node's agent, no member might report it.
+    static func checkCopies(on node: String, among partitions: [PartitionRecord]) throws(CommandFailure) {
+        let only = partitions.filter { partition in
+            partition.replicas.contains { $0.member == node }
+                && !partition.replicas.contains { $0.member != node && $0.state == .inSync }
+        }
+        guard let first = only.first else { return }
+        let more = only.count > 1 ? " and \(only.count - 1) more" : ""
+        throw stay(of: node, because: "it has the only copy of \(first.name)\(more), and its drain goes on")
+    }
+
+    private static func stay(of node: String, because reason: String, status: Int32 = Exit.timedOut) -> CommandFailure {
+        CommandFailure("\(node) stays: \(reason); to leave anyway, run 'muster leave --now'", status: status)
+    }
 }

@@ -37,6 +37,7 @@ extension MemberRecord {
         broker = view.attributes?.brokerName
         version = view.attributes?.release
         (room, unmoved) = (view.attributes?.facts.room, view.attributes?.facts.unmoved)
+        unseen = view.attributes?.troubles.unseen
         if let keys = view.attributes?.keys, !keys.isEmpty { self.keys = keys }
     }
 }

@@ -59,7 +59,7 @@ final class AdapterSession: Sendable {
     private let changer: Mutex<AdapterProgram>
     /// Whether the program takes several changes in one request.
     private let takesBatches = Atomic(false)
-    /// Whether the broker slows its copies down.
+    /// Whether the broker could slow its copies down.
     private let throttles = Atomic(false)
     private let lookQueue = DispatchQueue(label: "muster.adapter.looks")
     private let changeQueue = DispatchQueue(label: "muster.adapter.changes")
@@ -98,9 +98,10 @@ final class AdapterSession: Sendable {
     /// - Parameter isFresh: whether a question waits for this look, so that the adapter must use nothing that it has
     ///   kept.
     func look(isFresh: Bool) async -> Sight {
-        let throttle = throttles.load(ordering: .relaxed) ? await tell(.throttle).throttle : nil
+        let pace = throttles.load(ordering: .relaxed) ? await tell(.throttle) : ForeignOutput()
         let beganAt = Instant.now()
-        let request = (isFresh ? AdapterRequest.freshLook : .look).line(throttle: throttle.map(BrokerThrottle.init))
+        let request = (isFresh ? AdapterRequest.freshLook : .look).line(
+            throttle: pace.throttle.map(BrokerThrottle.init), unthrottles: pace.removesThrottles)
         let (result, errors) = await lookQueue.waiting { self.read(request, $0) }
         // The agent is stopping, and has ended the program. The broker has not failed.
         guard !Task.isCancelled else { return Sight(output: result.map { _ in ForeignOutput() }, errors: errors) }
@@ -132,7 +133,7 @@ final class AdapterSession: Sendable {
                             "the broker's name is \"\(answer.node)\", but \"node.broker\" is \"\(expectedName)\"")
                     }
                     takesBatches.store(answer.batch > 1, ordering: .relaxed)
-                    throttles.store(answer.throttles == true, ordering: .relaxed)
+                    throttles.store(answer.throttles != nil, ordering: .relaxed)
                     return (.success(try looker.translator.translate(answer, changed: changed)), run.errors)
                 } catch {
                     // The program's next output might belong to this request.
@@ -157,6 +158,7 @@ final class AdapterSession: Sendable {
         let output = await tell(.ready)
         // The next looks show whether it has worked, and the answer to `ok-to-stop` names what has not.
         if !output.handOvers.isEmpty { _ = await handOver(output.handOvers) }
+        if !output.leftovers.isEmpty { await deleteLeftovers(of: output.leftovers) }
         for turn in output.turns {
             switch turn.outcome {
             case .change(let change): wishes.append((turn.step, change))
@@ -214,7 +216,7 @@ final class AdapterSession: Sendable {
         await changeQueue.waiting { isCancelled in
             var results: [HandOver] = []
             while results.count < groups.count {
-                let batch = groups[results.count...].prefix(AdapterRequest.largestHandOver)
+                let batch = groups[results.count...].prefix(AdapterRequest.mostNames)
                 let request = AdapterRequest.handOver(batch.map { .init(kind: $0.kind, key: $0.key) })
                 let (result, errors) = self.ask(request, count: batch.count, isCancelled)
                 switch result {
@@ -230,6 +232,18 @@ final class AdapterSession: Sendable {
                 }
             }
             return results
+        }
+    }
+
+    /// Makes the broker delete what groups have left on its node. The node asks again for what later looks still show.
+    private func deleteLeftovers(of groups: [Look.Group]) async {
+        await changeQueue.waiting { isCancelled in
+            for start in stride(from: 0, to: groups.count, by: AdapterRequest.mostNames) {
+                let names = groups[start...].prefix(AdapterRequest.mostNames).map(\.name)
+                guard case .success = self.ask(.deleteLeftovers(names), count: names.count, isCancelled).0 else {
+                    return
+                }
+            }
         }
     }
 

@@ -74,13 +74,16 @@ extension BrokerThrottle {
     init(_ throttle: Throttle) {
         self.init(
             bytesPerSecond: throttle.bytesPerSecond,
-            groups: throttle.groups.map { Group(key: $0.key, partition: $0.number) }, isUrgent: throttle.isUrgent)
+            groups: throttle.groups.map(\.name), isUrgent: throttle.isUrgent)
     }
 }
 
 extension Look.Group {
     /// The partition's number, if the key names only its topic.
     fileprivate var number: UInt64? { isNumbered ? UInt64(partition.index) : nil }
+
+    /// The broker's name for it.
+    var name: AdapterRequest.GroupName { AdapterRequest.GroupName(key: key, partition: number) }
 
     /// - Parameter group: has been checked.
     fileprivate init(_ group: BrokerLook.Group, of partition: PartitionID) {
@@ -95,6 +98,7 @@ extension Look.Group {
         // A broker may ask for more replicas in sync than any group has.
         needs = group.needs.map { Int(min($0, BrokerLook.largestFactor)) }
         (requires, failed, written) = (group.requires, group.failed, group.written)
+        hasLeftover = group.hasLeftover
     }
 }
 

@@ -18,9 +18,19 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
     case changes([BrokerChange])
     /// To make the node give up the lead of watched groups.
     case handOver([WatchedName])
+    /// To delete what groups have left on the node.
+    case deleteLeftovers([GroupName])
     /// To try everything that a move will need, without changing anything. Only commands ask, and only after a look
     /// with ``BrokerLook/checks``.
     case check
+
+    /// The broker's name for a group.
+    package struct GroupName: Hashable, Encodable, Sendable {
+        var key: [String]
+        var partition: UInt64?
+
+        package init(key: [String], partition: UInt64?) { (self.key, self.partition) = (key, partition) }
+    }
 
     /// The broker's name for a watched group.
     package struct WatchedName: Hashable, Encodable, Sendable {
@@ -33,15 +43,15 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
         }
     }
 
-    /// The most groups in one ``handOver(_:)``.
-    package static let largestHandOver = 100
+    /// The most groups in one ``handOver(_:)`` or ``deleteLeftovers(_:)``.
+    package static let mostNames = 100
 
     private enum CodingKeys: String, CodingKey {
         case `do`, contract, fresh, overview, changes, groups
     }
 
     /// The version of the adapters' contract that this agent reads. Agents refuse keys that they do not know.
-    package static let contract = 4
+    package static let contract = 5
 
     /// Encodes a request as one object, with its word under `do`.
     package func encode(to encoder: any Encoder) throws {
@@ -62,6 +72,9 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
         case .handOver(let groups):
             try container.encode("hand-over", forKey: .do)
             try container.encode(groups, forKey: .groups)
+        case .deleteLeftovers(let groups):
+            try container.encode("delete-leftovers", forKey: .do)
+            try container.encode(groups, forKey: .groups)
         case .check:
             try container.encode("check", forKey: .do)
             try container.encode(Self.contract, forKey: .contract)
@@ -72,16 +85,19 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
     package var line: [UInt8] { line(throttle: nil) }
 
     /// The same with the rate at which the broker may send copies.
-    package func line(throttle: BrokerThrottle?) -> [UInt8] {
+    ///
+    /// - Parameter unthrottles: whether the adapter should remove Muster's throttles that serve no copy.
+    package func line(throttle: BrokerThrottle?, unthrottles: Bool = false) -> [UInt8] {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-        guard let bytes = try? encoder.encode(ThrottledRequest(request: self, throttle: throttle)) else {
+        let request = ThrottledRequest(request: self, throttle: throttle, unthrottles: unthrottles)
+        guard let bytes = try? encoder.encode(request) else {
             preconditionFailure("a request is always encodable")
         }
         return Array(bytes) + [UInt8(ascii: "\n")]
     }
 
-    /// Reads the answer to a change, to `count` changes, or to a hand-over of `count` groups.
+    /// Reads the answer to a change, to `count` changes, or to a request about `count` groups.
     package func answers(in output: Data, count: Int) throws(ContractViolation) -> [BrokerChangeAnswer] {
         if case .change = self { return [try ContractMessage.read(BrokerChangeAnswer.self, from: output)] }
         let answers = try ContractMessage.read(BrokerChangeAnswers.self, from: output).answers
@@ -94,20 +110,12 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
 
 /// How fast the adapter's broker may send the copies of some groups, all together.
 package struct BrokerThrottle: Hashable, Encodable, Sendable {
-    /// The broker's name for a group.
-    package struct Group: Hashable, Encodable, Sendable {
-        var key: [String]
-        var partition: UInt64?
-
-        package init(key: [String], partition: UInt64?) { (self.key, self.partition) = (key, partition) }
-    }
-
     var bytesPerSecond: UInt64
-    var groups: [Group]
+    var groups: [AdapterRequest.GroupName]
     /// True if the copies must not pause; nil otherwise.
     var urgent: Bool?
 
-    package init(bytesPerSecond: UInt64, groups: [Group], isUrgent: Bool = false) {
+    package init(bytesPerSecond: UInt64, groups: [AdapterRequest.GroupName], isUrgent: Bool = false) {
         (self.bytesPerSecond, self.groups, urgent) = (bytesPerSecond, groups, isUrgent ? true : nil)
     }
 }
@@ -115,15 +123,17 @@ package struct BrokerThrottle: Hashable, Encodable, Sendable {
 private struct ThrottledRequest: Encodable {
     let request: AdapterRequest
     let throttle: BrokerThrottle?
+    let unthrottles: Bool
 
     private enum CodingKeys: CodingKey {
-        case throttle
+        case throttle, unthrottle
     }
 
     func encode(to encoder: any Encoder) throws {
         try request.encode(to: encoder)
         var container = encoder.container(keyedBy: CodingKeys.self)
         try container.encodeIfPresent(throttle, forKey: .throttle)
+        if unthrottles { try container.encode(true, forKey: .unthrottle) }
     }
 }
 

@@ -36,6 +36,8 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         package var written: UInt64?
         /// The bytes that are written to it per second, in an overview.
         package var traffic: UInt64?
+        /// True if this node still has the files of a replica that the group has removed.
+        package var hasLeftover: Bool?
 
         /// How a group decides on its members.
         package enum Votes: String, Decodable, Hashable, Sendable, CaseIterable {
@@ -66,7 +68,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
 
         private enum CodingKeys: String, CodingKey, CaseIterable {
             case key, partition, wants, leader, prefers, bytes, becomes, votes, members, needs, requires, failed, order
-            case written, traffic
+            case written, traffic, leftover
         }
 
         /// Decodes a group; keys that it does not have are refused.
@@ -88,6 +90,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
             order = try container.decodeIfPresent([String].self, forKey: .order)
             written = try container.decodeNumberIfPresent(forKey: .written)
             traffic = try container.decodeNumberIfPresent(forKey: .traffic)
+            hasLeftover = try container.decodeIfPresent(Bool.self, forKey: .leftover)
         }
     }
 

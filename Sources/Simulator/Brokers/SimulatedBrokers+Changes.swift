@@ -87,9 +87,11 @@ extension SimulatedBrokers {
             guard let joiner = names.firstIndex(of: name) else { return }
             try admit(joiner, to: index, isReached: reach(leader, joiner))
             next.voters.append(ids[joiner])
+            processes[joiner].leftovers.removeAll { $0 == index }
         case .drop(let name):
             guard name != names[leader] else { throw Declined(.configuration, "it leads") }
             next.voters.removeAll(where: members(named: [name]).contains)
+            if let gone = names.firstIndex(of: name), !reach(leader, gone) { processes[gone].leftovers.append(index) }
         case .lead(let name):
             guard let heir = names.firstIndex(of: name) else { return }
             try admit(heir, to: index, isReached: reach(leader, heir), asLeader: true)

@@ -62,6 +62,9 @@ extension SimulatedBrokers {
         var look = Look(heading, groups: [], rules: rules(of: node))
         guard !processes[node].faults.contains(.otherCluster) else { return look }
         look.groups = shown.map { account(of: $0, from: node, at: time, reach) }
+        for place in shown.indices where processes[node].leftovers.contains(shown[place]) {
+            look.groups[place].hasLeftover = true
+        }
         if !model.quorum.isEmpty { look.watched = [quorum(from: node, at: time, reach)] }
         return look
     }

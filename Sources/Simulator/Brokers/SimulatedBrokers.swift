@@ -31,6 +31,8 @@ struct SimulatedBrokers {
         var isSwamped = false
         /// Whether the other brokers count it as one of them.
         var hasJoined = true
+        /// The groups that have removed its replica while it was away. RabbitMQ keeps such files.
+        var leftovers: [Int] = []
 
         /// Whether it reaches no other broker.
         var isAlone: Bool { faults.contains(.cutOff) || faults.contains(.otherCluster) }

@@ -86,7 +86,7 @@ extension Engine {
     /// Whether a broker refuses the connections of its adapter, has an alarm or a failed disk, is only partly seen, or has
     /// left its cluster.
     private func isUnwell(_ node: Int) -> Bool {
-        scenario.brokers.areForeign && hosts[node].isUp && hosts[node].pausedUntil <= now
+        scenario.brokers.areForeign && hasBroker(node) && hosts[node].isUp && hosts[node].pausedUntil <= now
             && (!hosts[node].isBrokerUp
                 || brokers.processes[node].faults.contains {
                     [.alarm, .diskFails, .partlySeen, .otherCluster].contains($0)

@@ -85,6 +85,9 @@ extension Engine {
         observer.evidence.raise(.learnersPeak, to: brokers.learnersPeak)
         observer.evidence.add(.leaderChanges, brokers.leaderChanges - baseline.leaderChanges)
         observer.evidence.add(.swamped, (brokers.swampedTime - baseline.swampedTime) / 1_000_000_000)
+        for node in brokers.processes.indices where hosts[node].isBrokerUp {
+            observer.evidence.add(.leftovers, UInt64(brokers.processes[node].leftovers.count))
+        }
         if observer.wants(.loadPeak) {
             observer.evidence.raise(
                 .loadPeak, to: brokers.loadPeak(among: hosts.indices.filter { hosts[$0].isBrokerUp }))

@@ -91,11 +91,20 @@ extension Engine {
         guard adapters[node].changing == nil else { return }
         let output = tell(.ready, node)
         if !output.handOvers.isEmpty { brokers.formerQuorumLeader = node }
+        if !output.leftovers.isEmpty { deleteLeftovers(of: output.leftovers, at: node) }
         let turns = output.turns.filter { if case .change = $0.outcome { true } else { false } }
         guard !turns.isEmpty else { return }
         for turn in turns { watch(turn, at: node) }
         brokers.set(output.throttle, at: node)
         adapters[node].changing = (turns, now + adapterDelay(of: node))
+    }
+
+    private mutating func deleteLeftovers(of groups: [Look.Group], at node: Int) {
+        if configuration(of: node).act == .never {
+            observer.violate(.noHarm, "\(hosts[node].name) deletes leftovers, although it is only to watch", at: now)
+        }
+        let deleted = groups.compactMap { brokers.group(of: $0.partition) }
+        brokers.processes[node].leftovers.removeAll(where: deleted.contains)
     }
 
     private mutating func begin(_ turns: [Turn], at node: Int) {

@@ -34,9 +34,11 @@ extension Engine {
     /// agents.
     static let reportExpiry: UInt64 = 30_000_000_000
 
+    func hasBroker(_ node: Int) -> Bool { scenario.nodes[node].own.hasBroker ?? true }
+
     /// Starts a node's broker, with its data or with an empty disk.
     mutating func startBroker(_ node: Int, keepsDisk: Bool = true) {
-        guard !brokers.groups.isEmpty else { return }
+        guard !brokers.groups.isEmpty, hasBroker(node) else { return }
         if !keepsDisk { brokers.loseData(of: node, at: now, brokerReach) }
         settleBrokers()
         (hosts[node].isBrokerUp, hosts[node].brokerCrashedAt) = (true, nil)
@@ -74,7 +76,7 @@ extension Engine {
     /// A broker that is down reports nothing. Its agent repeats the last report and, after ``reportExpiry``, reports
     /// the broker missing.
     mutating func tickBroker(_ node: Int, number: UInt32) {
-        guard number == hosts[node].brokerNumber else { return }
+        guard number == hosts[node].brokerNumber, hasBroker(node) else { return }
         guard hosts[node].isBrokerUp else {
             if hosts[node].isUp, adapters.isEmpty { command(.brokerAbsent, node: node) }
             return

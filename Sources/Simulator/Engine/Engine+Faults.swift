@@ -26,6 +26,11 @@ extension Engine {
                 nodes[node].stop(at: hosts[node].clock(at: now), into: &effects)
                 drain(node)
             }
+        case .agentLeave(let selector):
+            for node in touch(selector, &stream, index) where hosts[node].isUp {
+                hosts[node].keepsBroker = true
+                command(.leave, node: node)
+            }
         case .setWeight(let selector, let weight):
             for node in touch(selector, &stream, index) {
                 hosts[node].weight = weight

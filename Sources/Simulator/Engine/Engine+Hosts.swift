@@ -33,7 +33,7 @@ extension Engine {
         }
         boot(node, keepsState: keepsState)
         joinThroughContacts(node)
-        if !adapters.isEmpty { startAdapter(node, keepsState: keepsState) }
+        if !adapters.isEmpty, hasBroker(node) { startAdapter(node, keepsState: keepsState) }
         if hosts[node].startsBroker {
             startBroker(node)
         } else {

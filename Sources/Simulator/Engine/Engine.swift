@@ -204,6 +204,7 @@ struct Engine: ~Copyable {
         let host = hosts[index]
         var configuration = scenario.configuration
         configuration.attributes.weight = host.weight
+        configuration.attributes.isBrokerless = !hasBroker(index)
         configuration.act = host.act ?? configuration.act
         configuration.membership.provesSenders = scenario.isSealed && scenario.hasIdentities
         configuration.attributes.capacity = scenario.nodes[index].own.capacity

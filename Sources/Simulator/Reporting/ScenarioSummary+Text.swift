@@ -1,3 +1,5 @@
+import Cluster
+
 extension ScenarioSummary {
     /// The summary for people.
     ///
@@ -13,7 +15,7 @@ extension ScenarioSummary {
             lines += failure.expectations.filter { !$0.passed }.map { result in
                 "  seed \(failure.seed)  FAIL  \(result.name): \(result.detail)"
             }
-            lines.append("    muster sim replay \(file) --seed \(failure.seed)\(repeatingOptions)")
+            lines.append("    muster sim replay \(ShellWord.quoted(file)) --seed \(failure.seed)\(repeatingOptions)")
         }
         let more = failedSeeds.dropFirst(failures.count)
         if !more.isEmpty {

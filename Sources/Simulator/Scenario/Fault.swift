@@ -59,6 +59,8 @@ struct Fault: Hashable, Sendable {
         /// The agent leaves the cluster and ends, and its broker runs on. If the line has a duration, the agent starts
         /// again after that.
         case agentStop(Selector)
+        /// The agent leaves the cluster for good, and its broker runs on.
+        case agentLeave(Selector)
         /// The broker crashes, and its agent runs on. If the line has a duration, the broker starts again after that.
         case brokerCrash(Selector)
         /// The broker restarts, with its data or with an empty disk; its agent runs on.

@@ -20,6 +20,8 @@ enum Metric: String, CaseIterable, Sendable {
     case leaderChanges = "leader_changes"
     /// The most bytes, write traffic or leaders' traffic of a running broker at the end, in percent of the mean.
     case loadPeak = "load_peak"
+    /// Removed replicas whose files are still on a running broker at the end.
+    case leftovers
     /// The seconds in which a node's followers were behind because it sent copies too fast, over all nodes.
     case swamped
     /// Times that a node said "not healthy". Each node is asked every tenth of a second.

@@ -130,6 +130,8 @@ public struct Scenario: Sendable {
         var reserve: UInt64?
         /// The rack in its agent's settings.
         var domain: String?
+        /// Whether it has a broker.
+        var hasBroker: Bool?
     }
 
     /// How long a node's processor takes, in nanoseconds. It does one thing at a time.

@@ -5,6 +5,7 @@ extension ScenarioParser {
     func brokerAction(_ verb: String, _ value: ScenarioNode) throws(ScenarioError) -> Fault.Action {
         switch verb {
         case "agent-crash": return .agentCrash(try selector(value, name: verb, allowing: [.picked]))
+        case "agent-leave": return .agentLeave(try selector(value, name: verb, allowing: [.picked]))
         case "agent-stop": return .agentStop(try selector(value, name: verb, allowing: [.picked]))
         case "broker-crash": return .brokerCrash(try selector(value, name: verb, allowing: [.picked]))
         case "broker-restart": return try brokerRestart(value)

@@ -17,14 +17,15 @@ extension ScenarioParser {
                     seeds: settings.seeds ?? former.seeds, voters: settings.voters ?? former.voters,
                     weight: settings.weight ?? former.weight, capacity: settings.capacity ?? former.capacity,
                     disk: settings.disk ?? former.disk, reserve: settings.reserve ?? former.reserve,
-                    domain: settings.domain ?? former.domain)
+                    domain: settings.domain ?? former.domain, hasBroker: settings.hasBroker ?? former.hasBroker)
             }
         }
     }
 
     private func ownSettings(_ node: ScenarioNode) throws(ScenarioError) -> Scenario.OwnSettings {
         let reader = try MappingReader(
-            node, name: "own", allowed: ["seeds", "voters", "weight", "capacity", "disk", "reserve", "domain"],
+            node, name: "own",
+            allowed: ["seeds", "voters", "weight", "capacity", "disk", "reserve", "domain", "broker"],
             file: file)
         guard !reader.keys.isEmpty else { throw error(at: node, "own needs a setting, for example 'seeds: n5'") }
         var settings = Scenario.OwnSettings()
@@ -37,6 +38,7 @@ extension ScenarioParser {
         settings.disk = try reader.size("disk")
         settings.reserve = try reader.size("reserve")
         settings.domain = try reader.text("domain")
+        settings.hasBroker = try reader.value("broker", "true or false") { Bool($0) }
         return settings
     }
 }

@@ -5,7 +5,8 @@ extension ScenarioParser {
         "crash", "restart", "leave", "pause", "join", "cut", "split", "heal", "loss", "latency", "duplicate", "reorder",
         "corrupt", "bandwidth", "mtu", "swizzle", "partial", "slow", "clock", "rolling-restart", "twin", "clone",
         "namesake", "move", "stop-when-safe",
-        "inject", "stale-joiner", "replay", "rotate-key", "stranger", "agent-crash", "agent-stop", "broker-crash",
+        "inject", "stale-joiner", "replay", "rotate-key", "stranger", "agent-crash", "agent-stop", "agent-leave",
+        "broker-crash",
         "broker-restart",
         "broker-slow", "broker-lie", "append", "set-weight", "set-voters", "flap", "direct", "remove", "declare",
         "withdraw", "create", "delete", "reassign", "broker-drain", "broker-fault", "answers-only", "set-act",
@@ -76,7 +77,8 @@ extension ScenarioParser {
         switch verb {
         case "crash": return .crash(try selector(value, name: verb, allowing: [.picked]))
         case "direct": return try directive(value)
-        case "agent-crash", "agent-stop", "broker-crash", "broker-restart", "broker-slow", "broker-lie", "append",
+        case "agent-crash", "agent-stop", "agent-leave", "broker-crash", "broker-restart", "broker-slow", "broker-lie",
+            "append",
             "create", "delete", "reassign", "broker-drain", "broker-fault", "answers-only", "set-weight", "set-voters":
             return try brokerAction(verb, value)
         case "approve":
@@ -272,6 +274,7 @@ extension ScenarioParser {
             guard fault.at < time else { return false }
             switch fault.action {
             case .crash(let selector), .agentCrash(let selector), .agentStop(let selector), .leave(let selector),
+                .agentLeave(let selector),
                 .rollingRestart(let selector, _, _), .stopWhenSafe(let selector, _),
                 .flap(let selector, _, _):
                 return selector.fixedNodes?.contains(member) ?? true

@@ -31,7 +31,9 @@ extension ScenarioNode {
     /// The verbs or directives that this line ends, if it is a remedy.
     fileprivate var remedied: [String]? {
         if self["heal"] != nil { return ["cut", "split", "partial", "swizzle"] }
-        if self["restart"] != nil { return ["crash", "leave", "agent-crash", "agent-stop", "rolling-restart", "flap"] }
+        if self["restart"] != nil {
+            return ["crash", "leave", "agent-crash", "agent-stop", "agent-leave", "rolling-restart", "flap"]
+        }
         if self["direct"]?["uncordon"] != nil { return ["drain", "cordon", "replace"] }
         if self["direct"]?["resume"] != nil || self["direct"]?.text == "resume" {
             return ["pause", "rollback", "cancel"]

@@ -1,6 +1,7 @@
 import Logging
 import MusterAPI
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -8,7 +9,7 @@ import Testing
 @testable import Sidecar
 
 /// The answers to orchestrators.
-@Suite struct AgentHealthTests {
+@Suite(.realTime) struct AgentHealthTests {
     private func queries(_ change: (inout NodeStatistics) -> Void = { _ in }, view: ClusterView = Self.alone)
         -> AgentQueries
     {
@@ -53,7 +54,7 @@ import Testing
         #expect(queries(view: view).ability().ready)
         view.members[1].member.state = .alive
         #expect(queries(view: view).ability().ready)
-        view.isCatchingUp = true
+        view.catchingUpFor = .seconds(60)
         #expect(queries(view: view).ability().reason?.hasPrefix("just started") == true)
     }
 

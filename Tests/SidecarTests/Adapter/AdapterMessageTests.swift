@@ -1,11 +1,12 @@
 import Foundation
 import Placement
 import SidecarConfiguration
+import TestSupport
 import Testing
 
 @testable import Sidecar
 
-@Suite struct AdapterMessageTests {
+@Suite(.realTime) struct AdapterMessageTests {
     private func problem(_ text: String) -> String? {
         do throws(ContractViolation) {
             try ContractMessage.read(BrokerLook.self, from: Data(text.utf8)).check()
@@ -33,8 +34,8 @@ import Testing
             (group(#""key":["a"],"members":{"r1":0}"#), "groups[0].wants: expected a number from 1 to 64"),
             (
                 group(#""key":["a"],"members":{"r1":0},"want":3"#),
-                "groups[0]: unknown key \"want\"; expected only becomes, bytes, failed, key, leader, members, needs, "
-                    + "order, partition, prefers, requires, traffic, votes, wants, written"
+                "groups[0]: unknown key \"want\"; expected only becomes, bytes, failed, key, leader, leftover, members, "
+                    + "needs, order, partition, prefers, requires, traffic, votes, wants, written"
             ),
         ]
         for (text, expected) in cases { #expect(problem(text) == expected) }
@@ -82,6 +83,8 @@ import Testing
         #expect(throttled.contains(examples.remove(at: 2).dropFirst()))
         let urgent = AdapterRequest.look.line(throttle: BrokerThrottle(bytesPerSecond: 1, groups: [], isUrgent: true))
         #expect(String(decoding: urgent, as: UTF8.self).contains(#""urgent":true"#))
+        let deletion = AdapterRequest.deleteLeftovers([.init(key: ["/", "orders"], partition: nil)])
+        #expect(try PageExamples.line(APIRouter.encode(deletion)) == examples.remove(at: 2))
         #expect(examples.count == 12)
         var change = BrokerChange(
             key: ["/", "orders"], now: ["r1@localhost", "r2@localhost", "r3@localhost"],

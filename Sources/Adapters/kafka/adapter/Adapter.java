@@ -56,7 +56,9 @@ public final class Adapter {
                 case "look":
                     long contract = request.get("contract") instanceof Long ? (Long) request.get("contract") : 1;
                     if (Boolean.TRUE.equals(request.get("overview"))) return new Overview(connection).look(contract);
-                    return looks.look(contract, Boolean.TRUE.equals(request.get("fresh")), Throttle.of(request));
+                    // Before contract 5 every look asks for that.
+                    boolean unthrottles = contract < 5 || Boolean.TRUE.equals(request.get("unthrottle"));
+                    return looks.look(contract, Boolean.TRUE.equals(request.get("fresh")), Throttle.of(request), unthrottles);
                 case "change": return begin(List.of(request), Throttle.of(request)).get(0);
                 case "changes": return Map.of("answers", begin(Json.objects(request.get("changes")), Throttle.of(request)));
                 case "hand-over":

@@ -23,6 +23,7 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
@@ -61,7 +62,7 @@ final class Looks {
     }
 
     /** Answers a look. An agent refuses the keys of a later `contract` than its own. `throttle` may be null. */
-    Map<String, Object> look(long contract, boolean isFresh, Throttle throttle) throws Exception {
+    Map<String, Object> look(long contract, boolean isFresh, Throttle throttle, boolean unthrottles) throws Exception {
         Admin admin = connection.admin();
         KafkaFuture<Set<String>> topics = admin.listTopics(new ListTopicsOptions().listInternal(true)).names();
         List<Node> brokers = connection.brokers();
@@ -79,7 +80,11 @@ final class Looks {
         // The last questions: without a controller, its broker answers nothing else on this connection until that has timed out.
         readReassignments(admin);
         if (contract >= 3) rules.controllers().read(admin, silentSince == null);
-        if (contract >= 4 && silentSince == null) throttles.keep(admin, own, throttle, copies(partitions), topics.get(), alive, isFresh);
+        if (contract >= 4 && silentSince == null) {
+            Set<ThrottleSettings.Entry> copies = copies(partitions);
+            Set<ConfigResource> known = throttles.read(admin, own, throttle, copies, topics.get(), alive, isFresh);
+            if (throttle != null || unthrottles) throttles.keep(admin, throttle, copies, known);
+        }
 
         Deque<Group> before = new ArrayDeque<>(shown);
         shown.clear();

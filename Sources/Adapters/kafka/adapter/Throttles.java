@@ -13,7 +13,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** With each look, gives the own broker the throttle that the agent asks for, and removes Muster's throttles that serve no copy. */
+/** Gives the own broker the throttle that the agent asks for, and removes Muster's throttles that serve no copy. */
 final class Throttles {
     /**
      * How long a throttle must have been idle before it is removed. A change sets it just before its reassignment, in another process.
@@ -42,17 +42,22 @@ final class Throttles {
     boolean arePossible() { return obstacle == null; }
 
     /**
-     * @param wish null if the agent knows of no copy. Then the throttles of reassignments under way stay as they are, but for a pause.
+     * Reads the throttles and the rights, and changes nothing. Returns the brokers and topics whose settings are known.
+     *
      * @param copies the partitions that are being reassigned, each with its leader.
      */
-    void keep(Admin admin, int own, Throttle wish, Set<Entry> copies, Set<String> topics, Set<Integer> alive, boolean isFresh)
+    Set<ConfigResource> read(Admin admin, int own, Throttle wish, Set<Entry> copies, Set<String> topics, Set<Integer> alive, boolean isFresh)
         throws InterruptedException {
         this.own = own;
         settings.retain(topics);
         rights.read(admin, topics, isFresh);
         Set<ConfigResource> known = settings.read(admin, due(wish, copies, alive));
         note(settings.foreign(own));
+        return known;
+    }
 
+    /** @param wish null if the agent knows of no copy. Then the throttles of reassignments under way stay as they are, but for a pause. */
+    void keep(Admin admin, Throttle wish, Set<Entry> copies, Set<ConfigResource> known) throws InterruptedException {
         Set<Entry> needed = new HashSet<>(copies);
         if (wish != null || settings.foreign(own) != null) needed.removeIf(entry -> entry.broker == own);
         ThrottleSettings.Edits edits = new ThrottleSettings.Edits();

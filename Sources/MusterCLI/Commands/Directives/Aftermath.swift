@@ -4,7 +4,7 @@ import MusterClient
 /// What emptying a node does not end: the groups that Muster does not move, and those that the broker keeps putting there.
 struct Aftermath: Sendable {
     private let node: String
-    /// The partitions that the node held at the start; nil if they are not known.
+    /// The partitions that the node held at the start, or that had just left it; nil if they are not known.
     private let held: Set<String>?
 
     /// Nil if the node has no adapter, so that Muster places all its groups.
@@ -14,7 +14,11 @@ struct Aftermath: Sendable {
         guard (try? await client.member(node))?.broker != nil else { return nil }
         self.node = node
         let partitions = namesArrivals ? try? await client.partitions() : nil
-        held = partitions.map { Set($0.lazy.filter { $0.replicas.contains { $0.member == node } }.map(\.name)) }
+        let moves = namesArrivals ? (try? await client.plan())?.moves ?? [] : []
+        held = partitions.map { partitions in
+            Set(partitions.lazy.filter { $0.replicas.contains { $0.member == node } }.map(\.name))
+                .union(moves.lazy.filter { $0.remove.contains(node) }.map(\.name))
+        }
     }
 
     /// Prints the notes, as they are now.

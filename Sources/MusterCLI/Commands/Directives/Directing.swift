@@ -72,7 +72,7 @@ struct Directing: Sendable {
     /// Sends the directive, and waits until it is done.
     ///
     /// - Returns: why the directive is not done, or nil if it is; and whether the agent has accepted it, or may have.
-    func carryOut(within limit: Span) async throws -> (failure: CommandFailure?, isTaken: Bool) {
+    func carryOut(within limit: Span?) async throws -> (failure: CommandFailure?, isTaken: Bool) {
         let start = ContinuousClock.now
         do {
             try await ask()
