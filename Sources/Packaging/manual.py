@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Writes the manual page of muster from what `muster --experimental-dump-help` prints.
 
-usage: muster --experimental-dump-help | manual.py VERSION DATE > muster.1
+usage: muster --experimental-dump-help | manual.py VERSION DATE SETTINGS > muster.1
 """
 import json
 import sys
@@ -90,7 +90,7 @@ def commands(command: dict, path: str) -> list[str]:
 
 
 def main() -> None:
-    version, date = sys.argv[1:]
+    version, date, settings = sys.argv[1:]
     muster = json.load(sys.stdin)["command"]
     print("\n".join([
         f'.TH MUSTER 1 "{date}" "muster {version}" "Muster"',
@@ -100,6 +100,7 @@ def main() -> None:
         ".SH DESCRIPTION", escaped(muster["abstract"]), ".PP",
         *paragraphs(muster["discussion"], ".SS"),
         *commands(muster, "muster"),
+        ".SH SETTINGS", *paragraphs(settings, ".SS"),
     ]))
 
 

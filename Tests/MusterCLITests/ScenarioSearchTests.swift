@@ -43,6 +43,13 @@ import Testing
         }
     }
 
+    @Test(arguments: ["b", "Simulations/b"]) func aFolderOfTheLibraryIsFoundFromAnywhere(word: String) throws {
+        #expect(
+            try search.files([word]).map { $0.split(separator: "/").suffix(2).joined(separator: "/") } == [
+                "b/twin.yaml", "b/z.yaml",
+            ])
+    }
+
     @Test func aFileThatExistsComesFirst() throws {
         for word in ["\(root)/z.yaml", "\(root)/README.md", "-"] { #expect(try search.file(word) == word) }
     }

@@ -1,5 +1,6 @@
 import Cluster
 import InputDiagnostics
+import LocalCluster
 import SystemCalls
 
 /// Finds the scenario files that the words of a command line stand for: paths, folders and names.
@@ -8,26 +9,38 @@ struct ScenarioSearch {
     static let libraryName = "Simulations"
 
     /// The help for an argument that is one scenario.
-    static let help = "A scenario file, or the name of a scenario in ./\(libraryName)."
+    static let help = "A scenario file, or a name that 'muster sim list' shows."
     /// The help for an argument that is several scenarios.
-    static let helpForMany =
-        "Scenario files, folders with such files, or names of scenarios in ./\(libraryName); see \(libraryName)/README.md."
+    static let helpForMany = "Scenario files, folders with such files, or names that 'muster sim list' shows."
 
     /// How many levels of subfolders are searched for a name. A mistyped path must not start a search of the whole disk.
     private static let nameDepth = 2
     private static let suffix = ".yaml"
 
     /// The folder in which a word without a folder is looked up.
-    var library = ScenarioSearch.isInLibrary ? "." : ScenarioSearch.libraryName
+    var library = ScenarioSearch.library(of: ChildProcess.ownExecutable ?? "/usr/bin/muster")
 
-    private static var isInLibrary: Bool {
-        FileStatus(of: libraryName) == nil && FileStatus(of: ".")?.stamp == FileStatus(of: "../\(libraryName)")?.stamp
+    /// The scenarios in the working directory, or else those that were installed with a program.
+    static func library(of program: String) -> String {
+        if isFolder(libraryName) { return libraryName }
+        if FileStatus(of: ".")?.stamp == FileStatus(of: "../\(libraryName)")?.stamp { return "." }
+        let installed = Files.parent(of: Files.parent(of: program)) + "/share/muster/\(libraryName)"
+        return isFolder(installed) ? installed : libraryName
+    }
+
+    /// The path that a word stands for. `membership` and `Simulations/membership` are in the library, wherever that is.
+    func path(_ word: String) -> String {
+        guard !word.isEmpty, !word.hasPrefix("/"), !Files.exists(word) else { return word }
+        let parts = word.split(separator: "/")
+        let path = ([library[...]] + parts.dropFirst(parts.first == Self.libraryName[...] ? 1 : 0)).joined(
+            separator: "/")
+        return Files.exists(path) ? path : word
     }
 
     /// The files for several words, in the order of the words. A folder stands for all scenarios in it and below it.
     func files(_ words: [String]) throws(CommandFailure) -> [String] {
         var found: [String] = []
-        for word in words {
+        for word in words.map(path) {
             guard ScenarioSearch.isFolder(word) else {
                 found.append(try file(word))
                 continue
@@ -45,6 +58,7 @@ struct ScenarioSearch {
     ///
     /// `zone-loss` and `zone-loss.yaml` are looked up in the library, `some/folder/zone-loss.yaml` in that folder's subfolders.
     func file(_ word: String) throws(CommandFailure) -> String {
+        let word = path(word)
         guard !ScenarioSearch.isFolder(word) else {
             throw CommandFailure(
                 "\(word) is a folder; name one of its scenarios, which 'muster sim list \(ShellWord.quoted(word))' shows",

@@ -9,10 +9,10 @@ struct SimCommand: AsyncParsableCommand {
             EXAMPLES
               muster sim list
               muster sim run single-crash
-              muster sim run Simulations/membership --seed 7
-              muster sim replay Simulations/single-crash.yaml --seed 7 --node n5
-              muster sim replay Simulations/single-crash.yaml --seed 7 --html crash.html
-              muster sim explore Simulations/fault-swarm.yaml --for 10m
+              muster sim run membership --seed 7
+              muster sim replay single-crash --seed 7 --node n5
+              muster sim replay single-crash --seed 7 --html crash.html
+              muster sim explore fault-swarm --for 10m
               muster sim experiment detection --svg detection.svg
             """,
         subcommands: [

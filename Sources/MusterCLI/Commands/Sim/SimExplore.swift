@@ -21,9 +21,9 @@ struct SimExplore: AsyncParsableCommand {
 
             EXAMPLES
               muster sim explore --seed 1 --runs 300
-              muster sim explore Simulations/fault-swarm.yaml --for 10m
-              muster sim explore Simulations/fault-swarm.yaml --for 10m --corpus explored
-              muster sim explore Simulations/fault-swarm.yaml --for 1h --json | jq .failure
+              muster sim explore fault-swarm --for 10m
+              muster sim explore fault-swarm --for 10m --corpus explored
+              muster sim explore fault-swarm --for 1h --json | jq .failure
 
             EXIT STATUS
               0 no failure was found

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import InputDiagnostics
 import Simulator
 
 /// `muster sim list`.
@@ -10,11 +11,14 @@ struct SimList: ParsableCommand {
         discussion: """
             EXAMPLES
               muster sim list
+              muster sim list membership
               muster sim list some/folder
             """)
 
-    @Argument(help: "The folder with the files. Its subfolders are listed, too.", completion: .directory)
-    var folder = ScenarioSearch.libraryName
+    @Argument(
+        help: "The folder with the files. Its subfolders are listed, too. (default: Muster's own scenarios)",
+        completion: .directory)
+    var folder: String?
 
     @Flag(help: "Print one JSON object per file, each on a line.")
     var json = false
@@ -28,12 +32,14 @@ struct SimList: ParsableCommand {
     }
 
     func run() throws {
+        let search = ScenarioSearch()
+        let folder = folder.map(search.path) ?? search.library
         guard ScenarioSearch.isFolder(folder) else {
             let place = FileManager.default.currentDirectoryPath
             throw CommandFailure(
                 folder.hasPrefix("/")
                     ? "cannot read the folder \(folder)"
-                    : "there is no folder \(folder) in \(place); name another one, or run this in Muster's source folder",
+                    : "there is no folder \(folder) in \(place); name another one, install Muster's package, or run this in its source folder",
                 status: Exit.usage)
         }
         let rows = try ScenarioSearch.files(in: folder).map { file in
@@ -52,7 +58,7 @@ struct SimList: ParsableCommand {
             ["SCENARIO", Table.Column("SEEDS", isNumber: true)] + (hasSubfolders ? ["FOLDER", "ABOUT"] : ["ABOUT"]))
         for (row, subfolder) in zip(rows, subfolders) {
             let place = hasSubfolders ? [subfolder.isEmpty ? "." : subfolder] : []
-            table.add(([row.name, "\(row.seeds)"] + place + [row.about]).map { Table.Cell($0) })
+            table.add(([row.name, "\(row.seeds)"] + place + [row.about]).map { Table.Cell($0.printable) })
         }
         Terminal.print(table.render(isColoured: Terminal.hasColour(1)))
     }

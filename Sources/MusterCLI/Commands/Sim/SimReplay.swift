@@ -26,12 +26,12 @@ struct SimReplay: ParsableCommand {
               |  held: what the coordinator waits for before it moves anything
 
             EXAMPLES
-              muster sim replay Simulations/single-crash.yaml --seed 7
-              muster sim replay Simulations/single-crash.yaml --seed 7 --node n5
-              muster sim replay Simulations/single-crash.yaml --seed 7 --log --until 2s
-              muster sim replay Simulations/single-crash.yaml --seed 7 --html crash.html
+              muster sim replay single-crash --seed 7
+              muster sim replay single-crash --seed 7 --node n5
+              muster sim replay single-crash --seed 7 --log --until 2s
+              muster sim replay single-crash --seed 7 --html crash.html
               muster sim replay --recording n1.json --recording n2.json --html night.html
-              muster sim replay Simulations/single-crash.yaml --seed 7 --json |
+              muster sim replay single-crash --seed 7 --json |
                 jq 'select(.event == "died")'
 
             EXIT STATUS

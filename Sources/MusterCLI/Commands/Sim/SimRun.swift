@@ -16,8 +16,8 @@ struct SimRun: ParsableCommand {
             EXAMPLES
               muster sim run Simulations
               muster sim run loss-20-percent --seed 7
-              muster sim run Simulations/single-crash.yaml --seeds '0..<100' --jobs 4
-              muster sim run Simulations/security --seed 7 --sealed
+              muster sim run single-crash --seeds '0..<100' --jobs 4
+              muster sim run security --seed 7 --sealed
               muster sim run single-crash --seed 1 --json | jq .trace_hash
 
             EXIT STATUS

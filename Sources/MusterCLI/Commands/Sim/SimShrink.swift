@@ -1,4 +1,5 @@
 import ArgumentParser
+import Cluster
 import Foundation
 import Simulator
 import Synchronization
@@ -13,8 +14,8 @@ struct SimShrink: ParsableCommand {
             Ctrl-C ends the search and writes the smallest scenario so far.
 
             EXAMPLES
-              muster sim shrink Simulations/fault-swarm.yaml --seed 417 > small.yaml
-              muster sim shrink Simulations/fault-swarm.yaml --seed 417 -o small.yaml
+              muster sim shrink fault-swarm --seed 417 > small.yaml
+              muster sim shrink fault-swarm --seed 417 -o small.yaml
 
             EXIT STATUS
               0 a scenario was written
@@ -91,6 +92,6 @@ struct SimShrink: ParsableCommand {
         Terminal.say((Terminal.isTerminal(2) ? "\r\u{1B}[K" : "") + result.summary)
         guard let output else { return Terminal.write(result.text, to: 1, isEssential: true) }
         try NewFile.write(result.text, to: output)
-        Terminal.say("muster sim run \(output)")
+        Terminal.say("muster sim run \(ShellWord.quoted(output))")
     }
 }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Cluster
 import Foundation
 import PlacementFiles
 import Simulator
@@ -15,10 +16,10 @@ struct SimVerify: ParsableCommand {
             To compare two builds, machines or processes, write the hashes with one (--hashes), and compare them with the other (--compare).
 
             EXAMPLES
-              muster sim verify Simulations/single-crash.yaml --seed 7
-              muster sim verify Simulations/single-crash.yaml --hashes debug.txt
-              muster sim verify Simulations/single-crash.yaml --compare debug.txt
-              muster sim verify Simulations/single-crash.yaml --second 21
+              muster sim verify single-crash --seed 7
+              muster sim verify single-crash --hashes debug.txt
+              muster sim verify single-crash --compare debug.txt
+              muster sim verify single-crash --second 21
 
             EXIT STATUS
               0 the runs are the same
@@ -71,7 +72,7 @@ struct SimVerify: ParsableCommand {
             }
         }
         if let compare {
-            let again = "muster sim verify \(file) --seed \(seed)" + scenario.repeatingOptions
+            let again = "muster sim verify \(ShellWord.quoted(file)) --seed \(seed)" + scenario.repeatingOptions
             try SimVerify.compare(record, with: compare, again: again)
         }
         Terminal.print("same  \(scenario.name)  seed \(seed)  \(own.count) seconds  last hash \(record.last)")
