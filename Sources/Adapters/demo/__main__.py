@@ -56,6 +56,8 @@ def run(name: str, program: Path, directory: Path, is_short: bool, story: Story)
             broker.start(node)
         for node in first:
             broker.wait(node)
+        for caveat in agents.caveats(first[0]):
+            tell(caveat)
         traffic.begin(broker.queues)
         tell(f"{len(broker.queues)} {broker.kind} declared; an application publishes to each and waits for every confirm")
         observer = Observer(broker, first[0], tell)

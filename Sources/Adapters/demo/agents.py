@@ -52,6 +52,13 @@ class Agents:
         """Where an agent answers operators."""
         return str(self.directory / f"{name}.sock")
 
+    def caveats(self, name: str) -> list[str]:
+        """What `muster agent --check` has against the version of a node's broker."""
+        said = subprocess.run(
+            [*self.broker.hosts.enter(name), self.program, "agent", "--config", self.configure(name), "--check"],
+            env=self.broker.environment, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=120).stderr
+        return [line for line in said.splitlines() if "promises do not hold" in line]
+
     def wait(self, name: str) -> None:
         """Waits until an agent answers operators, which it does soon after its start."""
         deadline = time.monotonic() + 60

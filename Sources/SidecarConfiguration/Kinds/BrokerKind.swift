@@ -21,6 +21,7 @@ package enum BrokerKind: String, CaseIterable, Hashable, Sendable {
 private enum Kafka {
     static let profile = BrokerProfile(
         title: "Kafka", group: "partition", interpreter: "java",
+        firstSound: ([3, 3], "with ZooKeeper no broker can start while a copy is throttled"),
         keys: [
             .init(
                 "driver.kafka.bootstrap", .hosts, "Kafka's bootstrap servers, the broker on this host first",
@@ -84,6 +85,7 @@ private enum RabbitMQ {
 private enum NATS {
     static let profile = BrokerProfile(
         title: "NATS", group: "stream",
+        firstSound: ([2, 11], "it can lose acknowledged messages while replicas move"),
         keys: [.init("driver.nats.users", .path, "the file with the users to log in to NATS as", fallback: users)],
         arguments: { _, path throws(ConfigurationError) in [try path("driver.nats.users") ?? ""] },
         secrets: NATSInstallation.secrets,

@@ -28,6 +28,8 @@ package struct BrokerProfile: Sendable {
     package var group: String
     /// The program that the adapter needs in `PATH`, for messages; nil if it needs none.
     package var interpreter: String?
+    /// The first version on which Muster's promises hold, and what goes wrong before it.
+    var firstSound: (version: [Int], before: String)?
 
     /// The settings of the section `driver.KIND`.
     var keys: [ConfigurationKey]
@@ -70,6 +72,17 @@ extension BrokerKind {
 
     /// The broker's own word for a replication group.
     package var group: String { profile.group }
+
+    /// A warning if Muster's promises do not hold with a version of this broker; nil if they do, or if the version is unknown.
+    ///
+    /// - Parameter description: the broker's name and version, as its adapter tells them: `NATS 2.9.10`.
+    package func caveat(about description: String?) -> String? {
+        guard let description, let (first, fault) = profile.firstSound else { return nil }
+        let version = description.split { !$0.isNumber }.compactMap { Int($0) }
+        guard version.count >= first.count, version.lexicographicallyPrecedes(first) else { return nil }
+        let wanted = first.map(String.init).joined(separator: ".")
+        return "Muster's promises do not hold with \(description): \(fault); upgrade to \(wanted) or later"
+    }
 
     /// The names of all kinds for people, with `or` before the last.
     package static var titles: String {

@@ -3,6 +3,7 @@ import Foundation
 import Glibc
 import Placement
 import PlacementFiles
+import Sidecar
 import SidecarConfiguration
 
 /// `muster inspect`.
@@ -66,6 +67,9 @@ struct InspectCommand: AsyncParsableCommand {
             throw ValidationError("--kafka-dir is for Kafka, and this is \(kind.title)")
         }
         let cluster = try await source.read()
+        if let caveat = source.kind?.caveat(about: cluster.survey.overview?.broker) {
+            Terminal.say("warning: \(caveat)")
+        }
         let format = json ? .json : output
         if format == .cluster {
             let (file, kept) = cluster.plannerInput()
