@@ -1,18 +1,27 @@
 import Foundation
 import MusterClient
 
-/// Advice for a command whose agent does not answer: lists other sockets. It only looks at files, and connects to none.
+/// Where agents answer, and advice for a command whose agent does not. It only looks at files, and connects to none.
 enum AgentSockets {
     /// The path of the configuration on a host that was set up as the manual says.
     static let configuration = "/etc/muster/muster.yaml"
+
+    /// The socket for a command that names none. On a host with a real agent that is never another one, even while that agent
+    /// is down: an order must not go to the wrong cluster.
+    static var usual: String {
+        let isSetUp = isSocket(MusterClient.defaultSocketPath) || FileManager.default.fileExists(atPath: configuration)
+        return (isSetUp ? nil : DevelopmentFolder().sockets.first) ?? MusterClient.defaultSocketPath
+    }
 
     /// What to do about an agent that does not answer at `path`.
     static func advice(for path: String, configuration: String = configuration, in directories: [String]? = nil)
         -> String
     {
-        let file = FileManager.default.fileExists(atPath: configuration) ? configuration : "FILE"
-        var text =
-            "start it with 'muster agent --config \(file)', or name another socket with --socket or MUSTER_SOCKET"
+        let isSetUp = FileManager.default.fileExists(atPath: configuration)
+        let start =
+            isSetUp
+            ? "'muster agent --config \(configuration)'" : "'muster agent --config FILE' or 'muster agent --dev'"
+        var text = "start it with \(start), or name another socket with --socket or MUSTER_SOCKET"
         if isSocket(path) { text += "\n  the socket \(path) exists: its agent was killed, or is just starting" }
         let others = sockets(in: directories ?? usualPlaces(besides: path)).filter { $0 != path }
         if !others.isEmpty {
@@ -22,10 +31,12 @@ enum AgentSockets {
         return text
     }
 
-    /// The directory of the default socket, that of `path`, and the working directory.
+    /// The directories of `path`, of the default socket and of `muster agent --dev`, and the working directory.
     private static func usualPlaces(besides path: String) -> [String] {
         var places: [String] = []
-        for place in [directory(of: path), directory(of: MusterClient.defaultSocketPath), "."]
+        for place in [
+            directory(of: path), directory(of: MusterClient.defaultSocketPath), DevelopmentFolder().path, ".",
+        ]
         where !places.contains(place) {
             places.append(place)
         }

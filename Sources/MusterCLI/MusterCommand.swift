@@ -9,6 +9,8 @@ struct MusterCommand: AsyncParsableCommand {
         discussion: """
             EXAMPLES
               muster demo                         watch replicas move off a dead node
+              muster agent --dev                  a member on this host; needs no file
+              muster sim run single-crash         replay a failure on a virtual network
               muster inspect                      what is at risk in your cluster; needs no agent
               muster init                         set up the agent beside a broker
               muster agent --config muster.yaml   run the agent
@@ -35,15 +37,29 @@ struct MusterCommand: AsyncParsableCommand {
             'muster plan' has statuses of its own; see 'muster plan --help'.
             """,
         version: MusterVersion.current,
-        subcommands: [
-            InspectCommand.self, InitCommand.self, AgentCommand.self, StatusCommand.self, HealthCommand.self,
-            DoctorCommand.self, MembersCommand.self,
-            PartitionsCommand.self, TopicsCommand.self, PlanCommand.self, ScaleCommand.self,
-            EventsCommand.self, DrainCommand.self, CordonCommand.self, UncordonCommand.self, MaintenanceCommand.self,
-            OkToStopCommand.self, ReplaceCommand.self, LeaveCommand.self, RemoveCommand.self, ReloadCommand.self,
-            KeysCommand.self,
-            IdentityCommand.self, AdapterCommand.self, SidecarCommand.self,
-            DebugCommand.self, DemoCommand.self,
-            SimCommand.self,
+        groupedSubcommands: [
+            CommandGroup(
+                name: "Getting started", subcommands: [DemoCommand.self, InspectCommand.self, SimCommand.self]),
+            CommandGroup(
+                name: "Agent",
+                subcommands: [
+                    InitCommand.self, AgentCommand.self, SidecarCommand.self, ReloadCommand.self, KeysCommand.self,
+                    IdentityCommand.self,
+                ]),
+            CommandGroup(
+                name: "Query",
+                subcommands: [
+                    StatusCommand.self, HealthCommand.self, MembersCommand.self, PartitionsCommand.self,
+                    EventsCommand.self, ScaleCommand.self,
+                ]),
+            CommandGroup(
+                name: "Node",
+                subcommands: [
+                    OkToStopCommand.self, MaintenanceCommand.self, CordonCommand.self, UncordonCommand.self,
+                    DrainCommand.self, ReplaceCommand.self, LeaveCommand.self, RemoveCommand.self,
+                ]),
+            CommandGroup(name: "Placement", subcommands: [PlanCommand.self, TopicsCommand.self]),
+            CommandGroup(
+                name: "Troubleshooting", subcommands: [DoctorCommand.self, AdapterCommand.self, DebugCommand.self]),
         ])
 }

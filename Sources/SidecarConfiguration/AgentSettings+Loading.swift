@@ -42,6 +42,7 @@ extension AgentSettings {
             guard case .file = settings.origin(key), !text.hasPrefix("/") else { return text }
             return base + text
         }
+        try settings.checkComplete()
         guard let clusterName = try settings.text("cluster.name") else { throw settings.missing("cluster.name") }
         guard let name = try settings.text("node.name") else { throw settings.missing("node.name") }
         guard let bind = try settings.endpoint("node.bind") else { throw settings.missing("node.bind") }

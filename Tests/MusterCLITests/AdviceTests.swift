@@ -18,8 +18,8 @@ import Testing
         let text = AgentSockets.advice(for: "/nowhere/x", configuration: "/nowhere/y", in: [directory])
         #expect(
             text
-                == "start it with 'muster agent --config FILE', or name another socket with --socket or MUSTER_SOCKET\n"
-                + "  other sockets: \(there)")
+                == "start it with 'muster agent --config FILE' or 'muster agent --dev', "
+                + "or name another socket with --socket or MUSTER_SOCKET\n  other sockets: \(there)")
         #expect(AgentSockets.advice(for: there, in: [directory]).hasSuffix("or is just starting"))
     }
 

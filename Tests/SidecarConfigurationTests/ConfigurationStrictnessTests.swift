@@ -75,7 +75,11 @@ import Testing
             "unclosed list", "cluster: {name: c, voters: [a\n",
             "m.yaml:2:1: this is not YAML: did not find expected ',' or ']'; the '[' in line 1 is still open"),
         .init(
-            "missing name", "cluster: {name: c}\nnode: {state_directory: s}\nsecurity: {keyring: k}\n",
+            "several keys missing", "cluster: {name: c}\nnode: {state_directory: s}\n",
+            "m.yaml:2:7: the keys \"node.name\", \"node.advertise\" and \"security.keyring\" are missing"),
+        .init(
+            "missing name",
+            "cluster: {name: c}\nnode: {bind: \"127.0.0.1:1\", state_directory: s}\nsecurity: {keyring: k}\n",
             "m.yaml:2:7: the key \"node.name\" is missing; expected \(names)"),
         .init(
             "missing section", "cluster: {name: c}\nnode: {name: n, bind: \"127.0.0.1:1\", state_directory: s}\n",

@@ -15,10 +15,12 @@ struct AgentCommand: AsyncParsableCommand {
         abstract: "Run the agent beside a broker.",
         discussion: """
             EXAMPLES
+              muster agent --dev                  run it in several terminals
               muster agent --config /etc/muster/muster.yaml
               muster agent --config muster.yaml --check
-              muster agent --config muster.yaml --node-name n2 --node-bind 10.0.0.2:7946
-              MUSTER_NODE_NAME=n2 muster agent --config muster.yaml
+              muster agent --cluster-name shop --node-name n2 --node-bind 10.0.0.2:7946 \\
+                --node-seeds 10.0.0.1 --node-state-directory state \\
+                --security-keyring keyring.json --api-socket n2.sock
 
             SIGTERM or SIGINT stops the agent; a second signal stops it at once. The node keeps its replicas for \
             'placement.recover_after'. 'muster leave' moves them away first.
@@ -33,15 +35,20 @@ struct AgentCommand: AsyncParsableCommand {
                 before you start this agent again
 
             SETTINGS
-            Options override environment variables, which override the file.
-
-            \(AgentCommand.settings)
+            'muster agent --settings' lists every setting. Each is an option, a variable and a key of the file: --node-name, \
+            MUSTER_NODE_NAME, node.name. Options override variables, which override the file.
             """)
 
     @Option(
         help: ArgumentHelp("The configuration file.", valueName: "file"),
         completion: .file(extensions: ["yaml", "yml"]))
-    var config: String
+    var config: String?
+
+    @Flag(help: "Try Muster: listen on loopback only, with a throwaway key, and join your other agents with --dev.")
+    var dev = false
+
+    @Flag(name: .customLong("settings"), help: "List every setting with its default, then exit.")
+    var listsSettings = false
 
     @Flag(
         help:
@@ -53,8 +60,12 @@ struct AgentCommand: AsyncParsableCommand {
     var stopWithInput = false
 
     @Argument(
-        parsing: .allUnrecognized, help: ArgumentHelp("Any of the settings above, as options.", valueName: "setting"))
+        parsing: .allUnrecognized, help: ArgumentHelp("Any settings, as options.", valueName: "setting"))
     var settings: [String] = []
+
+    func validate() throws {
+        if dev, config != nil || check { throw ValidationError("--dev takes neither --config nor --check") }
+    }
 
     /// All settings with their options, environment variables and places in the file.
     private static var settings: String {
@@ -132,6 +143,9 @@ struct AgentCommand: AsyncParsableCommand {
                 "\(answer.description?.broker ?? "the broker") answers: node \(answer.sight.node), \(groups)"
                     + (answer.sight.isDrained ? "; it is drained, and gets no new replicas" : ""))
             let title = configuration.broker?.title ?? "the broker"
+            if let caveat = configuration.broker?.caveat(about: answer.description?.broker) {
+                Terminal.say("warning: \(caveat)")
+            }
             for warning in answer.sight.warnings { Terminal.say("warning: \(title): \(warning)") }
             guard let problems = answer.sight.problems else { return true }
             for problem in problems { Terminal.say("error: \(title): \(problem)") }
@@ -155,17 +169,41 @@ struct AgentCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
+        guard !listsSettings else { return Terminal.print(AgentCommand.settings) }
+        guard !dev else { return try await runForDevelopment() }
+        let environment = ProcessInfo.processInfo.environment
+        guard let config else {
+            try MissingSettings.check(environment: environment, arguments: settings)
+            return try await run(named: "the configuration") { [settings] in
+                try AgentConfiguration(
+                    parsing: "{}", file: "the options", environment: environment, arguments: settings)
+            }
+        }
         // A variable, so that one manifest also runs the images of releases without `muster sidecar`.
-        if let directory = ProcessInfo.processInfo.environment["MUSTER_SIDECAR"], !check, !stopWithInput {
+        if let directory = environment["MUSTER_SIDECAR"], !check, !stopWithInput {
             return await Supervisor(file: config, settings: settings).run(
                 copyingTo: directory.isEmpty ? nil : directory)
         }
-        let read = { @Sendable [config, settings] in
-            try AgentConfiguration(
-                contentsOf: config, environment: ProcessInfo.processInfo.environment, arguments: settings)
+        try await run(named: config) { [settings] in
+            try AgentConfiguration(contentsOf: config, environment: environment, arguments: settings)
         }
+    }
+
+    private func runForDevelopment() async throws {
+        try DevelopmentSeat.check(settings)
+        let seat = try DevelopmentSeat(in: DevelopmentFolder())
+        defer { seat.leave() }
+        let configuration = try seat.configuration(settings: settings)
+        Terminal.say(
+            "\(configuration.name) runs for development, and answers at \(configuration.socketPath)\n"
+                + "in another terminal: 'muster agent --dev' adds a member, and 'muster members' lists them")
+        try await run(named: "the configuration") { configuration }
+    }
+
+    /// - Parameter read: reads the configuration, at the start and for each reload.
+    private func run(named name: String, read: @escaping @Sendable () throws -> AgentConfiguration) async throws {
         let configuration = try read()
-        if check { return try await AgentCommand.check(configuration, file: config) }
+        if check { return try await AgentCommand.check(configuration, file: name) }
         let log = AgentLog(level: configuration.leastSevereLevel, isJSON: configuration.logsJSON)
         LoggingSystem.bootstrap { log.makeHandler(label: $0) }
         var logger = Logger(label: "muster")
@@ -177,7 +215,7 @@ struct AgentCommand: AsyncParsableCommand {
             defer { isLogRead = log.flush() }
             var agent = Agent(configuration: configuration, logger: logger)
             agent.log = log
-            if !Keyring.isPipe(config) { agent.reread = read }
+            if config.map(Keyring.isPipe) != true { agent.reread = read }
             try await agent.run(stoppingAfter: stopWithInput ? InputEnd.wait : nil)
         } catch is CancellationError {
             throw ExitCode(Exit.failure)

@@ -12,6 +12,7 @@ struct MembersCommand: AsyncParsableCommand {
               muster members
               muster members n3
               muster members --state dead --state suspect
+              muster members --tag role=gateway --rack eu-a
               muster members -o wide                  with releases and keys
               muster members --json | jq -r '.[] | select(.state == "alive") | .address'
             """)
@@ -25,6 +26,17 @@ struct MembersCommand: AsyncParsableCommand {
         transform: MembersCommand.state)
     var state: [MemberRecordState] = []
 
+    @Option(
+        help: ArgumentHelp(
+            "Show only members with this tag; 'key' alone fits any value. If repeated, all must fit.",
+            valueName: "key=value"))
+    var tag: [String] = []
+
+    @Option(
+        help: ArgumentHelp(
+            "Show only members in this rack, or in this other failure domain. Can be repeated.", valueName: "name"))
+    var rack: [String] = []
+
     @OptionGroup
     var query: QueryOptions
 
@@ -35,15 +47,26 @@ struct MembersCommand: AsyncParsableCommand {
         return state
     }
 
+    /// Whether a member passes all filters.
+    func selects(_ member: MemberRecord) -> Bool {
+        let hasTags = tag.allSatisfy { text in
+            let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
+            return member.tags[String(parts[0])].map { parts.count == 1 || $0 == parts[1] } ?? false
+        }
+        // `eu-a/r1` is how the table shows a rack within a zone.
+        let isInRack = rack.contains { "/\(member.domain.joined(separator: "/"))/".contains("/\($0)/") }
+        return hasTags && (rack.isEmpty || isInRack) && (state.isEmpty || state.contains(member.state))
+    }
+
     func run() async throws {
-        let (state, isWide) = (state, query.output == .wide)
+        let isWide = query.output == .wide
         if let name {
             try await query.show(
                 { try await $0.member(name) }, table: { MemberTable.render([$0], isWide: isWide, isColoured: $1) },
                 lines: { MemberTable.lines([$0]) })
         } else {
             try await query.show(
-                { try await $0.members().filter { state.isEmpty || state.contains($0.state) } },
+                { try await $0.members().filter(selects) },
                 table: { MemberTable.render($0, isWide: isWide, isColoured: $1) }, lines: MemberTable.lines)
         }
     }

@@ -6,7 +6,8 @@ import MusterClient
 struct SocketPath: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "The agent's socket. (default: $MUSTER_SOCKET, or \(MusterClient.defaultSocketPath))", valueName: "path"))
+            "The agent's socket. (default: $MUSTER_SOCKET, \(MusterClient.defaultSocketPath), or that of 'muster agent --dev')",
+            valueName: "path"))
     var socket: String?
 
     func validate() throws {
@@ -17,7 +18,7 @@ struct SocketPath: ParsableArguments {
     var path: String {
         if let socket { return socket }
         if let value = getenv("MUSTER_SOCKET"), value.pointee != 0 { return String(cString: value) }
-        return MusterClient.defaultSocketPath
+        return AgentSockets.usual
     }
 
     /// Calls a function with a client for the agent.

@@ -71,6 +71,7 @@ struct InitCommand: AsyncParsableCommand {
         let needs = try broker.map { try Self.addNeeds(beside: $0, to: &draft, on: host, file: file) } ?? AdapterNeeds()
         for warning in needs.warnings { Terminal.say("warning: \(warning)") }
         let description = try await describe(kind, draft, variables: needs.variables)
+        if let caveat = kind?.caveat(about: description?.broker) { Terminal.say("warning: \(caveat)") }
         let ownHost = description.flatMap { kind?.profile.hostOfNode($0.node) }
         let plan = InitPlan(hosts: description?.hosts ?? [], name: draft.value("node.name")) { host in
             ownHost.map { $0 == host } ?? InitCommand.isHere(host)
@@ -144,7 +145,7 @@ struct InitCommand: AsyncParsableCommand {
         }
     }
 
-    private static func parse(_ draft: ConfigurationDraft, file: String) throws -> AgentConfiguration {
+    static func parse(_ draft: ConfigurationDraft, file: String) throws -> AgentConfiguration {
         try AgentConfiguration(
             parsing: draft.text, file: file,
             environment: ProcessInfo.processInfo.environment.filter { $0.key == "MUSTER_ADAPTERS" })

@@ -1,0 +1,28 @@
+import ArgumentParser
+import MusterAPI
+import Testing
+
+@testable import MusterCLI
+
+@Suite struct MemberFilterTests {
+    private let members = [
+        MemberRecord(
+            id: "1", name: "n1", address: "", state: .alive, incarnation: "", domain: ["a", "r1"],
+            tags: ["role": "gateway", "v": "a=b"]),
+        MemberRecord(
+            id: "2", name: "n2", address: "", state: .dead, incarnation: "", domain: ["b", "r1"],
+            tags: ["role": "store"]),
+        MemberRecord(id: "3", name: "n3", address: "", state: .alive, incarnation: "", domain: ["b", "r10"]),
+    ]
+
+    @Test(arguments: [
+        ("", "n1 n2 n3"), ("--tag role", "n1 n2"), ("--tag role=gateway", "n1"), ("--tag role=gate", ""),
+        ("--tag v=a=b", "n1"),
+        ("--tag role=store --tag v", ""), ("--rack r1", "n1 n2"), ("--rack b", "n2 n3"), ("--rack b/r1", "n2"),
+        ("--rack a --rack r10", "n1 n3"), ("--rack b --state alive", "n3"),
+    ])
+    func filtersSelect(options: String, names: String) throws {
+        let command = try MembersCommand.parse(options.split(separator: " ").map(String.init))
+        #expect(members.filter(command.selects).map(\.name).joined(separator: " ") == names)
+    }
+}

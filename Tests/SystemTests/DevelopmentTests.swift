@@ -1,0 +1,88 @@
+import Foundation
+import Glibc
+import LocalCluster
+import MusterAPI
+import TestSupport
+import Testing
+
+@Suite(.realTime) struct DevelopmentTests {
+    private let directory: LocalDirectory
+    private var environment: [String: String] { ["TMPDIR": directory.path, "MUSTER_NODE_BIND": "0.0.0.0:1"] }
+    private var folder: String { "\(directory.path)/muster-dev-\(geteuid())" }
+
+    init() throws { directory = try LocalDirectory(prefix: "muster-dev") }
+
+    private func start(_ options: String...) throws -> ChildProcess {
+        try ChildProcess(
+            Program.path, arguments: ["agent", "--dev", "--stop-with-input"] + options, output: "/dev/null",
+            environment: environment)
+    }
+
+    private func members(at seat: String) async throws -> [MemberRecord] {
+        let result = try await Program.run("members", "--json", "--socket", "\(folder)/\(seat).sock")
+        return (try? JSONDecoder().decode([MemberRecord].self, from: Data(result.output.utf8))) ?? []
+    }
+
+    @Test func agentsFindEachOtherAndLeaveNoKeyBehind() async throws {
+        var agents = try [start(), start(), start()]
+        defer { for agent in agents { agent.killAndReap() } }
+        try #require(try await eventually(within: .seconds(10)) { try await members(at: "n3").count == 3 })
+        let before = try await members(at: "n3")
+        #expect(before.allSatisfy { $0.address.hasPrefix("127.0.0.1:") })
+        #expect(try FileManager.default.attributesOfItem(atPath: folder)[.posixPermissions] as? Int == 0o700)
+
+        // An agent that was killed returns as the same member.
+        agents[0].killAndReap()
+        agents[0] = try start("--node-tags", "role=back")
+        #expect(
+            try await eventually(within: .seconds(10)) {
+                let now = try await members(at: "n1")
+                return Set(now.map(\.id)) == Set(before.map(\.id)) && now.contains { $0.tags["role"] == "back" }
+            })
+
+        for agent in agents { agent.send(SIGTERM) }
+        try #require(await eventually(within: .seconds(10)) { !agents.contains(where: \.isRunning) })
+        #expect(try FileManager.default.contentsOfDirectory(atPath: folder) == ["turn.lock"])
+    }
+
+    @Test func aFolderThatOthersCanEnterIsRefused() async throws {
+        try FileManager.default.createDirectory(
+            atPath: folder, withIntermediateDirectories: false, attributes: [.posixPermissions: 0o755])
+        let result = try await Program.run("agent", "--dev", environment: environment)
+        #expect(result.status == 1 && result.errors.contains("only you can enter"), "\(result)")
+    }
+
+    @Test func anotherAddressIsRefused() async throws {
+        let result = try await Program.run("agent", "--dev", "--node-bind", "127.0.0.2:1", environment: environment)
+        #expect(result.status == 2 && result.errors.contains("takes no --node-bind"), "\(result)")
+    }
+
+    @Test func oneMessageNamesAllThatIsMissing() async throws {
+        let result = try await Program.run("agent", "--node-name", "n1")
+        let named = ["cluster-name", "node-name", "node-advertise", "node-state-directory", "security-keyring"]
+            .filter { result.errors.contains("--\($0) ") }
+        #expect(result.status == 2)
+        #expect(named == ["cluster-name", "node-advertise", "node-state-directory", "security-keyring"], "\(result)")
+    }
+
+    @Test func optionsAloneStartAnAgent() async throws {
+        let path = directory.path
+        #expect(try await Program.run("keys", "generate", "\(path)/key").status == 0)
+        let options = """
+            agent --stop-with-input --cluster-name c --node-name n1 --node-bind 127.0.0.1:\(try LoopbackSocket.freePorts(1)[0]) \
+            --node-state-directory \(path)/state --security-keyring \(path)/key --api-socket \(path)/sock
+            """
+        let agent = try ChildProcess(Program.path, arguments: options.components(separatedBy: " "), output: "/dev/null")
+        defer { agent.killAndReap() }
+        #expect(
+            try await eventually(within: .seconds(10)) {
+                try await Program.run("health", "--socket", "\(path)/sock").status == 0
+            })
+    }
+
+    @Test func theAgentsHelpFitsTwoScreens() async throws {
+        let help = try await Program.run("agent", "--help", environment: ["COLUMNS": "80"]).output
+        #expect(help.components(separatedBy: "\n").count <= 48, "\(help)")
+        #expect(try await Program.run("agent", "--settings").output.contains("--membership-probe-interval"))
+    }
+}
