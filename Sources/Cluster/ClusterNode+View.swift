@@ -17,7 +17,8 @@ extension ClusterNode {
         view.catchingUpFor = catchingUpFor(at: now)
         view.comparingFor = comparingFor(at: now)
         let unplaced = view.members.filter { $0.attributes == nil }.map { PlacementRule.Selector.node($0.member.name) }
-        view.constraints = configuration.topics.flatMap { $0.rules(unplaced: unplaced) }
+        let aliases = RackAliases(of: view.members.lazy.map(\.attributes))
+        view.constraints = configuration.topics.flatMap { $0.rules(unplaced: unplaced, aliases: aliases) }
         let agreed = Set(orders.directives.topics.map(\.name))
         view.topics = configuration.topics.map { TopicView(declaration: $0, isAgreed: agreed.contains($0.name)) }
         view.agentlessBrokers = witness.voterObservations.agentless.named

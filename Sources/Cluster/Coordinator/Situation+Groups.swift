@@ -46,7 +46,8 @@ extension Situation {
             health.lastToLead += members.filter { id in
                 guard let entry = roster[id] else { return false }
                 let node = Node(id: entry.name, domain: entry.attributes?.domain ?? [])
-                return isRelieved(entry) || exclusions.contains { !$0.permitsLeader(node) }
+                return isRelieved(entry)
+                    || exclusions.contains { !RackAliases(of: [entry.attributes]).resolved($0).permitsLeader(node) }
             }
             spareLaterStops(of: group, &health)
         }
@@ -113,7 +114,8 @@ extension Situation {
     private var demands: [PlacementRule] {
         guard configuration.topics.contains(where: { !$0.constraints.isEmpty }) else { return [] }
         let unplaced = roster.entries.filter { $0.attributes == nil }.map { PlacementRule.Selector.node($0.name) }
-        return configuration.topics.flatMap { $0.rules(unplaced: unplaced) }
+        let aliases = RackAliases(of: roster.entries.lazy.map(\.attributes))
+        return configuration.topics.flatMap { $0.rules(unplaced: unplaced, aliases: aliases) }
     }
 
     /// How many groups name a node. O(replicas).

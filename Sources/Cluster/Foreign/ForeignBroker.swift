@@ -88,7 +88,7 @@ struct ForeignBroker: Codable {
         self.changeTimeout = changeTimeout
         restored = memory
         epoch = memory.epoch
-        rack = Mutant.forgetsRacks.isActive ? nil : memory.rack.map(Member.plainName)
+        rack = Mutant.forgetsRacks.isActive ? nil : memory.rack?.printable(atMost: BrokerFacts.longestText)
     }
 
     /// What has to survive a restart.
@@ -202,7 +202,7 @@ struct ForeignBroker: Codable {
         let isAllStale = names != self.names || speaking != self.speaking || look.heading != self.look?.heading
         // A broker that is shutting down may not tell its rack any more.
         let keepsRack = look.heading.isDrained && !Mutant.forgetsRacksAtShutdown.isActive
-        let rack = look.rules.rack.map(Member.plainName) ?? (keepsRack ? self.rack : nil)
+        let rack = look.rules.rack ?? (keepsRack ? self.rack : nil)
         if names != self.names || rack != self.rack { isUnsaved = true }
         self.rack = rack
         let hasOtherGroups = look.groups != self.look?.groups ?? []

@@ -28,10 +28,12 @@ extension TopicDeclaration {
 
     /// The constraints as the planner reads them.
     ///
-    /// - Parameter unplaced: the nodes whose failure domains are not known yet. They may be inside the required
-    ///   domains, so they keep their replicas.
-    func rules(unplaced: [PlacementRule.Selector]) -> [PlacementRule] {
-        constraints.map { demand in
+    /// - Parameters:
+    ///   - unplaced: the nodes whose failure domains are not known yet. They may be inside the required domains, so
+    ///     they keep their replicas.
+    ///   - aliases: the other names of the nodes' racks.
+    func rules(unplaced: [PlacementRule.Selector], aliases: RackAliases) -> [PlacementRule] {
+        constraints.map(aliases.resolved).map { demand in
             var rule = PlacementRule(topic: name, demand)
             if case .within(let selectors) = demand { rule.demand = .within(selectors + unplaced) }
             rule.isPattern = isPattern

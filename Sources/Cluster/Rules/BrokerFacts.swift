@@ -4,7 +4,7 @@ import SWIM
 package struct BrokerFacts: Hashable, Codable, Sendable {
     /// The most bytes of replicas that the node has room for, with those that it holds. 0: its disk is full.
     package var room: UInt64?
-    /// Its rack, as the name of a failure domain.
+    /// Its rack, as the broker spells it.
     package var rack: String?
     /// A digest of the identity of the broker's cluster.
     var cluster: UInt64?
@@ -53,7 +53,7 @@ package struct BrokerFacts: Hashable, Codable, Sendable {
         guard let key = Key(rawValue: label.key) else { return false }
         switch key {
         case .room: room = UInt64(label.value)
-        case .rack: rack = Member.plainName(label.value)
+        case .rack: rack = label.value
         case .cluster: cluster = UInt64(label.value, radix: 16)
         case .throttles: throttles = Bool(label.value)
         case .tags: tags = label.value.split(separator: ",").map(String.init)

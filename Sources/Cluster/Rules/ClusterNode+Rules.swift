@@ -20,7 +20,7 @@ extension ClusterNode {
         guard configuration.attributes.domain.isEmpty, !Mutant.ignoresBrokersRacks.isActive else {
             return configuration.attributes.domain
         }
-        return foreign?.rack.map { [$0] } ?? []
+        return foreign?.rack.map { [DomainName.fitting($0)] } ?? []
     }
 
     /// Handles the broker's rules after the report of its replicas, and returns what the node publishes of them. A

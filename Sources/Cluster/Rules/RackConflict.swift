@@ -1,35 +1,69 @@
 import Placement
 import SWIM
 
-/// A `node.domain` that contradicts the rack of the node's broker. One of the two is wrong, so nothing is balanced.
+/// A `node.domain` that contradicts the rack of the node's broker, or a rack that has two names during an upgrade.
+/// Plans could not tell which nodes fail together, so nothing is balanced.
 enum RackConflict {
+    private struct Place {
+        var name: String
+        var rack: String
+        /// The node's failure domains down to the one that is the rack.
+        var path: [String]
+        var release: String?
+
+        var text: String { path.joined(separator: "/") }
+    }
+
     /// The first conflict among some nodes; nil if there is none.
     ///
     /// - Complexity: O(nodes)
     static func first(among nodes: [(name: String, attributes: NodeAttributes?)]) -> Reason? {
-        var seen: [String: (name: String, path: ArraySlice<String>)] = [:]
+        var places: [Place] = []
+        var (byRack, byPath): ([String: Place], [[String]: Place]) = ([:], [:])
         for (name, attributes) in nodes where !Mutant.balancesAcrossRacks.isActive {
             guard let domain = attributes?.domain, !domain.isEmpty, let rack = attributes?.facts.rack else { continue }
             let own = "\(name) is in \(domain.joined(separator: "/"))"
             guard let path = path(to: rack, in: domain) else {
                 return reason("\(own) by 'node.domain', but its broker is in the rack \(rack)")
             }
-            if let other = seen[rack], other.path != path {
-                let others = "\(other.name) in \(other.path.joined(separator: "/"))"
-                return reason("\(own) and \(others), but both brokers are in the rack \(rack)")
+            if let other = byRack[rack], other.path != path {
+                return reason("\(own) and \(other.name) in \(other.text), but both brokers are in the rack \(rack)")
             }
-            seen[rack] = (name, path)
+            let place = Place(name: name, rack: rack, path: path, release: attributes?.release)
+            // Releases up to 0.3.0 tell only the plain name of their broker's rack.
+            if let other = byPath[path], other.rack != rack, other.release == place.release {
+                return reason(
+                    "\(own) like \(other.name), but their brokers are in the racks \(rack) and \(other.rack)")
+            }
+            (byRack[rack], byPath[path]) = (place, place)
+            places.append(place)
+        }
+        for place in places where !Member.isValidName(place.rack.utf8) {
+            guard let other = byRack[Member.plainName(place.rack)], other.release != place.release,
+                other.path != place.path
+            else { continue }
+            return reason(
+                "\(place.name) is in \(place.text), which an older release on \(other.name) calls \(other.text)",
+                remedy: "upgrade \(other.name)")
         }
         return nil
     }
 
     /// The failure domains down to the one that is the broker's rack; nil if none is. A rack may also be the whole path.
-    private static func path(to rack: String, in domain: [String]) -> ArraySlice<String>? {
-        if let level = domain.firstIndex(of: rack) { return domain[...level] }
-        return rack.split(separator: "-") == domain.flatMap { $0.split(separator: "-") } ? domain[...] : nil
+    /// `muster init` up to 0.3.0 wrote its plain name.
+    private static func path(to rack: String, in domain: [String]) -> [String]? {
+        let names = Member.isValidName(rack.utf8) ? [rack] : [DomainName.fitting(rack), Member.plainName(rack)]
+        if let level = names.lazy.compactMap(domain.firstIndex).first { return Array(domain[...level]) }
+        let path = domain.flatMap(words)
+        return !path.isEmpty && names.contains { words(of: $0) == path } ? domain : nil
     }
 
-    private static func reason(_ text: String) -> Reason {
-        Reason(rule: "racks-differ", text: text + ", so nothing is balanced: correct or remove 'node.domain'")
+    /// The parts of a name between its punctuation.
+    private static func words(of name: String) -> [Substring] {
+        name.split { $0 == "-" || $0.isASCII && $0 != "." && !Member.isValidName($0.utf8) }
+    }
+
+    private static func reason(_ text: String, remedy: String = "correct or remove 'node.domain'") -> Reason {
+        Reason(rule: "racks-differ", text: text + ", so nothing is balanced: " + remedy)
     }
 }

@@ -26,8 +26,6 @@ extension NodeAttributes {
     private static let keysKey = "muster.keys"
     /// The most keys that are read of one member.
     private static let mostKeys = 8
-    /// The longest name of a failure domain in bytes.
-    static let longestDomainName = 63
 
     init(from reader: inout PacketReader) throws(WireError) {
         try self.init(placementFrom: &reader)
@@ -86,7 +84,7 @@ extension NodeAttributes {
     func writePlacement(to writer: inout ValueWriter) {
         let levels = domain.prefix(NodeAttributes.largestDomain)
         writer.write(number: levels.count)
-        for level in levels { writer.write(level, atMost: NodeAttributes.longestDomainName) }
+        for level in levels { writer.write(DomainName.fitting(level)) }
         for shift in [24, 16, 8, 0] as [UInt32] { writer.write(UInt8(truncatingIfNeeded: weight >> shift)) }
         writer.write(number: capacity ?? 0)
     }

@@ -42,6 +42,8 @@ public struct Member: Hashable, Codable, Sendable {
     }
 
     /// A text with only the characters that names may have. A hyphen stands for each other one.
+    ///
+    /// Different texts may give the same result.
     package static func plainName(_ text: String) -> String {
         let isPlain = { (character: Character) in character == "." || isValidName(character.utf8) }
         return String(text.prefix(longestName).map { isPlain($0) ? $0 : "-" })
