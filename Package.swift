@@ -100,7 +100,7 @@ let package = Package(
 
         core("PacketSecurity", ["CSodium", "SystemCalls"]),
         // Finds errors in texts that people have written, and suggests what they probably meant.
-        target("InputDiagnostics"),
+        target("InputDiagnostics", [yams]),
         // Files and child processes, with errors that say what failed.
         target("SystemCalls", ["CProcess"]),
         // Clusters and plans in files: Muster's JSON and Kafka's formats.
@@ -178,7 +178,7 @@ let package = Package(
                 "MusterCLI", "MusterAPI", "Cluster", "PacketSecurity", "Placement", "PlacementFiles",
                 "Sidecar", "SidecarConfiguration", "Simulator",
             ]),
-        test("InputDiagnosticsTests", ["InputDiagnostics"]),
+        test("InputDiagnosticsTests", ["InputDiagnostics", yams]),
         test("NATSAdapterTests", ["NATSAdapter"]),
         test("PurityTests", []),
         // Programs written against 0.1.0, with a user's settings. Never change them. If a change breaks one of them,

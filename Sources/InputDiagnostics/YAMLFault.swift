@@ -1,6 +1,6 @@
 /// Why a text is not YAML, and where to look. The parser only names the place where it gives up, which may be the end
 /// of the file.
-package struct YAMLFault {
+package struct YAMLFault: Error {
     /// From 1.
     package var line: Int
     /// From 1.

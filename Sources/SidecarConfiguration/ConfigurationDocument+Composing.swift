@@ -2,14 +2,16 @@ import InputDiagnostics
 import Yams
 
 extension ConfigurationDocument {
+    /// The most values that aliases may stand for: enough for a hundred thousand topics that share their constraints.
+    private static let aliasLimit = 2_000_000
+
     /// Parses YAML into its nodes.
-    static func compose(_ text: String, file: String, expected: String) throws(ConfigurationError) -> Yams.Node {
+    ///
+    /// - Parameter keys: the known outermost keys.
+    static func compose(_ text: String, file: String, keys: [String], expected: String) throws(ConfigurationError)
+        -> Yams.Node
+    {
         let beginning = ConfigurationOrigin.file(file, line: 1, column: 1)
-        guard !YAMLAliases.areTooMany(in: text) else {
-            throw ConfigurationError(
-                beginning, "the file has more than \(YAMLAliases.limit) aliases",
-                expected: "at most \(YAMLAliases.limit)")
-        }
         if let space = YAMLSpace(in: text) {
             throw ConfigurationError(
                 .file(file, line: space.line, column: space.column),
@@ -17,12 +19,14 @@ extension ConfigurationDocument {
                 expected: "an ordinary space")
         }
         do {
-            guard let node = try Yams.compose(yaml: text) else {
+            guard let node = try YAMLTree.root(of: text, resolver: .default, limit: aliasLimit, keys: keys) else {
                 throw ConfigurationError(beginning, "the file is empty", expected: expected)
             }
             return node
         } catch let error as ConfigurationError {
             throw error
+        } catch let fault as YAMLFault {
+            throw ConfigurationError(.file(file, line: fault.line, column: fault.column), fault.problem)
         } catch let error as YamlError {
             switch error {
             case .scanner(let context, let problem, let mark, _), .parser(let context, let problem, let mark, _),

@@ -10,7 +10,7 @@ extension ConfigurationDocument {
 
     /// Reads a file whose only key is `topics`.
     static func topics(parsing text: String, file: String) throws(ConfigurationError) -> [TopicDeclaration] {
-        let root = try compose(text, file: file, expected: "the key topics with a list")
+        let root = try compose(text, file: file, keys: ["topics"], expected: "the key topics with a list")
         let mapping = try mapping(root, "the document", keys: ["topics"], file: file)
         guard let list = mapping["topics"] else {
             throw ConfigurationError(.file(file, line: 1, column: 1), "the key \"topics\" is missing")
@@ -20,7 +20,7 @@ extension ConfigurationDocument {
 
     /// A warning about the first number in quotes in such a file. It is valid, but agents of 0.1.0 refuse it.
     static func quotedNumber(parsing text: String, file: String) -> String? {
-        guard let root = try? compose(text, file: file, expected: ""), let topics = root.mapping?["topics"]?.sequence
+        guard let root = try? compose(text, file: file, keys: ["topics"], expected: ""), let topics = root.mapping?["topics"]?.sequence
         else { return nil }
         for topic in topics {
             for name in ["partitions", "replication_factor"] {

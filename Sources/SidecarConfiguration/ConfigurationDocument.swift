@@ -21,7 +21,8 @@ struct ConfigurationDocument {
     init(parsing text: String, file: String) throws(ConfigurationError) {
         self.file = file
         let root = try ConfigurationDocument.compose(
-            text, file: file, expected: "the sections cluster, node and security")
+            text, file: file, keys: ConfigurationKey.all.map { String($0.path.prefix { $0 != "." }) },
+            expected: "the sections cluster, node and security")
         try read(root, at: "")
     }
 

@@ -1,8 +1,10 @@
+import Cluster
+import Placement
 import Testing
 
 @testable import SidecarConfiguration
 
-/// Aliases of aliases, which the YAML library would otherwise expand for hours.
+/// Aliases and merge keys are read. Aliases of aliases, which would expand for hours, are refused.
 @Suite struct AliasTests {
     private func bomb(_ last: String) -> String {
         var text = "a: &a0 x\n"
@@ -13,9 +15,9 @@ import Testing
         return text + last
     }
 
-    private let message = "m.yaml:1:1: the file has more than 16 aliases; expected at most 16"
+    private let message = "m.yaml:8:10: more than 2000000 values, counting those behind aliases"
 
-    @Test(arguments: ["c: *a8\n", "? *a8\n: x\n", "{*a8 : x}\n"]) func areRefusedUnread(last: String) {
+    @Test(arguments: ["c: *a8\n", "? *a8\n: x\n", "c: {*a8 : x}\n"]) func areRefusedUnread(last: String) {
         do throws(ConfigurationError) {
             _ = try AgentSettings(parsing: bomb(last), file: "m.yaml", reading: readNothing)
             Issue.record("accepted")
@@ -36,6 +38,16 @@ import Testing
         #expect(throws: ConfigurationError.self) {
             _ = try AgentSettings(parsing: text, file: "m.yaml", reading: readNothing)
         }
+    }
+
+    @Test(arguments: [20, 2_000]) func manyTopicsMayShareOne(count: Int) throws {
+        let text =
+            "defaults: &usual {partitions: 6, replication_factor: 3, constraints: {exclude: [b2]}}\ntopics:\n"
+            + (1..<count).map { "  - {<<: *usual, name: t\($0)}\n" }.joined()
+            + "  - {name: big, partitions: 60, <<: *usual}\n"
+        let topics = try AgentSettings.topics(parsing: text, file: "t.yaml")
+        #expect(topics.map(\.partitions) == Array(repeating: 6, count: count - 1) + [60])
+        #expect(topics.allSatisfy { $0.replicationFactor == 3 && $0.constraints == [.exclude([.node("b2")])] })
     }
 
     @Test func aFewAreWelcome() throws {

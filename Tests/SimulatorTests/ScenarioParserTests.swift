@@ -37,7 +37,7 @@ import Testing
 
     /// Nested aliases, in some cases used as a key. The YAML library would hash the key with everything that it expands
     /// to.
-    @Test(arguments: ["c: *a8\n", "? *a8\n: x\n", "{*a8 : x}\n"]) func aliasesOfAliasesAreRefusedUnread(last: String)
+    @Test(arguments: ["c: *a8\n", "? *a8\n: x\n", "c: {*a8 : x}\n"]) func aliasesOfAliasesAreRefusedUnread(last: String)
         throws
     {
         var text = "a: &a0 x\n"
@@ -46,7 +46,7 @@ import Testing
             text += "b\(level): &a\(level) [\(Array(repeating: alias, count: 10).joined(separator: ", "))]\n"
         }
         // Parsing them would take hours.
-        #expect(try #require(message(text + last)).hasSuffix("more than 16 aliases"))
+        #expect(try #require(message(text + last)).hasSuffix("counting those behind aliases"))
     }
 
     /// The worst case of the permitted aliases: five levels of three, used as a key.

@@ -48,10 +48,6 @@ struct ScenarioNode {
 
     /// Parses a file with a single YAML document.
     init(parsing text: String, file: String) throws(ScenarioError) {
-        guard !YAMLAliases.areTooMany(in: text) else {
-            throw ScenarioError(
-                file: file, line: 1, column: 1, message: "more than \(YAMLAliases.limit) aliases")
-        }
         if let space = YAMLSpace(in: text) {
             throw ScenarioError(
                 file: file, line: space.line, column: space.column,
@@ -59,7 +55,10 @@ struct ScenarioNode {
         }
         let root: Yams.Node?
         do {
-            root = try Yams.Parser(yaml: text, resolver: .basic, encoding: .utf8).singleRoot()
+            root = try YAMLTree.root(
+                of: text, resolver: .basic, limit: ScenarioNode.largestCount, keys: ScenarioParser.topKeys)
+        } catch let fault as YAMLFault {
+            throw ScenarioError(file: file, line: fault.line, column: fault.column, message: fault.problem)
         } catch let error as YamlError {
             throw ScenarioNode.translate(error, in: text, file: file)
         } catch {
