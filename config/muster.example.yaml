@@ -1,8 +1,11 @@
 # A configuration for `muster agent`. Every setting that is not required is shown with its default.
 #
-# Durations need a unit (ns, us, ms, s, m, h, d), as in 1.5s or 1h30m. So do sizes (B, KiB, MiB, GiB, TiB, or kB, MB, GB, TB). Numbers
-# have no leading zeros. Unknown keys, wrong types and timings that contradict each other are errors. Every setting is also an option and
-# an environment variable. The first of these that is given is used:
+# Durations need a unit (ns, us, ms, s, m, h, d), as in 1.5s, 1h30m or 5 min. So do sizes (B, KiB, MiB, GiB, TiB, or Gi and the like, or kB,
+# MB, GB, TB). Numbers have no leading zeros. Names and labels are read as they are written, also 17 and no. A list needs no brackets.
+# Unknown keys, wrong types and timings that contradict each other are errors. YAML's aliases and << work, for up to 2,000,000 values; an
+# outermost key of your own may hold their anchors.
+#
+# Every setting is also an option and an environment variable. The first of these that is given is used:
 #
 #     muster agent --membership-probe-interval 2s     # overrides the variable
 #     MUSTER_MEMBERSHIP_PROBE_INTERVAL=2s             # overrides the file
@@ -30,10 +33,15 @@ node:
   on_sigterm: stop                  # the node may return, and keeps its replicas; "leave": other nodes get them, if enough are left
   state_directory: state            # required; the node's identity and its promises as a voter; never copy it to another node
 
+# A port may be left out. Then `bind` has 7946, `advertise` that of `bind`, a seed that of `advertise`, and `api.listen` 7947.
+#
+# A failure domain may have any printable name, such as 北京 or "us east". One of more than 63 bytes is cut, and ends with a digest.
+# Without brackets, "/" separates the levels too: `domain: eu-a/r1`.
+#
 # `node.seeds` also takes "dns+srv://_gossip._udp.muster" for all hosts and ports of a service, and "exec:/usr/local/bin/seeds eu-a" for a
-# program that prints such lines. The program runs without a shell, gets only the environment variable PATH, and has 10 seconds. The list
-# may contain the node's own address. A node that finds no other member keeps asking. In Kubernetes, this line finds the Pods of the
-# headless Service that the label's value names:
+# program that prints such lines, with ports. The program runs without a shell, gets only the environment variable PATH, and has 10
+# seconds. The list may contain the node's own address. A node that finds no other member keeps asking. In Kubernetes, this line finds the
+# Pods of the headless Service that the label's value names:
 # discovery: {method: kubernetes, label_selector: app.kubernetes.io/name=muster}
 
 security:

@@ -12,38 +12,55 @@ package enum WrittenQuantity {
         ("s", 1_000_000_000), ("ms", 1_000_000), ("us", 1_000), ("ns", 1),
     ]
 
-    /// The units of size in bytes. `B`, with which all others end, comes last.
+    /// Other names of the units of time.
+    private static let timeWords = [
+        "y": ["year", "years"], "d": ["day", "days"], "h": ["hr", "hrs", "hour", "hours"],
+        "m": ["min", "mins", "minute", "minutes"], "s": ["sec", "secs", "second", "seconds"], "us": ["µs", "μs"],
+    ]
+    private static let writtenTimeUnits: [Unit] = timeUnits.flatMap { unit in
+        [unit] + (timeWords[unit.name] ?? []).map { ($0, unit.factor) }
+    }
+
+    /// The units of size in bytes. `B`, with which others end, comes last.
+    ///
+    /// `G` is none, because it is 10⁹ in Kubernetes and 2³⁰ in Java and Docker. `Gi` is the same everywhere.
     package static let sizeUnits: [Unit] = [
+        ("Ki", 1 << 10), ("Mi", 1 << 20), ("Gi", 1 << 30), ("Ti", 1 << 40), ("Pi", 1 << 50), ("Ei", 1 << 60),
         ("KiB", 1 << 10), ("MiB", 1 << 20), ("GiB", 1 << 30), ("TiB", 1 << 40), ("PiB", 1 << 50), ("EiB", 1 << 60),
         ("kB", 1_000), ("KB", 1_000), ("MB", 1_000_000), ("GB", 1_000_000_000), ("TB", 1_000_000_000_000),
         ("PB", 1_000_000_000_000_000), ("EB", 1_000_000_000_000_000_000), ("B", 1),
     ]
+    private static let writtenSizeUnits: [Unit] = sizeUnits.flatMap { unit in
+        [unit, (unit.name.lowercased(), unit.factor), (unit.name.uppercased(), unit.factor)]
+    }
 
-    /// Nanoseconds: a number with a unit (`250us`, `0.4ms`, `1d`), or whole numbers with several units, the largest first (`3m05s`).
+    /// Nanoseconds: a number with a unit (`250us`, `0.4ms`, `5 min`), or whole numbers with several units, the largest
+    /// first (`3m05s`, `1h 30m`).
     package static func duration(_ text: String) -> UInt64? {
-        if let duration = scaled(text, units: timeUnits) { return duration }
-        guard LeadingZeros.removed(from: text) == nil else { return nil }
+        if let duration = scaled(text, units: writtenTimeUnits) { return duration }
+        guard LeadingZeros.removed(from: text) == nil, text.last != " " else { return nil }
         var (total, rest, last) = (UInt64(0), text[...], UInt64.max)
         repeat {
             let digits = rest.prefix { $0.isASCII && $0.isNumber }
-            let name = rest[digits.endIndex...].prefix { !$0.isNumber }
-            guard let count = UInt64(digits), let unit = timeUnits.first(where: { $0.name == name })?.factor,
+            let name = rest[digits.endIndex...].drop { $0 == " " }.prefix { !$0.isNumber && $0 != " " }
+            guard let count = UInt64(digits), let unit = writtenTimeUnits.first(where: { $0.name == name })?.factor,
                 unit < last
             else { return nil }
             let (part, isTooLarge) = count.multipliedReportingOverflow(by: unit)
             let (sum, isStillTooLarge) = total.addingReportingOverflow(part)
             if isTooLarge || isStillTooLarge { return nil }
-            (total, rest, last) = (sum, rest[name.endIndex...], unit)
+            (total, rest, last) = (sum, rest[name.endIndex...].drop { $0 == " " }, unit)
         } while !rest.isEmpty
         return total
     }
 
-    /// Bytes: `500B`, `64kB`, `2TiB`, `4.1 KiB`. A fraction of a byte is rounded, because commands print sizes with one decimal.
-    package static func bytes(_ text: String) -> UInt64? { scaled(text, units: sizeUnits, isRounded: true) }
+    /// Bytes: `500B`, `64kB`, `500Gi`, `10gb`, `4.1 KiB`. A fraction of a byte is rounded, because commands print sizes
+    /// with one decimal.
+    package static func bytes(_ text: String) -> UInt64? { scaled(text, units: writtenSizeUnits, isRounded: true) }
 
-    /// Bytes per second: `100MB/s`.
+    /// Bytes per second: `100MB/s`. The capitals count, because `100mb/s` may be bits.
     package static func rate(_ text: String) -> UInt64? {
-        text.hasSuffix("/s") ? bytes(String(text.dropLast(2))) : nil
+        text.hasSuffix("/s") ? scaled(String(text.dropLast(2)), units: sizeUnits, isRounded: true) : nil
     }
 
     /// A decimal number with one of the units, converted to the smallest unit. Spaces may stand before the unit.

@@ -1,10 +1,17 @@
+import SWIM
+
 extension AgentSettings {
-    /// The members to join through: `node.seeds`, and those that a Kubernetes label selects.
+    /// The members to join through: `node.seeds`, and those that a Kubernetes label selects. A seed without a port has
+    /// this node's, because the members of a cluster mostly use the same one.
     ///
     /// Only the API server can find Pods by a label. The name servers know just the Pods of a headless Service, so the
     /// label's value has to be the Service's name.
     static func seeds(_ settings: ConfigurationSettings) throws(ConfigurationError) -> [String] {
-        let named = try settings.list("node.seeds")
+        let (advertise, bind) = (try settings.endpoint("node.advertise"), try settings.endpoint("node.bind"))
+        let own = (advertise ?? bind)?.port ?? 0
+        let named = try settings.list("node.seeds").compactMap {
+            WrittenAddress.seed($0, port: own == 0 ? WrittenAddress.gossipPort : own)
+        }
         let selector = try settings.text("discovery.label_selector")
         guard let method = try settings.text("discovery.method") else {
             guard selector == nil else {

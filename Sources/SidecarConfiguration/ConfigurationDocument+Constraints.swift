@@ -29,11 +29,13 @@ extension ConfigurationDocument {
         return demands
     }
 
-    /// The elements of a list, which must not be empty; none if the key is not given.
+    /// The elements of a list, which must not be empty; none if the key is not given. A single element needs no
+    /// brackets.
     private static func elements(
         of node: Yams.Node?, _ name: String, _ file: String
     ) throws(ConfigurationError) -> [Yams.Node] {
         guard let node else { return [] }
+        if node.text != nil || node.mapping != nil { return [node] }
         guard case .sequence(let sequence) = node, !sequence.isEmpty else {
             throw ConfigurationError(
                 origin(node, file), "\"\(name)\" is \(node.sequence == nil ? found(node) : "empty")",
@@ -42,33 +44,30 @@ extension ConfigurationDocument {
         return Array(sequence)
     }
 
-    /// Reads a node, `n1`, or a failure domain, `{domain: [eu, r1]}`.
+    /// Reads a node, `n1`, or a failure domain, `{domain: [eu, r1]}` or `{domain: eu/r1}`.
     private static func place(
         _ node: Yams.Node, _ key: String, _ file: String
     ) throws(ConfigurationError) -> PlacementRule.Selector {
         guard case .mapping = node else { return .node(try name(node, key, file)) }
         let place = try mapping(node, "an element of \"\(key)\"", keys: ["domain"], file: file)
         let domain = place["domain"]
-        guard case .sequence(let names)? = domain, !names.isEmpty else {
-            let text = domain.flatMap { $0.sequence == nil ? $0 : nil }
+        let names = domain?.sequence?.map { $0.text ?? "" } ?? domain?.text.map(ConfigurationKind.domain.elements) ?? []
+        guard !names.isEmpty, case .list(let path)? = ConfigurationKind.domain.parse(list: names) else {
             throw ConfigurationError(
-                origin(text ?? node, file),
-                text.map { "\"domain\" is \(found($0))" } ?? "an element of \"\(key)\" names no domain",
+                origin(domain ?? node, file), "an element of \"\(key)\" names no domain",
                 expected: "one like {domain: [eu, r1]}")
         }
-        var path: [String] = []
-        for element in names { path.append(try name(element, "domain", file)) }
         return .domain(path)
     }
 
     private static func name(
         _ node: Yams.Node, _ key: String, _ file: String
     ) throws(ConfigurationError) -> String {
-        guard case .scalar(let scalar) = node, node.tagName == .str, ConfigurationKind.isName(scalar.string) else {
+        guard let text = node.text, ConfigurationKind.isName(text) else {
             throw ConfigurationError(
                 origin(node, file), "\"\(key)\" cannot hold \(quoted(node))",
-                expected: ConfigurationKind.name.expectation + quoteHint(node, ConfigurationKind.isName))
+                expected: ConfigurationKind.name.expectation)
         }
-        return scalar.string
+        return text
     }
 }

@@ -20,12 +20,4 @@ extension ConfigurationDocument {
 
     /// The same for a word that is right or wrong by itself: texts and numbers are both in quotes.
     static func quoted(_ node: Yams.Node) -> String { node.scalar.map { "\"\($0.string)\"" } ?? found(node) }
-
-    /// A hint to put a name in quotes, because YAML reads it as a number, a date or a truth value.
-    ///
-    /// - Parameter isRight: whether the name would be right as text.
-    static func quoteHint(_ node: Yams.Node, _ isRight: (String) -> Bool) -> String {
-        guard let scalar = node.scalar, node.tagName != .str, isRight(scalar.string) else { return "" }
-        return " (in quotes)"
-    }
 }

@@ -8,9 +8,10 @@ extension ConfigurationDocument {
     /// The most replicas that a partition may have.
     static let largestReplicationFactor = 32
 
-    /// Reads a file whose only key is `topics`.
+    /// Reads a file whose only key is `topics`, or that is only the list.
     static func topics(parsing text: String, file: String) throws(ConfigurationError) -> [TopicDeclaration] {
         let root = try compose(text, file: file, keys: ["topics"], expected: "the key topics with a list")
+        if case .sequence = root { return try topics(root, file: file) }
         let mapping = try mapping(root, "the document", keys: ["topics"], file: file)
         guard let list = mapping["topics"] else {
             throw ConfigurationError(.file(file, line: 1, column: 1), "the key \"topics\" is missing")
@@ -20,7 +21,8 @@ extension ConfigurationDocument {
 
     /// A warning about the first number in quotes in such a file. It is valid, but agents of 0.1.0 refuse it.
     static func quotedNumber(parsing text: String, file: String) -> String? {
-        guard let root = try? compose(text, file: file, keys: ["topics"], expected: ""), let topics = root.mapping?["topics"]?.sequence
+        guard let root = try? compose(text, file: file, keys: ["topics"], expected: ""),
+            let topics = root.mapping?["topics"]?.sequence
         else { return nil }
         for topic in topics {
             for name in ["partitions", "replication_factor"] {
@@ -61,13 +63,13 @@ extension ConfigurationDocument {
                 expected: "the keys \(names.joined(separator: ", "))")
         }
         let name = mapping["name"]!
-        guard case .scalar(let scalar) = name, name.tagName == .str, ConfigurationKind.isName(scalar.string) else {
+        guard let text = name.text, ConfigurationKind.isName(text) else {
             throw ConfigurationError(
                 origin(name, file), "a topic's name cannot be \(quoted(name))",
-                expected: ConfigurationKind.name.expectation + quoteHint(name, ConfigurationKind.isName))
+                expected: ConfigurationKind.name.expectation)
         }
         return TopicDeclaration(
-            name: scalar.string,
+            name: text,
             partitions: try number(mapping["partitions"]!, "partitions", 1...largestPartitionCount, file),
             replicationFactor: try number(
                 mapping["replication_factor"]!, "replication_factor", 1...largestReplicationFactor, file),

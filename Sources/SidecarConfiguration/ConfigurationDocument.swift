@@ -21,8 +21,7 @@ struct ConfigurationDocument {
     init(parsing text: String, file: String) throws(ConfigurationError) {
         self.file = file
         let root = try ConfigurationDocument.compose(
-            text, file: file, keys: ConfigurationKey.all.map { String($0.path.prefix { $0 != "." }) },
-            expected: "the sections cluster, node and security")
+            text, file: file, keys: Self.names(after: ""), expected: "the sections cluster, node and security")
         try read(root, at: "")
     }
 
@@ -33,16 +32,24 @@ struct ConfigurationDocument {
         .file(file, line: node.mark?.line ?? 1, column: node.mark?.column ?? 1)
     }
 
-    /// Reads a section; `path` is empty for the whole document.
-    private mutating func read(_ node: Yams.Node, at path: String) throws(ConfigurationError) {
-        let prefix = path.isEmpty ? "" : path + "."
+    /// The keys of the section whose settings' paths begin with a prefix.
+    private static func names(after prefix: String) -> [String] {
         var names: [String] = []
         for key in ConfigurationKey.all where key.path.hasPrefix(prefix) {
             let name = String(key.path.dropFirst(prefix.count).prefix { $0 != "." })
             if !names.contains(name) { names.append(name) }
         }
+        return names
+    }
+
+    /// Reads a section; `path` is empty for the whole document.
+    private mutating func read(_ node: Yams.Node, at path: String) throws(ConfigurationError) {
+        let prefix = path.isEmpty ? "" : path + "."
+        let names = Self.names(after: prefix)
         let what = path.isEmpty ? "the document" : "the section \"\(path)\""
         sections[path] = path.isEmpty ? beginning : origin(node)
+        // All lines of a section may be comments.
+        if node.tagName == .null, !path.isEmpty { return }
         guard case .mapping(let mapping) = node else {
             throw ConfigurationError(
                 origin(node), "\(what) is \(Self.found(node))",
@@ -68,7 +75,7 @@ struct ConfigurationDocument {
     private func value(of key: ConfigurationKey, in node: Yams.Node) throws(ConfigurationError) -> ConfigurationValue {
         let expectation = key.kind.expectation
         switch node {
-        case .sequence(let sequence) where key.kind.isList || key.kind == .management:
+        case .sequence(let sequence) where key.kind.isList || key.kind == .management || key.kind == .labels:
             let elements = try elements(of: sequence, key: key)
             guard let list = key.kind.parse(list: elements) else {
                 throw ConfigurationError(
@@ -80,14 +87,17 @@ struct ConfigurationDocument {
             return .topics(try ConfigurationDocument.topics(node, file: file))
         case .mapping(let mapping) where key.kind == .labels:
             return .labels(try labels(mapping, key: key))
-        case .scalar(let scalar) where !key.kind.isList && key.kind != .labels:
+        case .scalar(let scalar):
             guard node.tagName != .null else {
                 throw ConfigurationError(origin(node), "\"\(key.path)\" has no value", expected: expectation)
             }
-            if key.kind.isText, node.tagName != .str {
+            if key.kind.isText, key.kind.isNumber, node.tagName != .str {
+                throw ConfigurationError(origin(node), "\"\(key.path)\" is \(Self.found(node))", expected: expectation)
+            }
+            // No shell reads the command, so these would not do what they seem to.
+            if key.kind == .command, scalar.string.contains(where: "\"'\\$|&;<>`".contains) {
                 throw ConfigurationError(
-                    origin(node), "\"\(key.path)\" is \(Self.found(node))",
-                    expected: expectation + Self.quoteHint(node) { key.kind.parse($0) != nil })
+                    origin(node), "\"\(key.path)\" is written for a shell, but runs without one", expected: expectation)
             }
             // Templates often put every value in quotes.
             let isNumber =
@@ -114,13 +124,12 @@ struct ConfigurationDocument {
     {
         var elements: [String] = []
         for element in sequence {
-            guard case .scalar(let scalar) = element, element.tagName == .str, key.kind.accepts(element: scalar.string)
-            else {
+            guard let text = element.text, key.kind.accepts(element: text) else {
                 throw ConfigurationError(
                     origin(element), "\"\(key.path)\" holds \(Self.found(element))",
-                    expected: key.kind.expectation + Self.quoteHint(element, key.kind.accepts))
+                    expected: key.kind.expectation)
             }
-            elements.append(scalar.string)
+            elements.append(text)
         }
         return elements
     }
@@ -130,12 +139,12 @@ struct ConfigurationDocument {
     ) throws(ConfigurationError) -> [ConfigurationValue.Label] {
         var labels: [ConfigurationValue.Label] = []
         for (name, value) in mapping {
-            guard case .scalar(let name) = name, case .scalar(let scalar) = value, value.tagName == .str else {
+            guard case .scalar(let name) = name, let text = value.text else {
                 throw ConfigurationError(
                     origin(value), "\"\(key.path)\" holds \(Self.found(value))",
-                    expected: key.kind.expectation + "; a number goes in quotes")
+                    expected: key.kind.expectation)
             }
-            let label = ConfigurationValue.Label(key: name.string, value: scalar.string)
+            let label = ConfigurationValue.Label(key: name.string, value: text)
             guard label.isValid else {
                 throw ConfigurationError(
                     origin(value), "\"\(key.path)\" cannot hold the label \"\(name.string)\"",

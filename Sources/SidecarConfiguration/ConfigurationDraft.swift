@@ -9,6 +9,8 @@ package struct ConfigurationDraft: Sendable {
         var comment: String
         /// Whether the setting is a comment that only shows what can be set.
         var isSuggestion = false
+        /// The elements of a list, if they may contain the separators of an option.
+        var elements: [String]?
     }
 
     /// The column where comments begin, if the setting is not longer.
@@ -45,6 +47,12 @@ package struct ConfigurationDraft: Sendable {
         entries[path] = Entry(text: value(path) ?? text, comment: comment)
     }
 
+    /// The same for a list.
+    package mutating func propose(_ path: String, list: [String], _ comment: String) {
+        let elements = has(path) ? entries[path]?.elements : list
+        entries[path] = Entry(text: value(path) ?? list.joined(separator: ","), comment: comment, elements: elements)
+    }
+
     /// Shows a setting as a comment, unless it was given.
     package mutating func suggest(_ path: String, _ text: String, _ comment: String) {
         guard entries[path] == nil else { return }
@@ -65,7 +73,7 @@ package struct ConfigurationDraft: Sendable {
             section = parents
             let setting =
                 Self.indent(parents.count) + (entry.isSuggestion ? "# " : "")
-                + "\(names.last ?? ""): \(Self.yaml(entry.text, key.kind))"
+                + "\(names.last ?? ""): \(Self.yaml(entry, key.kind))"
             let gap = String(repeating: " ", count: max(1, Self.commentColumn - setting.count))
             lines.append(entry.comment.isEmpty ? setting : "\(setting)\(gap)# \(entry.comment)")
         }
@@ -77,8 +85,9 @@ package struct ConfigurationDraft: Sendable {
     // MARK: - YAML
 
     /// An option's value as the file has it.
-    private static func yaml(_ text: String, _ kind: ConfigurationKind) -> String {
-        let parts = text.split(separator: kind == .command ? " " : ",").map(String.init)
+    private static func yaml(_ entry: Entry, _ kind: ConfigurationKind) -> String {
+        let text = entry.text
+        let parts = entry.elements ?? kind.elements(of: text).filter { !$0.isEmpty }
         if kind.isList || (kind == .management && !ConfigurationKind.managementWords.contains(text)) {
             return "[" + parts.map { scalar($0, isText: true) }.joined(separator: ", ") + "]"
         }

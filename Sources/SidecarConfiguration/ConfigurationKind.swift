@@ -1,23 +1,24 @@
+import Cluster
 import InputDiagnostics
 import SWIM
 
 /// What a setting may hold.
 package enum ConfigurationKind: Hashable, Sendable {
-    /// A name of 1 to 63 letters, digits, `-`, `_` and `.`.
+    /// A name of 1 to 63 ASCII letters, digits, `-`, `_` and `.`.
     case name
     /// Several names.
     case names
     /// A path; a relative one starts at the file's directory.
     case path
-    /// `address:port`.
+    /// `address:port`, or the address alone.
     case endpoint
-    /// Several `host:port`, names with a scheme, or programs that print them.
+    /// Several hosts with or without a port, names with a scheme, or programs that print them.
     case seeds
-    /// Several `host:port`.
+    /// Several of Kafka's servers, with or without a port.
     case hosts
     /// Several public keys of 64 hexadecimal digits.
     case publicKeys
-    /// Several names of failure domains.
+    /// Several names of failure domains, in any script. In a single text, `/` separates them too.
     case domain
     /// Labels: a mapping in the file, `key=value,…` elsewhere.
     case labels
@@ -48,7 +49,7 @@ package enum ConfigurationKind: Hashable, Sendable {
     /// `label=value`, where the value is the name of a Service in Kubernetes.
     case labelSelector
 
-    /// Whether the file needs a list.
+    /// Whether the value is a list. The file may also have it as one text, like an option.
     var isList: Bool {
         switch self {
         case .names, .seeds, .hosts, .domain, .command, .publicKeys, .patterns: true
@@ -56,7 +57,7 @@ package enum ConfigurationKind: Hashable, Sendable {
         }
     }
 
-    /// Whether a plain number or truth value in the file is a mistake.
+    /// Whether a value is more than a plain number.
     var isText: Bool {
         switch self {
         case .integer, .weight: false
@@ -100,12 +101,12 @@ package enum ConfigurationKind: Hashable, Sendable {
     /// What is expected, for errors.
     var expectation: String {
         switch self {
-        case .name: "1 to 63 letters, digits, \"-\", \"_\" or \".\""
-        case .names: "a list of names of 1 to 63 letters, digits, \"-\", \"_\" or \".\""
+        case .name: "1 to 63 ASCII letters, digits, \"-\", \"_\" or \".\""
+        case .names: "a list of names of 1 to 63 ASCII letters, digits, \"-\", \"_\" or \".\""
         case .path: "a path"
         case .endpoint: "an address and a port like 192.0.2.1:7946 or \"[2001:db8::1]:7946\""
-        case .seeds: "a list of hosts with ports like n1.example:7946"
-        case .hosts: "a list of hosts with ports like localhost:9092"
+        case .seeds: "a list of hosts like n1.example or n1.example:7946"
+        case .hosts: "a list of hosts like localhost or localhost:9092"
         case .publicKeys: "a list of public keys of 64 hexadecimal digits, as 'muster identity generate' prints them"
         case .domain: "a list of names of failure domains like [eu-a, r1]"
         case .labels: "labels like disk: ssd"
@@ -130,7 +131,9 @@ package enum ConfigurationKind: Hashable, Sendable {
     /// Reads one value from text; nil if it is not one.
     func parse(_ text: String) -> ConfigurationValue? {
         // Many other programs use this name for the level.
-        if text == "warn", case .choice(let words) = self, words.contains("warning") { return .text("warning") }
+        if text.lowercased() == "warn", case .choice(let words) = self, words.contains("warning") {
+            return .text("warning")
+        }
         if isNumber, LeadingZeros.removed(from: text) != nil { return nil }
         return switch self {
         case .name:
@@ -138,17 +141,16 @@ package enum ConfigurationKind: Hashable, Sendable {
         case .path, .topics:
             text.isEmpty || text.utf8.contains(0) ? nil : .text(text)
         case .endpoint:
-            Endpoint(text).map { .endpoint($0) }
+            Endpoint(text).map { .endpoint($0) } ?? WrittenAddress.endpoint(text, port: 1).map { .host($0) }
         case .choice(let words):
-            words.contains(text) ? .text(text) : nil
+            words.contains(text.lowercased()) ? .text(text.lowercased()) : nil
         case .brokerName:
             Self.isShort(text) ? .text(text) : nil
         case .management where Self.managementWords.contains(text):
             .text(text)
         case .management:
             // A single word without an asterisk is more likely a misspelt `declared` or `reported`.
-            text.contains("*") || text.contains(",")
-                ? parse(list: text.split(separator: ",", omittingEmptySubsequences: false).map(String.init)) : nil
+            text.contains("*") || text.contains(",") ? parse(list: elements(of: text)) : nil
         case .integer(let range):
             Self.digits(text).flatMap { Int(exactly: $0) }.flatMap { range.contains($0) ? .integer($0) : nil }
         case .duration:
@@ -161,14 +163,25 @@ package enum ConfigurationKind: Hashable, Sendable {
             WrittenQuantity.rate(text).flatMap { $0 > 0 ? .number($0) : nil }
         case .weight:
             Self.thousandths(text).map { .number(UInt64($0)) }
-        case .names, .seeds, .hosts, .domain, .publicKeys, .patterns:
-            parse(list: text.split(separator: ",", omittingEmptySubsequences: false).map(String.init))
-        case .command:
-            parse(list: text.split(separator: " ", omittingEmptySubsequences: true).map(String.init))
+        case .names, .seeds, .hosts, .domain, .publicKeys, .patterns, .command:
+            parse(list: elements(of: text))
         case .labels:
-            Self.labels(text)
+            Self.labels(elements(of: text))
         case .labelSelector:
             Self.service(selectedBy: text) == nil ? nil : .text(text)
+        }
+    }
+
+    /// The elements of a list that is written as one text.
+    func elements(of text: String) -> [String] {
+        if self == .command { return text.split(separator: " ").map(String.init) }
+        var parts = text.split(separator: ",", omittingEmptySubsequences: false)
+        if self == .domain { parts = parts.flatMap { $0.contains { $0 != "/" } ? $0.split(separator: "/") : [""] } }
+        return parts.map { part in
+            var part = part.drop { $0 == " " }
+            // The value of a label may end with a space.
+            while self != .labels, part.last == " " { part.removeLast() }
+            return String(part)
         }
     }
 
@@ -177,17 +190,23 @@ package enum ConfigurationKind: Hashable, Sendable {
         guard elements.allSatisfy(accepts(element:)) else { return nil }
         // The program is started without a shell that could find it, and must not depend on the working directory.
         if self == .command, elements.first?.hasPrefix("/") != true { return nil }
-        return .list(elements)
+        return switch self {
+        case .domain: .list(elements.map(DomainName.fitting))
+        case .hosts: .list(elements.compactMap { WrittenAddress.seed($0, port: WrittenAddress.kafkaPort) })
+        case .labels: Self.labels(elements)
+        default: .list(elements)
+        }
     }
 
     /// Whether a list may hold this element.
     func accepts(element: String) -> Bool {
         switch self {
-        case .seeds: Seed(element) != nil
-        case .hosts: !element.contains("/") && SeedAddress(element) != nil
+        case .seeds: WrittenAddress.seed(element, port: 1) != nil
+        case .hosts: !element.contains("/") && WrittenAddress.seed(element, port: 1) != nil
         case .command: !element.utf8.contains(0)
         case .publicKeys: element.utf8.count == 64 && element.utf8.allSatisfy(Self.isHexadecimal)
-        case .management, .patterns: Self.isShort(element)
+        case .management, .patterns, .domain: Self.isShort(element)
+        case .labels: Self.labels([element]) != nil
         default: Self.isName(element)
         }
     }
@@ -200,7 +219,7 @@ package enum ConfigurationKind: Hashable, Sendable {
         (1...255).contains(text.utf8.count) && text.isPrintable
     }
 
-    /// Whether a text may name a member, a topic or a domain.
+    /// Whether a text may name a member or a topic.
     package static func isName(_ text: String) -> Bool {
         Member.isValidName(text.utf8)
     }
@@ -230,9 +249,9 @@ package enum ConfigurationKind: Hashable, Sendable {
         return total <= 1_000_000 ? UInt32(total) : nil
     }
 
-    private static func labels(_ text: String) -> ConfigurationValue? {
+    private static func labels(_ pairs: [String]) -> ConfigurationValue? {
         var labels: [ConfigurationValue.Label] = []
-        for pair in text.split(separator: ",", omittingEmptySubsequences: false) {
+        for pair in pairs {
             guard let equals = pair.firstIndex(of: "=") else { return nil }
             let label = ConfigurationValue.Label(
                 key: String(pair[..<equals]), value: String(pair[pair.index(after: equals)...]))

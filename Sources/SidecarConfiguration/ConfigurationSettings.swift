@@ -137,8 +137,16 @@ struct ConfigurationSettings {
         if case .number(let number)? = try value(path) { number } else { 0 }
     }
 
+    /// An address. If its port was left out, it has the usual one, and `node.advertise` that of `node.bind`.
     func endpoint(_ path: String) throws(ConfigurationError) -> Endpoint? {
-        if case .endpoint(let endpoint)? = try value(path) { endpoint } else { nil }
+        switch try value(path) {
+        case .endpoint(let endpoint)?: return endpoint
+        case .host(let host)?:
+            let bound = path == "node.advertise" ? try endpoint("node.bind")?.port : nil
+            let usual = path == "api.listen" ? WrittenAddress.apiPort : WrittenAddress.gossipPort
+            return Endpoint(high: host.high, low: host.low, port: bound ?? usual)
+        default: return nil
+        }
     }
 
     func labels(_ path: String) throws(ConfigurationError) -> [ConfigurationValue.Label] {

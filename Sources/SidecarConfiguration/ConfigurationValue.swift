@@ -25,6 +25,8 @@ enum ConfigurationValue: Hashable, Sendable {
     case number(UInt64)
     /// An address.
     case endpoint(Endpoint)
+    /// An address whose port was left out.
+    case host(Endpoint)
     /// Labels in their order.
     case labels([Label])
     /// Topics that were given inline.

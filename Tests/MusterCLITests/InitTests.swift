@@ -166,9 +166,27 @@ import Testing
         #expect(settings.name == "k1" && settings.cluster.voters.count == 3 && settings.cluster.expectedMembers == 3)
         #expect(settings.seeds == ["[fd00::3]:7946", "k2.example:7946"])
         #expect(settings.cluster.act == .onEvents && settings.cluster.balance == .load)
-        #expect(settings.cluster.attributes.domain == ["eu-a"] && settings.broker == .kafka && settings.warnings == [])
+        #expect(settings.cluster.attributes.domain == ["eu a"] && settings.broker == .kafka && settings.warnings == [])
         #expect("\(try #require(settings.advertise))" == "192.0.2.2:7946")
         #expect(!text.contains { $0 == "\t" } && text.split(separator: "\n").allSatisfy { $0.count <= 140 })
+    }
+
+    @Test(arguments: ["北京", "/eu/a", "a, b: #1", "no"]) func aRackKeepsItsName(rack: String) throws {
+        let text = try file(InitPlan(hosts: ["k1"]) { _ in true }, rack: rack)
+        #expect(try AgentSettings(parsing: text, file: "m.yaml") { _, _ in "" }.cluster.attributes.domain == [rack])
+    }
+
+    @Test func hostsWithDifferentNamesGetDifferentAgents() {
+        let long = "k." + String(repeating: "x", count: 63)
+        for hosts in [["北京", "上海"], ["münchen", "mänchen", "m-nchen"], [long + ".eu", long + ".us"]] {
+            let names = InitPlan(hosts: hosts) { _ in false }.members.map(\.name)
+            #expect(Set(names).count == hosts.count && names.allSatisfy(ConfigurationKind.isName), "\(names)")
+        }
+    }
+
+    @Test func theEndOfAnAddressIsNoPort() throws {
+        let text = try file(InitPlan(hosts: ["k1", "k2"]) { $0 == "k1" }, ["--node-advertise", "fd00::3"])
+        #expect(try AgentSettings(parsing: text, file: "m.yaml") { _, _ in "" }.seeds == ["k2:7946"])
     }
 
     /// Options override what was found, and other settings follow from the options.

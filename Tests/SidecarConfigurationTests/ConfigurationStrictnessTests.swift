@@ -29,9 +29,10 @@ import Testing
         """ + lines
     }
 
-    static let names = "1 to 63 letters, digits, \"-\", \"_\" or \".\""
+    static let names = "1 to 63 ASCII letters, digits, \"-\", \"_\" or \".\""
     static let command =
         "a program with an absolute path and its arguments like [/usr/bin/python3, /opt/hook.py]"
+    static let seeds = "a list of hosts like n1.example or n1.example:7946"
     static let duration = "a number with ns, us, ms, s, m, h or d, like 500ms or 1h30m"
 
     static let mistakes: [Mistake] = [
@@ -85,23 +86,6 @@ import Testing
             "missing section", "cluster: {name: c}\nnode: {name: n, bind: \"127.0.0.1:1\", state_directory: s}\n",
             "m.yaml:1:1: the key \"security.keyring\" is missing; expected a path"),
         .init(
-            "name is a number", "cluster: {name: 5}\n",
-            "m.yaml:1:17: \"cluster.name\" is the number 5; expected \(names) (in quotes)"),
-        .init(
-            "name is a truth value", "cluster: {name: yes}\n",
-            "m.yaml:1:17: \"cluster.name\" is the truth value yes; expected \(names) (in quotes)"),
-        .init(
-            "voters are numbers", "cluster: {name: c, voters: [1, 2, 3]}\n",
-            "m.yaml:1:29: \"cluster.voters\" holds the number 1; expected a list of names of \(names) (in quotes)"),
-        .init(
-            "a domain is a number", "node: {domain: [eu, 1]}\n",
-            "m.yaml:1:21: \"node.domain\" holds the number 1; expected a list of names of failure domains like [eu-a, r1] (in "
-                + "quotes)"),
-        .init(
-            "a broker's name is a number", "node: {broker: 17}\n",
-            "m.yaml:1:16: \"node.broker\" is the number 17; expected 1 to 255 bytes of printable text like rabbit@n1 (in quotes)"
-        ),
-        .init(
             "a quotation mark that nothing closes", "cluster:\n  name: c\nnode:\n  name: \"n1\n  state_directory: s\n",
             "m.yaml:4:9: this is not YAML: this quotation mark is never closed"),
         .init(
@@ -128,8 +112,8 @@ import Testing
             "duration without unit", with("membership:\n  probe_interval: 1\n"),
             "m.yaml:5:19: \"membership.probe_interval\" is the number 1; expected \(duration)"),
         .init(
-            "duration with a strange unit", with("membership: {probe_interval: 1sec}"),
-            "m.yaml:4:30: \"membership.probe_interval\" cannot be \"1sec\"; expected \(duration)"),
+            "duration with a strange unit", with("membership: {probe_interval: 1moon}"),
+            "m.yaml:4:30: \"membership.probe_interval\" cannot be \"1moon\"; expected \(duration)"),
         .init(
             "fraction of a nanosecond", with("membership: {probe_interval: 1.5ns}"),
             "m.yaml:4:30: \"membership.probe_interval\" cannot be \"1.5ns\"; expected \(duration)"),
@@ -179,15 +163,8 @@ import Testing
             "a voter twice", "cluster:\n  name: c\n  voters: [a, b, a]\n" + nodeAndSecurity,
             "m.yaml:3:11: \"cluster.voters\" names \"a\" twice; expected each node once"),
         .init(
-            "voters as one text", "cluster: {name: c, voters: a}\n" + nodeAndSecurity,
-            "m.yaml:1:28: \"cluster.voters\" is the text \"a\"; expected a list of names of \(names)"),
-        .init(
             "a voter that is no name", "cluster: {name: c, voters: [a/b]}\n" + nodeAndSecurity,
             "m.yaml:1:29: \"cluster.voters\" holds the text \"a/b\"; expected a list of names of \(names)"),
-        .init(
-            "address without a port", "node: {bind: 127.0.0.1}\n",
-            "m.yaml:1:14: \"node.bind\" cannot be \"127.0.0.1\"; expected an address and a port like 192.0.2.1:7946 "
-                + "or \"[2001:db8::1]:7946\""),
         .init(
             "a host name to bind", "node: {bind: \"localhost:7946\"}\n",
             "m.yaml:1:14: \"node.bind\" cannot be \"localhost:7946\"; expected an address and a port like "
@@ -204,17 +181,38 @@ import Testing
             "m.yaml:2:28: \"node.advertise\" is 0.0.0.0:7946, which is not a routable address; expected an address of this "
                 + "host and a port that is not 0"),
         .init(
-            "a seed without a port", "node: {seeds: [n1.example]}\n",
-            "m.yaml:1:16: \"node.seeds\" holds the text \"n1.example\"; expected a list of hosts with ports like "
-                + "n1.example:7946"),
+            "a name that is null", "cluster: {name: null}\n",
+            "m.yaml:1:17: \"cluster.name\" has no value; expected \(names)"),
+        .init(
+            "a label without a value", "node: {tags: {shelf: }}\n",
+            "m.yaml:1:22: \"node.tags\" holds an empty value; expected labels like disk: ssd"),
+        .init(
+            "a port without a seed", "node: {seeds: 7946}\n",
+            "m.yaml:1:15: \"node.seeds\" cannot be \"7946\"; expected \(seeds)"),
+        .init(
+            "a seed that may end with a port", "node: {seeds: 'fd00::1:7946'}\n",
+            "m.yaml:1:15: \"node.seeds\" cannot be \"fd00::1:7946\"; expected \(seeds)"),
+        .init(
+            "a size that programs read differently", "node: {capacity: 500G}\n",
+            "m.yaml:1:18: \"node.capacity\" cannot be \"500G\"; expected a number with a unit of bytes, like 64MiB or 500GB"
+        ),
+        .init(
+            "a domain with a control character", "node: {domain: [\"a\\tb\"]}\n",
+            "m.yaml:1:17: \"node.domain\" holds the text \"a?b\"; expected a list of names of failure domains like [eu-a, r1]"
+        ),
+        .init(
+            "a command for a shell", with("driver: {kind: exec, exec: {command: /bin/x 'a b'}}"),
+            "m.yaml:4:38: \"driver.exec.command\" is written for a shell, but runs without one; expected "
+                + Self.command),
+        .init(
+            "a domain without a name", withConstraints("{exclude: [{domain: []}]}"),
+            "m.yaml:4:91: an element of \"exclude\" names no domain; expected one like {domain: [eu, r1]}"),
         .init(
             "a seed with port 0", "node: {seeds: [\"n1:0\"]}\n",
-            "m.yaml:1:16: \"node.seeds\" holds the text \"n1:0\"; expected a list of hosts with ports like "
-                + "n1.example:7946"),
+            "m.yaml:1:16: \"node.seeds\" holds the text \"n1:0\"; expected \(seeds)"),
         .init(
             "a program without a path", "node: {seeds: [\"exec:seeds eu\"]}\n",
-            "m.yaml:1:16: \"node.seeds\" holds the text \"exec:seeds eu\"; expected a list of hosts with ports like "
-                + "n1.example:7946"),
+            "m.yaml:1:16: \"node.seeds\" holds the text \"exec:seeds eu\"; expected \(seeds)"),
         .init(
             "several labels", "discovery: {method: kubernetes, label_selector: 'app=muster,tier=a'}\n",
             "m.yaml:1:49: \"discovery.label_selector\" cannot be \"app=muster,tier=a\"; expected one label like name=muster, "
@@ -240,9 +238,6 @@ import Testing
             "weight is not a number", "node: {weight: .nan}\n",
             "m.yaml:1:16: \"node.weight\" cannot be \".nan\"; expected a number of shares from 0 to 1000 with at most "
                 + "three decimals, like 1.5"),
-        .init(
-            "a label that is a number", "node: {tags: {shelf: 3}}\n",
-            "m.yaml:1:22: \"node.tags\" holds the number 3; expected labels like disk: ssd; a number goes in quotes"),
         .init(
             "size without unit", with("driver: {directory: {root: r, segment_bytes: 65536}}"),
             "m.yaml:4:46: \"driver.directory.segment_bytes\" is the number 65536; expected a number with a unit of "
@@ -280,15 +275,8 @@ import Testing
             "m.yaml:4:32: \"driver.watch.expire_after\" is given and \"driver.kind\" is not \"watch\"; expected both, or "
                 + "neither"),
         .init(
-            "a command that is text", with("driver: {kind: exec, exec: {command: /bin/x}}"),
-            "m.yaml:4:38: \"driver.exec.command\" is the text \"/bin/x\"; expected " + Self.command),
-        .init(
             "a command without a path", with("driver: {kind: exec, exec: {command: [python3, hook.py]}}"),
             "m.yaml:4:38: \"driver.exec.command\" cannot be [python3, hook.py]; expected " + Self.command),
-        .init(
-            "an argument that is a number", with("driver: {kind: exec, exec: {command: [/bin/x, 5]}}"),
-            "m.yaml:4:47: \"driver.exec.command\" holds the number 5; expected " + Self.command
-                + " (in quotes)"),
         .init(
             "a timeout as long as the report counts",
             with("driver: {kind: exec, exec: {command: [/bin/x], timeout: 30s}}"),
@@ -361,19 +349,9 @@ import Testing
             ),
             "m.yaml:6:3: the topic \"a\" is declared twice; expected each topic once"),
         .init(
-            "a topic that is a number", with("topics: [{name: 17, partitions: 1, replication_factor: 1}]"),
-            "m.yaml:4:17: a topic's name cannot be \"17\"; expected \(names) (in quotes)"),
-        .init(
             "a topic that is text", with("topics: [orders]"),
             "m.yaml:4:10: a topic is the text \"orders\"; expected a mapping with the keys name, partitions, "
                 + "replication_factor, constraints"),
-        .init(
-            "a domain as one text", withConstraints("{within: eu-a}"),
-            "m.yaml:4:80: \"within\" is the text \"eu-a\"; expected a list of nodes and of domains like {domain: [eu, r1]}"
-        ),
-        .init(
-            "a pin that is a number", withConstraints("{pin: [1]}"),
-            "m.yaml:4:78: \"pin\" cannot hold \"1\"; expected \(names) (in quotes)"),
         .init(
             "a driver as one text", with("driver: watch"),
             "m.yaml:4:9: the section \"driver\" is the text \"watch\"; expected a mapping with the keys kind, kafka, rabbitmq, nats, "
@@ -402,9 +380,6 @@ import Testing
         .init(
             "a constraint without nodes", withConstraints("{within: []}"),
             "m.yaml:4:80: \"within\" is empty; expected a list of nodes and of domains like {domain: [eu, r1]}"),
-        .init(
-            "a domain that is text", withConstraints("{exclude: [{domain: r1}]}"),
-            "m.yaml:4:91: \"domain\" is the text \"r1\"; expected one like {domain: [eu, r1]}"),
         .init(
             "a pin on a domain", withConstraints("{pin: [{domain: [r1]}]}"),
             "m.yaml:4:78: \"pin\" cannot hold a mapping; expected \(names)"),

@@ -49,13 +49,32 @@ import Testing
         #expect(try #require(message(text + last)).hasSuffix("counting those behind aliases"))
     }
 
-    /// The worst case of the permitted aliases: five levels of three, used as a key.
+    /// Five levels of three, used as a key.
     @Test func fewAliasesAsKeysAreRefusedInTime() throws {
         var text = "a: &a0 [\(Array(repeating: "x", count: 1_000).joined(separator: ", "))]\n"
         for level in 1...5 {
             text += "b\(level): &a\(level) [*a\(level - 1), *a\(level - 1), *a\(level - 1)]\n"
         }
         #expect(try #require(message(text + "? *a5\n: x\n")).hasSuffix("counting those behind aliases"))
+    }
+
+    @Test func topicsMayShareATemplate() throws {
+        let topics = (1...20).map { "- {<<: *usual, name: t\($0)}\n" }.joined()
+        let scenario = try parse(
+            file(rest: "usual: &usual {partitions: 2, replicas: 3, size: 5Mi}\ntopics:\n" + topics))
+        #expect(scenario.configuration.topics.map(\.partitions) == Array(repeating: 2, count: 20))
+        #expect(scenario.brokers.topicBytes == Array(repeating: 5 << 20, count: 20))
+    }
+
+    @Test func formsWithOneMeaningAreRead() throws {
+        let scenario = try parse(
+            file(
+                run: "{until: 2 min, sealed: Yes}",
+                nodes: "{count: 2, zones: {北京: 50%, 上海: 50%}, config: {without: healing}}",
+                expect: "{always: datagram-fits-mtu}"))
+        #expect(scenario.until == 120_000_000_000 && scenario.isSealed)
+        #expect(scenario.nodes.map(\.zone) == ["北京", "上海"])
+        #expect(!scenario.configuration.membership.features.contains(.healing))
     }
 
     @Test func readsEverything() throws {
@@ -133,7 +152,7 @@ import Testing
     }
 
     @Test(arguments: [
-        "", "20", "s", "-1s", "1.s", "1..2s", "1e3s", "0.5ns", "20sec", "99999999999999999999s", "1 000s",
+        "", "20", "s", "-1s", "1.s", "1..2s", "1e3s", "0.5ns", "20mo", "99999999999999999999s", "1 000s",
         "30s1m", "1m1m", "01m30s", "1m30", "1.5m30s", "999y999999999h",
     ])
     func notDurations(text: String) {

@@ -1,3 +1,5 @@
+import InputDiagnostics
+
 /// Rows of text in aligned columns.
 struct Table {
     /// One field of a row.
@@ -51,9 +53,9 @@ struct Table {
     /// - Parameter width: the longest line, in characters; nil for no limit. The text of the last column is
     ///   broken at spaces to fit; other columns are never cut.
     func render(isColoured: Bool, width: Int? = Terminal.width) -> String {
-        var widths = columns.map(\.title.count)
+        var widths = columns.map(\.title.columns)
         for row in rows {
-            for (index, cell) in row.enumerated() { widths[index] = max(widths[index], cell.text.count) }
+            for (index, cell) in row.enumerated() { widths[index] = max(widths[index], cell.text.columns) }
         }
         let hasTitles = columns.contains { !$0.title.isEmpty }
         let headings = hasTitles ? [columns.map { Cell($0.title, .bold) }] : []
@@ -100,7 +102,7 @@ struct Table {
         rows.map { row in
             var line = ""
             for (index, cell) in row.enumerated() {
-                let padding = String(repeating: " ", count: widths[index] - cell.text.count)
+                let padding = String(repeating: " ", count: widths[index] - cell.text.columns)
                 let text = cell.style.apply(cell.text, isColoured)
                 let isLast = index == row.count - 1
                 line += columns[index].isNumber ? padding + text : isLast ? text : text + padding

@@ -5,6 +5,7 @@ import MusterAPI
 import NIOCore
 import SWIM
 import ServiceLifecycle
+import SidecarConfiguration
 
 /// Answers on the addresses of an agent that does not run.
 package struct StandIn: Sendable {
@@ -21,7 +22,11 @@ package struct StandIn: Sendable {
         self.logger = logger
         socket = SocketFile(
             path: configuration?.socketPath ?? environment["MUSTER_API_SOCKET"] ?? "/run/muster/api.sock")
-        address = configuration?.listener?.address ?? environment["MUSTER_API_LISTEN"].flatMap { Endpoint($0) }
+        address =
+            configuration?.listener?.address
+            ?? environment["MUSTER_API_LISTEN"].flatMap {
+                WrittenAddress.endpoint($0, port: WrittenAddress.apiPort)
+            }
     }
 
     /// Answers until a function returns. An address that cannot be used is logged and left out.

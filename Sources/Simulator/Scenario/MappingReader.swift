@@ -83,7 +83,9 @@ struct MappingReader {
 
     /// Yes or no.
     func flag(_ key: String) throws(ScenarioError) -> Bool? {
-        try value(key, "true or false") { $0 == "true" ? true : $0 == "false" ? false : nil }
+        try value(key, "true or false") {
+            ["true": true, "yes": true, "on": true, "false": false, "no": false, "off": false][$0.lowercased()]
+        }
     }
 
     /// A share in percent.

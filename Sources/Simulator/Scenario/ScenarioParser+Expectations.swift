@@ -10,7 +10,7 @@ extension ScenarioParser {
         let reader = try MappingReader(
             node, name: "expect", allowed: ["always", "never", "eventually", "counts", "sometimes", "measure"],
             file: file)
-        for element in try entries(reader["always"], name: "always") { try readAlways(element) }
+        for element in try words(reader["always"], name: "always") { try readAlways(element) }
         for element in try entries(reader["never"], name: "never") { try readNever(element) }
         for element in try entries(reader["eventually"], name: "eventually") { try readEventually(element) }
         for element in try entries(reader["counts"], name: "counts") { try readCount(element) }

@@ -13,7 +13,7 @@ extension ScenarioParser {
     func readFeatures(_ node: ScenarioNode?) throws(ScenarioError) -> ProtocolFeatures {
         var result: ProtocolFeatures = []
         let names = ScenarioParser.features.map(\.name)
-        for element in try entries(node, name: "without") {
+        for element in try words(node, name: "without") {
             guard case .scalar(let text) = element.content,
                 let known = ScenarioParser.features.first(where: { $0.name == text })
             else {

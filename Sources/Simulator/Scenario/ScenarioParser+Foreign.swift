@@ -46,11 +46,11 @@ extension ScenarioParser {
             let tag = try MappingReader(node, name: "tag", allowed: ["nodes", "topics"], file: file)
             let nodes = try selector(try tag.required("nodes"), name: "nodes", allowing: .fixed)
             scenario.brokers.taggedNodes = nodes.fixedNodes ?? []
-            for node in try entries(try tag.required("topics"), name: "topics") {
+            for node in try words(try tag.required("topics"), name: "topics") {
                 scenario.brokers.taggedTopics.append(try topic(node))
             }
         }
-        for node in try entries(reader["hidden"], name: "hidden") {
+        for node in try words(reader["hidden"], name: "hidden") {
             scenario.brokers.hiddenTopics.append(try topic(node))
         }
         guard let node = reader["agentless"] else { return }

@@ -26,7 +26,7 @@ extension ScenarioParser {
         if let place = reader["at"] { stranger.place = try single(place, name: "at") }
         if let claimed = reader["as"] { stranger.claimed = try single(claimed, name: "as") }
         stranger.key = try key("key", in: reader)
-        stranger.cluster = try reader.value("cluster", "letters, digits, '-', '_' and '.'", ScenarioParser.name)
+        stranger.cluster = try reader.value("cluster", "ASCII letters, digits, '-', '_' and '.'", ScenarioParser.name)
         guard stranger.key != nil || stranger.cluster != nil else {
             throw error(at: value, "stranger needs 'key' or 'cluster'")
         }

@@ -64,7 +64,11 @@ extension ScenarioParser {
             guard case .scalar(let text) = line.value.content, let share = Quantity.probability(text) else {
                 throw error(at: line.value, "\(line.key) must be a share from 0% to 100%")
             }
-            guard ScenarioParser.name(line.key) != nil, indices[line.key] == nil else {
+            // Letters and digits may be of any script.
+            let spelling = String(line.key.map { $0.isLetter || $0.isNumber ? "a" : $0 })
+            guard ScenarioParser.name(spelling) != nil, DomainName.fitting(line.key) == line.key,
+                indices[line.key] == nil
+            else {
                 throw error(
                     at: line.value,
                     "'\(line.key)' cannot be a zone's name: use letters, digits, '-', '_' and '.', and no node's name")

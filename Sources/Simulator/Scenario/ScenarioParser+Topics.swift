@@ -11,7 +11,7 @@ extension ScenarioParser {
                 allowed: ["name", "partitions", "replicas", "size", "constraints", "traffic", "skew", "swing", "day"],
                 file: file)
             for key in ["name", "partitions", "replicas"] { _ = try reader.required(key) }
-            let name = try reader.value("name", "letters, digits, '-', '_' and '.'", ScenarioParser.name) ?? ""
+            let name = try reader.value("name", "ASCII letters, digits, '-', '_' and '.'", ScenarioParser.name) ?? ""
             guard names.insert(name).inserted else {
                 throw error(at: reader["name"]!, "the topic '\(name)' appears twice")
             }

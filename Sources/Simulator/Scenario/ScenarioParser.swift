@@ -25,7 +25,7 @@ struct ScenarioParser {
             throw top.error(at: format.position, "this version reads format 1 only")
         }
         _ = try top.required("name")
-        let name = try top.value("name", "letters, digits, '-', '_' and '.'", ScenarioParser.name) ?? ""
+        let name = try top.value("name", "ASCII letters, digits, '-', '_' and '.'", ScenarioParser.name) ?? ""
         let run = try MappingReader(
             try top.required("run"), name: "run", allowed: ["until", "warmup", "quiet", "sealed", "identities"],
             file: file)
@@ -76,6 +76,12 @@ struct ScenarioParser {
             throw error(at: node, "\(name) must be a list, not \(node.kind)")
         }
         return elements
+    }
+
+    /// The elements of an optional list of words. A single word needs no brackets.
+    func words(_ node: ScenarioNode?, name: String) throws(ScenarioError) -> [ScenarioNode] {
+        if let node, case .scalar(let text) = node.content, !text.isEmpty { return [node] }
+        return try entries(node, name: name)
     }
 
     /// An error at the position of a value.

@@ -97,7 +97,7 @@ struct InitCommand: AsyncParsableCommand {
             }
         let isNew = key != nil || newKey || !Files.exists(path)
         let keyring = try files.putKey(source, at: path, isAsked: key != nil || newKey)
-        let others = (draft.value("node.seeds") ?? "").split(separator: ",").map { seed in
+        let others = configuration.node.seeds.map { seed in
             String(seed[..<(seed.lastIndex(of: ":") ?? seed.endIndex)])
         }
         var advice = InitAdvice(

@@ -1,3 +1,4 @@
+import Cluster
 import Foundation
 import SWIM
 import SidecarConfiguration
@@ -24,8 +25,19 @@ struct InitPlan: Equatable {
         let hosts = Set(hosts).sorted { $0.compare($1, options: .numeric) == .orderedAscending }
         let labels = hosts.map(Self.label)
         let areUnique = Set(labels).count == labels.count
-        members = zip(hosts, labels).map { Member(host: $0, name: SWIM.Member.plainName(areUnique ? $1 : $0)) }
+        let texts = areUnique ? labels : hosts
+        let namesakes = Dictionary(grouping: texts, by: SWIM.Member.plainName)
+        members = zip(hosts, texts).map { host, text in
+            Member(host: host, name: Self.name(text, isAmbiguous: namesakes[SWIM.Member.plainName(text)] != [text]))
+        }
         own = members.first { $0.name == name } ?? members.first { isHere($0.host) }
+    }
+
+    /// An agent's name for a host's. It ends with a digest if hyphens alone would not tell the host from others.
+    private static func name(_ text: String, isAmbiguous: Bool = false) -> String {
+        let plain = SWIM.Member.plainName(text)
+        let isEnough = plain == text || !isAmbiguous && text.allSatisfy(\.isASCII)
+        return isEnough ? plain : DomainName.marked(plain.first == "-" ? "node" : plain, asMadeOf: text)
     }
 
     /// The first part of a host's name; the whole of an address.
@@ -55,9 +67,6 @@ extension InitPlan {
         ].flatMap { option, value in value.map { [option, $0] } ?? [] }
     }
 
-    /// The agents' default port.
-    private static let port: UInt16 = 7946
-
     /// Proposes a value for every setting that an agent needs and that no option gives.
     ///
     /// - Parameters:
@@ -75,9 +84,11 @@ extension InitPlan {
                 "the broker's hosts are \(names); name this one, for example with --node-name \(members[0].name)")
         }
         let isNamed = own.map { $0.host != "localhost" } ?? false
-        let name = draft.value("node.name") ?? (isNamed ? own?.name : nil) ?? SWIM.Member.plainName(Self.label(host))
+        let name = draft.value("node.name") ?? (isNamed ? own?.name : nil) ?? Self.name(Self.label(host))
         let given = draft.value("node.advertise") ?? draft.value("node.bind")
-        let port = given?.split(separator: ":").last.flatMap { UInt16($0) } ?? Self.port
+        let port =
+            ["node.advertise", "node.bind"].lazy.compactMap { [draft] in draft.value($0).flatMap { Endpoint($0) } }
+            .first?.port ?? WrittenAddress.gossipPort
         draft.heading = [
             "The agent beside \(broker ?? "the broker") on this host, as 'muster init' proposes it. 'muster agent --help' lists all settings,",
             "'muster agent --config FILE --check' checks them, and 'muster reload' applies changes.",
@@ -106,7 +117,7 @@ extension InitPlan {
         let seeds = others.map { ($0.host.contains(":") ? "[\($0.host)]" : $0.host) + ":\(port)" }
         draft.propose("node.seeds", seeds.joined(separator: ","), "the other hosts")
         if let rack {
-            draft.propose("node.domain", SWIM.Member.plainName(rack), "the rack; replicas are spread over racks")
+            draft.propose("node.domain", list: [rack], "the rack; replicas are spread over racks")
         } else {
             draft.suggest(
                 "node.domain", "rack-a", "this host's rack, if there are several; replicas are spread over racks"
