@@ -60,7 +60,7 @@ import Testing
         (#"[{"within":["a",{"domain":["eu","r9"]}]}]"#, "constraints[0]: within: no node is in a domain 'eu/r9'"),
         (#"[{"within":["a",{"domain":[]}]}]"#, "constraints[0].within[1].domain: is empty"),
         (#"[{"exclude":[{"rack":"r1"}]}]"#, "constraints[0].exclude[0]: expected the id of a node, or"),
-        (#"[{"exclude":"a"}]"#, "constraints[0].exclude: expected an array"),
+        (#"[{"exclude":true}]"#, "constraints[0].exclude: expected an array"),
         (#"{"pin":["a"]}"#, "constraints: expected an array"),
     ])
     func whatIsWrongIsNamedWithItsPlace(constraints: String, message: String) {

@@ -72,6 +72,62 @@ import Testing
         }
     }
 
+    /// A text as it is after a copy from a web page or a terminal.
+    private static func copies(of text: String) -> [String] {
+        let lines = text.split(separator: "\n")
+        return [
+            text.replacing(" ", with: "\u{A0}"),
+            lines.map { "\u{1B}[1;32m\($0)\u{1B}[0m\u{1B}[K" }.joined(separator: "\n"),
+            "me@k1:~$ kafka-tool.sh --describe\n\(text)\nme@k1:~$ \n", "[root@k1 bin]# ./tool\n\(text)\n[root@k1 bin]#",
+        ]
+    }
+
+    private static let sizes =
+        #"{"brokers": [{"broker": 1, "logDirs": [{"partitions": [{"partition": "orders-0", "size": 12345}]}]}]}"#
+
+    @Test func everyTextOfKafkaMayBeACopy() throws {
+        for text in Self.copies(of: Self.text) {
+            #expect(
+                try ClusterFile(anyForm: Data(text.utf8), file: "d", brokers: nil).partitions == Self.clean?.partitions)
+        }
+        for text in Self.copies(of: "k1:9092 (id: 1 rack: r1 isFenced: true) -> (\n)") {
+            #expect(try KafkaBrokers(parsing: text, file: "b").nodes == [Node(id: "1", domain: ["r1"], state: .dead)])
+        }
+        let start =
+            "Querying brokers for log directories information\nReceived log directory information from brokers 1\n"
+        let wrapped = stride(from: 0, to: Self.sizes.count, by: 19).map { Self.sizes.dropFirst($0).prefix(19) }
+        for text in Self.copies(of: start + Self.sizes) + [start + wrapped.joined(separator: "\r\n")] {
+            #expect(
+                try KafkaLogDirs(parsing: Data(text.utf8), file: "s").sizes == [
+                    .init(topic: "orders", index: 0): 12_345
+                ])
+        }
+        #expect(throws: ClusterFileError.self) {
+            try KafkaLogDirs(parsing: Data((Self.sizes.dropLast(2) + "\nme@k1:~$").utf8), file: "s")
+        }
+    }
+
+    @Test func aNameInJSONKeepsItsNoBreakSpace() throws {
+        let text = "{\"nodes\":\u{A0}[{\"id\":\"\\\" b\"},{\"id\":\"\\\"\u{A0}b\"}],\"partitions\":[]}"
+        #expect(
+            try ClusterFile(anyForm: Data(text.utf8), file: "c", brokers: nil).nodes.map(\.id) == ["\" b", "\"\u{A0}b"])
+    }
+
+    @Test(arguments: [
+        "Metadata for all topics (from broker 1: k1:9092/1):\n 1 brokers:\n  broker 1 at k1:9092\n",
+        #"{"originating_broker":{"id":1,"name":"k1:9092/1"},"brokers":[],"topics":[]}"#,
+    ])
+    func theOutputOfKcatIsRefusedWithTheRightCommand(text: String) {
+        let topics = #expect(throws: ClusterFileError.self) {
+            try ClusterFile(anyForm: Data(text.utf8), file: "d", brokers: nil)
+        }
+        #expect(
+            topics?.message.hasPrefix("is from kcat") == true
+                && topics?.message.hasSuffix("'kafka-topics --describe'") == true)
+        let brokers = #expect(throws: ClusterFileError.self) { try KafkaBrokers(parsing: text, file: "b") }
+        #expect(brokers?.message.hasSuffix("'kafka-broker-api-versions'") == true)
+    }
+
     @Test func linesBeforeJSONArePassedOver() throws {
         let reassignment = #"{"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[1,2]}]}"#
         let own = #"{"nodes":[{"id":"a"}],"partitions":[]}"#

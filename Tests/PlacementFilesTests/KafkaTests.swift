@@ -47,7 +47,9 @@ import Testing
         }
         #expect(error?.description == "d: line 4: expected 'Topic: NAME …', found 'Partition: 2?Leader: 1'")
         let stranger = #expect(throws: ClusterFileError.self) { try KafkaDescription(parsing: "\noops", file: "d") }
-        #expect(stranger?.description == "d: line 2: expected 'Topic: NAME …', found 'oops'")
+        #expect(
+            stranger?.description
+                == "d: line 2: expected 'Topic: NAME …', found 'oops'; use the output of 'kafka-topics --describe'")
         let failure = #expect(throws: ClusterFileError.self) {
             try KafkaDescription(parsing: description + "Error while executing topic command : timed out", file: "d")
         }

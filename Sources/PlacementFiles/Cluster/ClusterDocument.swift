@@ -50,7 +50,7 @@ struct NodeDocument: Decodable {
     init(from decoder: any Decoder) throws {
         let fields = try Fields(decoder, known: ["id", "domain", "weight", "state", "capacity", "constraints"])
         let id: NodeReference = try fields.required("id")
-        let domain: [DomainName] = try fields.optional("domain") ?? []
+        let domain = try fields.domain("domain") ?? []
         guard domain.count <= ClusterFile.domainLimit else {
             throw fields.problem(
                 "domain", "has \(domain.count) levels; expected \(ClusterFile.domainLimit) or fewer")
@@ -69,8 +69,8 @@ struct NodeDocument: Decodable {
                 "state", "'\(word)' is not a state\(Fields.hint(word, Node.State.allCases.map(\.rawValue)))")
         }
         node = Node(
-            id: id.text, domain: domain.map(\.text), weight: thousandths, state: state,
-            capacity: try fields.amount("capacity"))
+            id: id.text, domain: domain, weight: thousandths, state: state,
+            capacity: try fields.bytes("capacity"))
         let constraints: NodeConstraintDocument? = try fields.optional("constraints")
         rules = constraints?.rules(for: id.text) ?? []
     }
@@ -102,7 +102,7 @@ struct PartitionDocument: Decodable {
         let replicas: [NodeReference] = try fields.required("replicas")
         partition = Partition(
             id: PartitionID(topic: topic, index: index), replicationFactor: factor, replicas: replicas.map(\.text),
-            bytes: try fields.amount("bytes") ?? 0, load: try fields.amount("load"))
+            bytes: try fields.bytes("bytes") ?? 0, load: try fields.amount("load"))
         let constraints: DemandsDocument? = try fields.optional("constraints")
         rules = constraints?.demands.map { PlacementRule(topic: topic, index: index, $0) } ?? []
     }

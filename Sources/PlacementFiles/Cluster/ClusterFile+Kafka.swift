@@ -1,5 +1,5 @@
 package import Foundation
-import Placement
+package import Placement
 
 extension ClusterFile {
     /// Reads a cluster in any format: Muster's own JSON, the JSON of `kafka-reassign-partitions`, or the text of
@@ -10,12 +10,28 @@ extension ClusterFile {
     package init(
         anyForm data: Data, file: String, brokers: KafkaBrokers?
     ) throws(ClusterFileError) {
-        let data = ConsoleText.blankingLines(before: data)
+        try self.init(anyForm: data, file: file) { _ in brokers }
+    }
+
+    /// The same with a list of brokers that may name the nodes of a cluster in Muster's JSON.
+    ///
+    /// - Parameter listing: reads the list. It gets these nodes, or none for Kafka's formats.
+    package init(
+        anyForm data: Data, file: String, listing: ([Node]) throws(ClusterFileError) -> KafkaBrokers?
+    ) throws(ClusterFileError) {
+        let data = ConsoleText.cleaned(data)
         guard data.count <= Self.sizeLimit else {
             throw ClusterFileError(file: file, message: "is larger than \(Self.sizeLimit >> 20) MiB")
         }
         guard data.contains(where: { ![0x20, 0x09, 0x0A, 0x0D].contains($0) }) else {
             throw ClusterFileError(file: file, message: "is empty")
+        }
+        guard !ConsoleText.isOfKcat(String(decoding: data.prefix(2_000), as: UTF8.self)) else {
+            throw ClusterFileError(
+                file: file,
+                message:
+                    "is from kcat, which does not show running reassignments; use the output of 'kafka-topics --describe'"
+            )
         }
         let keys = JSONKeys(data)
         // Checked before the slow decoder reads the text.
@@ -35,10 +51,11 @@ extension ClusterFile {
                 guard PlannedAssignment.isPlan(data) else { throw error }
                 throw ClusterFileError(file: file, message: "is a plan, not a cluster")
             }
-            if let brokers { try adopt(brokers, file: file) }
+            if let brokers = try listing(nodes) { try adopt(brokers, file: file) }
             if let warning = SimilarDomains.warning(nodes) { warnings.append(warning) }
             return
         }
+        let brokers = try listing([])
         let text = try InputFile.text(data, file: file)
         let partitions: [Partition]
         var description: KafkaDescription?
@@ -107,17 +124,6 @@ extension ClusterFile {
 }
 
 extension ClusterFile {
-    /// Replaces nodes by those of the list with the same ids, and adds the others of the list.
-    private mutating func adopt(_ brokers: KafkaBrokers, file: String) throws(ClusterFileError) {
-        var positions: [String: Int] = [:]
-        for (index, node) in nodes.enumerated() { positions[node.id] = index }
-        for node in brokers.nodes {
-            if let index = positions[node.id] { nodes[index] = node } else { nodes.append(node) }
-        }
-        try ClusterCheck.check(self, file: file)
-        warnings += brokers.warnings
-    }
-
     /// Makes the broker that Kafka has elected the first replica, if the preferred leader is dead or has lost its replica.
     package mutating func followElections() {
         let dead = Set(nodes.lazy.filter { $0.state == .dead }.map(\.id))
@@ -161,8 +167,6 @@ extension ClusterFile {
 
     /// Whether a text is in one of Kafka's formats. Only the outermost keys show this, because a topic may have any
     /// name.
-    package static func isKafka(_ data: Data) -> Bool { isKafka(JSONKeys(ConsoleText.blankingLines(before: data))) }
-
     private static func isKafka(_ keys: JSONKeys) -> Bool {
         guard let keys = keys.outermost else { return true }
         return keys.contains("version") && !keys.contains("nodes")

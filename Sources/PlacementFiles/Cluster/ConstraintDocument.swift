@@ -9,7 +9,7 @@ struct DemandsDocument: Decodable {
     init(from decoder: any Decoder) throws { try self.init(Fields(decoder, known: Self.fields)) }
 
     init(_ fields: Fields) throws {
-        if let pins: [NodeReference] = try fields.optional("pin") { demands += pins.map { .pin($0.text) } }
+        if let pins: [NodeReference] = try fields.list("pin") { demands += pins.map { .pin($0.text) } }
         if let nodes = try Self.selectors("exclude", in: fields) { demands.append(.exclude(nodes)) }
         if let nodes = try Self.selectors("within", in: fields) { demands.append(.within(nodes)) }
         if let nodes = try Self.selectors("excludeLeader", in: fields) { demands.append(.excludeLeader(nodes)) }
@@ -20,7 +20,7 @@ struct DemandsDocument: Decodable {
 
     /// Rejects an empty list: `within` would forbid every node, and the others would have no effect.
     private static func selectors(_ name: String, in fields: Fields) throws -> [PlacementRule.Selector]? {
-        guard let list: [SelectorDocument] = try fields.optional(name) else { return nil }
+        guard let list: [SelectorDocument] = try fields.list(name) else { return nil }
         guard !list.isEmpty else { throw fields.problem(name, "names no node or domain") }
         return list.map(\.selector)
     }
@@ -52,11 +52,11 @@ struct NodeConstraintDocument: Decodable {
 
     init(from decoder: any Decoder) throws {
         let fields = try Fields(decoder, known: ["exclude", "excludeLeader"])
-        exclude = try fields.optional("exclude") ?? []
+        exclude = try fields.list("exclude") ?? []
         if let all = try? fields.optional("excludeLeader") as Bool? {
             excludeLeader = all ? nil : []
         } else {
-            excludeLeader = try fields.optional("excludeLeader") ?? []
+            excludeLeader = try fields.list("excludeLeader") ?? []
         }
     }
 
@@ -82,10 +82,10 @@ struct SelectorDocument: Decodable {
                     codingPath: decoder.codingPath,
                     debugDescription: "expected the id of a node, or {\"domain\": [...]}"))
         }
-        let path: [DomainName] = try fields.required("domain")
+        let path: [String] = try fields.domain("domain") ?? fields.required("domain")
         guard !path.isEmpty else {
             throw fields.problem("domain", "is empty; expected the path of a failure domain, outermost first")
         }
-        selector = .domain(path.map(\.text))
+        selector = .domain(path)
     }
 }

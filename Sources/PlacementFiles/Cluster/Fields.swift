@@ -54,6 +54,27 @@ struct Fields {
         return UInt64(value)
     }
 
+    /// A number of bytes, or a string with a unit such as `"500Gi"`; nil if it is missing.
+    func bytes(_ name: String) throws -> UInt64? {
+        guard let text = try? optional(name) as String? else { return try amount(name) }
+        guard let bytes = NodeQuantity.bytes(text), bytes <= Int.max else {
+            throw problem(name, "'\(text)' is not a number of bytes; expected, for example, 500GB or 2TiB")
+        }
+        return bytes
+    }
+
+    /// A list, or its only element without brackets; nil if it is missing.
+    func list<Element: Decodable>(_ name: String) throws -> [Element]? {
+        if let element = try? optional(name) as Element? { return [element] }
+        return try optional(name)
+    }
+
+    /// The path of a failure domain: a list, or a string such as `"eu/r1"`; nil if it is missing.
+    func domain(_ name: String) throws -> [String]? {
+        if let path = try? optional(name) as DomainName? { return path.text.split(separator: "/").map(String.init) }
+        return try (optional(name) as [DomainName]?)?.map(\.text)
+    }
+
     /// An error about the object as a whole.
     func problem(_ message: String) -> DecodingError {
         .dataCorrupted(DecodingError.Context(codingPath: container.codingPath, debugDescription: message))

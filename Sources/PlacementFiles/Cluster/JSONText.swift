@@ -27,6 +27,21 @@ enum JSONText {
         return value
     }
 
+    /// Decodes JSON that a tool prints as one line, which a terminal may have wrapped at any place.
+    static func decode<Value: Decodable>(wrapped data: Data, file: String) throws(ClusterFileError) -> Value {
+        do {
+            return try decode(data, file: file)
+        } catch {
+            // Wrapped lines have the same length, apart from the last one.
+            let lines = data.split { $0 == UInt8(ascii: "\n") || $0 == UInt8(ascii: "\r") }
+                .filter { !$0.allSatisfy(\.isJSONSpace) }
+            guard lines.count > 1, lines.dropLast().allSatisfy({ $0.count == lines[0].count }),
+                let value: Value = try? decode(Data(lines.joined()), file: file)
+            else { throw error }
+            return value
+        }
+    }
+
     /// The line and the column of an offset.
     static func place(_ offset: Int, in data: Data) -> String { "\(TextPosition(offset: offset, in: data))" }
 

@@ -1,7 +1,7 @@
 import InputDiagnostics
 
 /// Reads weights and numbers of bytes as users write them.
-enum NodeQuantity {
+package enum NodeQuantity {
     /// The largest weight, a thousand times the default.
     private static let largestWeight = 1_000.0
 
@@ -28,7 +28,9 @@ enum NodeQuantity {
     }
 
     /// A number of bytes, alone or with a unit: `2199023255552`, `5E+11`, `500GB`, `1.5 TiB`. Nil if it is invalid.
-    static func bytes(_ text: some StringProtocol) -> UInt64? {
+    package static func bytes(_ text: some StringProtocol) -> UInt64? {
+        let text = ungrouped(String(text.map { $0.isWhitespace ? " " : $0 }))
+        if mayHaveThousands(text, after: ",") { return nil }
         if let bytes = WrittenQuantity.bytes(String(text)) { return bytes < 1 << 63 ? bytes : nil }
         // Spreadsheets also write bare numbers, exponents, decimal commas, and units in any case.
         if let bytes = UInt64(text), LeadingZeros.removed(from: text) == nil { return bytes }
@@ -46,6 +48,38 @@ enum NodeQuantity {
         while digits.last == " " { digits.removeLast() }
         guard let value = number(digits), value >= 0, value * Double(unit.factor) < 0x1p63 else { return nil }
         return UInt64((value * Double(unit.factor)).rounded())
+    }
+
+    /// Whether a number's only separator may stand before thousands as well as before decimals: `1,500 GB`.
+    static func mayHaveThousands(_ text: String, after separator: Character) -> Bool {
+        let groups = text.prefix { $0.isNumber || $0 == "," || $0 == "." }.split(separator: separator)
+        return groups.count == 2 && areThousands(groups) && !text.lowercased().contains("e+")
+    }
+
+    /// What to write in place of such a number.
+    static func ambiguity(of text: String, at separator: Character) -> String {
+        let other = separator == "," ? "." : ","
+        let decimal = text.replacing(String(separator), with: other)
+        return "'\(text)' may have thousands or decimals; write '\(text.filter { $0 != separator })'"
+            + (separator == "," ? " or '\(decimal)'" : ", or put the unit into the cell")
+    }
+
+    /// A number without the separators of its thousands, where they can be nothing else: `2,000,000`, `1 500 GB`.
+    private static func ungrouped(_ text: String) -> String {
+        for separator in ",.' " {
+            var number = text.prefix { $0.isNumber || $0 == separator }
+            while number.last == separator { number.removeLast() }
+            let groups = number.split(separator: separator, omittingEmptySubsequences: false)
+            let rest = text[number.endIndex...]
+            let isClear = groups.count > 2 || !",.".contains(separator) || rest.first == "." || rest.first == ","
+            if groups.count > 1, areThousands(groups), isClear { return groups.joined() + rest }
+        }
+        return text
+    }
+
+    private static func areThousands(_ groups: [Substring]) -> Bool {
+        (1...3).contains(groups[0].count) && groups[0].first != "0" && groups.dropFirst().allSatisfy { $0.count == 3 }
+            && groups.joined().allSatisfy(\.isNumber)
     }
 
     /// Reads a number, also in the form in which spreadsheets write large ones: `5.00E+11`.

@@ -4,16 +4,8 @@ import Placement
 /// The meaning of the cells in a list of brokers: that of the heading, or an id, a rack, and then a state, a weight and
 /// a capacity.
 struct BrokerColumns {
-    enum Column: Hashable {
-        case id
-        /// A failure domain. One with a lower number contains the others.
-        case domain(Int)
-        case state, weight, capacity
-        case other
-    }
-
-    /// Nil: the list has no heading.
-    private var columns: [Column]?
+    /// Nil: the list has no heading. A column without a meaning is ignored.
+    private var titles: [ColumnTitle]?
     /// The character between the cells.
     private(set) var separator: Character?
 
@@ -21,52 +13,89 @@ struct BrokerColumns {
 
     private init() {}
 
-    private static let names: [String: Column] = [
-        "id": .id, "broker": .id, "brokerid": .id, "node": .id, "nodeid": .id, "#": .id, "region": .domain(0),
-        "datacenter": .domain(1), "datacentre": .domain(1), "dc": .domain(1), "site": .domain(1), "zone": .domain(2),
-        "az": .domain(2), "availabilityzone": .domain(2), "room": .domain(3), "row": .domain(4), "rack": .domain(5),
-        "rackid": .domain(5), "brokerrack": .domain(5), "domain": .domain(5), "location": .domain(5), "state": .state,
-        "status": .state, "weight": .weight, "capacity": .capacity,
-    ]
+    /// The titles for ids, the most telling first.
+    private static let idTitles = ["brokerid", "nodeid", "id", "broker", "node"]
 
     /// Reads a heading; nil if the row is not a heading.
     ///
-    /// - Parameter least: how many columns must have a known name.
-    init?(heading row: BrokerRow, least: Int = 1) {
-        let columns = row.cells.map { cell in
-            Self.names[cell.text.lowercased().filter { $0.isLetter || $0.isNumber || $0 == "#" }] ?? .other
-        }
-        guard columns.count(where: { $0 == .id }) == 1, !row.cells.contains(where: { Int($0.text) != nil }) else {
+    /// - Parameters:
+    ///   - least: how many columns must have a known title.
+    ///   - isComment: whether the row may as well be a sentence.
+    ///   - ids: the ids that the list may have.
+    init?(heading row: BrokerRow, least: Int = 1, isComment: Bool = false, ids: BrokerIDs) {
+        guard !row.cells.contains(where: { Int($0.text) != nil }), !ids.isKnown(row.cells.first?.text ?? "") else {
             return nil
         }
-        guard columns.count(where: { $0 != .other }) >= least else { return nil }
-        self.columns = columns
+        var titles = row.cells.map { ColumnTitle($0.text) }
+        // A `#` that fills a cell of a table is a title.
+        if isComment, row.separator == nil || row.cells.first?.text != "#" {
+            let weakest: ColumnTitle.Certainty = row.separator == nil ? .exact : .qualified
+            for index in titles.indices where titles[index].certainty < weakest { titles[index].meaning = nil }
+        }
+        func rank(_ title: ColumnTitle) -> Int {
+            if title.key == "#" { return ids.areNames ? 9 : 7 }
+            return Self.idTitles.firstIndex(of: title.key) ?? (title.certainty == .guessed ? 8 : 6)
+        }
+        let candidates = titles.indices.filter { titles[$0].meaning == .id }
+        // Between spaces, `Broker ID` would be two columns.
+        guard let id = candidates.min(by: { rank(titles[$0]) < rank(titles[$1]) }),
+            row.separator != nil || candidates.count(where: { titles[$0].certainty == .exact }) <= 1
+        else { return nil }
+        var taken = Set(titles.filter { $0.certainty == .exact }.compactMap(\.meaning))
+        for index in titles.indices where index != id {
+            guard let meaning = titles[index].meaning else { continue }
+            if meaning == .id || titles[index].certainty != .exact && !taken.insert(meaning).inserted {
+                titles[index].meaning = nil
+            }
+        }
+        guard titles.count(where: { $0.meaning != nil }) >= least else { return nil }
+        self.titles = titles
         separator = row.separator
     }
 
     /// What is wrong with a row.
     struct Problem: Error { var message: String }
 
+    /// The indices of the cells of a row that have a value and are not read.
+    func ignoredCells(of row: BrokerRow) -> [Int] {
+        guard let titles else { return [] }
+        return zip(row.cells, titles).enumerated().filter { !$1.0.text.isEmpty && $1.1.meaning == nil }.map(\.offset)
+    }
+
+    /// The warning that names ignored columns; nil if there are none.
+    func warning(ignoring indices: Set<Int>, in file: String) -> Reason? {
+        guard let titles, !indices.isEmpty else { return nil }
+        let names = indices.sorted().map { index in
+            let words = titles[index].text.prefix(60).split(whereSeparator: \.isWhitespace)
+            return words.isEmpty ? "no. \(index + 1)" : "'\(words.joined(separator: " ").printable)'"
+        }
+        return Reason(
+            rule: "ignored-column",
+            text:
+                "\(file.legible): ignored \(names.count == 1 ? "the column" : "the columns") \(names.listed(most: 50)); "
+                + "the columns that count are id, rack, state, weight, capacity, region, datacenter, zone, room and row"
+        )
+    }
+
     /// Reads a broker.
-    func node(_ row: BrokerRow) throws(Problem) -> Node {
+    func node(_ row: BrokerRow, ids: BrokerIDs) throws(Problem) -> Node {
         let cells = row.cells
-        let columns =
-            columns
+        let meanings: [ColumnTitle.Meaning?] =
+            titles?.map(\.meaning)
             ?? cells.indices.map { index in
-                index == 0 ? .id : index == 1 && !Self.isRemark(cells[1]) ? .domain(0) : .other
+                index == 0 ? .id : index == 1 && !Self.isRemark(cells[1]) ? .domain(0) : nil
             }
-        guard cells.count <= columns.count else { throw Problem(message: "has more cells than the heading") }
+        guard cells.count <= meanings.count else { throw Problem(message: "has more cells than the heading") }
         var node = Node(id: "")
         var racks: [(level: Int, name: String)] = []
-        for (cell, column) in zip(cells, columns) where !cell.text.isEmpty {
-            switch column {
-            case .id:
-                node.id = try Self.id(cell.text)
+        for (index, cell) in cells.enumerated() where !cell.text.isEmpty {
+            switch meanings[index] {
+            case .id: node.id = try ids.id(in: cell.text)
             case .domain(let level): racks.append((level, cell.text))
             case .state: try Self.set("state", to: cell.text, of: &node)
             case .weight: try Self.set("weight", to: cell.text, of: &node)
-            case .capacity: try Self.set("capacity", to: cell.text, of: &node)
-            case .other: if self.columns == nil { try Self.apply(cell.text, to: &node) }
+            case .capacity: try Self.set("capacity", to: size(cell.text, unit: titles?[index].unit), of: &node)
+            case nil: if titles == nil { try Self.apply(cell.text, to: &node) }
             }
         }
         guard !node.id.isEmpty else { throw Problem(message: "expected a broker id and its rack, found none") }
@@ -76,15 +105,14 @@ struct BrokerColumns {
         return node
     }
 
-    private static func id(_ cell: String) throws(Problem) -> String {
-        let text = NodeQuantity.whole(cell)
-        guard let id = Int(text), id >= 0, text.first != "+" else {
-            throw Problem(message: "expected a broker id and its rack, found '\(text.prefix(60))'")
+    /// A capacity with the unit of its column, unless it has its own.
+    private func size(_ cell: String, unit: String?) throws(Problem) -> String {
+        guard let unit, cell.last?.isNumber == true else { return cell }
+        // Spreadsheets that save with semicolons have a decimal comma, and may have a point before thousands.
+        if separator == ";", NodeQuantity.mayHaveThousands(cell, after: ".") {
+            throw Problem(message: NodeQuantity.ambiguity(of: cell, at: "."))
         }
-        guard LeadingZeros.removed(from: text) == nil else {
-            throw Problem(message: "'\(text.prefix(60))' is not a broker id; did you mean '\(id)'?")
-        }
-        return String(id)
+        return "\(cell) \(unit)"
     }
 
     private static let fields = ["state", "weight", "capacity"]
@@ -97,6 +125,11 @@ struct BrokerColumns {
         case let word: Node.State(rawValue: word)
         }
     }
+
+    /// What inventories call these states. Only where a state must stand, because a rack may have such a name.
+    private static let otherStates: [Node.State: Set<String>] = [
+        .up: ["alive", "online", "running", "active", "healthy", "ok"], .dead: ["down", "offline", "failed", "fenced"],
+    ]
 
     /// Whether a cell after the id is a state or a field such as `weight=2`, and not a rack.
     private static func isRemark(_ cell: BrokerRow.Cell) -> Bool {
@@ -126,7 +159,7 @@ struct BrokerColumns {
     private static func set(_ name: String, to value: String, of node: inout Node) throws(Problem) {
         switch name {
         case "state":
-            guard let state = state(value) else {
+            guard let state = state(value) ?? otherStates.first(where: { $1.contains(value.lowercased()) })?.key else {
                 throw Problem(
                     message: "'\(value)' is not a state\(Fields.hint(value, Node.State.allCases.map(\.rawValue)))")
             }
@@ -138,6 +171,9 @@ struct BrokerColumns {
             node.weight = weight
         default:
             guard let capacity = NodeQuantity.bytes(value) else {
+                if NodeQuantity.mayHaveThousands(value, after: ",") {
+                    throw Problem(message: NodeQuantity.ambiguity(of: value, at: ","))
+                }
                 throw Problem(message: "'\(value)' is not a number of bytes; expected, for example, 500GB or 2TiB")
             }
             node.capacity = capacity

@@ -4,7 +4,7 @@ import Placement
 /// One line of a list of brokers as cells. The list was written by hand, or saved from a spreadsheet.
 ///
 /// Semicolons, commas or tabs separate the cells, or spaces if the line has none of these. A cell that contains spaces
-/// or separators is in quotes, in which two quotes stand for one.
+/// or separators is in quotes, in which two quotes stand for one. A row of a table in Markdown begins with `|`.
 struct BrokerRow {
     struct Cell {
         var text: String
@@ -19,9 +19,11 @@ struct BrokerRow {
 
     /// - Parameter usual: the character between the cells of the heading.
     init(_ line: Substring, separator usual: Character? = nil) {
-        let isUsual = usual.map { Self.contains($0, in: line) } ?? false
+        let isDrawn = line.trimmed.first == "|" && line.trimmed.last == "|"
+        let (whole, usual) = isDrawn ? (line.trimmed.dropFirst(), "|") : (line, usual)
+        let isUsual = usual.map { Self.contains($0, in: whole) } ?? false
         // An empty cell at the beginning of a row counts.
-        let line = isUsual ? line : line.trimmed
+        let line = isUsual ? whole : whole.trimmed
         let separator = isUsual ? usual : [";", ",", "\t"].first { Self.contains($0, in: line) }
         self.separator = separator
         var text = ""
@@ -62,6 +64,9 @@ struct BrokerRow {
         else { return nil }
         return separator
     }
+
+    /// Whether a line only separates the rows of a drawn table: `|---|---|`, `+----+`.
+    static func isRule(_ line: Substring) -> Bool { line.contains("--") && line.allSatisfy("-+|: ".contains) }
 
     /// Whether `#` begins a comment. The name of a rack may contain it.
     private static func isNote(_ rest: Substring, behind text: String, _ cells: Int, _ separator: Character?) -> Bool {

@@ -29,8 +29,7 @@ struct DescribedRecords {
 
     init(_ text: String, file: String) {
         self.file = file
-        // Web pages may contain no-break spaces.
-        self.text = Array(text.utf8.contains(0xA0) ? text.replacing("\u{A0}", with: " ").utf8 : text.utf8)
+        self.text = Array(ConsoleText.plain(text).utf8)
     }
 
     mutating func nextRecord() throws(ClusterFileError) -> Record? {

@@ -18,7 +18,17 @@ package struct KafkaBrokers: Hashable, Sendable {
     /// alone for a broker without a rack. A state, a weight and a capacity may follow: `draining weight=2
     /// capacity=2TiB`. The first line may name the columns. Lines that begin with `#` are comments. In both formats a
     /// rack may be a path: `eu/eu-a/r1`.
-    package init(parsing text: String, file: String) throws(ClusterFileError) {
+    ///
+    /// - Parameter cluster: the nodes of a cluster in Muster's JSON. If they have names, the list may have names too.
+    package init(parsing text: String, file: String, cluster: [Node] = []) throws(ClusterFileError) {
+        guard !ConsoleText.isOfKcat(text) else {
+            throw ClusterFileError(
+                file: file, message: "is from kcat, which shows no racks; use the output of 'kafka-broker-api-versions'"
+            )
+        }
+        let plain = ConsoleText.plain(text)
+        let isListing = BrokerListing.isListing(plain)
+        let text = isListing ? plain : text
         let lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
         if let long = lines.firstIndex(where: { $0.utf8.count > Self.lineLimit }) {
             throw ClusterFileError(
@@ -43,7 +53,7 @@ package struct KafkaBrokers: Hashable, Sendable {
             nodes.append(node)
             numbers.append(number)
         }
-        if BrokerListing.isListing(text) {
+        if isListing {
             var unreached: [String] = []
             for (number, line) in BrokerListing.lines(lines) {
                 guard let broker = BrokerListing(line), let id = Int(broker.id) else {
@@ -66,6 +76,8 @@ package struct KafkaBrokers: Hashable, Sendable {
                             + "reach them from its host: " + unreached.listed()))
             }
         } else {
+            let ids = BrokerIDs(of: cluster)
+            var ignored: Set<Int> = []
             var columns: BrokerColumns?
             var separator: Character?
             var next = 0
@@ -74,7 +86,7 @@ package struct KafkaBrokers: Hashable, Sendable {
                 var whole = lines[index]
                 next += 1
                 let line = whole.trimmed
-                if line.isEmpty { continue }
+                if line.isEmpty || BrokerRow.isRule(line) { continue }
                 if nodes.isEmpty, columns == nil, let declared = BrokerRow.separator(declaredIn: whole) {
                     separator = declared
                     continue
@@ -83,8 +95,8 @@ package struct KafkaBrokers: Hashable, Sendable {
                     // This may be the heading: the name of its first column, or a mark in front of it.
                     if columns == nil {
                         columns =
-                            BrokerColumns(heading: BrokerRow(line), least: 2)
-                            ?? BrokerColumns(heading: BrokerRow(line.dropFirst()), least: 2)
+                            BrokerColumns(heading: BrokerRow(line), least: 2, isComment: true, ids: ids)
+                            ?? BrokerColumns(heading: BrokerRow(line.dropFirst()), least: 2, isComment: true, ids: ids)
                     }
                     continue
                 }
@@ -94,21 +106,24 @@ package struct KafkaBrokers: Hashable, Sendable {
                     row = BrokerRow(whole, separator: columns?.separator ?? separator)
                     next = end + 1
                 }
-                if row.cells.isEmpty || nodes.isEmpty && ConsoleText.isNoise(line.utf8) { continue }
-                if columns == nil, let heading = BrokerColumns(heading: row) {
+                guard let first = row.cells.first else { continue }
+                if nodes.isEmpty, !ids.isKnown(first.text), ConsoleText.isNoise(line.utf8) { continue }
+                // A table may have a title above its heading.
+                if nodes.isEmpty, columns == nil, Self.isTitle(row, above: lines[next...], ids: ids) { continue }
+                if columns == nil, let heading = BrokerColumns(heading: row, ids: ids) {
                     columns = heading
                     continue
                 }
                 let node: Node
                 do {
-                    node = try (columns ?? .usual).node(row)
+                    node = try (columns ?? .usual).node(row, ids: ids)
                 } catch {
-                    // A table may have a title above its heading.
-                    if nodes.isEmpty, columns == nil, Self.isTitle(above: lines[next...]) { continue }
                     throw ClusterFileError(file: file, place: "line \(index + 1)", message: error.message)
                 }
                 try add(node, index + 1)
+                ignored.formUnion(columns?.ignoredCells(of: row) ?? [])
             }
+            if let warning = columns?.warning(ignoring: ignored, in: file) { warnings.append(warning) }
         }
         guard !nodes.isEmpty else { throw ClusterFileError(file: file, message: "names no broker") }
         if let cycle = ClusterCheck.cycle(in: nodes) {
@@ -128,12 +143,14 @@ package struct KafkaBrokers: Hashable, Sendable {
         return nil
     }
 
-    /// Whether a heading follows before any broker.
-    private static func isTitle(above lines: ArraySlice<Substring>) -> Bool {
-        for line in lines.prefix(20) where !line.trimmed.isEmpty {
-            let row = BrokerRow(line)
-            if BrokerColumns(heading: row, least: 2) != nil { return true }
-            if (try? BrokerColumns.usual.node(row)) != nil { return false }
+    /// Whether a row is neither a broker nor a heading of several columns, and such a heading follows before any broker.
+    private static func isTitle(_ first: BrokerRow, above lines: ArraySlice<Substring>, ids: BrokerIDs) -> Bool {
+        let rows = [first] + lines.prefix(20).filter { !$0.trimmed.isEmpty }.map { BrokerRow($0) }
+        for (index, row) in rows.enumerated() {
+            // A title such as `Host Capacity` looks like a heading with spaces.
+            let isHeading = BrokerColumns(heading: row, least: 2, ids: ids) != nil
+            if isHeading, index > 0 || row.separator != nil { return index > 0 }
+            if let node = try? BrokerColumns.usual.node(row, ids: ids), ids.isCertain(node.id) { return false }
         }
         return false
     }

@@ -86,7 +86,8 @@ package struct KafkaDescription: Hashable, Sendable {
             }
             throw ClusterFileError(
                 file: file, place: "line \(stranger.line)",
-                message: "expected 'Topic: NAME …', found '\(stranger.text)'")
+                message:
+                    "expected 'Topic: NAME …', found '\(stranger.text)'; use the output of 'kafka-topics --describe'")
         }
     }
 }

@@ -46,9 +46,9 @@ package struct KafkaLogDirs: Hashable, Sendable {
         var brokers: [Broker]
     }
 
-    /// Reads the text. Lines in front of the JSON are ignored.
+    /// Reads the text. Lines of other programs around the JSON are ignored.
     package init(parsing data: Data, file: String) throws(ClusterFileError) {
-        let document: Document = try JSONText.decode(ConsoleText.blankingLines(before: data), file: file)
+        let document: Document = try JSONText.decode(wrapped: ConsoleText.cleaned(data), file: file)
         for listed in document.brokers.sorted(by: { $0.broker ?? 0 < $1.broker ?? 0 }) {
             var broker = Broker(id: listed.broker.map(String.init) ?? "")
             for directory in listed.logDirs {

@@ -29,7 +29,7 @@ package struct KafkaReassignment: Codable, Hashable, Sendable {
         let isMarked = text.contains(Self.heading)
         let line = text.split(whereSeparator: \.isNewline).first { $0.hasPrefix("{") }
         let data = Data((isMarked ? line ?? "" : text[...]).utf8)
-        self = try JSONText.decode(data, file: file)
+        self = try JSONText.decode(wrapped: data, file: file)
         guard version == 1 else {
             throw ClusterFileError(file: file, place: "version", message: "\(version) is not known; expected 1")
         }

@@ -9,7 +9,7 @@ struct PlanInput: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "With Kafka's formats: a file with the brokers, from kafka-broker-api-versions or with one 'ID RACK' per line.",
+            "A file with the brokers, from kafka-broker-api-versions or with one 'ID RACK' per line.",
             valueName: "file"))
     var brokers: String?
 
@@ -56,7 +56,9 @@ struct PlanInput: ParsableArguments {
     }
 
     /// Reads the cluster.
-    func read() throws -> ClusterFile {
+    ///
+    /// - Parameter warns: whether warnings about the files go to standard error. A plan shows them itself.
+    func read(warns: Bool = true) throws -> ClusterFile {
         var cluster = try Self.read(cluster ?? "-", brokers: brokers)
         if let logDirs {
             do throws(ClusterFileError) {
@@ -66,6 +68,7 @@ struct PlanInput: ParsableArguments {
                 throw CommandFailure("\(error)")
             }
         }
+        for warning in cluster.warnings where warns { Terminal.say("muster: \(warning.text)") }
         for (option, value) in changes {
             guard let event = ClusterEvent("\(option):\(value)") else { continue }
             do throws(ClusterEventError) {
@@ -80,14 +83,15 @@ struct PlanInput: ParsableArguments {
     /// Reads a cluster in any format.
     static func read(_ path: String, brokers: String?) throws -> ClusterFile {
         do throws(ClusterFileError) {
-            var list: KafkaBrokers?
-            if let brokers {
-                let file = try InputFile(brokers, limit: KafkaBrokers.sizeLimit)
-                list = try KafkaBrokers(parsing: file.text(), file: file.name)
+            let list = try brokers.map { path throws(ClusterFileError) in
+                try InputFile(path, limit: KafkaBrokers.sizeLimit)
             }
             let file = try InputFile(path)
-            let cluster = try ClusterFile(anyForm: file.data, file: file.name, brokers: list)
-            if list == nil, ClusterFile.isKafka(file.data) {
+            let cluster = try ClusterFile(anyForm: file.data, file: file.name) { nodes throws(ClusterFileError) in
+                guard let list else { return nil }
+                return try KafkaBrokers(parsing: list.text(), file: list.name, cluster: nodes)
+            }
+            if list == nil, cluster.isKafkas {
                 Terminal.say("muster: without --brokers, all brokers are taken to be alive and in no rack")
             }
             return cluster
@@ -165,8 +169,8 @@ struct PlanChoice: ParsableArguments {
     var maxMoves: Int?
 
     @Option(
-        help: ArgumentHelp("Copy at most this many bytes. (default: no limit)", valueName: "n"),
-        transform: PlainNumber.read)
+        help: ArgumentHelp("Copy at most this much, for example 500GB. (default: no limit)", valueName: "bytes"),
+        transform: { try NodeQuantity.bytes($0) ?? PlainNumber.read($0) })
     var maxBytes: UInt64?
 
     @Option(

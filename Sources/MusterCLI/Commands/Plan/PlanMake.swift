@@ -47,7 +47,7 @@ extension PlanCommand {
         var all = false
 
         func run() async throws {
-            let result = try choice.plan(for: input.read())
+            let result = try choice.plan(for: input.read(warns: false))
             var hasMoves = !result.moves.isEmpty
             do {
                 let isForKafka = output == .kafka || kafkaDir != nil || result.cluster.isKafkas
