@@ -21,7 +21,17 @@ extension ClusterNode {
             orders.confirmLoss(of: [local], isInformed: replication.comparison.hasAgreed, at: now)
             keepDirectives(isOwn: true, at: now, into: &effects)
         }
+        if !isSilent { announceNoReturn(at: now, into: &effects) }
         announceLeave(at: now, into: &effects)
+    }
+
+    /// Tells subscribers that this departure is no restart. The confirmed loss cannot tell them: only clusters with
+    /// voters have it, and it outlives a return. The attributes end with the process.
+    ///
+    /// Every member is told directly, because the leave itself spreads faster than updates do.
+    private mutating func announceNoReturn(at now: Instant, into effects: inout ClusterEffects) {
+        describeItself(at: now) { $0.stopping = .gone }
+        replication.tellEveryMember(StateKey(.attributes), membership, into: &effects, counting: &statistics)
     }
 
     /// How often the last updates are sent before a node leaves, because no other member has them yet.

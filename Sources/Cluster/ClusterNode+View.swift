@@ -112,6 +112,10 @@ extension ClusterNode {
             view.replicasToMove = part.replicas + (state.attributes(of: member.id)?.troubles.unreported ?? 0)
             view.hasReported = state.inventory(of: member.id) != nil
             view.isBrokerAbsent = member.state.isPresent && state.isBrokerAbsent(member.id)
+            view.areAttributesCurrent = state.hasCurrentAttributes(of: member)
+            view.isGoneForGood =
+                member.state == .left
+                && (membership.isRemoved(at: slot) || view.areAttributesCurrent && view.attributes?.stopping == .gone)
             members.append(view)
         }
         return members

@@ -65,6 +65,51 @@ import Testing
         #expect(harness.run(atMost: .seconds(60)) { isNamed() })
     }
 
+    private func departure(of name: String, seenBy index: Int, _ harness: Harness) -> Bool? {
+        harness.view(of: index).members.first { $0.member.name == name && $0.member.state == .left }?.isGoneForGood
+    }
+
+    /// The leave reaches more members at once than an update does. None of them may take it for a restart meanwhile.
+    @Test(arguments: [[], ["a", "b", "c"]])
+    func everyMemberHearsAtOnceThatALeaveIsForGood(voters: [String]) throws {
+        let harness = Harness(count: 24, voters: voters, seed: 135)
+        harness.start()
+        harness.run(for: .seconds(10))
+        harness.command(.leave, 23)
+        // Every packet has arrived, and most updates have not been passed on yet.
+        harness.run(for: .milliseconds(5))
+        let first = (0..<23).compactMap { departure(of: "x", seenBy: $0, harness) }
+        #expect(first.count >= 8 && !first.contains(false))
+        harness.run(for: .seconds(5))
+        #expect((0..<24).allSatisfy { departure(of: "x", seenBy: $0, harness) == true })
+    }
+
+    @Test(arguments: [[], ["a", "b", "c"]])
+    func aLeaveForGoodSaysNothingOfTheNextStop(voters: [String]) throws {
+        let harness = Harness(voters: voters, seed: 136)
+        harness.start()
+        harness.run(for: .seconds(10))
+        harness.command(.leave, 4)
+        harness.run(for: .seconds(1))
+        harness.restart(4)
+        // The member is back before its new attributes are.
+        let isBack = { harness.view(of: 0).members.last?.member.state == .alive }
+        try #require(harness.run(atMost: .seconds(5), until: isBack))
+        #expect(harness.view(of: 0).members.last?.areAttributesCurrent == false)
+        harness.run(for: .seconds(2))
+        #expect(harness.view(of: 0).members.last?.areAttributesCurrent == true)
+        harness.stopAgent(4)
+        #expect((0..<5).allSatisfy { departure(of: "e", seenBy: $0, harness) == false })
+    }
+
+    @Test func aRemovedMemberIsGoneForGood() throws {
+        let harness = try ReplacementTests.settled(seed: 137)
+        harness.stopAgent(4)
+        #expect(departure(of: "e", seenBy: 0, harness) == false)
+        #expect(harness.remove("e", through: 0) == nil)
+        #expect(departure(of: "e", seenBy: 0, harness) == true)
+    }
+
     /// A node that leaves for good is replaced at once. If it ever returns, it is a node like any other.
     @Test func whoLeavesIsReplacedAtOnce() throws {
         let harness = try ReplacementTests.settled(seed: 132) { $1.recoverAfter = .seconds(600) }

@@ -72,6 +72,10 @@ public struct MemberView: Hashable, Sendable {
     package var hasReported = true
     /// Whether it is present, and reports that its broker does not answer.
     package var isBrokerAbsent = false
+    /// Whether its attributes are those of its last process, and not those of one before a restart.
+    package var areAttributesCurrent = false
+    /// Whether it has left for good, or an operator has removed it.
+    package var isGoneForGood = false
 
     /// Creates a member's view, with nothing said about its replicas.
     public init(member: Member, stateAge: Nanoseconds, attributes: NodeAttributes?, replicas: Int, leaders: Int) {
@@ -129,6 +133,10 @@ public struct PartitionView: Hashable, Sendable {
     /// The bytes that are written to it per second, averaged over some hours; nil if no broker has told that yet.
     public var traffic: UInt64?
 
+    /// The leader, unless its replica is missing.
+    package var presentLeader: MemberID? {
+        replicas.first { $0.member == group?.leader && $0.state != .missing }?.member
+    }
     /// Voters that are present and caught up.
     public var inSync: Int { replicas.count { $0.isVoter && $0.state == .inSync } }
     /// Whether fewer replicas are in sync than there should be. If no topic declares the partition, that is the number

@@ -220,6 +220,18 @@ struct Replication: ~Copyable {
         }
     }
 
+    /// Sends one of this node's entries to all present members.
+    func tellEveryMember(
+        _ key: StateKey, _ membership: borrowing Membership, into effects: inout ClusterEffects,
+        counting statistics: inout ClusterStatistics
+    ) {
+        guard let entry = state.entry(StateEntry.Reference(owner: local, key: key)) else { return }
+        for slot in 0..<membership.slotCount {
+            guard let member = membership.member(at: slot), member.state.isPresent, member.id != local else { continue }
+            effects.send(.news, to: member, counting: &statistics) { EntriesMessage.write(.news, [entry], to: &$0) }
+        }
+    }
+
     // MARK: - Joiners
 
     /// Notes the members that a packet of the membership protocol has named for the first time.

@@ -132,6 +132,12 @@ struct ReplicatedState: Codable {
     /// Whether a member's attributes are known.
     func hasAttributes(of id: MemberID) -> Bool { number(of: id).map { owners[$0].entries.hasAttributes } ?? false }
 
+    /// Whether a member's attributes are known, and were published since its last start.
+    func hasCurrentAttributes(of member: Member) -> Bool {
+        let version = version(of: StateEntry.Reference(owner: member.id, key: StateKey(.attributes)))
+        return version.map { $0 >= ReplicatedState.firstVersion(bootEpoch: member.incarnation.bootEpoch) } ?? false
+    }
+
     /// The stored version of an entry; nil if there is none.
     func version(of reference: StateEntry.Reference) -> UInt64? { index.version(of: reference) }
 

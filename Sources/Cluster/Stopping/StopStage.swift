@@ -6,20 +6,22 @@ package enum StopStage: String, Hashable, Codable, Sendable {
     case asked
     /// It stops now.
     case agreed
+    /// It leaves now, for good. 0.2.0 and 0.3.0 read this word as ``asked``.
+    case gone
 }
 
 /// The order in which nodes stop if several ask at the same time: nodes that are already stopping first, then by
 /// identity, lowest first.
 struct StopTurn: Comparable {
-    private let stage: StopStage
+    private let isStopping: Bool
     private let id: MemberID
 
     init(_ stage: StopStage, of id: MemberID) {
-        self.stage = stage
+        isStopping = stage != .asked
         self.id = id
     }
 
     static func < (lhs: StopTurn, rhs: StopTurn) -> Bool {
-        lhs.stage != rhs.stage ? lhs.stage == .agreed : lhs.id < rhs.id
+        lhs.isStopping != rhs.isStopping ? lhs.isStopping : lhs.id < rhs.id
     }
 }
