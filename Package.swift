@@ -113,7 +113,7 @@ let package = Package(
             "Muster",
             [
                 "Cluster", "SWIM", "Placement", "PacketSecurity", "SidecarConfiguration", "SystemCalls", nioCore,
-                nioPosix,
+                "MusterAPI", nioPosix,
                 logging, metrics, lifecycle,
             ]),
         // Reads configuration files and the answers of brokers. It does not use the network, so that it can be fuzzed.

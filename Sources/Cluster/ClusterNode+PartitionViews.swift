@@ -34,7 +34,8 @@ extension ClusterNode {
         let (table, nodes) = (replication.state.partitions, nodesForReplicas)
         var (views, places) = (earlier.partitions, earlier.places)
         guard table.orderRevision <= places.revision else { return nil }
-        for number in table.rows.indices where table.rows[number].revision > places.revision {
+        let changed = table.rows.indices.filter { table.rows[$0].revision > places.revision }
+        for number in changed {
             let place = Int(places.places[number])
             let view = partitionView(table.rows[number], nodes: nodes, evidence)
             guard (place >= 0) == (table.rows[number].isDeclared || view.group != nil) else { return nil }
@@ -43,6 +44,7 @@ extension ClusterNode {
             places.count(view, 1)
             views[place] = view
         }
+        places.update = (places.revision, changed)
         places.revision = table.revision
         return (views, places)
     }

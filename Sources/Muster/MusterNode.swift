@@ -2,6 +2,7 @@ public import Cluster
 import CoreMetrics
 import Dispatch
 public import Logging
+public import MusterAPI
 public import NIOCore
 import NIOPosix
 package import PacketSecurity
@@ -15,7 +16,7 @@ import SidecarConfiguration
 /// ```swift
 /// let node = try MusterNode(configuration: configuration, logger: logger)
 /// async let service: Void = node.run()
-/// for await element in node.events() { … }
+/// for await update in node.updates() { … }
 /// ```
 ///
 /// You can use a node from any thread at any time. It sends, receives and runs the protocol on a thread of its own, and
@@ -37,6 +38,7 @@ public final class MusterNode: Service {
 
     private let hub = SubscriptionHub<MemberList>()
     private let changeHub = SubscriptionHub<StableSet>()
+    private let wakeUps = WakeUps()
     private let steps = ReplicaSteps()
     private let desired = DesiredSteps()
     let gateway: NodeGateway
@@ -99,7 +101,29 @@ public final class MusterNode: Service {
 
     // MARK: - Questions
 
-    /// Every change of the member list. The first element is a snapshot, then come changes with a rising revision.
+    /// A snapshot, and then what changes: the members with their tags and failure domains, and on request each
+    /// partition's leader and replicas. `MusterClient` gives the same elements from an agent.
+    ///
+    /// The subscription starts with this call. Before ``run()`` there is no member list, so the snapshot comes once
+    /// there is one.
+    ///
+    /// - Parameters:
+    ///   - subjects: what to tell of besides the members' comings and goings.
+    ///   - bufferLimit: how many events of members may wait, at least 1. If there are more, one fresh snapshot replaces
+    ///     them.
+    public func updates(including subjects: ClusterUpdate.Subjects = [], bufferLimit: Int = 256) -> NodeUpdates {
+        NodeUpdates(subscribe(including: subjects, bufferLimit: bufferLimit))
+    }
+
+    /// The same as lines for the agent's stream.
+    package func subscribe(including subjects: ClusterUpdate.Subjects, bufferLimit: Int = 256) -> UpdateSubscription {
+        UpdateSubscription(
+            UpdateFeed(subjects, expectsOthers: !seeds.isEmpty || !directory.rememberedPeers.isEmpty),
+            events: hub.subscribe(bufferLimit: bufferLimit), published: published, wakeUps: wakeUps)
+    }
+
+    /// Every change of the member list, as soon as the failure detector makes it, and so without tags. The first
+    /// element is a snapshot, then come changes with a rising revision.
     ///
     /// The subscription starts with this call. Before ``run()`` there is no member list, so the snapshot comes once
     /// there is one.
@@ -110,12 +134,18 @@ public final class MusterNode: Service {
         MembershipEvents(hub.subscribe(bufferLimit: bufferLimit))
     }
 
+    /// A member with the tags and the failure domains that it has now.
+    package func record(of member: Member) -> EventRecord.Member {
+        EventRecord.Member(member, labels: published.edition.members[member.id]?.labels)
+    }
+
     /// Few, large and certain changes, for programs in which each reaction is expensive. The first element is a
     /// snapshot of the members. Then come batches of members that have certainly joined or gone, with a rising
     /// revision.
     ///
-    /// They come some protocol periods later than ``events(bufferLimit:)``. Ten deaths are one change, and a link that
-    /// breaks and recovers is none. See `CutDetector`.
+    /// Ten deaths are one change, and a link that breaks and recovers is none. A join comes 1 protocol period later than
+    /// in ``events(bufferLimit:)``, a death 3, and the return of a dead member 60. While other members are in doubt, a
+    /// change waits for up to 15 more. See `CutDetector`.
     ///
     /// - Parameter bufferLimit: how many elements may wait, at least 1. If there are more, one fresh snapshot replaces
     ///   them.
@@ -311,8 +341,7 @@ public final class MusterNode: Service {
     /// The keys in use, without their secrets.
     package var keys: [Keyring.Entry] { published.keys }
 
-    /// How many subscribers ``events(bufferLimit:)`` and ``changes(bufferLimit:)`` have, and how often one was too
-    /// slow.
+    /// How many subscribers there are to events or updates, and to changes, and how often one was too slow.
     package var subscriptions: (events: SubscriptionCensus, changes: SubscriptionCensus) {
         (hub.census, changeHub.census)
     }
@@ -385,6 +414,7 @@ public final class MusterNode: Service {
         gateway.end()
         hub.end()
         changeHub.end()
+        wakeUps.wakeAll()
         steps.finish()
         desired.finish()
         await credentials.finish(within: Self.longestFlush)
@@ -456,7 +486,8 @@ extension MusterNode {
             configuration: configuration, seeds: seeds, keyring: keyring, identity: identity,
             standing: identity?.standing(at: BootEpoch.systemMilliseconds() / 1000), tokens: tokens, local: local,
             addressFaults: seeds.isEmpty ? check([]) : AddressFaults(), directory: directory, disk: disk,
-            credentials: credentials, socket: socket, published: published, hub: hub, changes: changeHub, steps: steps,
+            credentials: credentials, socket: socket, published: published, hub: hub, changes: changeHub,
+            wakeUps: wakeUps, steps: steps,
             desired: desired, brokerEndsWithNode: driver?.endsWithNode ?? true, names: Workplace("names", for: gateway),
             resolve: { seeds in
                 let answer = resolver.resolve(seeds, excluding: local.endpoint)

@@ -32,7 +32,8 @@ public enum APIPath {
     public static let directives = "/v1/directives"
     /// The last part of the path of a partition's ``ExplanationRecord``: `/v1/partitions/{topic}/{index}/explanation`.
     public static let explanation = "explanation"
-    /// A stream of ``EventRecord``s, one JSON object per line; server-sent events for clients that accept `text/event-stream`.
+    /// A stream of ``EventRecord``s, one JSON object per line; server-sent events for clients that accept `text/event-stream`. With
+    /// `?include=tags,partitions`, or one of these words, the lines are ``UpdateRecord``s.
     public static let events = "/v1/events"
     /// A stream of ``ChangeRecord``s, one JSON object per line: few, large and certain changes instead of every event.
     public static let changes = "/v1/changes"

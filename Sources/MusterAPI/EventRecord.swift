@@ -21,7 +21,7 @@ public struct EventRecord: Hashable, Codable, Sendable {
         case refuted
         /// The suspicion was not refuted in time.
         case died
-        /// The member left.
+        /// The member left. If the agent learns only later that this was for good, it sends `left` again.
         case left
         /// The member restarted, or changed its address, before it was suspected.
         case updated
@@ -29,6 +29,14 @@ public struct EventRecord: Hashable, Codable, Sendable {
         case forgotten
         /// A node with another identity claims the member's name, and was rejected. The record describes that node.
         case nameConflict
+    }
+
+    /// For how long a member has left.
+    public enum Departure: String, Hashable, Codable, Sendable, CaseIterable {
+        /// The member's process has stopped, as for a restart. A member of 0.3.0 or earlier always seems to leave for now.
+        case forNow
+        /// The member has left the cluster for good, or an operator has removed it.
+        case forGood
     }
 
     /// A member in an event.
@@ -43,6 +51,12 @@ public struct EventRecord: Hashable, Codable, Sendable {
         public var state: MemberRecordState
         /// Its incarnation: the version of its own updates about itself.
         public var incarnation: String
+        /// Its failure domains, outermost first. Nil if they are not known yet, or if the agent is of 0.3.0 or earlier.
+        public var domain: [String]?
+        /// Its labels. Nil if they are not known yet, or if the agent is of 0.3.0 or earlier.
+        public var tags: [String: String]?
+        /// For how long it has left; only in the state `left`. Nil in batched changes, and from an agent of 0.3.0 or earlier.
+        public var departure: Departure?
 
         /// Creates a member.
         public init(id: String, name: String, address: String, state: MemberRecordState, incarnation: String) {
@@ -56,7 +70,7 @@ public struct EventRecord: Hashable, Codable, Sendable {
 
     /// The kind of the line.
     public var type: Kind
-    /// The revision of the member list after the change, counted from the agent's start.
+    /// Rises with every line. The first line has the revision of the member list, counted from the agent's start.
     public var revision: UInt64
     /// All members; only in a snapshot.
     public var members: [Member]?

@@ -8,7 +8,7 @@ import NIOHTTP1
 /// ```swift
 /// try await MusterClient.withClient(socketPath: "/run/muster/api.sock") { client in
 ///     let holder = try await client.partition("orders", 3).leader
-///     for try await event in client.events() { … }
+///     for try await update in client.updates() { … }
 /// }
 /// ```
 ///
@@ -35,7 +35,7 @@ public final class MusterClient: Sendable {
     /// - Parameters:
     ///   - socketPath: the path of the agent's socket.
     ///   - timeout: how long the agent may take to begin an answer, and the longest pause within the answer. A long answer may take longer
-    ///     in total. For ``events()`` and ``changes()`` the timeout applies only to the beginning.
+    ///     in total. For streams the timeout applies only to the beginning.
     public init(socketPath: String = MusterClient.defaultSocketPath, timeout: Duration = .seconds(5)) {
         self.socketPath = socketPath
         self.timeout = TimeAmount(timeout)
@@ -45,6 +45,9 @@ public final class MusterClient: Sendable {
     public func shutdown() async {
         connections.closeAll()
     }
+
+    /// Whether ``shutdown()`` was called.
+    var isShutDown: Bool { connections.areClosed }
 
     /// Calls a function with a client, and shuts the client down afterwards.
     public static func withClient<Result>(
@@ -257,7 +260,31 @@ public final class MusterClient: Sendable {
         _ = try await send(APIPath.leave, method: .POST, accepting: [202])
     }
 
-    /// Membership events: a snapshot, then changes, until the agent stops.
+    /// A snapshot, and then what changes: the members with their tags and failure domains, and on request each partition's leader and
+    /// replicas. The sequence outlasts restarts of the agent.
+    ///
+    /// The request is sent when the first element is requested. Every iterator is a separate subscription.
+    ///
+    /// - Parameter subjects: what to tell of besides the members' comings and goings.
+    public func updates(including subjects: ClusterUpdate.Subjects = []) -> AgentUpdates {
+        AgentUpdates(records: ResumingStream(updateRecords(including: subjects)))
+    }
+
+    /// The lines of which ``updates(including:)`` is made, until the agent stops.
+    package func updateRecords(including subjects: ClusterUpdate.Subjects) -> RecordStream<UpdateRecord> {
+        let query = subjects.isEmpty ? "" : "?include=" + subjects.words.joined(separator: ",")
+        return RecordStream(client: self, path: APIPath.events + query) { record in
+            // An earlier release ignores the query. Its silence would look like a cluster in which nothing changes.
+            guard record.type == .snapshot,
+                let word = subjects.words.first(where: { record.include?.contains($0) != true })
+            else { return nil }
+            return Problem(
+                type: "agent-too-old", title: "the agent is too old", status: 501,
+                detail: "this agent's events cannot include \(word): upgrade it to 0.4.0 or later")
+        }
+    }
+
+    /// Membership events as the agent sends them: a snapshot, then changes, until the agent stops.
     ///
     /// The request is sent when the first element is requested. Every iterator is a separate subscription.
     public func events() -> EventRecords {
@@ -265,8 +292,8 @@ public final class MusterClient: Sendable {
     }
 
     /// Membership changes in a few large batches, each sent once it is certain: a snapshot of the members, then those
-    /// that have joined or gone. They arrive some protocol periods later than ``events()``, and end when the agent
-    /// stops.
+    /// that have joined or gone. A join comes 1 protocol period later than in ``events()``, a death 3, and the return of a dead
+    /// member 60. While other members are in doubt, a change waits for up to 15 more. The sequence ends when the agent stops.
     ///
     /// The request is sent when the first element is requested. Every iterator is a separate subscription.
     public func changes() -> ChangeRecords {

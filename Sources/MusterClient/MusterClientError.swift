@@ -33,3 +33,15 @@ extension MusterClientError: CustomStringConvertible {
         }
     }
 }
+
+extension MusterClientError {
+    /// Whether a later question may be answered.
+    package var isTemporary: Bool {
+        switch self {
+        case .noAgent, .timedOut, .disconnected: true
+        // The node is starting or stopping.
+        case .refused(let problem): problem.status == 503
+        case .notPermitted, .unexpectedAnswer: false
+        }
+    }
+}

@@ -6,6 +6,9 @@ final class OpenConnections: Sendable {
     /// Nil once the connections were closed.
     private let channels = Mutex<[ObjectIdentifier: any Channel]?>([:])
 
+    /// Whether the client was shut down.
+    var areClosed: Bool { channels.withLock { $0 == nil } }
+
     /// Adds a connection until it ends. Returns false if the client was shut down.
     func add(_ channel: any Channel) -> Bool {
         let id = ObjectIdentifier(channel)

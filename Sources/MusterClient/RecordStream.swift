@@ -21,10 +21,12 @@ public struct RecordStream<Record: Decodable & Sendable>: AsyncSequence, Sendabl
 
     let client: MusterClient
     let path: String
+    /// Why a record is not what was asked for; nil if it is.
+    var objection: @Sendable (Record) -> Problem? = { _ in nil }
 
     /// A new subscription.
     public func makeAsyncIterator() -> Iterator {
-        Iterator(client: client, path: path)
+        Iterator(self)
     }
 
     /// Reads one subscription.
@@ -32,11 +34,11 @@ public struct RecordStream<Record: Decodable & Sendable>: AsyncSequence, Sendabl
         private let client: MusterClient
         private var answer: HTTPExchange?
         private let path: String
+        private let objection: @Sendable (Record) -> Problem?
         private var lines = LineBuffer(limit: MusterClient.lineLimit)
 
-        init(client: MusterClient, path: String) {
-            self.client = client
-            self.path = path
+        init(_ stream: RecordStream) {
+            (client, path, objection) = (stream.client, stream.path, stream.objection)
         }
 
         /// The next record; nil once the agent has stopped.
@@ -51,11 +53,14 @@ public struct RecordStream<Record: Decodable & Sendable>: AsyncSequence, Sendabl
             if answer == nil { answer = try await subscribe() }
             while true {
                 if let line = lines.next() {
+                    let record: Record
                     do {
-                        return try JSONDecoder().decode(Record.self, from: Data(line))
+                        record = try JSONDecoder().decode(Record.self, from: Data(line))
                     } catch {
                         throw .unexpectedAnswer(status: 200, detail: "\(error)")
                     }
+                    if let problem = objection(record) { throw .refused(problem) }
+                    return record
                 }
                 let chunk: ByteBuffer?
                 do {

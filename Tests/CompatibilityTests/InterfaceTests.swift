@@ -152,7 +152,9 @@ private struct SilentSource: AgentSource {
         LocalMember(id: MemberID(high: 0, low: 1), name: "n1", endpoint: Endpoint(ipv4: 1, port: 1), bootEpoch: 1)
     }
 
-    func eventRecords() -> any AsyncSequence<EventRecord, Never> & Sendable { AsyncStream { $0.finish() } }
+    func updateRecords(including: ClusterUpdate.Subjects) -> any AsyncSequence<UpdateRecord, Never> & Sendable {
+        AsyncStream { $0.finish() }
+    }
     func changeRecords() -> any AsyncSequence<ChangeRecord, Never> & Sendable { AsyncStream { $0.finish() } }
     func direct(_ directive: Directive) async -> DirectiveObjection? { nil }
     func leave() async {}

@@ -2,6 +2,7 @@ import Foundation
 import MusterClient
 import NIOCore
 import NIOPosix
+import Synchronization
 
 /// Listens on a Unix socket, and sends the same answer to every request.
 struct ScriptedAgent {
@@ -12,9 +13,18 @@ struct ScriptedAgent {
         _ words: String, ends: Bool = false, timeout: Duration = .milliseconds(200),
         _ body: (MusterClient) async throws -> Void
     ) async throws {
+        try await saying(inTurn: [words], ends: ends, timeout: timeout, body)
+    }
+
+    /// The same with another text for each connection. The last one is repeated.
+    static func saying(
+        inTurn texts: [String], ends: Bool, timeout: Duration, _ body: (MusterClient) async throws -> Void
+    ) async throws {
+        let connections = Atomic(0)
         let agent = ServerBootstrap(group: .singletonMultiThreadedEventLoopGroup)
             .childChannelInitializer { channel in
-                channel.eventLoop.makeCompletedFuture {
+                let words = texts[min(connections.add(1, ordering: .relaxed).oldValue, texts.count - 1)]
+                return channel.eventLoop.makeCompletedFuture {
                     try channel.pipeline.syncOperations.addHandler(Speaker(words: words, ends: ends))
                 }
             }

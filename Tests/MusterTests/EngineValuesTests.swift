@@ -81,7 +81,7 @@ import Testing
         var view = ClusterView()
         let member = Member(id: local.id, name: "a", endpoint: local.endpoint, incarnation: Incarnation(bootEpoch: 1))
         view.members = [MemberView(member: member, stateAge: .seconds(7), attributes: nil, replicas: 0, leaders: 0)]
-        published.publish(view, at: seconds(10))
+        published.publish(view, revision: 1, at: seconds(10))
         #expect(published.view(at: seconds(10)).members[0].stateAge == .seconds(7))
         let kept = published.view(at: seconds(10))
         #expect(published.view(at: seconds(100)).members[0].stateAge == .seconds(97))

@@ -13,6 +13,8 @@ struct PartitionPlaces: Sendable {
     var revision: UInt64 = 0
     /// ``MemberSigns/digest`` at that time.
     var presence: UInt64 = 0
+    /// If the view was made from an earlier one: the revision of that one, and the rows that have changed since.
+    var update: (since: UInt64, changed: [Int])?
 
     /// A member's part in all groups.
     struct Part: Equatable {
@@ -35,6 +37,18 @@ struct PartitionPlaces: Sendable {
 }
 
 extension ClusterView {
+    /// The places of the partitions that may differ from those in an earlier view of the same node, in order. All
+    /// partitions have the same places in both views.
+    ///
+    /// - Returns: nil if that is not known, because this view was not made from that one.
+    /// - Complexity: O(*c* log *c*) for *c* changed partitions.
+    package func changedPlaces(since earlier: ClusterView) -> [Int]? {
+        guard let (since, changed) = places.update, since == earlier.places.revision,
+            places.presence == earlier.places.presence
+        else { return nil }
+        return changed.map { Int(places.places[$0]) }.filter { $0 >= 0 }.sorted()
+    }
+
     /// A partition with its replicas; nil if it is neither declared nor reported.
     ///
     /// - Complexity: O(1). O(log *n*) for *n* partitions that were put into the view by hand, and for a partition that

@@ -25,6 +25,7 @@ extension NodeEngine {
                 eventCounts[MembershipEvent.Kind.allCases.firstIndex(of: event.kind)!] &+= 1
             }
             setup.hub.publish(effects.network.events)
+            setup.wakeUps.wakeAll()
             (publishing.isViewStale, publishing.areStatisticsStale) = (true, true)
         }
         if let roundTrip = effects.network.roundTrip { metrics.record(roundTrip: roundTrip) }

@@ -31,6 +31,7 @@ final class NodeEngine {
         var published: PublishedState
         var hub: SubscriptionHub<MemberList>
         var changes: SubscriptionHub<StableSet>
+        var wakeUps: WakeUps
         var steps: ReplicaSteps
         var desired: DesiredSteps
         var brokerEndsWithNode: Bool
@@ -147,7 +148,8 @@ final class NodeEngine {
         // From now on the node answers clients. The answers have to say that it knows little of the cluster yet.
         publishStatistics(at: now)
         publishView(at: now)
-        setup.hub.start(MemberList(node.membership.members), revision: 1)
+        setup.hub.start(MemberList(node.membership.members), revision: listRevision)
+        setup.wakeUps.wakeAll()
         setup.changes.start(StableSet(local: node.membership.localMember), revision: 0)
         remembering.start(at: now)
         if let standing = setup.standing { take(standing, at: now) }
@@ -430,13 +432,17 @@ extension NodeEngine {
         }
     }
 
+    /// The revision of the member list: 1 at the start, and one more with each event.
+    private var listRevision: UInt64 { eventCounts.reduce(1, &+) }
+
     private func publishView(at now: Instant) {
         var view = node.view(at: now, after: setup.published.view(at: now))
         // Before it joins, the logic does not know when it started.
         view.limitOwnAges(to: now - min(now, startTime))
         log(coordinationLog.note(view, at: now))
-        setup.published.publish(view, at: now)
+        setup.published.publish(view, revision: listRevision, at: now)
         publishing.noteView(from: now, to: .now())
+        setup.wakeUps.wakeForView()
         noteDifferences(setup.published.view(at: now).warnings, at: now)
     }
 

@@ -10,6 +10,12 @@ final class PublishedState: Sendable {
         var view = ClusterView()
         /// When the ages in `view` were right.
         var viewTime: Instant?
+        /// Counts the views.
+        var viewNumber: UInt64 = 0
+        /// The revision of the member list that `view` shows.
+        var revision: UInt64 = 0
+        /// Nil until a subscriber asks for `view`.
+        var edition: Edition?
         var statistics = NodeStatistics()
         /// When the ages in `statistics` were right.
         var statisticsTime = Instant(nanoseconds: 0)
@@ -54,14 +60,25 @@ final class PublishedState: Sendable {
         }
     }
 
-    func publish(_ view: ClusterView, at now: Instant) {
+    /// The newest view for subscribers. The first one that asks makes it, outside the lock.
+    var edition: Edition {
+        let (made, view, number, revision) = state.withLock { ($0.edition, $0.view, $0.viewNumber, $0.revision) }
+        if let made { return made }
+        let edition = Edition(view, number: number, revision: revision)
+        state.withLock { if $0.viewNumber == number { $0.edition = edition } }
+        return edition
+    }
+
+    /// - Parameter revision: the revision of the member list that the view shows.
+    func publish(_ view: ClusterView, revision: UInt64, at now: Instant) {
         // The old view is released outside the lock: it may be the last reference to a large tree.
         let old = state.withLock { state in
             defer {
-                state.view = view
-                state.viewTime = now
+                (state.view, state.viewTime, state.edition) = (view, now, nil)
+                state.viewNumber += 1
+                state.revision = revision
             }
-            return state.view
+            return (state.view, state.edition)
         }
         withExtendedLifetime(old) {}
     }

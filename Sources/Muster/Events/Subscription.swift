@@ -12,6 +12,11 @@ final class Subscription<State: Subscribed>: Sendable {
         hub.unsubscribe(id)
     }
 
+    /// Takes all elements that wait, and tells whether they are the last. Does not wait.
+    func drain() -> (elements: [State.Element], areLast: Bool) {
+        hub.drain(id)
+    }
+
     func next() async -> State.Element? {
         await hub.next(id)
     }

@@ -47,6 +47,10 @@ final class SubscriptionHub<State: Subscribed>: Sendable {
         deliver { machine, deliveries in machine.unsubscribe(id, into: &deliveries) }
     }
 
+    func drain(_ id: Int) -> (elements: [Element], areLast: Bool) {
+        machine.withLock { $0.drain(id) }
+    }
+
     func next(_ id: Int) async -> Element? {
         await withTaskCancellationHandler {
             await withCheckedContinuation { continuation in

@@ -101,6 +101,15 @@ struct SubscriptionMachine<State: Subscribed, Waiter> {
         subscribers.remove(at: index)
     }
 
+    /// Takes all elements that wait for a subscriber, and tells whether they are the last.
+    mutating func drain(_ id: Int) -> (elements: [Element], areLast: Bool) {
+        guard let index = subscribers.firstIndex(where: { $0.id == id }) else { return ([], true) }
+        let subscriber = subscribers[index].state
+        subscribers[index].state.isBehind = false
+        subscribers[index].state.buffer = []
+        return (subscriber.isBehind ? snapshot.map { [$0] } ?? [] : Array(subscriber.buffer), isEnded)
+    }
+
     /// Returns the next element to `waiter`, now or once there is one.
     mutating func next(_ id: Int, waiter: Waiter, into deliveries: inout [Delivery]) {
         guard let index = subscribers.firstIndex(where: { $0.id == id }) else {

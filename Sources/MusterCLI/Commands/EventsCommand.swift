@@ -17,17 +17,27 @@ struct EventsCommand: AsyncParsableCommand {
         commandName: "events",
         abstract: "Print joins, suspicions, deaths and departures as they happen.",
         discussion: """
-            The first lines list all members. Then there is a line for each change, until the agent stops or you press Ctrl-C.
+            The first lines list all members. Then there is a line for each change, until the agent stops or you press Ctrl-C. Each line \
+            has the member's failure domains and tags. A member that has left is gone "for now", as for a restart, or "for good".
 
-            With --changes there are fewer lines, some seconds later: batches of members that have certainly joined or gone. Use this if \
-            reacting is expensive.
+            With --partitions the first lines also list each partition's leader and replicas. Then there is a line for each partition \
+            that changes.
 
-            With --follow the command waits while the agent restarts, and then lists all members again.
+            If the output is read too slowly, the present state takes the place of the lines that were missed.
+
+            With --changes there are fewer lines: batches of members that have certainly joined or gone. Use this if reacting is \
+            expensive. A departure comes at once, a join after 1 second, a death 3 seconds after its event, and the return of a dead \
+            member after 60 seconds. While other members are in doubt, a batch waits for up to 15 seconds more. These times grow and \
+            shrink with 'membership.probe_interval', which is 1 second by default.
+
+            With --follow the command waits while the agent restarts, and then lists everything again.
 
             EXAMPLES
               muster events
-              muster events --follow
+              muster events --follow --tags --partitions
               muster events --json | jq 'select(.change == "died") | .member.name'
+              muster events --json | jq 'select(.change == "left" and .member.departure == "forGood") | .member.name'
+              muster events --partitions --json | jq -c '.partitions[]? | [.topic, .index, .leader]'
               muster events --changes --json | jq 'select(.removed) | [.removed[].name]'
             """)
 
@@ -43,83 +53,52 @@ struct EventsCommand: AsyncParsableCommand {
     @Flag(name: [.short, .long], help: "Continue after the agent has restarted.")
     var follow = false
 
+    @Flag(help: "Also print changes of the members' tags and failure domains.")
+    var tags = false
+
+    @Flag(help: "Also print each partition's leader and replicas, and their changes.")
+    var partitions = false
+
     @Flag(help: "Print batches of certain changes in place of every event.")
     var changes = false
 
+    func validate() throws {
+        if changes, tags || partitions {
+            throw ValidationError("--changes has only batches of members: leave it out to get --tags or --partitions")
+        }
+    }
+
     func run() async throws {
-        var isTold = false
+        let text = EventText(isColoured: Terminal.hasColour(STDOUT_FILENO))
+        let subjects = (tags ? ClusterUpdate.Subjects.tags : []).union(partitions ? .partitions : [])
         try await agent.withClient { client in
-            while true {
-                do {
-                    try await show(client) { isTold = false }
-                } catch let error as MusterClientError where follow && error.isTemporary {}
-                guard follow else { return }
-                if !isTold { Terminal.say("muster: the agent has stopped; waiting for its restart") }
-                isTold = true
-                try await Task.sleep(for: .milliseconds(500))
-            }
-        }
-        Terminal.say("muster: the agent has stopped")
-    }
-
-    /// Prints the agent's stream until the agent stops.
-    private func show(_ client: MusterClient, beginning: () -> Void) async throws {
-        let (output, isColoured) = (json ? .json : output, Terminal.hasColour(STDOUT_FILENO))
-        if changes {
-            try await EventsCommand.show(client.changes(), as: output, beginning) { record in
-                EventsCommand.lines(record, isColoured: isColoured).map { "\(TimeOfDay.text(record.time))  \($0)" }
-            }
-        } else {
-            try await EventsCommand.show(client.events(), as: output, beginning) { record in
-                EventsCommand.lines(record, isColoured: isColoured).map { "\(TimeOfDay.text(record.time))  \($0)" }
+            if changes {
+                try await show(client.changes()) { ($0.time, text.lines($0)) }
+            } else {
+                try await show(client.updateRecords(including: subjects)) { ($0.time, text.lines($0)) }
             }
         }
     }
 
-    private static func show<Record: Codable & Sendable>(
-        _ records: RecordStream<Record>, as output: Format, _ beginning: () -> Void, lines: (Record) -> [String]
+    /// Prints a stream until the agent stops, or for ever with `--follow`.
+    private func show<Record: Codable & Sendable>(
+        _ records: RecordStream<Record>, text: (Record) -> (time: String?, lines: [String])
     ) async throws {
-        for try await record in records {
-            beginning()
-            switch output {
-            case .json: Terminal.print(try OutputFormat.json(record, isPretty: false))
-            case .text: lines(record).forEach(Terminal.print)
+        func print(_ record: Record) throws {
+            guard !json, output == .text else { return Terminal.print(try OutputFormat.json(record, isPretty: false)) }
+            let (time, lines) = text(record)
+            let prefix = TimeOfDay.text(time) + "  "
+            if !lines.isEmpty { Terminal.print(lines.map { prefix + $0 }.joined(separator: "\n")) }
+        }
+        guard follow else {
+            for try await record in records { try print(record) }
+            return Terminal.say("muster: the agent has stopped")
+        }
+        for try await element in ResumingStream(records) {
+            switch element {
+            case .record(let record): try print(record)
+            case .interruption(let reason): Terminal.say("muster: \(reason); waiting for its restart")
             }
-        }
-    }
-
-    static func lines(_ record: ChangeRecord, isColoured: Bool) -> [String] {
-        func line(_ word: String, _ style: Style, _ member: EventRecord.Member) -> String {
-            "\(record.revision)  \(style.apply(word, isColoured))  \(member.name)  \(member.address)"
-        }
-        return (record.members ?? []).map { line("present", .plain, $0) }
-            + (record.removed ?? []).map { line("removed", $0.state == .left ? .dim : .red, $0) }
-            + (record.added ?? []).map { line("added", .green, $0) }
-    }
-
-    static func lines(_ event: EventRecord, isColoured: Bool) -> [String] {
-        switch event.type {
-        case .snapshot:
-            (event.members ?? []).map { member in
-                "\(event.revision)  present  \(member.name)  \(member.address)  "
-                    + MemberTable.style(member.state).apply(member.state.rawValue, isColoured)
-            }
-        case .change:
-            event.member.map { member in
-                [
-                    "\(event.revision)  \(style(event.change).apply(event.change?.rawValue ?? "?", isColoured))  "
-                        + "\(member.name)  \(member.address)  \(member.incarnation)"
-                ]
-            } ?? []
-        }
-    }
-
-    private static func style(_ change: EventRecord.Change?) -> Style {
-        switch change {
-        case .joined, .refuted, .updated: .green
-        case .suspected, .nameConflict: .yellow
-        case .died: .red
-        default: .dim
         }
     }
 }

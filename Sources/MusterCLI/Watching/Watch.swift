@@ -73,15 +73,3 @@ struct Watch {
         }
     }
 }
-
-extension MusterClientError {
-    /// Whether a later question may be answered.
-    var isTemporary: Bool {
-        switch self {
-        case .noAgent, .timedOut, .disconnected: true
-        // The node is starting or stopping.
-        case .refused(let problem): problem.status == 503
-        case .notPermitted, .unexpectedAnswer: false
-        }
-    }
-}

@@ -7,6 +7,32 @@ import MusterAPI
 /// agent's host is gone. A sign is a space before the next line, which JSON parsers ignore. An empty line would be no
 /// valid object.
 extension APIRouter {
+    func addStreams(to router: Router<ConnectionContext>) {
+        router.get(route(APIPath.events)) { request, _ in
+            stream(queries.source.updateRecords(including: try Self.subjects(of: request)), to: request)
+        }
+        router.get(route(APIPath.changes)) { request, _ in
+            stream(queries.source.changeRecords(), to: request) {
+                .change(removed: [], added: [], revision: $0.revision + 1)
+            }
+        }
+    }
+
+    /// What `?include=tags,partitions` asks for. The parameter may be repeated.
+    private static func subjects(of request: Request) throws(Problem) -> ClusterUpdate.Subjects {
+        var subjects: ClusterUpdate.Subjects = []
+        for word in request.uri.queryParameters[values: "include"].flatMap({ $0.split(separator: ",") }) {
+            guard let subject = ClusterUpdate.Subjects(word: word) else {
+                throw Problem(
+                    type: "bad-include", title: "cannot include that", status: 400,
+                    detail: "events cannot include \"\(word)\"; expected "
+                        + ClusterUpdate.Subjects.all.words.joined(separator: " or "))
+            }
+            subjects.insert(subject)
+        }
+        return subjects
+    }
+
     /// Writes one line per record until the reader disconnects or the node ends. When the agent stops, the node ends
     /// first.
     ///

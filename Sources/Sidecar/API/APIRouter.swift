@@ -54,12 +54,7 @@ struct APIRouter: Sendable {
         }
         router.get(route(APIPath.plan)) { _, _ in try Self.answer(queries.plan()) }
         router.get(route(APIPath.scale)) { _, _ in try Self.answer(queries.scale()) }
-        router.get(route(APIPath.events)) { request, _ in stream(queries.source.eventRecords(), to: request) }
-        router.get(route(APIPath.changes)) { request, _ in
-            stream(queries.source.changeRecords(), to: request) {
-                .change(removed: [], added: [], revision: $0.revision + 1)
-            }
-        }
+        addStreams(to: router)
         addDirectives(to: router)
         let (reload, leave, logger) = (reload, leave, logger)
         router.post(route(APIPath.reload)) { request, _ in

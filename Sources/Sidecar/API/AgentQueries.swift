@@ -227,9 +227,7 @@ struct AgentQueries: Sendable {
     }
 
     static func names(_ view: ClusterView) -> (MemberID) -> String {
-        let names = Dictionary(
-            view.members.map { ($0.member.id, $0.member.name) } + view.strangers.map { ($0.member, $0.name) },
-            uniquingKeysWith: { first, _ in first })
+        let names = view.names
         return { names[$0] ?? $0.description }
     }
 }

@@ -14,7 +14,7 @@ protocol AgentSource: Sendable {
     /// The identity of the node.
     var localMember: LocalMember { get }
     /// A new subscription: a snapshot, then changes. Ends when the node ends.
-    func eventRecords() -> any AsyncSequence<EventRecord, Never> & Sendable
+    func updateRecords(including subjects: ClusterUpdate.Subjects) -> any AsyncSequence<UpdateRecord, Never> & Sendable
     /// A new subscription to batched changes: a snapshot, then changes. Ends when the node ends.
     func changeRecords() -> any AsyncSequence<ChangeRecord, Never> & Sendable
     /// Every member in the state that a plan would use now.
@@ -81,11 +81,12 @@ extension AgentSource {
 }
 
 extension MusterNode: AgentSource {
-    func eventRecords() -> any AsyncSequence<EventRecord, Never> & Sendable {
-        events().map { EventRecord($0) }
+    func updateRecords(including subjects: ClusterUpdate.Subjects) -> any AsyncSequence<UpdateRecord, Never> & Sendable
+    {
+        subscribe(including: subjects).map(\.stamped)
     }
 
     func changeRecords() -> any AsyncSequence<ChangeRecord, Never> & Sendable {
-        changes().map { ChangeRecord($0) }
+        changes().map { ChangeRecord($0, describe: self.record(of:)) }
     }
 }

@@ -5,18 +5,6 @@ import MusterAPI
 import Placement
 import SWIM
 
-extension MemberRecordState {
-    init(_ state: MemberState) {
-        self =
-            switch state {
-            case .alive: .alive
-            case .suspect: .suspect
-            case .dead: .dead
-            case .left: .left
-            }
-    }
-}
-
 extension MemberRecord {
     init(_ view: MemberView) {
         let member = view.member
@@ -28,10 +16,7 @@ extension MemberRecord {
             domain: view.attributes?.domain ?? [], weight: view.attributes.map { Double($0.weight) / 1000 },
             scheduling: view.scheduling.word, successor: view.scheduling.successor,
             replicasToMove: view.replicasToMove,
-            // A later label of the same name wins. The local configuration has no duplicates, but another member's may
-            // have some.
-            tags: Dictionary(
-                (view.attributes?.tags ?? []).map { ($0.key, $0.value) }, uniquingKeysWith: { _, last in last }),
+            tags: view.attributes?.tagsByKey ?? [:],
             replicas: view.replicas, leaders: view.leaders, stateSeconds: Double(view.stateAge) / 1e9)
         protocolVersion = view.protocolVersion
         broker = view.attributes?.brokerName
@@ -42,53 +27,26 @@ extension MemberRecord {
     }
 }
 
-extension EventRecord.Member {
-    init(_ member: SWIM.Member) {
-        self.init(
-            id: member.id.description, name: member.name, address: member.endpoint.description,
-            state: MemberRecordState(member.state), incarnation: member.incarnation.description)
-    }
-}
-
-extension EventRecord {
-    init(_ element: MembershipEvents.Element) {
-        switch element {
-        case .snapshot(let members, let revision):
-            self = .snapshot(members.map(Member.init), revision: revision)
-        case .change(let event, let revision):
-            self = .change(Change(event.kind), of: Member(event.member), revision: revision)
-        }
-        time = Date.now.formatted(LogLine.timeFormat)
+extension UpdateRecord {
+    /// The record with the present time.
+    var stamped: UpdateRecord {
+        var record = self
+        record.time = Date.now.formatted(LogLine.timeFormat)
+        return record
     }
 }
 
 extension ChangeRecord {
-    init(_ element: MembershipChanges.Element) {
+    /// - Parameter describe: adds the tags and the failure domains.
+    init(_ element: MembershipChanges.Element, describe: (Member) -> EventRecord.Member) {
         switch element {
         case .snapshot(let members, let revision):
-            self = .snapshot(members.map(EventRecord.Member.init), revision: revision)
+            self = .snapshot(members.map(describe), revision: revision)
         case .change(let change):
             self = .change(
-                removed: change.removed.map(EventRecord.Member.init), added: change.added.map(EventRecord.Member.init),
-                revision: change.revision)
+                removed: change.removed.map(describe), added: change.added.map(describe), revision: change.revision)
         }
         time = Date.now.formatted(LogLine.timeFormat)
-    }
-}
-
-extension EventRecord.Change {
-    init(_ kind: MembershipEvent.Kind) {
-        self =
-            switch kind {
-            case .joined: .joined
-            case .suspected: .suspected
-            case .refuted: .refuted
-            case .died: .died
-            case .left: .left
-            case .updated: .updated
-            case .forgotten: .forgotten
-            case .nameConflict: .nameConflict
-            }
     }
 }
 
@@ -110,10 +68,9 @@ extension PartitionRecord {
                 role: replica.member == leader ? .leader : replica.isVoter ? .follower : .learner,
                 state: ReplicaState(replica.state), bytes: replica.bytes, totalBytes: replica.totalBytes)
         }
-        let presentLeader = view.replicas.first { $0.member == leader && $0.state != .missing }
         self.init(
             topic: view.id.topic, index: view.id.index, replicationFactor: view.replicationFactor,
-            leader: presentLeader.map { name($0.member) }, replicas: replicas, inSync: view.inSync,
+            leader: view.presentLeader.map(name), replicas: replicas, inSync: view.inSync,
             underReplicated: view.isUnderReplicated, epoch: view.group?.epoch ?? 0,
             configIndex: view.group?.index ?? 0,
             leftovers: view.leftovers.map { Leftover(member: name($0.member), bytes: $0.bytes) })

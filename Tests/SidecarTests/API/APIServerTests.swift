@@ -226,6 +226,31 @@ import Testing
         }
     }
 
+    @Test(
+        arguments: [
+            ("", []), ("?include=", []), ("?include=tags", .tags), ("?include=partitions,tags", [.tags, .partitions]),
+            ("?include=tags%2Cpartitions", [.tags, .partitions]),
+            ("?include=tags&include=partitions", [.tags, .partitions]),
+        ] as [(String, ClusterUpdate.Subjects)])
+    func eventsIncludeOnlyWhatIsAskedFor(query: String, subjects: ClusterUpdate.Subjects) async throws {
+        try await serving { path, source, _ in
+            async let answer = SocketClient.get(APIPath.events + query, at: path)
+            while source.subscriberCount == 0 { await Task.yield() }
+            source.end()
+            let status = try await answer.status
+            #expect(status == 200)
+            #expect(source.subjects.withLock { $0 } == [subjects])
+        }
+    }
+
+    @Test func anUnknownSubjectIsRefused() async throws {
+        try await serving { path, source, _ in
+            let (status, _, body) = try await SocketClient.get(APIPath.events + "?include=tags,leaders", at: path)
+            #expect(status == 400 && body.contains("leaders") && body.contains("expected tags or partitions"))
+            #expect(source.subscriberCount == 0)
+        }
+    }
+
     @Test func browsersGetServerSentEvents() async throws {
         try await serving { path, source, _ in
             async let answer = SocketClient.get(APIPath.events, at: path, headers: "accept: text/event-stream\r\n")

@@ -15,7 +15,9 @@ final class FakeSource: AgentSource {
     let view: ClusterView
     private let nodes: [PlannerNode]
     let leaves = Mutex(0)
-    private let events = Mutex<[AsyncStream<EventRecord>.Continuation]>([])
+    private let events = Mutex<[AsyncStream<UpdateRecord>.Continuation]>([])
+    /// What each stream of events was to include.
+    let subjects = Mutex<[ClusterUpdate.Subjects]>([])
     /// An element for each stream of events that has ended.
     let ended: AsyncStream<Void>
     private let noteEnd: AsyncStream<Void>.Continuation
@@ -52,10 +54,12 @@ final class FakeSource: AgentSource {
         LocalMember(id: Self.a, name: "n1", endpoint: Endpoint(ipv4: 0x7F00_0001, port: 1), bootEpoch: 1)
     }
 
-    func eventRecords() -> any AsyncSequence<EventRecord, Never> & Sendable {
-        let (stream, continuation) = AsyncStream.makeStream(of: EventRecord.self)
+    func updateRecords(including subjects: ClusterUpdate.Subjects) -> any AsyncSequence<UpdateRecord, Never> & Sendable
+    {
+        self.subjects.withLock { $0.append(subjects) }
+        let (stream, continuation) = AsyncStream.makeStream(of: UpdateRecord.self)
         continuation.onTermination = { [noteEnd] _ in noteEnd.yield() }
-        continuation.yield(.snapshot([], revision: 1))
+        continuation.yield(UpdateRecord(.snapshot, revision: 1))
         events.withLock { $0.append(continuation) }
         return stream
     }
@@ -63,7 +67,7 @@ final class FakeSource: AgentSource {
     /// Ends all streams of events after one more event, as a leaving node does.
     func end() {
         for stream in events.withLock({ $0 }) {
-            stream.yield(.snapshot([], revision: 2))
+            stream.yield(UpdateRecord(.snapshot, revision: 2))
             stream.finish()
         }
     }

@@ -1,0 +1,47 @@
+import Cluster
+import SWIM
+
+/// A published view with an index of its members. All subscribers share it, and it is made only if there is one.
+struct Edition: Sendable {
+    /// What a member says of itself.
+    struct Labels: Hashable, Sendable {
+        var domain: [String]
+        var tags: [String: String]
+    }
+
+    /// A member as the view shows it.
+    struct Entry: Sendable {
+        var member: Member
+        /// Nil if they have not arrived.
+        var labels: Labels?
+        /// Whether the labels are those of the member's last process.
+        var areLabelsCurrent: Bool
+        var isGoneForGood: Bool
+    }
+
+    let view: ClusterView
+    /// Counts the node's views.
+    let number: UInt64
+    /// The revision of the member list that the view shows. Events are published before the view that shows them.
+    let revision: UInt64
+    let members: [MemberID: Entry]
+    /// The names of the members, and of brokers without an agent.
+    let names: [MemberID: String]
+
+    /// - Complexity: O(members)
+    init(_ view: ClusterView, number: UInt64, revision: UInt64) {
+        (self.view, self.number, self.revision) = (view, number, revision)
+        members = Dictionary(view.members.map { ($0.member.id, Entry($0)) }) { first, _ in first }
+        names = view.names
+    }
+}
+
+extension Edition.Entry {
+    fileprivate init(_ view: MemberView) {
+        // Without a version the attributes are only what the voters remember, which has no tags.
+        let attributes = view.protocolVersion == nil ? nil : view.attributes
+        self.init(
+            member: view.member, labels: attributes.map { Edition.Labels(domain: $0.domain, tags: $0.tagsByKey) },
+            areLabelsCurrent: view.areAttributesCurrent, isGoneForGood: view.isGoneForGood)
+    }
+}

@@ -1,0 +1,58 @@
+public import MusterAPI
+
+/// The state of the cluster and then its changes, as one subscriber receives them from a node in its own process.
+///
+/// ```swift
+/// for await update in node.updates(including: .partitions) {
+///     switch update {
+///     case .snapshot(_, let partitions): routes.replace(with: partitions)
+///     case .partitions(let changed, let removed): routes.apply(changed, removed)
+///     default: break
+///     }
+/// }
+/// ```
+///
+/// The sequence ends when the node ends, after all that was left to tell. If the task that reads it is cancelled, it
+/// ends at once.
+///
+/// Each value is one subscription, for one task at a time. So call ``MusterNode/updates(including:bufferLimit:)`` once
+/// per consumer. The subscription ends when the sequence and its iterators are released.
+public struct NodeUpdates: AsyncSequence, Sendable {
+    /// A snapshot or a change.
+    public typealias Element = ClusterUpdate
+    /// The sequence never fails.
+    public typealias Failure = Never
+
+    private let subscription: UpdateSubscription
+
+    init(_ subscription: UpdateSubscription) {
+        self.subscription = subscription
+    }
+
+    /// An iterator over this subscription. A second one continues where the first has stopped.
+    public func makeAsyncIterator() -> Iterator {
+        Iterator(subscription: subscription)
+    }
+
+    /// Takes elements from a subscription.
+    public struct Iterator: AsyncIteratorProtocol {
+        fileprivate let subscription: UpdateSubscription
+
+        /// The next element; nil once the node has ended or the task was cancelled.
+        public mutating func next() async -> ClusterUpdate? {
+            await next(isolation: #isolation)
+        }
+
+        /// The next element; nil once the node has ended or the task was cancelled.
+        public mutating func next(isolation actor: isolated (any Actor)?) async -> ClusterUpdate? {
+            var assembler = UpdateAssembler()
+            while let line = await subscription.nextLine() {
+                if let update = assembler.add(line) { return update }
+            }
+            return nil
+        }
+    }
+}
+
+@available(*, unavailable)
+extension NodeUpdates.Iterator: Sendable {}

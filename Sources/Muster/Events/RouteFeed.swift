@@ -1,0 +1,99 @@
+import Cluster
+import MusterAPI
+import Placement
+import SWIM
+
+/// Makes one subscriber's lines about partitions: the difference between the last view that it was told and the newest
+/// one. A plain value.
+///
+/// Nothing piles up for a slow subscriber. It skips views, and gets the present state of each partition that differs.
+struct RouteFeed {
+    /// The most partitions in a line. A line is made when the subscriber asks for it, so a large cluster needs no more
+    /// memory than a small one.
+    static let pageSize = 1000
+
+    /// The view that the subscriber knows once it has read all pages.
+    private var told: Edition
+    /// What is left to tell: places in that view, and partitions that it no longer has.
+    private var places: ArraySlice<Int>
+    private var removed: ArraySlice<PartitionID> = []
+    /// Whether there is another page. A snapshot has one even if there are no partitions.
+    private var hasPage = true
+
+    /// Begins with all partitions of a view.
+    init(_ edition: Edition) {
+        told = edition
+        places = ArraySlice(edition.view.partitions.indices)
+    }
+
+    /// The next line, without a revision; nil if the subscriber knows the last view.
+    mutating func nextPage() -> UpdateRecord? {
+        guard hasPage else { return nil }
+        let page = places.prefix(RouteFeed.pageSize)
+        let gone = removed.prefix(RouteFeed.pageSize - page.count)
+        (places, removed) = (places.dropFirst(page.count), removed.dropFirst(gone.count))
+        hasPage = !places.isEmpty || !removed.isEmpty
+        if !hasPage { (places, removed) = ([], []) }
+        var line = UpdateRecord(.partitions)
+        line.partitions = page.map { route(of: told.view.partitions[$0]) }
+        line.removed = gone.map { RouteRecord.ID(topic: $0.topic, index: $0.index) }
+        line.more = hasPage
+        return line
+    }
+
+    /// Finds what a newer view changes. Call it only when there is no page left.
+    ///
+    /// - Complexity: O(members + changed partitions) for the view right after the last one. O(partitions) if views were
+    ///   skipped, or if members or partitions came or went.
+    mutating func compare(_ edition: Edition) {
+        guard edition.number != told.number else { return }
+        let (old, new) = (told.view.partitions, edition.view.partitions)
+        let renamed = RouteFeed.renamed(told.names, edition.names)
+        var (changed, gone) = ([Int](), [PartitionID]())
+        if renamed.isEmpty, let candidates = edition.view.changedPlaces(since: told.view) {
+            changed = candidates.filter { !new[$0].hasRoute(of: old[$0]) }
+        } else {
+            // Both lists are in order.
+            var next = 0
+            for (place, partition) in new.enumerated() {
+                while next < old.count, old[next].id != partition.id, old[next].id < partition.id {
+                    gone.append(old[next].id)
+                    next += 1
+                }
+                guard next < old.count, old[next].id == partition.id else {
+                    changed.append(place)
+                    continue
+                }
+                let isRenamed = !renamed.isEmpty && partition.replicas.contains { renamed.contains($0.member) }
+                if isRenamed || !partition.hasRoute(of: old[next]) { changed.append(place) }
+                next += 1
+            }
+            gone += old[next...].map(\.id)
+        }
+        (told, places, removed) = (edition, changed[...], gone[...])
+        hasPage = !changed.isEmpty || !gone.isEmpty
+    }
+
+    /// The members whose names are new, different or no longer known.
+    private static func renamed(_ old: [MemberID: String], _ new: [MemberID: String]) -> Set<MemberID> {
+        Set(old.keys.filter { new[$0] == nil }).union(new.keys.filter { old[$0] != new[$0] })
+    }
+
+    private func route(of partition: PartitionView) -> RouteRecord {
+        func name(_ id: MemberID) -> String { told.names[id] ?? id.description }
+        return RouteRecord(
+            topic: partition.id.topic, index: partition.id.index, leader: partition.presentLeader.map(name),
+            replicas: partition.replicas.map { name($0.member) },
+            inSync: partition.replicas.filter { $0.state == .inSync }.map { name($0.member) })
+    }
+}
+
+extension PartitionView {
+    /// Whether leader and replicas are the same. Sizes and traffic change all the time, and do not count.
+    fileprivate func hasRoute(of other: PartitionView) -> Bool {
+        presentLeader == other.presentLeader
+            && replicas.elementsEqual(other.replicas) {
+                $0.member == $1.member && ($0.state == .inSync) == ($1.state == .inSync)
+            }
+    }
+}
