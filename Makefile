@@ -23,7 +23,7 @@ KUBERNETES_PACKAGES = iproute2 python3-yaml $(if $(shell command -v containerd),
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
 DOCUMENTED := SWIM PacketSecurity Placement PlacementFiles Cluster Simulator Muster MusterAPI MusterClient \
 	SidecarConfiguration DirectoryBroker Sidecar
-FORMATTED := Package.swift Sources Tests $(wildcard config/examples/*/Package.swift config/examples/*/Sources)
+FORMATTED := Package.swift Sources Tests
 # `make soak` runs every scenario with this many seeds, beginning with FIRST.
 SEEDS ?= 10000
 FIRST ?= 0

@@ -4,6 +4,7 @@ import Foundation
 import Placement
 import PlacementFiles
 import Sidecar
+import TestSupport
 import Testing
 
 @testable import MusterCLI
@@ -275,7 +276,7 @@ import Testing
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         defer { try? FileManager.default.removeItem(at: folder) }
         let example =
-            "/" + #filePath.split(separator: "/").dropLast(3).joined(separator: "/") + "/config/examples/adapter.py"
+            Repository.path("config/examples/adapter.py")
         let broker: Object = ["groups": [group("a", "1 2? 3!")], "of": ["4": ["rack": "r"]]]
         try JSONSerialization.data(withJSONObject: broker).write(to: folder.appending(path: "broker"))
         let script = """

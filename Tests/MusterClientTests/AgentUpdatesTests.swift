@@ -1,8 +1,9 @@
 import MusterClient
+import TestSupport
 import Testing
 
 /// This file has no other import. It does not compile if a subscriber needs more.
-@Suite struct AgentUpdatesTests {
+@Suite(.realTime) struct AgentUpdatesTests {
     private static let member =
         #"{"id":"1","name":"n1","address":"a","state":"left","incarnation":"1.0","domain":["r1"],"#
         + #""tags":{"role":"gateway"},"departure":"forGood"}"#

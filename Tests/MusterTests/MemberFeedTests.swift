@@ -1,12 +1,13 @@
 import Cluster
 import MusterAPI
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Muster
 
 /// Events, tags and last words arrive in any order.
-@Suite struct MemberFeedTests {
+@Suite(.realTime) struct MemberFeedTests {
     /// A node's member list and views, and one subscriber.
     private struct Bench {
         var feed: MemberFeed

@@ -2,12 +2,13 @@ import Cluster
 import MusterAPI
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Muster
 
 /// Subscribers of running nodes.
-@Suite struct NodeUpdatesTests {
+@Suite(.realTime) struct NodeUpdatesTests {
     private let fixture: NodeFixture
 
     init() throws {

@@ -2,12 +2,13 @@ import Cluster
 import MusterAPI
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Muster
 
 /// The partitions that a subscriber is told, from the views of a real `ClusterNode`.
-@Suite struct RouteFeedTests {
+@Suite(.realTime) struct RouteFeedTests {
     private static let local = LocalMember(
         id: MemberID(high: 0, low: 1), name: "n1", endpoint: Endpoint(ipv4: 1, port: 1), bootEpoch: 1)
     private static let other = MemberID(high: 0, low: 2)

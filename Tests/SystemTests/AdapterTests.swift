@@ -2,6 +2,7 @@ import Foundation
 import LocalCluster
 import MusterAPI
 import MusterClient
+import TestSupport
 import Testing
 
 extension SystemTests {
@@ -19,7 +20,7 @@ extension SystemTests {
         }
         try await LocalCluster.with { cluster in
             let script =
-                "/" + #filePath.split(separator: "/").dropLast(3).joined(separator: "/") + "/config/examples/adapter.py"
+                Repository.path("config/examples/adapter.py")
             let groups = [
                 Group(key: ["/", "orders"], wants: 2, leader: "r1@host", members: ["r1@host": 0, "r2@host": 0]),
                 Group(key: ["/", "audit/2026 ü"], wants: 2, leader: "r3@host", members: ["r1@host": 0, "r3@host": 0]),
