@@ -148,11 +148,11 @@ import Testing
         #expect(lines(&feed) == [] && feed.deadline == now + .seconds(4))
         view.members.append(view.members[0])
         view.members[1].member.id = Self.other
-        view.isCatchingUp = true
+        view.catchingUpFor = 1
         let joined = MembershipEvent(kind: .joined, member: view.members[1].member)
         feed.take([.change(joined, revision: 2)], areLast: false, Edition(view, number: 2, revision: 2), at: now)
         #expect(lines(&feed) == [])
-        if isAnswered { view.isCatchingUp = false } else { now = try #require(feed.deadline) }
+        if isAnswered { view.catchingUpFor = 0 } else { now = try #require(feed.deadline) }
         feed.take([], areLast: false, Edition(view, number: 3, revision: 2), at: now)
         #expect(lines(&feed) == ["2 snapshot 2", "3 partitions 3"] && feed.deadline == nil)
     }

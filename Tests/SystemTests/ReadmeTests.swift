@@ -13,7 +13,9 @@ import Testing
 
     private static func examples() throws -> [Example] {
         var (examples, isInside): ([Example], Bool) = ([], false)
-        for line in try String(contentsOfFile: Repository.path("README.md"), encoding: .utf8).components(separatedBy: "\n") {
+        for line in try String(contentsOfFile: Repository.path("README.md"), encoding: .utf8).components(
+            separatedBy: "\n")
+        {
             if line.hasPrefix("    $ ") {
                 examples.append(Example(command: String(line.dropFirst(6))))
                 isInside = true
@@ -47,14 +49,16 @@ import Testing
             let output = "\(directory.path)/\(children.count).out"
             children.append(
                 try ChildProcess(
-                    "/bin/sh", arguments: ["-c", "cd \"$TMPDIR\" && exec \(command)"], output: output, environment: environment))
+                    "/bin/sh", arguments: ["-c", "cd \"$TMPDIR\" && exec \(command)"], output: output,
+                    environment: environment))
             return (children[children.count - 1], output)
         }
 
         let examples = try Self.examples()
-        #expect(Set(examples.map { $0.command.split(separator: " ")[1] }) == ["demo", "agent", "members", "events", "sim"])
+        #expect(
+            Set(examples.map { $0.command.split(separator: " ")[1] }) == ["demo", "agent", "members", "events", "sim"])
         for example in examples {
-            let command = example.command.replacing(/ &$/, with: "")
+            let command = example.command.hasSuffix(" &") ? String(example.command.dropLast(2)) : example.command
             var (child, output) = try start(command)
             var text = ""
             var missing = example.lines[...]
@@ -62,8 +66,12 @@ import Testing
                 let hasEnded = !child.isRunning
                 text = (try? String(contentsOfFile: output, encoding: .utf8)) ?? ""
                 missing = example.lines[...]
-                for line in text.components(separatedBy: "\n") where Self.shape(of: line) == missing.first { missing.removeFirst() }
-                guard hasEnded, !missing.isEmpty, command == "muster members" else { return hasEnded || missing.isEmpty }
+                for line in text.components(separatedBy: "\n") where Self.shape(of: line) == missing.first {
+                    missing.removeFirst()
+                }
+                guard hasEnded, !missing.isEmpty, command == "muster members" else {
+                    return hasEnded || missing.isEmpty
+                }
                 // The agents were too young for the question.
                 (child, output) = try start(command)
                 return false
