@@ -6,8 +6,10 @@ public import Testing
 /// Swift Testing starts all tests at once. Those that only compute then occupy every thread, and a test that waits for
 /// something would starve. So these tests begin when the process has stopped computing, and only a few run at a time.
 public struct RealTime: SuiteTrait, TestTrait, TestScoping {
+    /// It applies to each test of a suite.
     public var isRecursive: Bool { true }
 
+    /// Runs a test when its turn has come.
     public func provideScope(
         for test: Test, testCase: Test.Case?, performing function: @concurrent @Sendable () async throws -> Void
     ) async throws {

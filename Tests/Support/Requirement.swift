@@ -13,6 +13,7 @@ public struct Requirement: TestTrait {
     fileprivate let what: String
     fileprivate let isMet: Bool
 
+    /// Skips or fails the test if the machine lacks what it needs.
     public func prepare(for test: Test) async throws {
         if Self.isCI, !isMet { throw Missing(description: "CI needs \(what)") }
         try await ConditionTrait.enabled(if: isMet, "needs \(what)").prepare(for: test)
@@ -20,8 +21,10 @@ public struct Requirement: TestTrait {
 }
 
 extension Trait where Self == Requirement {
+    /// The test needs something, named so that it can follow "needs".
     public static func needs(_ what: String, isMet: Bool) -> Self { Requirement(what: what, isMet: isMet) }
 
+    /// The test creates namespaces, mounts or users.
     public static var needsRoot: Self { needs("root", isMet: geteuid() == 0) }
 
     /// The test takes so long, or so much of the machine, that only CI runs it.
