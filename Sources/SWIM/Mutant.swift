@@ -500,6 +500,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case leadsToTheUnheard = "leads-to-the-unheard"
     /// A healthy leader loses the lead because its agent is missing.
     case unseatsTheAgentless = "unseats-the-agentless"
+    /// A leader whose agent is missing keeps the lead against an operator's order.
+    case keepsAgentlessLeaders = "keeps-agentless-leaders"
     /// A step that was made while a broker was gone stops the change that waited for it, although it is back.
     case cancelsForTheReturned = "cancels-for-the-returned"
     /// Of several new members the planned leader is added first, whichever rack it is in.

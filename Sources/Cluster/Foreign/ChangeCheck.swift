@@ -144,10 +144,17 @@ struct ChangeCheck {
         }
         // The leader's agent is missing or restarting, but its broker is healthy. Otherwise the group would elect.
         if let leader = group.leader, leader != heading.node, isInSync(leader), !Mutant.unseatsTheAgentless.isActive,
-            names[leader].map({ step.goal?.voters.contains($0) ?? true }) ?? true
+            !isMeantToGo(leader)
         {
             throw Objection("leader-present", "\(leader) leads the group and is healthy")
         }
+    }
+
+    /// Whether a member leaves the group, or an operator has ordered that it leads nothing.
+    private func isMeantToGo(_ name: String) -> Bool {
+        guard let id = names[name] else { return false }
+        if cluster.relieved.contains(id), !Mutant.keepsAgentlessLeaders.isActive { return true }
+        return step.goal?.voters.contains(id) == false
     }
 
     /// A change with everything that a broker may need. A broker that is told only a part of the goal would keep that

@@ -94,7 +94,7 @@ extension ClusterNode {
             if foreign?.hasReported == false, look.rules.room != nil, !Mutant.keepsFirstRoom.isActive {
                 roomWatch = RoomWatch()
             }
-            let (cluster, look) = (surroundings, isOfOtherCluster(look.rules) ? look.ofOtherCluster : look)
+            let (cluster, look) = (surroundings(at: now), isOfOtherCluster(look.rules) ? look.ofOtherCluster : look)
             output.rival = foreign?.take(look, beganAt: beganAt, clock: clock, in: cluster, at: now)
         } else {
             foreign?.fail(lookBeganAt: beganAt)
@@ -154,7 +154,7 @@ extension ClusterNode {
         let before = foreign?.refusals(of: steps)
         let turns: [Turn]
         do {
-            let cluster = surroundings.withContacts
+            let cluster = surroundings(at: now).withContacts
             turns = foreign?.turns(for: steps, in: cluster, at: now) ?? []
         }
         if foreign?.refusals(of: steps) != before { reportForeign(at: now) }
@@ -164,7 +164,7 @@ extension ClusterNode {
     /// What would become of each of some steps if its turn came now. Nothing changes. Empty while the broker does not
     /// answer.
     package func turns(for steps: [ReplicaStep], at now: Instant) -> [Turn] {
-        let cluster = surroundings.withContacts
+        let cluster = surroundings(at: now).withContacts
         return steps.compactMap { step in
             foreign?.outcome(of: step, in: cluster, at: now).map { Turn(step: step, outcome: $0) }
         }
@@ -181,19 +181,24 @@ extension ClusterNode {
         }
     }
 
-    private var surroundings: ForeignBroker.Surroundings {
+    private func surroundings(at now: Instant) -> ForeignBroker.Surroundings {
         let (state, observations) = (replication.state, witness.voterObservations)
         var members: [BrokerNames.Candidate] = []
+        var relieved: [MemberID] = []
         for slot in 0..<membership.slotCount {
             guard let member = membership.member(at: slot) else { continue }
             let attributes = state.attributes(of: member.id) ?? observations.attributes(of: member.id)
             members.append(
                 BrokerNames.Candidate(member: member, broker: attributes?.brokerName, domain: attributes?.domain ?? []))
+            switch orders.directives.order(for: member.name, at: now) {
+            case .maintenance?, .drain?, .replace?: relieved.append(member.id)
+            default: break
+            }
         }
         return ForeignBroker.Surroundings(
             members: members,
             agentless: observations.agentless.named.map { BrokerIdentity(name: $0.name, member: $0.member) },
-            evidence: memberSigns, table: state.partitions, nodeCount: nodesForReplicas)
+            evidence: memberSigns, table: state.partitions, nodeCount: nodesForReplicas, relieved: relieved)
     }
 }
 

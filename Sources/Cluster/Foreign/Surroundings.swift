@@ -11,6 +11,8 @@ extension ForeignBroker {
         var table: ReplicaTable
         /// How many nodes may hold replicas.
         var nodeCount: Int
+        /// The members that are in maintenance, or are being emptied.
+        var relieved: [MemberID] = []
 
         /// The same with what brokers say of each other. O(replicas).
         var withContacts: Surroundings {
