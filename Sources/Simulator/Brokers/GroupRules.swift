@@ -112,7 +112,7 @@ struct GroupRules {
     }
 
     private func quorum(_ group: ReplicaGroup) -> Int {
-        voting.quorum(of: group.configuration.voters.count)
+        voting.votes(among: group.configuration.voters.count)
     }
 
     /// - Parameter orSeen: whether a member also counts that the agent's look has shown in sync.

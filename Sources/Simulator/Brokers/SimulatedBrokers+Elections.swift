@@ -64,7 +64,7 @@ extension SimulatedBrokers {
             guard let replica = group.replica(at: voter) else { return true }
             return !replica.isBlank && replica.bytes <= own.bytes
         }
-        return granted >= model.voting.quorum(of: voters.count)
+        return granted >= model.voting.votes(among: voters.count)
     }
 
     mutating func lead(_ index: Int, by node: Int, _ reach: Reach) {

@@ -24,7 +24,7 @@ extension SimulatedBrokers {
         let voters = nodes(of: group.configuration.voters).sorted { names[$0] < names[$1] }
         let leader = self.node(leading: index).flatMap { leader -> Int? in
             let heard = voters.count { hears(leader, $0, at: time, reach) }
-            let isLeading = time >= group.electedAt && heard >= model.voting.quorum(of: voters.count)
+            let isLeading = time >= group.electedAt && heard >= model.voting.votes(among: voters.count)
             return isLeading && hears(node ?? leader, leader, at: time, reach) ? leader : nil
         }
         let failed = voters.filter {

@@ -62,7 +62,7 @@ extension SimulatedBrokers {
         let group = groups[index]
         guard let leader = node(leading: index) else { return }
         let inSync = nodes(of: members).filter { reach(leader, $0) && group.isServing($0) }
-        guard inSync.count >= model.voting.quorum(of: members.count) else { return }
+        guard inSync.count >= model.voting.votes(among: members.count) else { return }
         (groups[index].upcoming, groups[index].joiners) = ([], [])
         guard members.sorted() != group.configuration.voters.sorted() else { return }
         let heir = inSync.contains(leader) ? leader : inSync[0]

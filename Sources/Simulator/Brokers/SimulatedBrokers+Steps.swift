@@ -53,7 +53,7 @@ extension SimulatedBrokers {
             guard next.voters.count < group.replicationFactor, isWhole(id) else { break }
             return .replacement
         }
-        return next.voters.count(where: isWhole) >= model.voting.quorum(of: next.voters.count) ? nil : .majority
+        return next.voters.count(where: isWhole) >= model.voting.votes(among: next.voters.count) ? nil : .majority
     }
 
     /// Whether a member claims that it has caught up, true or not.
@@ -64,7 +64,7 @@ extension SimulatedBrokers {
 
     /// Whether a node reaches enough of some voters to decide anything.
     func reachesQuorum(of voters: [MemberID], from node: Int, _ reach: Reach) -> Bool {
-        voters.count { id in indices[id].map { reach(node, $0) } ?? false } >= model.voting.quorum(of: voters.count)
+        voters.count { id in indices[id].map { reach(node, $0) } ?? false } >= model.voting.votes(among: voters.count)
     }
 
     /// The configuration after a step; nil if the step makes no sense for the group, or names an unknown member.

@@ -386,7 +386,7 @@ struct SimulatedBrokers {
             let others = nodes(of: group.configuration.voters).filter { $0 != node }
             let count = group.configuration.voters.count
             return others.count == count
-                || others.count >= model.voting.quorum(of: count)
+                || others.count >= model.voting.votes(among: count)
                     && others.contains { group.replica(at: $0)?.bytes ?? 0 >= group.committed }
         }
     }

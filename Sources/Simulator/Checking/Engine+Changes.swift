@@ -84,7 +84,7 @@ extension Engine {
         case 0 where others.count { $0.lag == 0 } < min(seen.wants, hosts.count { $0.isUp }):
             return "it drops \(name), which holds everything, before another member has replaced it"
         default:
-            let isLeftShort = others.count { $0.lag != nil } < seen.voting.quorum(of: others.count)
+            let isLeftShort = others.count { $0.lag != nil } < seen.voting.votes(among: others.count)
             return isLeftShort ? "the leader reaches no majority without \(name)" : nil
         }
     }

@@ -158,12 +158,17 @@ extension Engine {
         for group in look.groups where group.members.contains(where: { $0.name == name }) {
             // A replica that its leader does not reach contributes nothing.
             if group.leader != nil, group.members.contains(where: { $0.name == name && $0.lag == nil }) { continue }
-            let needed = group.voting.neededBeside(oneOf: min(group.members.count, group.wants))
-            guard (1..<min(group.members.count, group.wants)).contains(needed) else { continue }
+            guard let needed = scenario.brokers.inSyncBesideStop(among: min(group.members.count, group.wants)) else {
+                continue
+            }
             let staying = group.members.count { $0.name != name && $0.lag == 0 && !dead.contains($0.name) }
             if group.leader == name || staying < needed {
                 return "\(group.partition) needs it: \(staying) others are in sync"
             }
+        }
+        for quorum in look.watched where quorum.members.contains(where: { $0.name == name && $0.lag != nil }) {
+            let staying = quorum.members.count { $0.name != name && $0.lag == 0 && !dead.contains($0.name) }
+            if 2 * staying <= quorum.members.count { return "the brokers' own quorum needs it" }
         }
         return nil
     }
@@ -177,23 +182,22 @@ extension Engine {
         }
         let isFaulty = brokers.processes.contains { $0.lie != nil || $0.slowness > 1_000 }
         let since = max(placement.disturbedAt, promises.progress.at, promises.hinderedAt ?? 0)
-        guard now - since > Engine.endingTime, !isFaulty, let node = actingCoordinator,
-            let open = brokers.groups.first(where: { group in
-                !group.upcoming.isEmpty || !brokers.isReplicated(group) { hosts[$0].isBrokerUp }
-            })
-        else { return }
+        guard now - since > Engine.endingTime, !isFaulty, let node = actingCoordinator else { return }
+        let open = brokers.groups.filter { group in
+            group.isWanted && (!group.upcoming.isEmpty || !brokers.isReplicated(group) { hosts[$0].isBrokerUp })
+        }
+        guard !open.isEmpty else { return }
         promises.progress.at = now
-        let view = nodes[node].view(at: hosts[node].clock(at: now))
-        let health = ClusterHealth(view)
-        let isNamed =
-            !view.coordination.holds.isEmpty || !health.faults.isEmpty || health.partitions.excessive > 0
-            || view.plan.map { !$0.refused.isEmpty || $0.moves.contains { !$0.state.isOver && $0.wait != nil } }
-                ?? false
-        guard !isNamed else { return }
+        let causes = NamedCauses(nodes[node].view(at: hosts[node].clock(at: now)), isLasting: true)
+        let unexplained = open.first { group in
+            let members = group.configuration.voters + group.configuration.learners + group.upcoming
+            return !causes.explain(group.partition, on: brokers.nodes(of: members).map { hosts[$0].name })
+        }
+        guard let unexplained else { return }
         observer.violate(
             .itEnds,
-            "\(open.partition) is not whole, nothing has moved since \(Quantity.seconds(since)), and "
-                + "\(hosts[node].name) names no cause", at: now)
+            "\(unexplained.partition) is not whole, nothing has moved since \(Quantity.seconds(since)), and "
+                + "\(hosts[node].name) names no cause that concerns it", at: now)
     }
 }
 

@@ -328,16 +328,16 @@ struct PlacementWatch {
 
     /// Checks that the coordinator says why partitions lack replicas. Returns the first one that has lacked a reason
     /// for too long.
-    mutating func silence(of view: ClusterView, at time: UInt64) -> String? {
+    mutating func silence(of view: ClusterView, name: (MemberID) -> String, at time: UInt64) -> String? {
         guard view.coordination.holds.allSatisfy({ !$0.rule.isEmpty && !$0.text.isEmpty }) else {
             return "a hold has no reason"
         }
         var open: [Silence] = []
-        if view.coordination.holds.isEmpty, ClusterHealth(view).faults.isEmpty {
-            for partition in view.partitions where partition.isLackingReplicas && !view.explains(partition.id) {
-                let since = silences.first { $0.partition == partition.id }?.since ?? time
-                open.append(Silence(partition: partition.id, since: since))
-            }
+        let causes = NamedCauses(view, isLasting: false)
+        for partition in view.partitions where partition.isLackingReplicas {
+            guard !causes.explain(partition.id, on: partition.replicas.map { name($0.member) }) else { continue }
+            let since = silences.first { $0.partition == partition.id }?.since ?? time
+            open.append(Silence(partition: partition.id, since: since))
         }
         silences = open
         guard let first = open.first(where: { time - $0.since > PlacementWatch.patience }) else { return nil }
@@ -355,17 +355,5 @@ extension PartitionView {
         guard replicationFactor > 0 else { return false }
         let voters = replicas.filter(\.isVoter)
         return voters.count < replicationFactor || voters.contains { $0.state == .missing }
-    }
-}
-
-extension ClusterView {
-    /// Whether the plan has a move for a partition, or a reason why there is none.
-    fileprivate func explains(_ partition: PartitionID) -> Bool {
-        guard let plan else { return false }
-        // A waiting move counts only if it says what it waits for.
-        return plan.moves.contains {
-            $0.move.partition == partition && $0.state != .done && ($0.state != .waiting || $0.wait != nil)
-        }
-            || plan.refused.contains { $0.partition == partition && !$0.reason.rule.isEmpty }
     }
 }

@@ -66,16 +66,22 @@ extension Engine {
         guard reach(node, node) || !scenario.brokers.areForeign else { return nil }
         for group in brokers.groups where group.exists {
             let voters = brokers.nodes(of: group.configuration.voters)
-            let needed = scenario.brokers.voting.neededBeside(oneOf: voters.count)
-            guard voters.contains(node), (1..<voters.count).contains(needed) || group.isHidden else { continue }
+            guard voters.contains(node),
+                let needed = scenario.brokers.inSyncBesideStop(among: voters.count) ?? (group.isHidden ? 1 : nil)
+            else { continue }
             let leads = group.configuration.leader.map { brokers.nodes(of: [$0]) } == [node]
             let staying = voters.count { voter in
                 let isThere = scenario.brokers.areForeign ? reach(node, voter) : seemsUp(voter)
                 return voter != node && isThere && group.isServing(voter)
             }
             guard leads || staying < needed else { continue }
-            return "\(group.partition) loses \(leads ? "its leader" : "its majority in sync")"
+            let loss = leads ? "its leader" : "a replica in sync: \(staying) of the \(needed) that it needs are left"
+            return "\(group.partition) loses \(loss)"
         }
-        return nil
+        let quorum = scenario.brokers.quorum
+        guard quorum.contains(node), 2 * quorum.count(where: { $0 != node && reach(node, $0) }) <= quorum.count else {
+            return nil
+        }
+        return "the brokers' own quorum loses its majority"
     }
 }

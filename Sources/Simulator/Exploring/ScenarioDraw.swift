@@ -9,16 +9,21 @@ package struct ScenarioDraw {
     private var stream: RandomStream
     /// Draws what the coordinator may do. A stream of its own leaves the faults of each seed as they are.
     private var modes: RandomStream
+    /// Draws how the brokers are set up, for the same reason.
+    private var setUp: RandomStream
     private let seed: UInt64
     private var nodeCount = 0
     /// Nil: the brokers were written for Muster.
     private var kind: Scenario.BrokerModel.Kind?
     private var topics: [(name: String, replicas: Int)] = []
+    /// Whether the broker of n3 has no agent at first.
+    private var hasStranger = false
 
     private init(seed: UInt64) {
         self.seed = seed
         stream = RandomStream(seed: seed, .scenario)
         modes = RandomStream(seed: seed, .scenario, .max)
+        setUp = RandomStream(seed: seed, .scenario, .max - 1)
     }
 
     /// The scenario of a seed, as a file.
@@ -37,6 +42,7 @@ package struct ScenarioDraw {
         nodeCount = pick([3, 3, 4, 4, 4, 5, 5, 5, 6, 6, 7, 9])
         kind = pick([nil, .kafka, .rabbitmq, .nats])
         let racks = pick([0, 0, 2, 3, 3, nodeCount])
+        hasStranger = kind != nil && nodeCount > 4 && setUp.below(5) == 0
         let (times, patience) = (ScenarioDraw.seconds, ScenarioDraw.seconds.end - ScenarioDraw.seconds.quiet)
         var lines = [
             "format: 1", "name: drawn", "seeds: [\(seed)]", "run: {until: \(times.end)s, quiet: \(patience)s}",
@@ -48,7 +54,7 @@ package struct ScenarioDraw {
         lines += [
             "  config: {recover_after: \(pick([10, 20, 30, 60]))s, stall_after: 40s, flap_window: 60s, flap_quiet: 30s,",
             "    act: \(act), balance: \(isByLoad ? "load, balance_after: 20s" : "counts")}",
-            "voters: [n1, n2, n3]", "topics:",
+            "voters: [n1, n2, \(hasStranger ? "n4" : "n3")]", "topics:",
         ]
         for name in ["orders", "logs"].prefix(number(1...2)) {
             let factors = kind == .kafka ? [1, 2, 2, 3, 3] : nodeCount > 5 ? [3, 3, 3, 5] : [3, 3, 3, 3, 1, 2]
@@ -57,13 +63,21 @@ package struct ScenarioDraw {
                 "  - {name: \(name), partitions: \(number(1...6)), replicas: \(topics[topics.count - 1].replicas), "
                     + "size: \(pick([1, 10, 100, 400]))MB\(isByLoad ? ", traffic: 2MB/s, skew: 10x" : "")}")
         }
-        if let kind { lines.append("brokers: {like: \(kind.rawValue), cancels: \(number(0...4) > 0), disk: 100GB}") }
+        if let kind { lines.append("brokers: {\(brokerKeys(of: kind).joined(separator: ", "))}") }
         lines += ["links:", "  default: {latency: {uniform: {min: 1ms, max: 10ms}}}", "timeline:"]
         lines += timeline(under: act).map { "  - {at: \($0.at)ms, \($0.text)}" }
         return lines + [
             "expect:", "  eventually:", "    - {partitions: replicated, within: \(patience)s, after: quiet}",
             "    - {views: agree, within: 60s, after: quiet}",
         ]
+    }
+
+    private mutating func brokerKeys(of kind: Scenario.BrokerModel.Kind) -> [String] {
+        var keys = ["like: \(kind.rawValue)", "cancels: \(number(0...4) > 0)", "disk: 100GB"]
+        if kind == .kafka, topics.allSatisfy({ $0.replicas > 1 }), setUp.below(3) > 0 { keys.append("needs: 2") }
+        if setUp.below(2) == 0 { keys.append("quorum: [n1, n2, n3]") }
+        if hasStranger { keys.append("agentless: n3") }
+        return keys
     }
 
     // MARK: - The timeline
@@ -74,6 +88,9 @@ package struct ScenarioDraw {
         var lines: [Line] = []
         let moment = 2_000 + Int(modes.below(UInt64(ScenarioDraw.seconds.faults) * 1_000))
         if act == "on-events" { lines.append((moment, "approve: {after: 1s}")) }
+        if hasStranger {
+            lines.append((2_000 + Int(setUp.below(UInt64(ScenarioDraw.seconds.faults) * 1_000)), "restart: n3"))
+        }
         if modes.below(8) == 0 {
             lines += [
                 (moment, "set-act: {nodes: n2, act: never}"), (moment + 30_000, "set-act: {nodes: n2, act: \(act)}"),
