@@ -98,8 +98,6 @@ package enum Mutant: String, CaseIterable, Sendable {
 
     /// A learner that is still copying gets its vote.
     case promotesTooEarly = "promotes-too-early"
-    /// A vote is taken away before another node has it.
-    case demotesFirst = "demotes-first"
     /// A move whose target is gone waits for it.
     case insistsOnTarget = "insists-on-target"
     /// Plans go on, however many members are missing at once.
@@ -108,16 +106,12 @@ package enum Mutant: String, CaseIterable, Sendable {
     case noBudget = "no-budget"
     /// The replicas of a dead node are replaced at once.
     case recoversAtOnce = "recovers-at-once"
-    /// Each plan uses other weights than the one before.
-    case planWavers = "plan-wavers"
     /// A replica counts as lost as soon as one report lacks it.
     case silenceMeansLoss = "silence-means-loss"
     /// Changes that an earlier plan left half done are not finished.
     case leavesUnfinished = "leaves-unfinished"
     /// The replicas of a node that is being replaced go to any node but its successor.
     case ignoresSuccessors = "ignores-successors"
-    /// A successor gets a replica even if it has to share its failure domain with another one.
-    case crowdsSuccessors = "crowds-successors"
     /// Moves go on after an operator has cancelled them.
     case neverCancels = "never-cancels"
     /// A rollback stops the plan but undoes nothing.
@@ -506,16 +500,6 @@ package enum Mutant: String, CaseIterable, Sendable {
     case cancelsForTheReturned = "cancels-for-the-returned"
     /// Of several new members the planned leader is added first, whichever rack it is in.
     case addsLeadersFirst = "adds-leaders-first"
-    /// A step for a group that the broker does not have counts as done.
-    case claimsMissingGroups = "claims-missing-groups"
-    /// A creation counts as done if the broker has a group of that name.
-    case claimsCreations = "claims-creations"
-    /// A promotion counts as done, although such a broker has no learners.
-    case promotesVoters = "promotes-voters"
-    /// A member whose broker has no known name is named by its identity.
-    case guessesNames = "guesses-names"
-    /// A step without its goal is carried out as if the members stayed the same.
-    case guessesGoals = "guesses-goals"
     /// The leader is dropped while it leads.
     case dropsTheLeader = "drops-the-leader"
     /// Plans wait for the report of a member that has no broker.

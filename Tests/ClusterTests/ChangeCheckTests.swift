@@ -124,6 +124,12 @@ import Testing
         #expect(bench.turns([step]).map(\.outcome) == [.change(expected)])
     }
 
+    @Test func aGroupThatTheBrokerLacksIsNotTakenForDone() {
+        var bench = Bench()
+        bench.look([Bench.group(["r1": 0], topic: "other")])
+        #expect(bench.outcome(Bench.step(.demote(.fixture(4)))) == "no-group")
+    }
+
     /// The name of a future member's broker may be unknown yet.
     @Test func nothingIsChangedWhileAPartOfTheGoalHasNoName() {
         var bench = Bench()

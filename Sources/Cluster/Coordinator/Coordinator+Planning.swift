@@ -63,13 +63,7 @@ extension Coordinator {
     /// How the planner sees each member of the roster; nil if it need not see it.
     var nodes: [Node?] {
         let targets = Set(target.goals.lazy.filter(\.isActive).flatMap(\.change.target))
-        return situation.roster.entries.map { entry in
-            var node = situation.node(for: entry, isTarget: targets.contains(entry.id))
-            if Mutant.planWavers.isActive, target.generation % 2 == 1, entry.name.utf8.last == 0x31 {
-                node?.weight *= 3
-            }
-            return node
-        }
+        return situation.roster.entries.map { situation.node(for: $0, isTarget: targets.contains($0.id)) }
     }
 
     func input(from table: ReplicaTable) -> Input {

@@ -32,11 +32,6 @@ struct GroupChange: Hashable, Codable {
     func next(_ group: GroupConfiguration, _ health: GroupHealth, added: MemberID? = nil) -> Next {
         if let next = GroupChange.takeover(group, health) ?? relief(group, health) { return next }
         if health.isForeign { return nextVotingAtOnce(group, health, joiner: added) }
-        if Mutant.demotesFirst.isActive, group.learners.isEmpty, target.contains(where: { !group.voters.contains($0) }),
-            let extra = demotable(group, health), extra != group.leader
-        {
-            return .step(.demote(extra), .removing)
-        }
         let isSafe = health.isOperable(group.voters)
         if let dropped = group.learners.first(where: { !target.contains($0) && (isSafe || health[$0] != .caughtUp) }) {
             return .step(.removeLearner(dropped), .removing)

@@ -13,7 +13,6 @@ extension Situation {
                 id: entry.name, domain: attributes.domain, weight: attributes.weight, state: state,
                 capacity: attributes.capacity)
             if !Mutant.ignoresSuccessors.isActive { node.successor = successor(of: entry).map(roster.name) }
-            if Mutant.crowdsSuccessors.isActive, isSuccessor(entry) { node.domain = [entry.name] }
             return node
         }
         let order = directives.order(for: entry.name, at: now)

@@ -23,8 +23,7 @@ struct ChangeCheck {
     func change() throws(Objection) -> ForeignChange? {
         var next = try next()
         if next.isDone(in: group) { return nil }
-        let guess = Mutant.guessesGoals.isActive ? ReplicaStep.Goal(voters: step.expectedVoters) : nil
-        guard let goal = step.goal ?? guess else {
+        guard let goal = step.goal else {
             throw Objection("goal-unknown", "the group's planned members are not known yet")
         }
         try checkConfiguration(for: next)
@@ -53,15 +52,13 @@ struct ChangeCheck {
         case .addLearner(let member): return .add(try name(of: member))
         case .demote(let member), .removeLearner(let member): return .drop(try name(of: member))
         case .transferLeader(let member): return .lead(try name(of: member))
-        case .create where Mutant.claimsCreations.isActive: return .drop("")
-        case .promote(let member, _) where Mutant.promotesVoters.isActive: return .add(try name(of: member))
         case .create: throw Objection("exists", "only applications create groups of this broker")
         case .promote: throw Objection("wrong-role", "members of this broker's groups vote as soon as they are added")
         }
     }
 
     private func name(of id: MemberID) throws(Objection) -> String {
-        guard let name = names.name(of: id) ?? (Mutant.guessesNames.isActive ? id.description : nil) else {
+        guard let name = names.name(of: id) else {
             throw Objection("unknown-broker", "the name of the broker of \(id) is not known yet")
         }
         return name

@@ -37,7 +37,6 @@ extension ForeignBroker {
         _ step: ReplicaStep, _ place: Int?, of look: Look, in cluster: Surroundings, at now: Instant
     ) -> Turn.Outcome {
         guard let place else {
-            if Mutant.claimsMissingGroups.isActive { return .done }
             return .refused(
                 Reason(rule: "no-group", text: "the broker has no such group, and only applications create groups"))
         }
