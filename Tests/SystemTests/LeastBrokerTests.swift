@@ -41,7 +41,9 @@ extension SystemTests {
             let drain = try await Program.run("drain", "n3", "--wait", "--socket", socket)
             #expect(drain.status == 0, "\(drain)")
             let after = try await Program.run("partitions", "list", "--socket", socket)
-            #expect(after.output.contains("orders/5") && !after.output.contains("n3"), "\(after)")
+            // The last column may still say "removed from n3", until that broker's next report.
+            let rows = after.output.split(separator: "\n").dropFirst().map { $0.split(separator: " ").prefix(4) }
+            #expect(rows.count == 6 && !rows.contains { $0.joined().contains("n3") }, "\(after)")
         }
     }
 }
