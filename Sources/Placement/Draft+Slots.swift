@@ -179,13 +179,6 @@ extension Draft {
         if change > 0 { used[node] += catalog.bytes[partition] } else { used[node] -= catalog.bytes[partition] }
     }
 
-    /// Starts or stops counting bytes, depending on whether any node has a capacity.
-    mutating func countBytes() {
-        used = topology.hasCapacities ? [UInt64](repeating: 0, count: topology.count) : []
-        if used.isEmpty { return }
-        for slot in slots.indices where slots[slot] >= 0 { use(Int(slots[slot]), for: Int(slotPartition[slot]), 1) }
-    }
-
     /// How many replicas of a partition's topic a node holds.
     @inline(__always)
     func heldOfTopic(_ partition: Int, _ node: Int) -> Int32 {

@@ -18,8 +18,5 @@ package struct FileError: Error, Hashable, Sendable, CustomStringConvertible {
     /// The system's message for the error.
     package var reason: String { SystemError.message(for: code) }
 
-    /// Whether the file does not exist.
-    package var isNotFound: Bool { code == ENOENT || code == ENOTDIR }
-
     package var description: String { "cannot \(operation) \(path): \(reason)" }
 }

@@ -48,11 +48,6 @@ package struct FileStatus: Hashable, Sendable {
     /// Whether the file belongs to this process's user, and no other user has any access.
     package var isPrivate: Bool { owner == geteuid() && permissions & 0o077 == 0 }
 
-    /// Whether a user who is only in this group may read the file.
-    package func isReadable(by user: UInt32, in group: UInt32) -> Bool {
-        permissions & (owner == user ? S_IRUSR : self.group == group ? S_IRGRP : S_IROTH) != 0
-    }
-
     private init(_ status: stat) {
         kind =
             switch status.st_mode & S_IFMT {
