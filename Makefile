@@ -201,10 +201,11 @@ check-lint: setup-lint
 soak: build
 	@Tests/Tools/soak $(FIRST) $$(($(FIRST) + $(SEEDS)))
 
-# Switches on the seeded bugs one by one, and prints which scenario finds each, after how many seeds.
+# Switches on the seeded bugs one by one, and runs the scenario that Tests/Mutants/findings.txt has for each. If that one passes, it
+# searches for another one. BUGS selects some.
 mutants: setup
 	MUSTER_EXTRAS=mutants $(SWIFT) build $(BUILD_OPTIONS) -c release --traits Mutants --scratch-path .build/mutants --product MusterMutants
-	@.build/mutants/release/MusterMutants Simulations $(SEEDS_PER_MUTANT)
+	@.build/mutants/release/MusterMutants Simulations $(SEEDS_PER_MUTANT) $(BUGS)
 
 fuzz: setup
 	@SWIFT="$(SWIFT)" Tests/Fuzz/run fuzz $(SECONDS) $(TARGET)

@@ -232,7 +232,11 @@ if extras.contains("bench") {
 }
 
 if extras.contains("mutants") {
-    package.targets.append(executable("MusterMutants", ["SWIM", "Simulator"], path: "Tests/Mutants"))
+    package.targets.append(
+        .executableTarget(
+            name: "MusterMutants", dependencies: ["SWIM", "Simulator"], path: "Tests/Mutants",
+            exclude: ["findings.txt"],
+            swiftSettings: swiftSettings))
 }
 
 // The driver has no entry point: libFuzzer provides it, and only `make fuzz` links libFuzzer.

@@ -2,54 +2,63 @@
     import SWIM
     import Simulator
 
-    /// The scenarios in the order in which they are tried: the cheapest first, because many of them find most bugs.
+    /// Looks for runs that fail with a seeded bug, and pass without it.
     struct Hunt {
-        /// How many scenarios run before their results are checked.
+        /// How many runs are made before their results are checked.
         private static let waveSize = 8
 
-        private let scenarios: [Scenario]
+        private typealias Run = (scenario: Scenario, seed: UInt64)
 
-        /// The number of scenarios.
-        var count: Int { scenarios.count }
+        private var scenarios: [Scenario]
+        private var isOrdered = false
 
-        /// Runs every scenario once without a bug. A scenario that fails then is useless here.
-        init(scenarios: [Scenario]) async throws {
-            let reports = await Hunt.run(scenarios[...], seed: 1)
+        init(scenarios: [Scenario]) { self.scenarios = scenarios }
+
+        /// Tries the stored run, then the other seeds of its scenario, and then all scenarios.
+        mutating func row(of mutant: Mutant, stored: MutantRow.Finding?, seeds: UInt64) async throws -> MutantRow {
+            var row = MutantRow(mutant: mutant)
+            if let stored, let scenario = scenarios.first(where: { $0.name == stored.scenario }) {
+                await search([(scenario, stored.seed)], &row)
+                await search((1...seeds).map { (scenario, $0) }, &row)
+            }
+            guard row.finding == nil else { return row }
+            try await order()
+            for seed in 1...seeds { await search(scenarios.map { ($0, seed) }, &row) }
+            return row
+        }
+
+        /// Puts the cheapest scenarios first, because many of them find most bugs.
+        private mutating func order() async throws {
+            guard !isOrdered else { return }
+            let reports = await Hunt.run(scenarios.map { ($0, 1) }[...])
             for (scenario, report) in zip(scenarios, reports) where !report.passed {
                 throw MusterMutants.Failure("\(scenario.name) fails without any seeded bug: \(report.shortDescription)")
             }
             let order = scenarios.indices.sorted { (reports[$0].events, $0) < (reports[$1].events, $1) }
-            self.scenarios = order.map { scenarios[$0] }
+            (scenarios, isOrdered) = (order.map { scenarios[$0] }, true)
         }
 
-        /// Searches for a run that fails with a bug and passes without it.
-        func row(of mutant: Mutant, seeds: UInt64) async -> MutantRow {
-            var row = MutantRow(mutant: mutant)
-            for seed in 1...max(1, seeds) {
-                var rest = scenarios[...]
-                while !rest.isEmpty {
-                    let wave = rest.prefix(Hunt.waveSize)
-                    rest = rest.dropFirst(Hunt.waveSize)
-                    Mutant.active = mutant
-                    let reports = await Hunt.run(wave, seed: seed)
-                    Mutant.active = nil
-                    row.runs += reports.count
-                    for (scenario, report) in zip(wave, reports) where !report.passed {
-                        guard Simulation.run(scenario, seed: seed).passed else { continue }
-                        let broken = report.expectations.first { !$0.passed }?.name ?? ""
-                        row.finding = MutantRow.Finding(scenario: scenario.name, seed: seed, expectation: broken)
-                        return row
-                    }
-                }
+        private func search(_ runs: [Run], _ row: inout MutantRow) async {
+            var rest = runs[...]
+            while row.finding == nil, !rest.isEmpty {
+                let wave = rest.prefix(Hunt.waveSize)
+                rest = rest.dropFirst(Hunt.waveSize)
+                Mutant.active = row.mutant
+                let reports = await Hunt.run(wave)
+                Mutant.active = nil
+                row.runs += reports.count
+                let found = zip(wave, reports).first { !$1.passed && Simulation.run($0.scenario, seed: $0.seed).passed }
+                guard let (run, report) = found else { continue }
+                let broken = report.expectations.first { !$0.passed }?.name ?? ""
+                row.finding = MutantRow.Finding(scenario: run.scenario.name, seed: run.seed, expectation: broken)
             }
-            return row
         }
 
-        /// Runs scenarios with one seed, on all cores. The reports have the scenarios' order.
-        private static func run(_ scenarios: ArraySlice<Scenario>, seed: UInt64) async -> [SimulationReport] {
+        /// Makes runs on all cores. The reports have their order.
+        private static func run(_ runs: ArraySlice<Run>) async -> [SimulationReport] {
             await withTaskGroup(of: (Int, SimulationReport).self) { group in
-                for (index, scenario) in scenarios.enumerated() {
-                    group.addTask { (index, Simulation.run(scenario, seed: seed)) }
+                for (index, run) in runs.enumerated() {
+                    group.addTask { (index, Simulation.run(run.scenario, seed: run.seed)) }
                 }
                 var reports: [(Int, SimulationReport)] = []
                 for await report in group { reports.append(report) }

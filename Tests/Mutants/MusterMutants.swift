@@ -2,7 +2,8 @@ import Foundation
 import SWIM
 import Simulator
 
-/// Tests the scenarios: switches on the seeded bugs one by one, and counts the seeds until a scenario fails.
+/// Tests the scenarios: switches on the seeded bugs one by one, and runs the scenario and the seed that `findings.txt` has
+/// for each. If that run passes, it searches for another one, and stores it.
 ///
 /// Needs the package trait `Mutants`, without which no bug can be switched on. `make mutants` builds and runs it. The
 /// exit status is 1 if no scenario finds a bug, and 2 if a scenario fails without a bug.
@@ -33,17 +34,22 @@ struct MusterMutants {
             let mutants = Mutant.allCases.filter { names.isEmpty || names.contains($0.rawValue) }
             guard !shrinks else { return try shrink(path, with: mutants, seeds: seeds) }
 
-            let hunt = try await Hunt(scenarios: load(path))
-            print("\(mutants.count) seeded bugs, \(hunt.count) scenarios, up to \(seeds) seeds\n")
+            var (hunt, findings) = (Hunt(scenarios: try load(path)), try Findings())
             print(MutantRow.title)
             var survivors: [String] = []
+            var stored = 0
             for mutant in mutants {
-                let row = await hunt.row(of: mutant, seeds: seeds)
+                let row = try await hunt.row(of: mutant, stored: findings[mutant], seeds: max(1, seeds))
                 print(row)
                 fflush(nil)
-                if row.finding == nil { survivors.append(mutant.rawValue) }
+                guard let finding = row.finding else {
+                    survivors.append(mutant.rawValue)
+                    continue
+                }
+                if try findings.store(finding, for: mutant) { stored += 1 }
             }
             print("\n\(mutants.count - survivors.count) of \(mutants.count) seeded bugs were found")
+            if stored > 0 { print("Tests/Mutants/findings.txt has other runs for \(stored) of them now: commit it") }
             guard survivors.isEmpty else {
                 print("not found within \(seeds) seeds: \(survivors.joined(separator: ", "))")
                 exit(1)

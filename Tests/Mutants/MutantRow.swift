@@ -7,7 +7,7 @@ struct MutantRow: CustomStringConvertible {
     struct Finding {
         /// The scenario's name in its file.
         var scenario: String
-        /// The number of seeds that were tried. The last one failed.
+        /// The seed of the run.
         var seed: UInt64
         /// The expectation that did not hold.
         var expectation: String
@@ -21,7 +21,7 @@ struct MutantRow: CustomStringConvertible {
     var finding: Finding?
 
     /// The names of the columns.
-    static let title = line("seeded bug", "seeds", "scenario", "failed expectation")
+    static let title = line("seeded bug", "seed", "scenario", "failed expectation")
 
     /// The row in columns.
     var description: String {
