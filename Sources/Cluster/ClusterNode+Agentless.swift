@@ -12,13 +12,16 @@ extension ClusterNode {
     /// own troubles, which targets brokers refuse, and which members create partitions.
     static let evidenceVersion = 5
 
+    /// The first protocol version in which members read a group's minimum in sync, and what watched groups lack.
+    static let standingVersion = 6
+
     /// Handles a report of the local broker.
     mutating func takeReport(_ reports: [ReplicaReport], at now: Instant) {
         witness.noteSightings(in: reports, at: now)
         let reports = trafficMeter.measure(reports, in: replication.state.partitions, at: now)
-        let versions = [ClusterNode.evidenceVersion, ClusterNode.votingVersion, 2]
+        let versions = [ClusterNode.standingVersion, ClusterNode.evidenceVersion, ClusterNode.votingVersion, 2]
         let (version, local) = (versions.first { everybodyReads(version: $0) } ?? 1, local)
-        let isPlain = version == ClusterNode.evidenceVersion && reports.allSatisfy { $0.inSync.isEmpty }
+        let isPlain = version == ClusterNode.standingVersion && reports.allSatisfy { $0.inSync.isEmpty }
         replication.report(isPlain ? reports : reports.map { $0.readable(inVersion: version, of: local) }, at: now)
         statistics.rejectedReports = replication.rejectedReports
         publishAgentless(at: now)

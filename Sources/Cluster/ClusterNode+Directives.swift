@@ -77,12 +77,10 @@ extension ClusterNode {
     /// Members that are suspect or dead, and members that groups name and that have left or are unknown. A member is
     /// not missing if other members see its broker.
     var missing: [MemberID] {
-        let rows = replication.state.partitions.rows
+        let (rows, evidence) = (replication.state.partitions.rows, nodeStandings)
         var missing = ClusterNode.absentees(membership)
         for row in rows {
-            guard let group = row.group(isPresent: { membership.member($0)?.state.isPresent ?? false }) else {
-                continue
-            }
+            guard let group = evidence.group(of: row) else { continue }
             missing += (group.voters + group.learners).filter { id in
                 membership.member(id).map { $0.state == .left } ?? true
             }

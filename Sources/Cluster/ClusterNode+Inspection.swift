@@ -13,7 +13,7 @@ extension ClusterNode {
 
     /// What this node knows about a partition; nil if it has not heard of it. This is cheaper than a view, too.
     package func partition(_ id: PartitionID) -> PartitionView? {
-        replication.state.partitions.row(of: id).map { partitionView($0, nodes: nodesForReplicas, memberSigns) }
+        replication.state.partitions.row(of: id).map { partitionView($0, nodes: nodesForReplicas, nodeStandings) }
     }
 
     /// Every member as a plan would see it now. The coordinator uses its own situation. Another node works one out in
@@ -47,7 +47,7 @@ extension ClusterNode {
         guard let situation = coordinator?.situation, let id = situation.roster.id(named: name),
             let entry = situation.roster[id]
         else { return false }
-        return situation.isSuccessor(entry) || situation.isOnProbation(entry) || !entry.signs.canTake
+        return situation.isSuccessor(entry) || situation.isOnProbation(entry) || !entry.standing.canTake
             || entry.isSteppingAside || situation.hasNoRoom(entry)
     }
 

@@ -186,10 +186,9 @@ extension ClusterNode {
 
     /// Whether a group still names a member. O(replicas).
     func isCountedOn(_ id: MemberID) -> Bool {
-        replication.state.partitions.rows.contains { row in
-            guard let group = row.group(isPresent: { membership.member($0)?.state.isPresent ?? false }) else {
-                return false
-            }
+        let evidence = nodeStandings
+        return replication.state.partitions.rows.contains { row in
+            guard let group = evidence.group(of: row) else { return false }
             return group.voters.contains(id) || group.learners.contains(id)
         }
     }

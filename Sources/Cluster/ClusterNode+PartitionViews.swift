@@ -5,7 +5,7 @@ extension ClusterNode {
     ///
     /// - Complexity: O(replicas). With an earlier view: O(partitions), and the changes since then.
     func partitionViews(after earlier: ClusterView?) -> ([PartitionView], PartitionPlaces) {
-        let evidence = memberSigns
+        let evidence = nodeStandings
         if let earlier, earlier.places.presence == evidence.digest,
             let views = partitionViews(updating: earlier, evidence)
         {
@@ -29,7 +29,7 @@ extension ClusterNode {
 
     /// The partitions of an earlier view with the changes since then; nil if other partitions have to be shown.
     private func partitionViews(
-        updating earlier: ClusterView, _ evidence: MemberSigns
+        updating earlier: ClusterView, _ evidence: NodeStandings
     ) -> ([PartitionView], PartitionPlaces)? {
         let (table, nodes) = (replication.state.partitions, nodesForReplicas)
         var (views, places) = (earlier.partitions, earlier.places)
@@ -60,11 +60,14 @@ extension ClusterNode {
     /// What this node knows about a partition.
     ///
     /// - Parameter nodes: ``nodesForReplicas``
-    func partitionView(_ row: ReplicaTable.Row, nodes: Int, _ evidence: MemberSigns) -> PartitionView {
-        let group = row.group { evidence.signs(of: $0).isPresent }
+    func partitionView(_ row: ReplicaTable.Row, nodes: Int, _ evidence: NodeStandings) -> PartitionView {
+        let group = evidence.group(of: row)
         func replica(of id: MemberID) -> PartitionView.Replica {
             let condition = group.map { evidence.condition(of: id, in: $0, row) } ?? .unknown
-            return PartitionView.Replica(id, isVoter: group?.voters.contains(id) ?? false, condition, in: row)
+            let report = row.holder(id)?.report
+            return PartitionView.Replica(
+                id, isVoter: group?.voters.contains(id) ?? false, condition, bytes: report?.bytes ?? 0,
+                totalBytes: report?.totalBytes ?? 0)
         }
         var replicas: [PartitionView.Replica] = []
         if let group {
@@ -79,7 +82,8 @@ extension ClusterNode {
             id: row.id, replicationFactor: row.replicationFactor(among: nodes), group: group, replicas: replicas)
         view.brokerDemand = row.holders.lazy.compactMap(\.report.wantedReplicas).max()
         (view.voting, view.traffic) = (row.voting, row.traffic)
-        view.noteBeginnings { evidence.signs(of: $0).state == .alive }
+        if let group { (view.minInSync, view.phase) = (row.minInSync(of: group), evidence.phase(of: group, row)) }
+        view.noteBeginnings { evidence.standing(of: $0).agent == .alive }
         for holder in row.holders where isPresent(holder.owner) {
             guard !replicas.contains(where: { $0.member == holder.owner }) else { continue }
             view.leftovers.append(replica(of: holder.owner))
@@ -91,17 +95,16 @@ extension ClusterNode {
 }
 
 extension PartitionView.Replica {
-    fileprivate init(_ id: MemberID, isVoter: Bool, _ condition: ReplicaCondition, in row: ReplicaTable.Row) {
-        let report = row.holder(id)?.report
+    init(_ id: MemberID, isVoter: Bool, _ condition: ReplicaCondition, bytes: UInt64, totalBytes: UInt64) {
         let state: PartitionView.ReplicaState =
             switch condition {
             case .inSync: isVoter ? .inSync : .catchingUp
-            case .behind: .catchingUp
-            case .unknown, .unreached: .missing
+            case .catchingUp: .catchingUp
+            case .unknown, .unreached, .failed: .missing
             }
         self.init(
-            member: id, isVoter: isVoter, state: state, bytes: report?.bytes ?? 0, totalBytes: report?.totalBytes ?? 0,
-            isUnreached: condition == .unreached)
+            member: id, isVoter: isVoter, state: state, bytes: bytes, totalBytes: totalBytes,
+            isUnreached: condition >= .unreached)
     }
 }
 
@@ -117,7 +120,7 @@ extension PartitionView {
     /// A broker may make new copies while it keeps all old replicas. So if enough replicas are in sync, one that its
     /// living node has not reported yet is such a copy, and not missing.
     mutating func noteBeginnings(isAlive: (MemberID) -> Bool) {
-        guard !replicas.isEmpty, !isUnderReplicated else { return }
+        guard replicas.contains(where: { $0.state == .missing }), !isUnderReplicated else { return }
         for index in replicas.indices where replicas[index].state == .missing && isAlive(replicas[index].member) {
             if !replicas[index].isUnreached { replicas[index].state = .catchingUp }
         }

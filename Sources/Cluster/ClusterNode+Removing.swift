@@ -33,7 +33,7 @@ extension ClusterNode {
 
     /// Those of some members that groups name.
     private func counted(among ids: [MemberID]) -> [MemberID] {
-        let named = replication.state.partitions.members { membership.member($0)?.state.isPresent ?? false }
+        let named = nodeStandings.namedMembers(in: replication.state.partitions)
         return ids.filter(named.contains)
     }
 

@@ -24,7 +24,7 @@ extension ClusterNode {
         view.agentlessBrokers = witness.voterObservations.agentless.named
         view.plan = planView(roster: roster)
         (view.act, view.proposal, view.approval) = (act, proposal, approvalView(at: now))
-        view.coordination = coordinationView(at: now)
+        (view.coordination, view.voters) = (coordinationView(at: now), configuration.voters)
         if !election.settings.entries.isEmpty { view.warnings = settingsWarnings(view.members) }
         view.warnings += ruleWarnings(view.members, parts: view.places.parts) + paceWarnings(view)
         view.directives = directiveViews(partitions: view.partitions, at: now)
@@ -111,6 +111,7 @@ extension ClusterNode {
             }
             view.replicasToMove = part.replicas + (state.attributes(of: member.id)?.troubles.unreported ?? 0)
             view.hasReported = state.inventory(of: member.id) != nil
+            view.isReportFormer = state.isReportFormer(of: member) && view.attributes?.willReport != false
             view.isBrokerAbsent = member.state.isPresent && state.isBrokerAbsent(member.id)
             view.areAttributesCurrent = state.hasCurrentAttributes(of: member)
             view.isGoneForGood =
@@ -268,7 +269,7 @@ extension ClusterNode {
         return view
     }
 
-    private func coordinationView(at now: Instant) -> CoordinationView {
+    func coordinationView(at now: Instant) -> CoordinationView {
         let (candidate, coordinator, electorate) = (election.candidate, coordinator, election.ownElectorate)
         let (local, known, highest) = (local, election.knownCoordinator, highestTenure())
         var view = CoordinationView()

@@ -29,8 +29,4 @@ extension HoldRecord {
 
     /// Whether an operator has ordered to hold everything.
     package var isOrdered: Bool { subject == nil && HoldRecord.ordered.contains(rule) }
-
-    /// Whether the hold shows that something is wrong or not known yet. This is so if everything is held, unless an operator has ordered it
-    /// or the members have just changed.
-    package var isTrouble: Bool { subject == nil && !isOrdered && rule != "stabilizing" }
 }

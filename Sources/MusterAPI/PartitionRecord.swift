@@ -24,7 +24,7 @@ public struct PartitionRecord: Hashable, Codable, Sendable {
     public enum Condition: String, Hashable, Codable, Sendable, CaseIterable {
         /// The partition has a leader, and all of its replicas in sync.
         case ok
-        /// Some replicas are missing or not in sync, but the partition accepts writes.
+        /// Some replicas are missing or not in sync. ``PartitionRecord/takesWrites`` tells whether too many are.
         case underReplicated
         /// No present member leads the partition.
         case leaderless
@@ -99,6 +99,10 @@ public struct PartitionRecord: Hashable, Codable, Sendable {
     public var configIndex: UInt64
     /// The bytes that are written to it per second, averaged over some hours. Nil if no broker has told that.
     public var traffic: UInt64?
+    /// Whether it accepts writes. Nil from agents before 0.4.0.
+    public var takesWrites: Bool?
+    /// How many replicas must be in sync for a write: their majority, or the broker's minimum. Nil from agents before 0.4.0.
+    public var neededForWrites: Int?
 
     /// Creates a record.
     public init(

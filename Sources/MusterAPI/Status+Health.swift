@@ -1,30 +1,13 @@
 extension Status {
     /// Whether the cluster is healthy: then `muster health` and `muster status` end with 0. A state that is not known yet is not healthy.
-    ///
-    /// The agent's own verdict counts. The other fields are checked, too, because agents of 0.1.0 send none.
-    package var isHealthy: Bool {
-        healthy ?? true && ready && membership.nameWinner == nil && members.suspect == 0 && members.dead == 0
-            && partitions.underReplicated == 0 && partitions.leaderless == 0 && refused.isEmpty
-            && broker?.state ?? .reporting == .reporting && !isUncoordinated
-            && !coordination.holds.contains(where: \.isTrouble) && !isVoterMissing
-    }
+    package var isHealthy: Bool { healthy != false && knownFaults.isEmpty }
 
-    /// The rules of those ``brokerFaults`` that only an operator can end.
-    package static let lastingFaults = ["broker-alarm", "disk-failed", "not-seen", "other-cluster"]
+    /// The agent's list of faults. Agents before 0.4.0 send none, so theirs is worked out from the other fields.
+    package var knownFaults: [FaultRecord] { faults ?? faultsOfEarlierAgent }
 
-    /// What is wrong with brokers and their agents, by name.
-    package var brokerFaults: [ReasonRecord] {
-        let rules =
-            Status.lastingFaults + [
-                "broker-silent", "broker-unreached", "leaders-missed", "group-down", "member-deaf", "member-returned",
-                "no-agent", "groups-unreported",
-            ]
-        return warnings.filter { rules.contains($0.rule) }
-    }
+    /// The faults with one subject.
+    package func faults(of subject: String) -> [FaultRecord] { knownFaults.filter { $0.subject == subject } }
 
-    /// Whether a voter has never been seen. This is as bad as a dead voter: the majority can lose one member less.
-    private var isVoterMissing: Bool { warnings.contains { $0.rule == "unknown-voter" } }
-
-    /// Whether there is no coordinator although there are voters.
-    package var isUncoordinated: Bool { coordination.coordinator == nil && coordination.voters?.isEmpty == false }
+    /// What is wrong with brokers and their groups. No plan is over before these are.
+    package var dataFaults: [FaultRecord] { knownFaults.filter { $0.subject == "broker" || $0.subject == "group" } }
 }

@@ -32,8 +32,10 @@ public struct Status: Hashable, Codable, Sendable {
         public var withoutMajority: Int
         /// Partitions without any present voter.
         public var withoutReplica: Int
-        /// Leaderless partitions whose last known leader's agent is away: that broker may still lead. Nil if there are none.
+        /// Leaderless partitions of whose last known leader no fresh news has come: it may still lead. Nil if there are none.
         public var leaderUnknown: Int?
+        /// Partitions that accept no writes. Nil from agents before 0.4.0.
+        public var unavailable: Int?
 
         /// Creates counts.
         public init(
@@ -80,7 +82,7 @@ public struct Status: Hashable, Codable, Sendable {
 
     /// The progress of the newest plan.
     public struct Moves: Hashable, Codable, Sendable {
-        /// Moves that have not begun.
+        /// Moves that have not begun, or whose next step is refused.
         public var waiting: Int
         /// Moves that are under way.
         public var running: Int
@@ -96,6 +98,8 @@ public struct Status: Hashable, Codable, Sendable {
         public var bytesPerSecond: UInt64
         /// Steps that brokers refuse, once for each reason; nil if there are none.
         public var refused: [RefusalRecord]?
+        /// The open moves that bring a missing replica back, without those that are refused. Nil from agents before 0.4.0.
+        public var repairs: Int?
 
         /// Creates counts.
         public init(
@@ -169,6 +173,10 @@ public struct Status: Hashable, Codable, Sendable {
     public var absent: [String]?
     /// Absent members whose names new members have, because their hosts were reinstalled. Nil if there are none.
     public var replaced: [String]?
+    /// Everything that keeps the cluster from being healthy. Nil from agents before 0.4.0.
+    public var faults: [FaultRecord]?
+    /// What the broker calls a partition: `partition`, `queue` or `stream`. Nil from agents before 0.4.0.
+    public var noun: String?
     /// Members by state, including this one.
     public var members: Members
     /// Partitions by condition.

@@ -18,6 +18,8 @@ public struct StopRecord: Hashable, Codable, Sendable {
     public var hurts: Bool?
     /// True if the member still leads groups, and their leaders can be moved now.
     public var handsOver: Bool?
+    /// The partitions of which no other member has a replica in sync, in words; nil if there are none.
+    public var onlyCopies: String?
 
     /// Creates a record.
     public init(

@@ -362,8 +362,6 @@ package enum Mutant: String, CaseIterable, Sendable {
     case overlooksDownGroups = "overlooks-down-groups"
     /// A node can stop although the broker's own quorum needs all its members.
     case stopsTheLastQuorum = "stops-the-last-quorum"
-    /// A node can stop because a watched group without a leader shows no member as reached.
-    case stopsBesideElections = "stops-beside-elections"
     /// A node can stop while it leads a watched group that it could hand over.
     case keepsWatchedLeads = "keeps-watched-leads"
     /// A node can stop although its adapter knows of something that it cannot see.
@@ -510,6 +508,30 @@ package enum Mutant: String, CaseIterable, Sendable {
     case tidiesWhileWatching = "tidies-while-watching"
     /// The files of a replica that was removed while its node was down are never deleted.
     case keepsLeftovers = "keeps-leftovers"
+    /// A group counts as deleted although none of its voters has said what it holds.
+    case deletesTheSilent = "deletes-the-silent"
+    /// A group that not all agents have seen come or go counts as a fault.
+    case alarmsAtChurn = "alarms-at-churn"
+    /// A new group that is still electing its first leader counts as a fault.
+    case alarmsAtBirths = "alarms-at-births"
+    /// A watched group that lacks a member and still works is no fault.
+    case overlooksShortGroups = "overlooks-short-groups"
+    /// An agent says that a node can stop although its own look does not show that node's groups.
+    case judgesUnseenGroups = "judges-unseen-groups"
+    /// The copy for a group that cannot bear another failure pauses.
+    case pausesUrgentCopies = "pauses-urgent-copies"
+    /// Slow copies never pause for the writes that wait behind them.
+    case neverPauses = "never-pauses"
+    /// A Pod's broker stops although its agent knows that a group needs it.
+    case podsStopDespiteHarm = "pods-stop-despite-harm"
+    /// A Pod's broker waits for an agent that does not answer.
+    case podsWaitForTheUnknown = "pods-wait-for-the-unknown"
+    /// The extra replica of a move that was given up waits for an approval.
+    case leavesHalfMoves = "leaves-half-moves"
+    /// Groups that refuse writes are repaired no sooner than others.
+    case repairsInOrder = "repairs-in-order"
+    /// A broker counts as well before its restarted agent has looked at it.
+    case trustsRestartedAgents = "trusts-restarted-agents"
 
     // In the brokers.
 

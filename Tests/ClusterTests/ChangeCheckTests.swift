@@ -48,7 +48,7 @@ import Testing
         #expect(bench.outcome(Bench.step(.transferLeader(to: .fixture(2)))) == "not-caught-up")
         bench.look(["r1": 0, "r2": 0, "r4": 0])
         #expect(bench.outcome(Bench.step(.addLearner(.fixture(3)))) == "target-unfit")
-        #expect(bench.ledger.reports?.first?.refusal == "r3 cannot take a replica now")
+        #expect(bench.ledger.reports?.first?.refusal == "Muster objects: r3 cannot take a replica now")
         bench.ledger.keepRefusals(of: [])
         #expect(bench.ledger.reports?.first?.refusal == nil)
     }

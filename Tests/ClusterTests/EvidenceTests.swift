@@ -6,9 +6,20 @@ import Testing
 
 /// The one rule by which Muster believes brokers.
 @Suite struct EvidenceTests {
+    private struct Node {
+        var state = MemberState.alive
+        var (isAbsent, isDeaf, hasReportedAll) = (false, false, true)
+
+        var standing: NodeStanding {
+            var standing = NodeStanding(agent: state, answersAgent: !isAbsent)
+            (standing.firstVersion, standing.isDeaf, standing.hasReportedAll) = (10, isDeaf, hasReportedAll)
+            return standing
+        }
+    }
+
     /// A group of n1, n2 and n3. The first leads, and all three report that they hold everything.
     private struct Group {
-        var signs = (0...3).map { _ in BrokerSigns(state: .alive, firstVersion: 10) }
+        var signs = (0...3).map { _ in Node() }
         var reports: [ReplicaReport?]
         var versions: [UInt64] = [10, 10, 10, 10]
         var voting = ReplicaReport.Voting.atOnce
@@ -28,13 +39,13 @@ import Testing
             return table
         }
 
-        var evidence: MemberSigns {
+        var evidence: NodeStandings {
             let ids = (1...3).map(MemberID.fixture)
-            return MemberSigns(zip(ids, signs.dropFirst()).map { ($0, $1) }).withContacts(of: ids, in: table)
+            return NodeStandings(zip(ids, signs.dropFirst()).map { ($0, $1.standing) }).withContacts(of: ids, in: table)
         }
 
         var third: ReplicaCondition { evidence.condition(of: .fixture(3), in: .fixture([1, 2, 3]), table.rows[0]) }
-        var thirdSigns: BrokerSigns { evidence.signs(of: .fixture(3)) }
+        var thirdSigns: NodeStanding { evidence.standing(of: .fixture(3)) }
     }
 
     private func group(_ change: (inout Group) -> Void) -> Group {
@@ -47,9 +58,9 @@ import Testing
         #expect(Group().third == .inSync)
         #expect(group { $0.signs[3].isAbsent = true }.third == .unreached)
         #expect(group { $0.reports[1]?.peers?.unreached = [.fixture(3)] }.third == .unreached)
-        #expect(group { $0.reports[1]?.peers?.behind = [.fixture(3)] }.third == .behind)
-        #expect(group { $0.reports[1]?.peers?.omitted = [.fixture(3)] }.third == .behind)
-        #expect(group { $0.reports[3]?.isCaughtUp = false }.third == .behind)
+        #expect(group { $0.reports[1]?.peers?.behind = [.fixture(3)] }.third == .catchingUp)
+        #expect(group { $0.reports[1]?.peers?.omitted = [.fixture(3)] }.third == .catchingUp)
+        #expect(group { $0.reports[3]?.isCaughtUp = false }.third == .catchingUp)
         #expect(group { $0.signs[3].state = .suspect }.third == .unknown)
     }
 
@@ -64,7 +75,7 @@ import Testing
     @Test func anOlderLookAtOtherMembersIsNoBadNews() {
         let older = ReplicaReport.fixture(0, voters: [1, 2, 3, 4], bytes: 5)
         #expect(group { $0.reports[3] = older }.third == .inSync)
-        #expect(group { ($0.reports[3], $0.voting) = (older, .promoted) }.third == .behind)
+        #expect(group { ($0.reports[3], $0.voting) = (older, .promoted) }.third == .catchingUp)
     }
 
     @Test func aFollowerSpeaksOnlyIfTheLeaderCannot() {
@@ -83,6 +94,23 @@ import Testing
         #expect(!unreached.canTake && unreached.isBrokerGone)
         #expect(group { ($0.signs[3].isAbsent, $0.voting) = (true, .promoted) }.thirdSigns.isBrokerGone)
         #expect(!group { $0.signs[3].isDeaf = true }.thirdSigns.canTake)
+    }
+
+    @Test func aGroupIsDeletedOnlyIfAVoterSaysThatItLacksIt() {
+        var group = group { ($0.reports[2], $0.reports[3], $0.signs[1].state) = (nil, nil, .dead) }
+        #expect(group.evidence.group(of: group.table.rows[0]) == nil)
+        (group.signs[2].hasReportedAll, group.signs[3].isAbsent) = (false, true)
+        #expect(group.evidence.group(of: group.table.rows[0]) != nil)
+    }
+
+    @Test func aGroupThatItsLeaderDoesNotReportComesOrGoes() {
+        func phase(_ group: Group) -> GroupPhase { group.evidence.phase(of: .fixture([1, 2, 3]), group.table.rows[0]) }
+        #expect(phase(Group()) == .established)
+        #expect(phase(group { $0.reports[1] = nil }) == .comingOrGoing)
+        #expect(phase(group { ($0.reports[1], $0.signs[1].isAbsent) = (nil, true) }) == .established)
+        var lagging = group { $0.reports[1] = nil }
+        lagging.reports[3]?.isCaughtUp = false
+        #expect(phase(lagging) == .established)
     }
 
     /// Every probe of the node is answered, but almost none of the others' probes arrives.

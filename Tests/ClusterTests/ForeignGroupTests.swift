@@ -74,11 +74,13 @@ import Testing
     /// An application deletes a group while a node is dead. The dead node's last report would keep the group for ever.
     @Test func whatNobodyThereReportsIsGone() throws {
         let table = table(["*"], [(3, [report("mail", voters: [1, 2, 3]), report("lost", voters: [3])])])
-        let isPresent = { (id: MemberID) in id != .fixture(3) }
+        var serving = NodeStanding(agent: .alive)
+        serving.hasReportedAll = true
+        let evidence = NodeStandings([(.fixture(1), serving), (.fixture(2), serving)])
         let rows = try ["mail", "lost"].map { try #require(table.row(of: PartitionID(topic: $0, index: 0))) }
-        #expect(rows[0].group(isPresent: isPresent) == nil)
+        #expect(evidence.group(of: rows[0]) == nil)
         // No present node could know whether this group still exists.
-        #expect(rows[1].group(isPresent: isPresent) != nil)
+        #expect(evidence.group(of: rows[1]) != nil)
     }
 
     @Test func reportsAreReadAsTheyWereSent() throws {

@@ -73,7 +73,7 @@ import Testing
         let whole = bench.look(["r1": 0, "r2": 0])
         #expect(bench.look(["r1": nil, "r2": nil], leader: nil, second: 2) == whole)
         // The question whether a node can stop gets no such patience.
-        #expect(bench.ledger.news(of: LedgerBench.orders)?.inSync == [])
+        #expect(bench.ledger.look.map { $0.standing(of: $0.groups[0]).inSync } == 0)
         let later = bench.look(["r1": nil, "r2": nil], leader: nil, second: 4)
         #expect(later?.isCaughtUp == false && later?.group.leader == nil)
     }

@@ -28,10 +28,10 @@ import Testing
         ]
         bench.look([])
         var answer = StopAnswer()
-        bench.ledger.judgeWatched(stopOf: .fixture(1), isStaying: { $0 != .fixture(3) }, into: &answer)
+        bench.ledger.judgeWatched(stopOf: .fixture(1), into: &answer) { $0 != .fixture(3) }
         #expect(answer.unprotectedWatched.map(\.name) == ["alone"])
         #expect(answer.ledWatched.map(\.name) == ["led"])
-        #expect(answer.endangeredWatched.map(\.name) == ["short", "stopping"])
+        #expect(answer.endangeredWatched.map(\.name) == ["short", "stopping", "unreached"])
         #expect(!answer.isYes)
     }
 
@@ -42,7 +42,8 @@ import Testing
         bench.look([])
         var answer = StopAnswer()
         bench.ledger.judgeWatched(
-            stopOf: .fixture(2), isBrokerGone: isBrokerGone, isStaying: { _ in true }, into: &answer)
+            stopOf: .fixture(2), isBrokerGone: isBrokerGone, into: &answer
+        ) { _ in true }
         #expect(answer.isYes == isBrokerGone)
     }
 
@@ -60,7 +61,7 @@ import Testing
         bench.watched[0].isRelayed = false
         bench.look([])
         var answer = StopAnswer()
-        bench.ledger.judgeWatched(stopOf: .fixture(1), isStaying: { _ in true }, into: &answer)
+        bench.ledger.judgeWatched(stopOf: .fixture(1), into: &answer) { _ in true }
         #expect(answer.endangeredWatched.count == 1)
     }
 
@@ -70,7 +71,7 @@ import Testing
         bench.watched[0].id.kind = WatchedGroup.quorum
         bench.look([])
         var answer = StopAnswer()
-        bench.ledger.judgeWatched(stopOf: .fixture(1), isStaying: { _ in true }, into: &answer)
+        bench.ledger.judgeWatched(stopOf: .fixture(1), into: &answer) { _ in true }
         #expect(!answer.isYes && answer.isYesIfStallsAreAccepted)
         answer.unseen = "account B"
         #expect(!answer.isYesIfStallsAreAccepted)
@@ -82,7 +83,7 @@ import Testing
         bench.watched[0].needs = 3
         bench.look([])
         var answer = StopAnswer()
-        bench.ledger.judgeWatched(stopOf: .fixture(1), isStaying: { _ in true }, into: &answer)
+        bench.ledger.judgeWatched(stopOf: .fixture(1), into: &answer) { _ in true }
         #expect(!answer.isYes && answer.isYesIfStallsAreAccepted)
     }
 
@@ -99,7 +100,9 @@ import Testing
         (bench.rules.alarms, bench.rules.failedDisks) = (["disk", "memory"], ["/data/b"])
         bench.rules.unseen = [String(repeating: "ä", count: 200)]
         bench.watched = [
-            Self.watched("fine", ["r1": 0, "r2": 0, "r3": nil]), Self.watched("lost", ["r1": 0, "r2": nil]),
+            Self.watched("behind", ["r1": 0, "r2": 0, "r3": 7], leader: "r1"),
+            Self.watched("lost", ["r1": 0, "r2": nil]),
+            Self.watched("short", ["r1": 0, "r2": 0, "r3": nil], leader: "r1"),
         ]
         (bench.heading.isOfOtherCluster, bench.rules.cluster) = (true, "far")
         bench.look([])
@@ -108,9 +111,12 @@ import Testing
         guard case .attributes(let heard) = try StatePayload(.attributes, from: attributes.encoded()) else {
             throw WireError.badValue
         }
-        #expect(heard.troubles.complaints.map(\.kind) == BrokerComplaint.Kind.allCases && heard.tags.isEmpty)
-        let texts = ["disk, memory", "/data/b", String(repeating: "ä", count: 50), "consumer lost", "far"]
-        #expect(heard.troubles.complaints.map(\.text) == texts)
+        #expect(Set(heard.troubles.complaints.map(\.kind)) == Set(BrokerComplaint.Kind.allCases) && heard.tags.isEmpty)
+        let texts: Set = [
+            "disk, memory", "/data/b", String(repeating: "ä", count: 50), "consumer lost", "consumer short (r3)",
+            "consumer behind", "far",
+        ]
+        #expect(Set(heard.troubles.complaints.map(\.text)) == texts)
     }
 
     @Test func aComplaintHasNoControlCharacters() {

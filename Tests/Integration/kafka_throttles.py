@@ -75,20 +75,18 @@ def evens_out(cluster: Cluster, adapter: Adapter) -> None:
     wait("the value of a pause", lambda: value(901_000_000, 200_000_000) == "496878")
 
 
-def pauses_slow_copies(cluster: Cluster, adapter: Adapter) -> None:
-    """a slow copy pauses for every third look, unless it is urgent or hardly gains on the writes; a fast one does not"""
-    for copied, written, is_urgent, expected in (
-        (2_000_000, 0, False, [False, True, False] * 2), (2_000_000, 0, True, [False] * 6), (2_000_000, 1_200_000, False, [False] * 6),
-        (500_000_000, 0, False, [False] * 6),
-    ):
-        pauses, request = [], {"throttle": throttle(32_000_000)["throttle"] | {"urgent": is_urgent}}
-        for number in range(7):
-            with cluster.change():
-                size = 9_000_000_000 + number * written
-                cluster.partitions[ORDERS] = Partition([1, 2, 4, 3], [1, 2, 3], 1, [4], [3], size, number * copied)
-            pauses.append(look(cluster, adapter, request)[1]["1"] == PAUSE)
-            time.sleep(0.55)
-        expect(f"the pauses at {copied} copied and {written} written bytes for each look, urgent: {is_urgent}", pauses[1:], expected)
+def pauses_if_asked(cluster: Cluster, adapter: Adapter) -> None:
+    """a look counts what was copied and written, and a copy pauses only when the agent asks"""
+    pauses, flows = [], []
+    for number, pause in enumerate([False, False, False, True, False]):
+        with cluster.change():
+            cluster.partitions[ORDERS] = Partition([1, 2, 4, 3], [1, 2, 3], 1, [4], [3], 9_000_000_000 + number * 500, number * 2_000_000)
+        flows.append(adapter.rules(contract=5, throttle=throttle(32_000_000)["throttle"] | {"pause": pause})["flow"])
+        with cluster.change():
+            pauses.append(cluster.throttles["1"] == PAUSE)
+        time.sleep(0.55)
+    expect("the pauses", pauses, [False, False, False, True, False])
+    expect("the counters", flows[-1], {"copied": 8_000_000, "written": 2_000})
 
 
 def removes_own(cluster: Cluster, adapter: Adapter) -> None:
@@ -185,5 +183,5 @@ def does_without(cluster: Cluster, adapter: Adapter) -> None:
 
 
 TESTS = [
-    sets_throttles, evens_out, pauses_slow_copies, removes_own, removes_only_if_asked, removes_orphans, ends_pauses, respects_foreign,
+    sets_throttles, evens_out, pauses_if_asked, removes_own, removes_only_if_asked, removes_orphans, ends_pauses, respects_foreign,
     does_without]

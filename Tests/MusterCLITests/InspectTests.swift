@@ -47,7 +47,9 @@ import Testing
         let data = try JSONSerialization.data(withJSONObject: look.merging(["node": "1"]) { given, _ in given })
         let survey = try ClusterSurvey(ContractMessage.read(BrokerLook.self, from: data))
         let cluster = InspectedCluster(survey, kind: .kafka, managed: TopicPatterns(manage))
-        return try Inspection(cluster, choice: PlanChoice.parse([]))
+        var configuration = ClusterConfiguration()
+        (configuration.balance, configuration.managedPatterns) = (.load, manage)
+        return try Inspection(cluster, choice: PlanChoice.parse([]), configuration: configuration)
     }
 
     private func inspect(_ nodes: Object, _ groups: [Object], _ more: Object = [:]) throws -> Inspection {
@@ -187,15 +189,17 @@ import Testing
         #expect(try moves(inspect(nodes("a-b", [3: facts[rule] ?? [:]]), groups)) == [])
     }
 
-    @Test func groupsStayIfTheyHaveNoLeaderOrAreMovingOrAreNotManaged() throws {
+    @Test func groupsStayIfTheyHaveNoLeaderOrAreNotManaged() throws {
         let groups = [
             group("free", "1 2!"), group("headless", "1? 2!"), group("moving", "1 2!", ["becomes": ["1", "2"]]),
             group("tmp.a", "1 2!"),
         ]
         let inspection = try inspect(
             ["relays": true, "groups": groups, "overview": ["nodes": nodes("a-b")]], manage: ["*", "!tmp.*"])
-        #expect(moves(inspection) == ["free/0 +3 -2"] && inspection.kept.map(\.topic) == ["headless", "moving"])
-        #expect(inspection.nodes.map(\.planned.replicas) == [4, 1, 3])
+        // Agents replace a change of the broker that waits for a dead node.
+        #expect(
+            moves(inspection) == ["free/0 +3 -2", "moving/0 +3 -2"] && inspection.kept.map(\.topic) == ["headless"])
+        #expect(inspection.nodes.map(\.planned.replicas) == [4, 2, 2])
     }
 
     @Test func bytesAreEvenedOutUnlessTheyAreTrifling() throws {
@@ -210,7 +214,7 @@ import Testing
     @Test func theClusterFileIsReadBack() throws {
         let facts = [1: room(free: 500).merging(["rack": #"a"\"#]) { $1 }, 2: ["failedDisks": ["/d"], "tags": []]]
         let groups = [group(#"q"\ü"#, "3 1 4!", ["requires": ["ssd"]]), group("b", "1 2", ["failed": ["2"]])]
-        let file = try inspect(nodes("abc-", facts), groups).cluster.plannerInput().file
+        let file = try inspect(nodes("abc-", facts), groups).cluster.clusterFile().file
         let read = try ClusterFile(anyForm: Data(file.json.utf8), file: "f", brokers: nil)
         #expect(read.nodes == file.nodes && read.rules == file.rules && !read.rules.isEmpty)
         #expect(read.nodes.map(\.state) == [.up, .cordoned, .up, .dead] && read.nodes[0].capacity == 550)

@@ -47,7 +47,9 @@ import Testing
 
     private func inspect(_ look: BrokerLook) throws -> Inspection {
         let cluster = InspectedCluster(try ClusterSurvey(look), kind: .rabbitmq, managed: TopicPatterns(["*"]))
-        return try Inspection(cluster, choice: PlanChoice.parse([]))
+        var configuration = ClusterConfiguration()
+        configuration.balance = .load
+        return try Inspection(cluster, choice: PlanChoice.parse([]), configuration: configuration)
     }
 
     /// For half a minute RabbitMQ goes on naming dead nodes as online, and as leaders.
@@ -71,7 +73,7 @@ import Testing
     func aPlanLeavesHalfOfTheSpace(megabytes: Int, copies: Int) throws {
         let small = queue("q", ["members": ["a", "b"], "online": ["a", "b"], "message_bytes": megabytes << 20])
         let cluster = InspectedCluster(try ClusterSurvey(look([small])), kind: .rabbitmq, managed: TopicPatterns(["*"]))
-        let file = cluster.plannerInput().file
+        let file = cluster.clusterFile().file
         #expect(try Planner().plan(nodes: file.nodes, partitions: file.partitions).replicaMoves == copies)
     }
 

@@ -199,10 +199,16 @@ look(Node, Look, Turn, Earlier) ->
     case contract(Look) of
         Contract when Contract < 2 -> {Answer, Memory};
         2 -> {Answer#{relays => true}, Memory};
-        _ ->
+        Contract ->
             {Rules, Next} = rules(Survey, Others, Memory),
-            {maps:merge(Answer#{relays => true}, Rules), Next}
+            Later = [Key || Contract >= 5, Key <- [{showsAll, true}, {remedies, remedies()}]],
+            {maps:merge(Answer#{relays => true}, maps:merge(Rules, maps:from_list(Later))), Next}
     end.
+
+%% What an operator runs for a watched group whose member is gone for good.
+remedies() ->
+    #{stream => <<"rabbitmq-streams delete_replica --vhost {1} {2} {node}">>,
+      'classic queue' => <<"rabbitmqctl forget_cluster_node {node}">>}.
 
 %% A look with the facts of all nodes that run RabbitMQ. They are asked through this node: the adapter may not reach them.
 overview(Node, Contract) ->

@@ -64,6 +64,6 @@ extension Situation {
     /// Whether a node loses its leaders now. A foreign broker keeps them if only its agent or its adapter fails.
     func isOut(_ entry: Roster.Entry, isForeign: Bool) -> Bool {
         if isRelieved(entry) || entry.contact == .unreached { return true }
-        return !isForeign && (entry.isPresent ? absent.isBrokerGone(entry.id) : !hasLivingBroker(entry))
+        return !isForeign && (entry.isPresent ? absent.hasLostBroker(entry.id) : !hasLivingBroker(entry))
     }
 }

@@ -12,7 +12,7 @@ extension Coordinator {
     var isCalm: Bool {
         !balancesFreely && target.isReached && !isMissingReplicas
             && situation.roster.entries.allSatisfy { entry in
-                !situation.isNamed(entry.id) || entry.signs.isSpeaking && !entry.isSteppingAside
+                !situation.isNamed(entry.id) || entry.standing.isSpeaking && !entry.isSteppingAside
             }
     }
 

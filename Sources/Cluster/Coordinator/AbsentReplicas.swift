@@ -53,13 +53,13 @@ struct AbsentReplicas: Codable {
     ///
     /// - Complexity: O(replicas)
     mutating func update(from table: ReplicaTable, roster: Roster, at now: Instant) {
-        brokerless = roster.entries.filter(\.signs.isBrokerGone).map { entry in
+        brokerless = roster.entries.filter(\.standing.isBrokerGone).map { entry in
             Brokerless(member: entry.id, since: absentSince(entry.id) ?? now)
         }
         var found: [Item] = []
         for number in table.order {
             let row = table.rows[Int(number)]
-            guard let group = row.group(isPresent: { roster[$0]?.isPresent ?? false }) else { continue }
+            guard let group = roster.group(of: row) else { continue }
             var absent: [Item] = []
             for (place, id) in (group.voters + group.learners).enumerated() {
                 guard let entry = roster[id], entry.isPresent, entry.hasReported, row.holder(id) == nil,
@@ -115,7 +115,7 @@ struct AbsentReplicas: Codable {
         absentSince(member).flatMap { $0 + patience.silence <= lookedAt ? $0 : nil }
     }
 
-    func isBrokerGone(_ member: MemberID) -> Bool { brokerGoneSince(member) != nil }
+    func hasLostBroker(_ member: MemberID) -> Bool { brokerGoneSince(member) != nil }
 
     /// The voters that are silent but not lost yet. By member: how many, and when the last one of them counts as lost.
     ///

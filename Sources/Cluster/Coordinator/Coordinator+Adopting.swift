@@ -70,15 +70,18 @@ extension Coordinator {
             leavesOut = true
         }
         if leavesOut { basis.leavesOut = true }
-        adopted.sort {
-            $0.move.class != $1.move.class ? $0.move.class < $1.move.class : $0.partition < $1.partition
-        }
+        adopted = mostUrgentFirst(adopted, in: table)
         let cramped = misfits.filter { !$0.move.isBalance }.map { move, node in
             Refusal(move.partition, "not-enough-capacity", "\(node) has no room for it before other replicas have left")
         }
         plannedRefusals = Coordinator.merged(plan.refused + cramped, with: input.basis.refused)
         let refused = publishable(plannedRefusals)
-        let haveRefusalsChanged = !isDelayed && !refused.isSame(as: target.refused)
+        // No hold names a member of a partition that has no known group.
+        let told = Set(target.refused.map(\.partition))
+        let isUnexplained = refused.contains {
+            !told.contains($0.partition) && situation.group(of: $0.partition, in: table) == nil
+        }
+        let haveRefusalsChanged = (!isDelayed || isUnexplained) && !refused.isSame(as: target.refused)
         guard !adopted.isEmpty || haveRefusalsChanged || target.goals.contains(where: \.isWaiting) else { return }
         if target.goals.isEmpty {
             // A rollback also undoes what the previous coordinator has done.
@@ -91,6 +94,18 @@ extension Coordinator {
         // The planner's bound includes the moves that are left out.
         target.lowerBound = min(max(0, plan.lowerBound + copies - plan.replicaMoves), Int(Int32.max))
         publishTarget()
+    }
+
+    /// Repairs come first, and among them those of the groups that can spare the fewest replicas.
+    private func mostUrgentFirst(_ goals: [Goal], in table: ReplicaTable) -> [Goal] {
+        func spareReplicas(_ goal: Goal) -> Int {
+            guard goal.lane == .recovery, let row = table.row(of: goal.partition), let group = situation.group(of: row),
+                !Mutant.repairsInOrder.isActive
+            else { return .max }
+            return GroupStanding(group, row, situation.roster).spareReplicas
+        }
+        let ranks = goals.map { ($0.move.class, spareReplicas($0), $0.partition) }
+        return goals.indices.sorted { ranks[$0] < ranks[$1] }.map { goals[$0] }
     }
 
     /// The nodes from which a move takes a replica or the lead.
@@ -109,7 +124,7 @@ extension Coordinator {
         let removed = move.remove.compactMap { roster.id(named: $0) }
         guard added.count == move.add.count, removed.count == move.remove.count else { return nil }
         var leader = move.leaderAfter.flatMap { roster.id(named: $0) }
-        if let id = leader, !roster.signs(of: id).canTake {
+        if let id = leader, !roster.standing(of: id).canTake {
             // A node that may come back keeps its replicas, but cannot lead now. A leader that should not lead does not
             // wait for it.
             leader = subject.row.flatMap { row in

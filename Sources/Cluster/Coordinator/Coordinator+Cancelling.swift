@@ -37,7 +37,7 @@ extension Coordinator {
     ///
     /// A recovery is not needed once the members that it replaces are back with all their data. A drain is not needed
     /// once its node is not to be emptied any more. Both only as long as no member has been promoted in their place.
-    func needlessness(of goal: Goal, group: GroupConfiguration, health: GroupHealth) -> Goal.Ending? {
+    func reasonToCancel(of goal: Goal, group: GroupConfiguration, health: GroupHealth) -> Goal.Ending? {
         guard isReversible(goal, in: group) else { return nil }
         let replaced = group.voters.filter { !goal.change.target.contains($0) }
         // A copy that has begun goes on while any voter is missing, because the group may need it.
@@ -57,7 +57,7 @@ extension Coordinator {
     /// ``PlacementTarget/Goal/Ending/abandoned`` if the broker of a member that copies for a goal is gone; else nil.
     ///
     /// The group is not a replica short because of that, so the copy does not wait for `recover_after`.
-    func futility(of goal: Goal, group: GroupConfiguration, health: GroupHealth) -> Goal.Ending? {
+    func reasonToAbandon(of goal: Goal, group: GroupConfiguration, health: GroupHealth) -> Goal.Ending? {
         guard !goal.change.isCreation, !Mutant.waitsForDeadTargets.isActive else { return nil }
         let isLost = goal.receivers.contains { id in
             // A learner whose agent is gone, too, makes the change impossible.

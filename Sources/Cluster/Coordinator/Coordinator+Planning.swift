@@ -28,6 +28,10 @@ extension Coordinator {
     /// Makes another plan if the planner's input has changed since the newest one.
     mutating func review(in table: ReplicaTable) {
         let now = situation.now
+        for planned in inherited.moves where planned.state != .waiting && planned.state != .done {
+            noteHalf(planned.move)
+        }
+        halfMoves?.forgetSettled(in: table, situation)
         var input = input(from: table)
         let hasCapacities = input.basis.nodes.contains { $0.capacity != nil }
         reviewAt = input.expires ?? Instant(nanoseconds: .max)
@@ -56,6 +60,12 @@ extension Coordinator {
         basis.open = target.open
         basis.licence.isCalm = isCalm
         basis.nodes = nodes.compactMap(\.self)
+    }
+
+    /// Notes a move that may have left a member too many.
+    mutating func noteHalf(_ move: Move) {
+        halfMoves = halfMoves ?? HalfMoves()
+        halfMoves?.note(move)
     }
 
     // MARK: - Input
@@ -129,7 +139,11 @@ extension Coordinator {
                 continue
             }
             let factor = row.replicationFactor(among: input.nodeCount)
-            let placed = place(group, health, lost: lost, wanting: factor)
+            var placed = place(group, health, lost: lost, wanting: factor)
+            // If a member is lost, the planner drops that one.
+            if let halfMoves, !placed.contains(where: lost.contains) {
+                placed = halfMoves.kept(of: placed, in: row.id, factor: factor, health, situation.roster)
+            }
             append(row, placed: placed, group: group, to: &input)
             if !(group.voters + group.learners).allSatisfy(placed.contains) || placed.count > group.voters.count {
                 input.basis.unfinished.append(row.id)

@@ -42,7 +42,7 @@ extension Coordinator {
     /// Whether a member can take a replica back, now or in a moment: it may be suspect, or restart.
     private func isExpected(_ id: MemberID) -> Bool {
         guard let entry = situation.roster[id] else { return false }
-        return entry.isPresent ? !situation.absent.isBrokerGone(id) : situation.isAwaited(id)
+        return entry.isPresent ? !situation.absent.hasLostBroker(id) : situation.isAwaited(id)
     }
 
     /// Removes learners without a goal. Their goals were given up before the learners were reported, or by the previous

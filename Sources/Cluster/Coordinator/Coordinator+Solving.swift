@@ -6,7 +6,7 @@ extension Coordinator {
     /// Up to this many pairs of a node and a partition, a plan provably copies as little as possible.
     private static let largestExactPlan = 100_000
     /// How much of a node's capacity balancing leaves free, in thousandths, because replicas grow and shrink.
-    private static let balanceReserve: UInt32 = 100
+    static let balanceReserve: UInt32 = 100
 
     /// Whether any successor still has replicas to take over. Partitions that cannot be changed now do not count.
     ///

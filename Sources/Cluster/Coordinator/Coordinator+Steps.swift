@@ -32,10 +32,10 @@ extension Coordinator {
 
     /// Checks how far one group is on its way to its goal, and gives it its next step.
     mutating func advance(_ goal: inout Goal, _ former: Transfer, in table: ReplicaTable, _ brakes: Brakes) {
-        let now = situation.now
+        assert(goal.isActive, "only a goal that has started advances")
         guard let row = table.row(of: goal.partition), let group = situation.group(of: row), !group.voters.isEmpty
         else {
-            if !isBetweenReports(goal, former) { create(&goal, former, brakes) }
+            if !isBetweenReports(goal, former) { create(&goal, former, in: table, brakes) }
             return
         }
         // The partition has turned up on other members. It exists, and the next plan begins with what it has.
@@ -44,70 +44,89 @@ extension Coordinator {
         {
             return end(&goal, as: .cancelled)
         }
-        var transfer = former
-        let members = group.voters + group.learners + goal.change.target
-        var health = situation.health(of: members, in: group, row: row)
-        transfer.copied += goal.receivers.filter { health[$0] == .caughtUp && !transfer.copied.contains($0) }
-        transfer.notice(Transfer.Seen(group, health, row, receivers: goal.receivers), at: now)
-        if !goal.receivers.isEmpty {
-            let copied = goal.copiedBytes(in: row)
-            transfer.pace.measure(copied, at: now)
-            transfer.owed = min(transfer.owed, goal.bytes - min(goal.bytes, copied))
-        }
+        var health = situation.health(of: group.voters + group.learners + goal.change.target, in: group, row: row)
+        var transfer = progress(of: goal, since: former, group, health, row)
         goal.transfer = transfer
-        if goal.ending == nil {
-            goal.ending =
-                needlessness(of: goal, group: group, health: health) ?? futility(of: goal, group: group, health: health)
+        if goal.ending == nil { goal.ending = reasonToTurnBack(goal, group, health) }
+        health.isTakenBack = goal.isGoingBack && !Mutant.cancelsOnPaper.isActive
+        if let outcome = takeNextStep(of: &goal, &transfer, group, health, row, brakes) {
+            return end(&goal, as: outcome)
         }
-        if goal.ending == nil, let full = fullReceiver(of: goal) {
-            goal.ending = .abandoned
-            situation.noteOverfilled(full)
-            noteFailedCopy(by: full, of: goal.partition)
+        // A group does not stall because steps are forbidden.
+        if !brakes.permitSteps(of: goal) { transfer.progressAt = situation.now }
+        goal.transfer = transfer
+        if transfer.state != former.state { tell(&goal) }
+        if situation.now - transfer.progressAt >= configuration.stallAfter, !Mutant.neverStalls.isActive {
+            stall(&goal, transfer, group: group, health: health)
         }
+    }
+
+    /// The transfer with what has been copied since the last tick.
+    private func progress(
+        of goal: Goal, since former: Transfer, _ group: GroupConfiguration, _ health: GroupHealth,
+        _ row: ReplicaTable.Row
+    ) -> Transfer {
+        var transfer = former
+        transfer.copied += goal.receivers.filter { health[$0] == .caughtUp && !former.copied.contains($0) }
+        transfer.notice(Transfer.Seen(group, health, row, receivers: goal.receivers), at: situation.now)
+        guard !goal.receivers.isEmpty else { return transfer }
+        let copied = goal.copiedBytes(in: row)
+        transfer.pace.measure(copied, at: situation.now)
+        transfer.owed = min(transfer.owed, goal.bytes - min(goal.bytes, copied))
+        return transfer
+    }
+
+    /// Why the group should keep what it has instead; nil if the goal stands.
+    private mutating func reasonToTurnBack(_ goal: Goal, _ group: GroupConfiguration, _ health: GroupHealth) -> Goal
+        .Ending?
+    {
+        if let reason = reasonToCancel(of: goal, group: group, health: health) { return reason }
+        if let reason = reasonToAbandon(of: goal, group: group, health: health) { return reason }
+        guard let full = fullReceiver(of: goal) else { return nil }
+        situation.noteOverfilled(full)
+        noteFailedCopy(by: full, of: goal.partition)
+        return .abandoned
+    }
+
+    /// Gives a group its next step, or notes what it waits for. Returns how the goal ends, if it does.
+    private mutating func takeNextStep(
+        of goal: inout Goal, _ transfer: inout Transfer, _ group: GroupConfiguration, _ health: GroupHealth,
+        _ row: ReplicaTable.Row, _ brakes: Brakes
+    ) -> PlanView.MoveState? {
         let change = goal.destination(of: group, health)
-        // Cancelled moves and rollbacks go on while plans are paused.
-        let isBack = goal.ending != nil || goal.isRollback
-        health.isTakenBack = isBack && !Mutant.cancelsOnPaper.isActive
-        let mayStep = isBack ? brakes.permitRepairs : brakes.permitPlans
         goal.wait = nil
         switch change.next(group, health, added: transfer.added) {
         case .done:
             // The intended leader is gone. When it is back the planner's input may be the same as now, and yet the lead
             // still has to change.
             if let leader = change.leader, leader != group.leader { basis.leavesOut = true }
-            return end(&goal, as: goal.ending?.outcome ?? .done)
+            return goal.ending?.outcome ?? .done
         case .impossible:
-            guard let away = awaitedReceiver(of: change, group: group) else { return end(&goal, as: .failed) }
+            guard let away = awaitedReceiver(of: change, group: group) else { return .failed }
             goal.wait = .away(away)
             withdrawStep(of: &transfer)
         case .step(let action, let state):
             // A group without a leader gets one even during a pause.
             let isLed = GroupChange.takeover(group, health) == nil
-            if mayStep || brakes.permitRepairs && !isLed {
+            if brakes.permitSteps(of: goal) || (brakes.permitRepairs && !isLed) {
                 transfer.step = step(
                     action, keeping: transfer.step, of: goal.partition, group: group, isLed: isLed, to: change)
                 if case .addLearner(let learner) = action { transfer.added = learner }
                 transfer.state = state
             }
-            guard let step = transfer.step else { break }
+            guard let step = transfer.step else { return nil }
             let refusal = row.holder(step.leader)?.report.refusal
             if let refusal { goal.wait = .refused(by: step.leader, refusal) }
-            if !isBack, situation.refusedTargets.note(step, refusal: refusal, configuration, at: now) {
-                return end(&goal, as: .failed)
+            guard !goal.isGoingBack else { return nil }
+            if situation.refusedTargets.note(step, refusal: refusal, configuration, at: situation.now) {
+                return .failed
             }
         case .wait(let state):
             transfer.state = state
             if goal.ending != nil, state == .removing { goal.wait = .unsafe }
             withdrawStep(of: &transfer)
         }
-        // A group does not stall because steps are forbidden.
-        if !mayStep { transfer.progressAt = now }
-        let isNew = transfer.state != former.state
-        goal.transfer = transfer
-        if isNew { tell(&goal) }
-        if now - transfer.progressAt >= configuration.stallAfter, !Mutant.neverStalls.isActive {
-            stall(&goal, transfer, group: group, health: health)
-        }
+        return nil
     }
 
     /// Whether a group that no member reports may just have reached its goal. If all members change and the copy is
@@ -118,8 +137,12 @@ extension Coordinator {
             && !Mutant.failsQuickMoves.isActive
     }
 
-    /// The group does not exist yet.
-    private mutating func create(_ goal: inout Goal, _ former: Transfer, _ brakes: Brakes) {
+    /// The group does not exist yet, or not any more.
+    private mutating func create(_ goal: inout Goal, _ former: Transfer, in table: ReplicaTable, _ brakes: Brakes) {
+        guard table.row(of: goal.partition)?.isDeclared == true else {
+            goal.ending = .needless("it was deleted")
+            return end(&goal, as: .cancelled)
+        }
         let members = goal.change.target
         guard goal.change.isCreation, members.allSatisfy(situation.roster.isPresent) else {
             return end(&goal, as: .failed)
@@ -212,6 +235,10 @@ extension Coordinator {
     /// Ends a goal. If it was given up or is not enough, the planner is asked for another one.
     mutating func end(_ goal: inout Goal, as outcome: PlanView.MoveState) {
         settle(goal, as: outcome)
+        // A transfer that an earlier coordinator began does not know what was added.
+        if let transfer = goal.transfer, outcome != .done, transfer.added != nil || transfer.startedAt == nil {
+            noteHalf(goal.move)
+        }
         (goal.transfer, goal.wait, goal.outcome) = (nil, nil, outcome)
         tell(&goal)
         guard outcome != .done || goal.isOutdated else { return }
@@ -241,5 +268,17 @@ extension Coordinator {
         guard !endedMoves.isEmpty else { return [] }
         defer { endedMoves = [] }
         return endedMoves
+    }
+}
+
+extension PlacementTarget.Goal {
+    /// Whether the group is on its way back to what it had.
+    fileprivate var isGoingBack: Bool { ending != nil || isRollback }
+}
+
+extension Brakes {
+    /// Cancelled moves and rollbacks go on while plans are paused.
+    fileprivate func permitSteps(of goal: PlacementTarget.Goal) -> Bool {
+        goal.isGoingBack ? permitRepairs : permitPlans
     }
 }

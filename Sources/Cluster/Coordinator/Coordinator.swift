@@ -60,6 +60,8 @@ struct Coordinator: Codable {
     var stranded: [Refusal] = []
     var strandedExpire: Instant?
     var directiveProgress = DirectiveProgress()
+    /// Nil while there were none.
+    var halfMoves: HalfMoves?
     /// What waits for an operator, and what one has approved.
     var consent = Consent()
     var claimWatch = ClaimWatch()

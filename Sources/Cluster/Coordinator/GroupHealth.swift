@@ -65,7 +65,7 @@ struct GroupHealth {
         agentless = members.filter { !roster.isPresent($0) }
         replicas = members.map { id in
             guard let entry = roster[id], entry.isPresent || hasLivingBroker(entry) else { return (id, .gone) }
-            guard !absent.isBrokerGone(id) else { return (id, .silent) }
+            guard !absent.hasLostBroker(id) else { return (id, .silent) }
             let condition = roster.condition(of: id, in: group, row)
             // Muster names the leaders of other groups, so there a broker may be silent for a moment.
             if condition == .unreached, row.voting != .promoted {
@@ -139,7 +139,7 @@ struct GroupHealth {
     }
 
     private func quorum(of voters: [MemberID]) -> Int {
-        Mutant.wantsMajorities.isActive ? voters.count / 2 + 1 : voting.quorum(of: voters.count)
+        Mutant.wantsMajorities.isActive ? voters.count.majority : voting.quorum(of: voters.count)
     }
 
     /// Whether a member leads a group and keeps the lead.

@@ -168,9 +168,11 @@ enum Hold: Hashable, Codable {
                 text: "the agent of \(name) is missing, but its broker is healthy, so its replicas stay: "
                     + "start the agent, or move them with 'muster drain \(name)'")
         case .refused(let name, let partition, let text, _):
+            let isOwn = text.hasPrefix(MoveWait.ownObjection)
+            let (who, why) = isOwn ? ("Muster", text.dropFirst(MoveWait.ownObjection.count)) : ("the broker", text[...])
             return Reason(
                 rule: "target-refused",
-                text: "the broker refuses \(name) for \(partition), so plans use other nodes if they can: \(text)")
+                text: "\(who) refuses \(name) for \(partition), so plans use other nodes if they can: \(why)")
         }
     }
 
@@ -182,7 +184,7 @@ enum Hold: Hashable, Codable {
 
     private static func noQuorumText(_ missing: NameList, voters: Int) -> String {
         let left = voters - missing.count
-        let needed = voters / 2 + 1 - left
+        let needed = voters.majority - left
         guard needed > 0 else { return "no majority of the \(voters) voters answers; nothing moves until one does" }
         return "no answer from \(missing.text): \(left) of \(voters) voters \(left == 1 ? "is" : "are") left; "
             + "nothing moves until \(needed == 1 ? "one of them is" : "\(needed) of them are") back"

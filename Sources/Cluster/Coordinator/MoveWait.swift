@@ -30,6 +30,9 @@ enum MoveWait: Hashable, Codable {
     /// So many moves wait that the reason is not given for each.
     case behind
 
+    /// The start of a refusal that is Muster's own, and not the broker's.
+    static let ownObjection = "Muster objects: "
+
     /// The reason for programs and people.
     func reason(_ roster: Roster) -> Reason {
         switch self {
@@ -43,6 +46,8 @@ enum MoveWait: Hashable, Codable {
             Reason(rule: "recovery-first", text: "missing replicas are replaced before anything is balanced")
         case .away(let id):
             Reason(rule: "target-away", text: "\(roster.name(of: id)) went a moment ago and may be back soon")
+        case .refused(let id, let text) where text.hasPrefix(MoveWait.ownObjection):
+            Reason(rule: PlanView.MoveView.refusedRule, text: "on \(roster.name(of: id)) \(text)")
         case .refused(let id, let text):
             Reason(rule: PlanView.MoveView.refusedRule, text: "the broker of \(roster.name(of: id)) refuses: \(text)")
         case .leaderless:

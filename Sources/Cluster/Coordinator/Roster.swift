@@ -26,7 +26,7 @@ struct Roster {
         /// Whether its agent is missing, but other brokers see that its broker is healthy.
         var isBrokerSeen = false
         /// Whether other brokers reach its broker.
-        var contact = BrokerSigns.Contact.untold
+        var contact = NodeStanding.Contact.untold
         /// Reports with a lower version are from an earlier run of its agent.
         var firstVersion: UInt64 = 0
         /// When its broker was last seen, if it stayed longer than its agent.
@@ -48,11 +48,13 @@ struct Roster {
         /// Whether it has not said all yet, and will.
         var owesReport: Bool { isPresent && !hasSaidAll && (attributes?.willReport ?? true) }
         var isPresent: Bool { state?.isPresent ?? false }
-        var signs: BrokerSigns {
-            BrokerSigns(
-                state: state, firstVersion: firstVersion, isAbsent: isBrokerAbsent, isSeen: isBrokerSeen,
-                isDeaf: attributes?.troubles.isDeaf ?? false, contact: contact,
-                isAlarmed: attributes?.troubles.isAlarmed ?? false)
+        var standing: NodeStanding {
+            var standing = NodeStanding(agent: state, answersAgent: !isBrokerAbsent, isSeen: isBrokerSeen)
+            standing.note(contact)
+            (standing.firstVersion, standing.hasReportedAll) = (firstVersion, hasReported && !isReportFormer)
+            let troubles = attributes?.troubles
+            (standing.isDeaf, standing.isAlarmed) = (troubles?.isDeaf ?? false, troubles?.isAlarmed ?? false)
+            return standing
         }
         /// Whether its broker says that it leads nothing and takes no replicas now.
         var isBrokerDrained: Bool {
@@ -74,6 +76,8 @@ struct Roster {
 
     /// In the order of their identities.
     private(set) var entries: [Entry] = []
+    /// Those of the entries. They are asked for with every replica.
+    private var standings: [NodeStanding] = []
     private var numbers: [MemberID: Int32] = [:]
     private var names: [String: Int32] = [:]
 
@@ -84,6 +88,7 @@ struct Roster {
     /// operators mean that member.
     init(_ members: [Entry]) {
         entries = members.sorted { $0.id < $1.id }
+        standings = entries.map(\.standing)
         numbers.reserveCapacity(entries.count)
         for (number, entry) in entries.enumerated() {
             numbers[entry.id] = Int32(number)
@@ -104,7 +109,7 @@ struct Roster {
     /// The entry with an identity.
     subscript(id: MemberID) -> Entry? { numbers[id].map { entries[Int($0)] } }
 
-    func isPresent(_ id: MemberID) -> Bool { self[id]?.isPresent ?? false }
+    func isPresent(_ id: MemberID) -> Bool { standing(of: id).isPresent }
 
     /// The identity of the member with a name.
     func id(named name: String) -> MemberID? { names[name].map { entries[Int($0)].id } }
@@ -117,7 +122,9 @@ struct Roster {
 }
 
 extension Roster: BrokerEvidence {
-    func signs(of id: MemberID) -> BrokerSigns { numbers[id].map { entries[Int($0)].signs } ?? BrokerSigns() }
+    func standing(of id: MemberID) -> NodeStanding {
+        numbers[id].map { standings[Int($0)] } ?? NodeStanding(agent: nil)
+    }
 
     /// Notes which brokers the others reach.
     ///
@@ -125,6 +132,7 @@ extension Roster: BrokerEvidence {
     mutating func noteContacts(in table: ReplicaTable) {
         let contacts = contacts(in: table)
         for index in entries.indices { entries[index].contact = contacts[entries[index].id] ?? .untold }
+        standings = entries.map(\.standing)
     }
 }
 
@@ -132,6 +140,7 @@ extension Roster: BrokerEvidence {
 extension Roster: Codable {
     init(from decoder: any Decoder) throws {
         entries = try [Entry](from: decoder)
+        standings = entries.map(\.standing)
         for (number, entry) in entries.enumerated() {
             numbers[entry.id] = Int32(number)
             names[entry.name] = Int32(number)

@@ -102,7 +102,7 @@ extension Situation {
         func isLate(_ entry: Roster.Entry) -> Bool {
             entry.isReportFormer && now - entry.since >= configuration.stabilize && !Mutant.hidesLateBrokers.isActive
         }
-        return roster.entries.filter { $0.isPresent && isNamed($0.id) && (absent.isBrokerGone($0.id) || isLate($0)) }
+        return roster.entries.filter { $0.isPresent && isNamed($0.id) && (absent.hasLostBroker($0.id) || isLate($0)) }
             .map { .brokerSilent(name: $0.name) }
             + absent.awaited.map { .unreported(name: roster.name(of: $0.member), replicas: $0.count, until: $0.until) }
     }

@@ -4,7 +4,7 @@ import SWIM
 /// The state of groups.
 extension Situation {
     /// A partition's group; nil if no member reports it.
-    func group(of row: ReplicaTable.Row) -> GroupConfiguration? { row.group(isPresent: roster.isPresent) }
+    func group(of row: ReplicaTable.Row) -> GroupConfiguration? { roster.group(of: row) }
 
     /// The member that leads a group, or the one to which the broker is about to give the lead back.
     func leader(of group: GroupConfiguration, _ row: ReplicaTable.Row) -> MemberID? {
@@ -67,7 +67,7 @@ extension Situation {
     /// Whether a group's leader is there: its broker reports the replica, or runs on without its agent.
     func isServing(_ leader: MemberID, _ row: ReplicaTable.Row) -> Bool {
         guard let entry = roster[leader] else { return false }
-        return entry.isPresent ? row.holder(leader) != nil && !absent.isBrokerGone(leader) : hasLivingBroker(entry)
+        return entry.isPresent ? row.holder(leader) != nil && !absent.hasLostBroker(leader) : hasLivingBroker(entry)
     }
 
     /// The member that takes over from a leader that should not lead; nil if the leader may stay, or if no suitable
@@ -87,8 +87,8 @@ extension Situation {
     mutating func noteElections(in table: ReplicaTable, asked: Set<PartitionID>) {
         let (roster, absent) = (roster, absent)
         elections.update(
-            from: table, asked: asked, group: { $0.group(isPresent: roster.isPresent) },
-            isWell: { roster.isPresent($0) && !absent.isBrokerGone($0) }, pause: configuration.flapQuiet, at: now)
+            from: table, asked: asked, group: roster.group(of:),
+            isWell: { roster.isPresent($0) && !absent.hasLostBroker($0) }, pause: configuration.flapQuiet, at: now)
     }
 
     /// Which nodes may hold or lead which partitions, by the topics' constraints and the groups' own elections.

@@ -16,7 +16,7 @@ extension Situation {
             return node
         }
         let order = directives.order(for: entry.name, at: now)
-        if order == nil, entry.isPresent, entry.hasSaidAll, entry.signs.canTake, !isOnProbation(entry) {
+        if order == nil, entry.isPresent, entry.hasSaidAll, entry.standing.canTake, !isOnProbation(entry) {
             return node(entry.isSteppingAside ? .maintenance : hasNoRoom(entry) ? .cordoned : .up)
         }
         // A member without replicas may have left for good.
@@ -36,7 +36,7 @@ extension Situation {
             return node(entry.isBrokerSeen && !Mutant.buriesRunningBrokers.isActive ? .draining : .dead)
         }
         // Without its broker it keeps what it has, but leads nothing.
-        return node(absent.isBrokerGone(entry.id) ? .maintenance : .cordoned)
+        return node(absent.hasLostBroker(entry.id) ? .maintenance : .cordoned)
     }
 
     /// When time alone changes how the planner sees a member; nil if it does not.

@@ -129,7 +129,7 @@ struct Situation: Codable {
             entry.isSelfDescribed = state.attributes(of: member.id) != nil
             entry.isBrokerAbsent = state.isBrokerAbsent(member.id)
             entry.firstVersion = ReplicatedState.firstVersion(bootEpoch: member.incarnation.bootEpoch)
-            entry.isReportFormer = state.inventoryVersion(of: member.id).map { $0 < entry.firstVersion } ?? false
+            entry.isReportFormer = state.isReportFormer(of: member)
             entry.probation = voterObservations.probation(of: member.id)
             entry.failure = flapHistory.failure(of: member.id)
             if entry.isPresent, !state.hasFullExistence(of: member.id) { isExistenceOpen = true }
@@ -145,7 +145,7 @@ struct Situation: Codable {
             entries.append(entry)
         }
         let members = Roster(entries)
-        named = state.partitions.members { members.isPresent($0) }
+        let named = members.namedMembers(in: state.partitions)
         let unknown = named.filter { members[$0] == nil }
         let isWitnessed = witnesses(of: unknown, in: state.partitions, members: members)
         for (number, id) in unknown.enumerated() {
@@ -161,10 +161,17 @@ struct Situation: Codable {
             entry.noteBroker(voterObservations)
             entries.append(entry)
         }
-        roster = unknown.isEmpty ? members : Roster(entries)
-        roster.noteContacts(in: state.partitions)
-        replaceable = replaceableMembers(in: state.partitions)
-        absent.update(from: state.partitions, roster: roster, at: now)
+        update(to: unknown.isEmpty ? members : Roster(entries), named: named, in: state.partitions)
+    }
+
+    /// Takes a roster, and works out what follows from it and the reports.
+    ///
+    /// - Parameter named: the members that the groups name, if that is known already.
+    mutating func update(to roster: Roster, named: [MemberID]? = nil, in table: ReplicaTable) {
+        (self.roster, self.named) = (roster, named ?? roster.namedMembers(in: table))
+        self.roster.noteContacts(in: table)
+        replaceable = replaceableMembers(in: table)
+        absent.update(from: table, roster: self.roster, at: now)
         updateAct()
     }
 

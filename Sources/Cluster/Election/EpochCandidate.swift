@@ -83,7 +83,7 @@ struct EpochCandidate: Codable {
     }
 
     /// The smallest majority of the voters.
-    var majority: Int { voters.count / 2 + 1 }
+    var majority: Int { voters.count.majority }
 
     /// Whether this node is a voter, by its own list or by another one.
     var isAsked: Bool { own != nil || names.contains(local) }

@@ -1,58 +1,94 @@
 import SWIM
 
-/// The one rule by which Muster believes brokers. Health, `ok-to-stop`, the coordinator and the check before each
-/// change all ask it.
+/// The one rule by which Muster believes brokers. Every ``GroupStanding`` is made by it.
 ///
 /// Bad news counts at once, from any broker that can know. Good news counts only while it is fresh, and only from the
 /// group's authority. Unknown is no.
 protocol BrokerEvidence {
     /// What is known of a node. Nothing, if the member is unknown.
-    func signs(of id: MemberID) -> BrokerSigns
-}
-
-/// How a replica is, by the evidence.
-enum ReplicaCondition: Comparable {
-    /// It holds everything, and its group hears it.
-    case inSync
-    /// Its broker runs, and it lacks data.
-    case behind
-    /// No fresh news says how it is.
-    case unknown
-    /// Its broker does not answer its own agent, or the group's leader.
-    case unreached
+    func standing(of id: MemberID) -> NodeStanding
 }
 
 extension BrokerEvidence {
+    /// A partition's group; nil if no member reports it, or if it was deleted.
+    ///
+    /// A group that has only fallen silent is not deleted. An undeclared one is, once only old reports name it, and
+    /// one of its voters has reported all that it holds without it.
+    func group(of row: ReplicaTable.Row) -> GroupConfiguration? {
+        guard let group = row.newestGroup(isPresent: { standing(of: $0).isPresent }) else { return nil }
+        guard !row.isDeclared, !row.holders.contains(where: isHeard), !Mutant.remembersDeleted.isActive else {
+            return group
+        }
+        let isDenied = group.voters.contains { id in
+            Mutant.deletesTheSilent.isActive ? standing(of: id).isPresent : standing(of: id).knowsItsGroups
+        }
+        return isDenied ? nil : group
+    }
+
+    /// The members that the groups name, sorted.
+    ///
+    /// The last report of a dead node does not count if its group has changed since. So once its replicas are placed
+    /// elsewhere, the dead node is not named any more.
+    func namedMembers(in table: ReplicaTable) -> [MemberID] {
+        var ids: [MemberID] = []
+        var isKnown: Set<MemberID> = []
+        for row in table.rows {
+            guard let group = group(of: row) else { continue }
+            for id in group.voters where isKnown.insert(id).inserted { ids.append(id) }
+            for id in group.learners where isKnown.insert(id).inserted { ids.append(id) }
+        }
+        ids.sort()
+        return ids
+    }
+
+    /// Whether applications are creating or deleting a group.
+    ///
+    /// Agents look at different times. So for a moment others report a whole group that its leader's agent does not.
+    func phase(of group: GroupConfiguration, _ row: ReplicaTable.Row) -> GroupPhase {
+        guard row.voting != .promoted, let leader = group.leader, !Mutant.alarmsAtChurn.isActive else {
+            return .established
+        }
+        guard !row.holders.contains(where: { $0.owner == leader }), standing(of: leader).knowsItsGroups else {
+            return .established
+        }
+        let hasBadNews = row.holders.contains { holder in
+            isHeard(holder) && (!holder.report.isCaughtUp || holder.report.peers?.isEmpty == false)
+        }
+        return hasBadNews ? .established : .comingOrGoing
+    }
+
     /// Whether a member's replica is in sync, and if not, why.
     ///
     /// - Complexity: O(members of the group²)
     func condition(of id: MemberID, in group: GroupConfiguration, _ row: ReplicaTable.Row) -> ReplicaCondition {
-        let signs = signs(of: id)
-        let word = group.voters.contains(id) ? word(on: id, in: group, row) : nil
-        if signs.isPresent && signs.isAbsent || word == .unreached { return .unreached }
-        // The whole host may have died, and its broker's peers take a while to notice.
-        if signs.state == .suspect { return .unknown }
-        guard signs.isPresent else {
+        let node = standing(of: id)
+        let isVoter = group.voters.contains(id)
+        let verdict = isVoter ? leaderVerdict(on: id, in: group, row) : nil
+        if verdict == .unreached { return .unreached }
+        guard node.bestCondition == .inSync else { return node.bestCondition }
+        guard node.isPresent else {
             // Only a learner itself reports its progress.
-            return word ?? (signs.isSeen && group.voters.contains(id) ? .inSync : .unknown)
+            return verdict ?? (node.state == .agentless && isVoter ? .inSync : .unknown)
         }
-        guard let own = row.holder(id), isCurrent(own, signs) else {
+        guard let own = row.holder(id), isCurrent(own, node) else {
             // A broker that was written for Muster verifies its replicas, and reports them at once.
-            return row.voting == .promoted ? .unknown : word ?? .unknown
+            return row.voting == .promoted ? .unknown : verdict ?? .unknown
         }
         // A member that has left the group may still report what it held.
-        let isMember = group.voters.contains(id) || group.learners.contains(id)
-        if word == .behind || word == .unknown || !isMember { return .behind }
+        guard isVoter || group.learners.contains(id) else { return .catchingUp }
+        if verdict == .catchingUp || verdict == .unknown { return .catchingUp }
         // Looks are taken at different times. One that shows other members says nothing about the group as it is now.
-        let isOutdated = word == .inSync && row.voting != .promoted && own.report.group.voters != group.voters
-        return own.report.isCaughtUp || isOutdated ? .inSync : .behind
+        let isOutdated = verdict == .inSync && row.voting != .promoted && own.report.group.voters != group.voters
+        return own.report.isCaughtUp || isOutdated ? .inSync : .catchingUp
     }
 
     /// What the group's authority says of a voter; nil if it says nothing.
     ///
     /// The authority is the leader. While the leader's agent cannot ask it, other agents pass on what their brokers
     /// hear from it, and the worst news counts.
-    private func word(on id: MemberID, in group: GroupConfiguration, _ row: ReplicaTable.Row) -> ReplicaCondition? {
+    private func leaderVerdict(on id: MemberID, in group: GroupConfiguration, _ row: ReplicaTable.Row)
+        -> ReplicaCondition?
+    {
         guard !Mutant.ignoresLeaders.isActive else { return nil }
         var own: ReplicaCondition??
         var relayed: ReplicaCondition?
@@ -70,30 +106,30 @@ extension BrokerEvidence {
     }
 
     private func isHeard(_ holder: ReplicaTable.Holder) -> Bool {
-        let signs = signs(of: holder.owner)
-        return signs.isSpeaking && isCurrent(holder, signs)
+        let node = standing(of: holder.owner)
+        return node.isSpeaking && isCurrent(holder, node)
     }
 
     /// The report of an earlier run is kept until there is a new one. But the broker may not be up yet.
-    private func isCurrent(_ holder: ReplicaTable.Holder, _ signs: BrokerSigns) -> Bool {
-        holder.version >= signs.firstVersion || Mutant.believesFormerReports.isActive
+    private func isCurrent(_ holder: ReplicaTable.Holder, _ node: NodeStanding) -> Bool {
+        holder.version >= node.firstVersion || Mutant.believesFormerReports.isActive
     }
 
     /// Which brokers the others reach, by member. Only brokers that were not written for Muster tell that.
     ///
     /// - Complexity: O(replicas)
-    func contacts(in table: ReplicaTable) -> [MemberID: BrokerSigns.Contact] {
-        var contacts: [MemberID: BrokerSigns.Contact] = [:]
+    func contacts(in table: ReplicaTable) -> [MemberID: NodeStanding.Contact] {
+        var contacts: [MemberID: NodeStanding.Contact] = [:]
         for row in table.rows where row.voting != .promoted {
-            guard let group = row.group(isPresent: { signs(of: $0).isPresent }) else { continue }
+            guard let group = group(of: row) else { continue }
             for id in group.voters {
-                guard let word = word(on: id, in: group, row), word != .unknown else { continue }
+                guard let word = leaderVerdict(on: id, in: group, row), word != .unknown else { continue }
                 if word == .unreached {
                     contacts[id] = contacts[id] ?? .unreached
                 } else {
                     contacts[id] = .reached
                     // A leader that hears a follower is reached by it.
-                    if let leader = group.leader, signs(of: leader).isSpeaking { contacts[leader] = .reached }
+                    if let leader = group.leader, standing(of: leader).isSpeaking { contacts[leader] = .reached }
                 }
             }
         }
@@ -104,6 +140,8 @@ extension BrokerEvidence {
 extension ReplicaReport.Peers {
     /// How a voter is, by what the leader says.
     fileprivate func condition(of id: MemberID) -> ReplicaCondition {
-        unreached.contains(id) ? .unreached : omitted.contains(id) ? .unknown : behind.contains(id) ? .behind : .inSync
+        if unreached.contains(id) { return .unreached }
+        if omitted.contains(id) { return .unknown }
+        return behind.contains(id) ? .catchingUp : .inSync
     }
 }

@@ -1,71 +1,160 @@
-package import Placement
+import Placement
 import SWIM
 
-/// Whether members, brokers and partitions are well, as one node sees them. `muster health` says yes only if they are.
+/// The one list of what is wrong with a cluster, as one node sees it.
+///
+/// `muster health`, `muster plan wait` and the metrics put it into words, and the simulator holds it against its truth.
 package struct ClusterHealth {
     package let partitions: PartitionTally
-    /// What is wrong with brokers and their agents, by name. A dead or suspect member is not listed here.
-    package private(set) var faults: [Reason] = []
+    /// The faults of brokers, members, groups and the plan, in this order.
+    package private(set) var faults: [ClusterFault] = []
     /// Whether nothing is wrong, and nothing is unknown.
-    package private(set) var isGreen: Bool
+    package var isGreen: Bool { faults.isEmpty }
 
     /// - Complexity: O(members + replicas)
-    package init(_ view: ClusterView) {
+    package init(_ view: ClusterView, words: BrokerWords = BrokerWords()) {
         partitions = PartitionTally(view)
-        isGreen = false
-        let present = view.members.filter { $0.member.state.isPresent }
-        func names(_ isFaulty: (MemberView) -> Bool) -> NameList {
-            NameList(present.filter(isFaulty).map(\.member.name))
-        }
-        note("broker-silent", names(\.isBrokerAbsent)) {
-            "the broker of \($0) does not answer its agent: start it, or run 'muster status' there"
-        }
-        let unreached = partitions.unreached
-        note("broker-unreached", names { !$0.isBrokerAbsent && unreached.contains($0.member.id) }) {
-            "leaders do not reach their replicas on \($0): check the broker there and its network"
-        }
-        // Many nodes may say the same, so one of each kind stands for the others.
-        for kind in BrokerComplaint.Kind.allCases {
-            let complaints = present.filter { !$0.isBrokerAbsent }.compactMap { member in
-                member.troubles.complaints.first { $0.kind == kind }?.sentence(about: member.member.name)
-            }
-            guard let first = complaints.first else { continue }
-            let more = complaints.count > 1 ? " (and \(complaints.count - 1) more like it)" : ""
-            faults.append(Reason(rule: kind.rawValue, text: first + more))
-        }
-        let isLeaderless = partitions.leaderless > 0
-        note("leaders-missed", names { !isLeaderless && !$0.isBrokerAbsent && $0.troubles.missesLeaders }) {
-            "the broker of \($0) shows groups without a leader: look for a broker that hangs or is cut off"
-        }
-        note("member-deaf", names(\.troubles.isDeaf)) {
-            "only answers reach \($0), so no new replicas go there: allow incoming UDP, or correct 'node.advertise'"
-        }
-        if !Mutant.takesSilenceForHealth.isActive {
-            note("no-agent", NameList(view.strangers.map(\.name))) {
-                "no agent runs beside \($0): start one there; until then Muster leaves the groups of such brokers alone"
-            }
-            // Usually the brokers without an agent are the reason, and they are named.
-            let isExplained = !view.strangers.isEmpty
-            note("groups-unreported", names { !isExplained && $0.troubles.unreported > 0 }) {
-                "the broker of \($0) has groups that its agent cannot see or cannot report: run 'muster status' there"
-            }
-        }
-        let alive = Set(present.map(\.member.name))
-        // A dead member is not missed if its host was installed again.
-        let isMissing = view.members.contains {
-            $0.member.state == .suspect || $0.member.state == .dead && !alive.contains($0.member.name)
-        }
-        if view.comparingFor > 0, !isMissing {
-            let text = "a member was out of reach and has just returned; the agents are comparing what they know"
-            faults.append(Reason(rule: "member-returned", text: text))
-        }
-        isGreen =
-            faults.isEmpty && !view.isCatchingUp && partitions.underReplicated == 0 && partitions.leaderless == 0
-            && partitions.away.isEmpty && !isMissing && view.members.first?.member.state != .left
+        noteBrokers(of: view)
+        noteMembers(of: view)
+        noteGroups(in: words)
+        notePlan(of: view)
     }
 
-    private mutating func note(_ rule: String, _ names: NameList, _ text: (String) -> String) {
-        if names.count > 0 { faults.append(Reason(rule: rule, text: text(names.text))) }
+    // MARK: - Brokers
+
+    private mutating func noteBrokers(of view: ClusterView) {
+        let present = view.members.filter { $0.member.state.isPresent }
+        let answering = present.filter { !$0.isBrokerAbsent }
+        warn("broker-silent", of: present.filter(\.isBrokerAbsent).map(\.member.name)) {
+            "the broker of \($0) does not answer its agent: start it, or run 'muster status' there"
+        }
+        if !Mutant.trustsRestartedAgents.isActive {
+            warn("report-awaited", of: answering.filter(\.isReportFormer).map(\.member.name)) {
+                "the agent of \($0) has restarted, and its broker has not reported yet: wait, or run 'muster status' there"
+            }
+        }
+        let unreached = partitions.unreached
+        warn("broker-unreached", of: answering.filter { unreached.contains($0.member.id) }.map(\.member.name)) {
+            "leaders do not reach their replicas on \($0): check the broker there and its network"
+        }
+        for kind in BrokerComplaint.Kind.allCases { noteComplaints(kind, of: answering) }
+        if partitions.leaderless == 0 {
+            warn("leaders-missed", of: answering.filter(\.troubles.missesLeaders).map(\.member.name)) {
+                "the broker of \($0) shows groups without a leader: look for a broker that hangs or is cut off"
+            }
+        }
+        warn("member-deaf", of: present.filter(\.troubles.isDeaf).map(\.member.name)) {
+            "only answers reach \($0), so no new replicas go there: allow incoming UDP, or correct 'node.advertise'"
+        }
+        guard !Mutant.takesSilenceForHealth.isActive else { return }
+        warn("no-agent", of: view.strangers.map(\.name)) {
+            "no agent runs beside \($0): start one there; until then Muster leaves the groups of such brokers alone"
+        }
+        // Usually the brokers without an agent are the reason, and they are named.
+        guard view.strangers.isEmpty else { return }
+        warn("groups-unreported", of: present.filter { $0.troubles.unreported > 0 }.map(\.member.name)) {
+            "the broker of \($0) has groups that its agent cannot see or cannot report: run 'muster status' there"
+        }
+    }
+
+    /// Many nodes may say the same, so one stands for the others.
+    private mutating func noteComplaints(_ kind: BrokerComplaint.Kind, of members: [MemberView]) {
+        let complaints = members.compactMap { member in
+            member.troubles.complaints.first { $0.kind == kind }.map { (node: member.member.name, complaint: $0) }
+        }
+        guard let first = complaints.first else { return }
+        let more = complaints.count > 1 ? " (and \(complaints.count - 1) more like it)" : ""
+        var fault = ClusterFault(kind.subject, kind.rawValue, first.complaint.sentence(about: first.node) + more)
+        (fault.needsOperator, fault.nodes, fault.isWarning) = (kind.needsOperator, complaints.map(\.node), true)
+        faults.append(fault)
+    }
+
+    private mutating func warn(_ rule: String, of nodes: [String], _ text: (String) -> String) {
+        guard !nodes.isEmpty else { return }
+        var fault = ClusterFault(.broker, rule, text(NameList(nodes).text))
+        (fault.nodes, fault.isWarning) = (nodes, true)
+        faults.append(fault)
+    }
+
+    // MARK: - Members
+
+    private mutating func noteMembers(of view: ClusterView) {
+        let presentNames = Set(view.members.lazy.filter { $0.member.state.isPresent }.map(\.member.name))
+        let missing = view.members.map(\.member).filter { member in
+            switch member.state {
+            case .alive: false
+            case .suspect: true
+            // A dead member is not missed if its host was installed again.
+            case .dead: !presentNames.contains(member.name) || partitions.away.contains(member.id)
+            case .left: partitions.away.contains(member.id)
+            }
+        }
+        if !missing.isEmpty {
+            faults.append(
+                ClusterFault(.member, "member-missing", "no answer from \(NameList(missing.map(\.name)).text)"))
+        } else if !partitions.away.isEmpty {
+            faults.append(ClusterFault(.member, "member-missing", "groups name a member that is not known"))
+        } else if view.comparingFor > 0 {
+            let text = "a member was out of reach and has just returned; the agents are comparing what they know"
+            faults.append(ClusterFault(.broker, "member-returned", text))
+            faults[faults.count - 1].isWarning = true
+        }
+        // This is as bad as a dead voter: the majority can lose one member less.
+        let unseen = view.unseenVoters
+        if !unseen.isEmpty {
+            faults.append(ClusterFault(.member, "unknown-voter", "the voter \(NameList(unseen).text) was never seen"))
+        }
+        if view.isCatchingUp {
+            faults.append(ClusterFault(.agent, "catching-up", "just started, and still receiving the cluster's state"))
+        }
+        if view.members.first?.member.state == .left {
+            faults.append(ClusterFault(.agent, "leaving", "the node is leaving"))
+        }
+    }
+
+    // MARK: - Groups and the plan
+
+    private mutating func noteGroups(in words: BrokerWords) {
+        let leaderless = partitions.leaderless - partitions.leaderUnknown
+        let counts = [
+            ("no-leader", leaderless, "without a leader"),
+            ("below-minimum", partitions.belowMinimum, "below \(words.minimum), so writes are refused"),
+            ("no-majority", partitions.withoutMajority, "without a majority, so writes are refused"),
+            ("under-replicated", partitions.underReplicated, "with too few replicas in sync"),
+            ("leader-unknown", partitions.leaderUnknown, "without news of the leader"),
+        ]
+        for (rule, count, lack) in counts where count > 0 {
+            faults.append(ClusterFault(.group, rule, "\(words.groups(count)) \(lack)"))
+        }
+    }
+
+    private mutating func notePlan(of view: ClusterView) {
+        for hold in view.coordination.holds where hold.isTrouble {
+            faults.append(ClusterFault(.plan, hold.rule, hold.text))
+        }
+        if view.coordination.coordinator == nil, !view.voters.isEmpty {
+            faults.append(ClusterFault(.plan, "uncoordinated", "there is no coordinator"))
+        }
+        if let refusal = view.plan?.refused.first {
+            faults.append(
+                ClusterFault(.plan, "cannot-place", "cannot place \(refusal.partition): \(refusal.reason.text)"))
+        }
+    }
+}
+
+extension ClusterView {
+    /// The voters that no member was ever named after. Empty while no other member is present that could know them.
+    package var unseenVoters: [String] {
+        guard members.count(where: \.member.state.isPresent) > 1 else { return [] }
+        return voters.filter { name in !members.contains { $0.member.name == name } }
+    }
+}
+
+extension HoldView {
+    /// Whether it shows that something is wrong or not known yet. This is so if everything is held, unless an operator
+    /// has ordered it or the members have just changed.
+    package var isTrouble: Bool {
+        subject == .cluster && !["paused", "rolled-back", "rolling-back", "cancelled", "stabilizing"].contains(rule)
     }
 }
 

@@ -11,14 +11,16 @@ package struct PartitionTally {
     package private(set) var underReplicated = 0
     /// Partitions without a present leader.
     package private(set) var leaderless = 0
-    /// Leaderless partitions whose leader's agent is missing. The broker may still lead them.
+    /// Leaderless partitions of whose leader no fresh news has come. Its broker may still lead them.
     package private(set) var leaderUnknown = 0
     /// Partitions with some present voters, but no majority.
     package private(set) var withoutMajority = 0
     /// Partitions that have voters, but no present one.
     package private(set) var withoutReplica = 0
-    /// Partitions that accept no writes, because they lack a leader or a majority.
+    /// Partitions that accept no writes, because they lack a leader or replicas in sync.
     package private(set) var unavailable = 0
+    /// Those of them that have a leader and its majority, and too few replicas in sync for their broker's minimum.
+    package private(set) var belowMinimum = 0
     /// Partitions whose broker wants more replicas than there are nodes.
     package private(set) var excessive = 0
     /// Members that are voters of partitions and whose agents are missing.
@@ -31,36 +33,32 @@ package struct PartitionTally {
         // A voter may be missing from the member list, too. Brokers that never had an agent are named elsewhere.
         let alive = view.members.lazy.filter { $0.member.state == .alive }.map(\.member.id)
         let accounted = Set(alive).union(view.strangers.map(\.member))
-        let partitions = view.partitions
-        total = partitions.count
+        total = view.partitions.count
         // By index, because copying each partition would be slow.
-        for index in partitions.indices {
-            let leader = partitions[index].group?.leader
-            var (voters, present, votes, inSync) = (0, 0, 0, 0)
-            var (isLed, isLeaderAway) = (false, false)
-            for replica in partitions[index].replicas where replica.isVoter || replica.member == leader {
-                voters += 1
-                if replica.isVoter { votes += 1 }
-                let isAway = replica.isVoter && !accounted.contains(replica.member)
-                if isAway { away.insert(replica.member) }
-                if replica.isUnreached { unreached.insert(replica.member) }
-                if replica.state != .missing {
-                    present += 1
-                    if replica.isVoter, replica.state == .inSync { inSync += 1 }
-                    if replica.member == leader { isLed = true }
-                } else if isAway, replica.member == leader, !replica.isUnreached {
-                    isLeaderAway = true
-                }
+        for index in view.partitions.indices {
+            let (group, factor) = (view.partitions[index].standing, view.partitions[index].replicationFactor)
+            if factor > 0, (view.partitions[index].brokerDemand ?? 0) > factor { excessive += 1 }
+            for voter in group.voters {
+                if !accounted.contains(voter.node) { away.insert(voter.node) }
+                if voter.condition == .unreached { unreached.insert(voter.node) }
             }
-            let factor = partitions[index].replicationFactor
-            if factor > 0, partitions[index].brokerDemand ?? 0 > factor { excessive += 1 }
-            if inSync < partitions[index].demand(voters: votes) { underReplicated += 1 }
-            if !isLed { leaderless += 1 }
-            if !isLed, isLeaderAway { leaderUnknown += 1 }
-            if voters > 0, present == 0 { withoutReplica += 1 }
-            let quorum = partitions[index].voting.quorum(of: voters)
-            if present > 0, present < quorum { withoutMajority += 1 }
-            if !isLed || present < quorum { unavailable += 1 }
+            if group.phase == .established { count(group) }
+        }
+    }
+
+    private mutating func count(_ group: GroupStanding<MemberID>) {
+        if group.isUnderReplicated { underReplicated += 1 }
+        if !group.isLed {
+            leaderless += 1
+            if group.leader.flatMap({ group[$0] }) == .unknown { leaderUnknown += 1 }
+        }
+        guard !group.takesWrites else { return }
+        unavailable += 1
+        if group.isLed, group.canDecide { belowMinimum += 1 }
+        if group.reached == 0 {
+            if !group.voters.isEmpty { withoutReplica += 1 }
+        } else if group.reached < group.neededToDecide {
+            withoutMajority += 1
         }
     }
 }

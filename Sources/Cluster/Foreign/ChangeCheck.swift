@@ -33,7 +33,7 @@ struct ChangeCheck {
             return try change(.cancel, goal)
         }
         // The coordinator may take a member for lost whose broker is healthy. Then the new member is added first.
-        if case .drop(let name) = next, group.isInSync(name), !Mutant.dropsTheAgentless.isActive,
+        if case .drop(let name) = next, holdsEverything(name), !Mutant.dropsTheAgentless.isActive,
             let joiner = goal.voters.first(where: { !step.expectedVoters.contains($0) })
         {
             next = .add(try self.name(of: joiner))
@@ -66,14 +66,20 @@ struct ChangeCheck {
 
     // MARK: - Evidence
 
-    private func signs(of name: String) -> BrokerSigns { names[name].map(cluster.evidence.signs) ?? BrokerSigns() }
-
-    /// Whether the look says that a member is in sync, and the cluster has no worse news of its broker.
-    private func isInSync(_ name: String) -> Bool { group.isInSync(name) && !signs(of: name).isBrokerGone }
-
-    private func countInSync(without dropped: String? = nil) -> Int {
-        group.members.count { $0.name != dropped && isInSync($0.name) }
+    private func node(_ name: String) -> NodeStanding {
+        names[name].map(cluster.evidence.standing) ?? NodeStanding(agent: nil)
     }
+
+    /// The group by the look alone. That is enough to protect a replica.
+    private var seen: GroupStanding<String> { group.standing(isTold: true) }
+
+    /// The same with the cluster's worse news of nodes. Only that is enough to count on a replica.
+    private var standing: GroupStanding<String> {
+        // An agent that cannot ask its broker knows nothing against a fresh look.
+        seen.limited { node($0).state == .unasked ? .inSync : node($0).bestCondition }
+    }
+
+    private func holdsEverything(_ name: String) -> Bool { seen[name] == .inSync }
 
     // MARK: - Rules
 
@@ -87,7 +93,7 @@ struct ChangeCheck {
         }
         guard group.leader != heading.node, !Mutant.actsForOtherLeaders.isActive else { return }
         // If the leader's agent is missing, the coordinator chooses another agent for the group.
-        let isUnspoken = group.leader.map { !signs(of: $0).isPresent } ?? false
+        let isUnspoken = group.leader.map { !node($0).isPresent } ?? false
         guard next == .lead(heading.node) || isUnspoken else {
             throw Objection("not-leader", "the broker beside this agent does not lead the group")
         }
@@ -98,7 +104,7 @@ struct ChangeCheck {
     private func cancels(_ becomes: [String], for next: ForeignChange.Next) throws(Objection) -> Bool {
         let isTakenBack = if case .drop(let name) = next { becomes.contains(name) } else { false }
         let isStuck = becomes.contains { name in
-            group.member(name)?.lag == nil && !(Mutant.waitsForPresentAgents.isActive && signs(of: name).isPresent)
+            seen[name]?.isReached != true && !(Mutant.waitsForPresentAgents.isActive && node(name).isPresent)
         }
         let members = becomes.joined(separator: ", ")
         guard isTakenBack || isStuck || Mutant.overridesBrokersChanges.isActive else {
@@ -112,12 +118,12 @@ struct ChangeCheck {
     }
 
     private func checkAdding(_ name: String) throws(Objection) {
-        guard signs(of: name).canTake || Mutant.addsTheUnfit.isActive else {
+        guard node(name).canTake || Mutant.addsTheUnfit.isActive else {
             throw Objection("target-unfit", "\(name) cannot take a replica now")
         }
         // A new member counts for the majority before it has any data.
-        let (count, inSync) = (group.members.count, countInSync())
-        guard inSync == count || inSync >= group.voting.quorum(of: count + 1) || Mutant.addsBesideLaggards.isActive
+        let isWhole = standing.inSync == group.members.count
+        guard isWhole || standing.adding(name).canDecide || Mutant.addsBesideLaggards.isActive
         else { throw Objection("no-quorum", "too few members have caught up for a majority beside \(name)") }
     }
 
@@ -125,24 +131,23 @@ struct ChangeCheck {
         guard name != group.leader || Mutant.dropsTheLeader.isActive else {
             throw Objection("leader-keeps-its-vote", "another member has to lead first")
         }
-        let staying = countInSync(without: name)
-        guard staying >= group.voting.quorum(of: group.members.count - 1) || Mutant.dropsTheMajority.isActive else {
+        let rest = standing.dropping(name)
+        guard rest.canDecide || Mutant.dropsTheMajority.isActive else {
             throw Objection("no-quorum", "too few of the other members have caught up")
         }
         let wanted = cluster.table.row(of: group.partition)?.replicationFactor(among: cluster.nodeCount) ?? 0
-        guard !group.isInSync(name) || staying >= wanted || Mutant.dropsTheComplete.isActive else {
+        guard !holdsEverything(name) || rest.inSync >= wanted || Mutant.dropsTheComplete.isActive else {
             throw Objection("not-caught-up", "\(name) holds everything, and no other member has replaced it yet")
         }
     }
 
     private func checkLeading(_ name: String) throws(Objection) {
-        guard isInSync(name) && !signs(of: name).isAbsent || Mutant.leadsToTheUnheard.isActive else {
+        guard (standing[name] == .inSync && node(name).state != .unasked) || Mutant.leadsToTheUnheard.isActive else {
             throw Objection("not-caught-up", "\(name) is not in sync")
         }
         // The leader's agent is missing or restarting, but its broker is healthy. Otherwise the group would elect.
-        if let leader = group.leader, leader != heading.node, isInSync(leader), !Mutant.unseatsTheAgentless.isActive,
-            !isMeantToGo(leader)
-        {
+        guard let leader = group.leader, leader != heading.node, !Mutant.unseatsTheAgentless.isActive else { return }
+        if holdsEverything(leader), !node(leader).isBrokerGone, !isMeantToGo(leader) {
             throw Objection("leader-present", "\(leader) leads the group and is healthy")
         }
     }
@@ -178,7 +183,7 @@ struct ChangeCheck {
         }
         var change = ForeignChange(group, next: next, replicas: replicas)
         let (leaving, coming) = (now.filter { !replicas.contains($0) }, replicas.first { !now.contains($0) })
-        let isDead = { (name: String) in group.member(name)?.lag == nil }
+        let isDead = { (name: String) in seen[name]?.isReached != true }
         switch (next, coming) {
         case (.add, let coming?):
             change.replaces = leaving.first(where: isDead) ?? mostCrowded(of: leaving, among: now + [coming])

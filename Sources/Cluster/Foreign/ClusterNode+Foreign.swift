@@ -111,6 +111,8 @@ extension ClusterNode {
         }
         output.reports = reportForeign(at: now)
         output.isPaced = foreign?.isPaced ?? false
+        let steps = inbox.steps
+        foreign?.paceCopies(for: steps, at: now)
         describe(look, unreported: output.unreported.count + look.heading.hidden, at: now)
     }
 
@@ -125,12 +127,16 @@ extension ClusterNode {
         guard let foreign, !isSilent else { return }
         var facts = takeFacts(from: look.rules, at: now)
         (facts.unmoved, facts.throttles) = (foreign.unmoved?.text, look.heading.throttles)
+        var complaints = foreign.complaints
+        if !complaints.isEmpty, !everybodyReads(version: ClusterNode.standingVersion) {
+            complaints = complaints.compactMap(\.readableEarlier)
+        }
         describeItself(at: now) { [domain] attributes in
             (attributes.brokerName, attributes.isBrokerDrained) = (look.heading.node, look.heading.isDrained)
             (attributes.facts, attributes.domain) = (facts, domain)
             attributes.troubles.unreported = unreported
             attributes.troubles.missesLeaders = foreign.missesLeaders
-            attributes.troubles.complaints = foreign.complaints
+            attributes.troubles.complaints = complaints
         }
     }
 
@@ -198,7 +204,7 @@ extension ClusterNode {
         return ForeignBroker.Surroundings(
             members: members,
             agentless: observations.agentless.named.map { BrokerIdentity(name: $0.name, member: $0.member) },
-            evidence: memberSigns, table: state.partitions, nodeCount: nodesForReplicas, relieved: relieved)
+            evidence: nodeStandings, table: state.partitions, nodeCount: nodesForReplicas, relieved: relieved)
     }
 }
 

@@ -33,18 +33,18 @@ extension ClusterNode {
 extension PartitionView {
     /// A group as one look shows it.
     fileprivate init(_ group: Look.Group, id: (String) -> MemberID) {
-        let members =
-            group.members.filter { $0.name == group.leader } + group.members.filter { $0.name != group.leader }
-        let replicas = members.map { member in
+        let standing = group.standing(isTold: false)
+        let voters =
+            standing.voters.filter { $0.node == group.leader } + standing.voters.filter { $0.node != group.leader }
+        let replicas = voters.map { voter in
             Replica(
-                member: id(member.name), isVoter: true,
-                state: member.lag.map { $0 == 0 ? .inSync : .catchingUp } ?? .missing,
-                bytes: member.lag == 0 ? group.bytes : 0, totalBytes: group.bytes)
+                id(voter.node), isVoter: true, voter.condition, bytes: voter.condition == .inSync ? group.bytes : 0,
+                totalBytes: group.bytes)
         }
         for name in group.becomes ?? [] { _ = id(name) }
         self.init(
             id: group.partition, replicationFactor: 0,
             group: GroupConfiguration(index: 0, epoch: 0, voters: replicas.map(\.member), leader: group.leader.map(id)),
-            replicas: replicas, brokerDemand: group.wants, voting: group.voting)
+            replicas: replicas, brokerDemand: group.wants, voting: group.voting, minInSync: standing.minInSync)
     }
 }

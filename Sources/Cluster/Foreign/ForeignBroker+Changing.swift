@@ -59,7 +59,7 @@ extension ForeignBroker {
                 next: change.next, until: now + changeTimeout.multipliedSaturating(by: 2))
             return .change(change)
         } catch {
-            entries[place].refusal = Refused(step: step, text: error.reason.text)
+            entries[place].refusal = Refused(step: step, text: MoveWait.ownObjection + error.reason.text)
             return .refused(error.reason)
         }
     }

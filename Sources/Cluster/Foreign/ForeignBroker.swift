@@ -17,6 +17,8 @@ struct ForeignBroker: Codable {
         var hasStranger = false
         /// Since when ``report`` has been kept from an earlier look.
         var keptSince: Instant?
+        /// True if the group has appeared since the first look, and has not been reported yet.
+        var isNew: Bool?
         /// Since when the looks have shown the group without a leader.
         var leaderlessSince: Instant?
         /// Whether the report has to be made again, even if the next look shows the same.
@@ -76,6 +78,9 @@ struct ForeignBroker: Codable {
     var sweptAt: Instant?
     /// True if this run has asked for a throttle.
     var hasThrottled: Bool?
+    var pauses: CopyPauses?
+    /// The watched groups that applications are still creating, in order.
+    private(set) var newcomers: [Newcomer]?
 
     /// What was saved by an earlier run, until the first look.
     private var restored: ForeignMemory
@@ -128,13 +133,11 @@ struct ForeignBroker: Codable {
         group.members.first { names[$0.name] == nil }?.name ?? group.becomes?.first { names[$0] == nil }
     }
 
-    /// What the last look says of a group; nil if it has failed, or does not tell.
-    func news(of partition: PartitionID) -> (leader: MemberID?, inSync: [MemberID])? {
-        guard isAnswering, let look, let group = look.place(of: partition).map({ look.groups[$0] }),
-            look.knowsMembers(of: group)
-        else { return nil }
-        return (group.leader.flatMap { names[$0] }, group.members.filter { $0.lag == 0 }.compactMap { names[$0.name] })
-    }
+    /// Whether a look has begun at or after a time, and has ended.
+    func hasLooked(since time: Instant) -> Bool { lookedAt.map { $0 >= time } ?? false }
+
+    /// Whether the agent of a broker could ask it at the last look.
+    func hasSpeakingAgent(_ name: String) -> Bool { names[name].map(speaking.contains) ?? false }
 
     /// Whether the last look shows a group that has been without a leader for longer than a change of leaders takes.
     var missesLeaders: Bool {
@@ -153,10 +156,14 @@ struct ForeignBroker: Codable {
         guard isAnswering, let look, let name = names.name(of: id), !Mutant.stopsReturnedBrokers.isActive else {
             return true
         }
-        return look.groups.allSatisfy { group in
-            guard look.knowsMembers(of: group), let member = group.member(name) else { return true }
-            return group.leader != nil && member.lag == nil
+        let isInWatched = look.watched.contains { group in
+            group.members.contains { $0.name == name && $0.condition(isTold: true).isReached }
         }
+        return !isInWatched
+            && look.groups.allSatisfy { group in
+                guard look.knowsMembers(of: group), let member = group.member(name) else { return true }
+                return group.leader != nil && !member.condition(isTold: true).isReached
+            }
     }
 
     /// How many groups the last look shows on a member's broker that have a member without an agent, or that the cluster
@@ -198,15 +205,16 @@ struct ForeignBroker: Codable {
             fail(lookBeganAt: beganAt)
             return members.first { $0.member.id == owner }?.member
         }
-        let speaking = members.map(\.member.id).filter { cluster.evidence.signs(of: $0).isSpeaking }
+        let speaking = members.map(\.member.id).filter { cluster.evidence.standing(of: $0).isSpeaking }
         let isAllStale = names != self.names || speaking != self.speaking || look.heading != self.look?.heading
         // A broker that is shutting down may not tell its rack any more.
         let keepsRack = look.heading.isDrained && !Mutant.forgetsRacksAtShutdown.isActive
         let rack = look.rules.rack ?? (keepsRack ? self.rack : nil)
         if names != self.names || rack != self.rack { isUnsaved = true }
         self.rack = rack
+        newcomers = newcomers(in: look, at: now)
         let hasOtherGroups = look.groups != self.look?.groups ?? []
-        if hasOtherGroups { entries = entries(for: look) }
+        if hasOtherGroups { entries = entries(for: look, known: cluster.table) }
         (self.look, self.names, self.speaking, lookedAt, isAnswering) = (look, names, speaking, beganAt, true)
         restored = ForeignMemory()
         if isPassOver { (cursor, isPassOver) = (nil, false) }
@@ -238,14 +246,17 @@ struct ForeignBroker: Codable {
     }
 
     /// The entries for the groups of a new look: those of the last look, marked if their groups have changed.
-    private mutating func entries(for look: Look) -> [Entry] {
+    private mutating func entries(for look: Look, known table: ReplicaTable) -> [Entry] {
         let former = self.look?.groups ?? []
         var (place, saved) = (0, restored.configurations[...])
+        let isFirst = self.look == nil
         return look.groups.map { group in
             while place < former.count, former[place].partition < group.partition { place += 1 }
             while let first = saved.first, first.partition < group.partition { saved.removeFirst() }
             guard place < former.count, former[place].partition == group.partition else {
-                return Entry(configuration: saved.first?.partition == group.partition ? saved.first : nil)
+                var entry = Entry(configuration: saved.first?.partition == group.partition ? saved.first : nil)
+                if !isFirst, table.numbers[group.partition] == nil { entry.isNew = true }
+                return entry
             }
             var entry = entries[place]
             if former[place] != group { entry.isStale = true }
@@ -268,7 +279,10 @@ struct ForeignBroker: Codable {
         // A leader that has left its group speaks for it until the agent of the next leader has looked, too.
         let isChangingLeader =
             own == nil ? former.configuration != nil : group.leader == nil && former.report?.group.leader != nil
-        if entry.hasStranger && own != nil || isChangingLeader && !Mutant.alarmsAtHandOvers.isActive {
+        let isChanging = isChangingLeader && !Mutant.alarmsAtHandOvers.isActive
+        // A group that an application has just created first elects a leader, and takes in its members.
+        let isForming = entry.isNew == true && own != nil && !look.showsWhole(group) && !Mutant.alarmsAtBirths.isActive
+        if (entry.hasStranger && own != nil) || isChanging || isForming {
             let since = former.keptSince ?? now
             entry.keptSince = since
             entry.isStale = now - since < (entry.hasStranger ? Self.namePatience : Self.electionPatience)
@@ -284,7 +298,7 @@ struct ForeignBroker: Codable {
             entry = Entry(hasStranger: entry.hasStranger, isStale: false, underWay: former.underWay)
             return
         }
-        entry.keptSince = nil
+        (entry.keptSince, entry.isNew) = (nil, nil)
         // A change that waited for a member can end now, so steps that were made to replace it are void.
         let isResumed = group.becomes?.contains { name in
             group.member(name)?.lag != nil && names[name].map { former.report?.peers?.unreached.contains($0) } == true
@@ -329,23 +343,32 @@ struct ForeignBroker: Codable {
                 index: entry.configuration?.index ?? 1, epoch: entry.configuration?.epoch ?? 0, voters: voters,
                 leader: leader), bytes: copied ?? 0, totalBytes: group.bytes, isCaughtUp: own.lag == 0)
         (report.wantedReplicas, report.written) = (group.wants, group.written)
-        report.voting = group.voting
+        let standing = group.standing(isTold: look.heading.relays)
+        (report.voting, report.minInSync) = (group.voting, standing.minInSync)
         report.preferredLeader = group.prefers.flatMap { names[$0] }
         report.upcomingVoters = group.becomes?.compactMap { names[$0] } ?? []
         var peers = ReplicaReport.Peers()
-        for (other, id) in zip(group.members, voters) where id != local {
-            switch other.lag {
-            case 0: report.inSync.append(id)
+        for (other, id) in zip(standing.voters, voters) where id != local {
+            switch other.condition {
+            case .inSync: report.inSync.append(id)
+            case .catchingUp: peers.behind.append(id)
             // Earlier adapters may mean that they do not know how far a member is.
-            case nil: if look.heading.relays { peers.unreached.append(id) } else { peers.omitted.append(id) }
-            default: peers.behind.append(id)
+            case .unknown: peers.omitted.append(id)
+            case .unreached, .failed: peers.unreached.append(id)
             }
         }
         // One report of good news is enough, because each costs gossip.
-        if let leader, leader == local || look.heading.relays && !(speaking.contains(leader) && peers.unreached.isEmpty)
-        {
-            report.peers = peers
-        }
+        guard let leader else { return report }
+        let isNews = !speaking.contains(leader) || !peers.unreached.isEmpty
+        if leader == local || (look.heading.relays && isNews) { report.peers = peers }
         return report
+    }
+}
+
+extension Look {
+    /// Whether a group has a leader, and all its replicas in sync as far as this look can tell.
+    fileprivate func showsWhole(_ group: Group) -> Bool {
+        guard group.leader != nil else { return false }
+        return !knowsMembers(of: group) || !standing(of: group).isUnderReplicated
     }
 }

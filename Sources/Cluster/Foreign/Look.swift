@@ -42,9 +42,6 @@ package struct Look: Hashable, Codable, Sendable {
         }
 
         func member(_ name: String) -> Member? { members.first { $0.name == name } }
-
-        /// Whether a member holds everything, as far as this look tells.
-        package func isInSync(_ name: String) -> Bool { member(name)?.lag == 0 }
     }
 
     /// One member of a group.
@@ -75,6 +72,8 @@ package struct Look: Hashable, Codable, Sendable {
         package var relays = false
         /// ``BrokerFacts/throttles``
         package var throttles: Bool?
+        /// True if the look lists all groups and watched groups of the cluster, not only those of its node.
+        package var showsAll: Bool?
         /// Whether the node has found that the broker belongs to another cluster. No adapter says this.
         var isOfOtherCluster = false
 
@@ -110,7 +109,4 @@ package struct Look: Hashable, Codable, Sendable {
         let place = groups.partitioningIndex { $0.partition >= partition }
         return place < groups.count && groups[place].partition == partition ? place : nil
     }
-
-    /// Whether the look tells how the other members of a group are.
-    package func knowsMembers(of group: Group) -> Bool { heading.relays || group.leader == heading.node }
 }

@@ -7,7 +7,7 @@ extension ForeignBroker {
         var members: [BrokerNames.Candidate]
         /// The brokers of missing members, as the voters remember them.
         var agentless: [BrokerIdentity] = []
-        var evidence: MemberSigns
+        var evidence: NodeStandings
         var table: ReplicaTable
         /// How many nodes may hold replicas.
         var nodeCount: Int
@@ -24,7 +24,7 @@ extension ForeignBroker {
         /// A partition's group as the cluster knows it.
         func group(of partition: PartitionID) -> (GroupConfiguration, ReplicaTable.Row)? {
             guard let row = table.row(of: partition) else { return nil }
-            return row.group { evidence.signs(of: $0).isPresent }.map { ($0, row) }
+            return evidence.group(of: row).map { ($0, row) }
         }
     }
 }

@@ -6,14 +6,11 @@ package struct Throttle: Hashable, Sendable {
     /// For all of them together.
     package var bytesPerSecond: UInt64
     package var groups: [Look.Group]
+    /// Whether the copies rest until the next look.
+    package var isPaused = false
 
     /// Whether one of the groups lacks a replica and cannot bear another failure. Its copy must not pause.
-    package var isUrgent: Bool {
-        groups.contains { group in
-            let whole = group.members.count { $0.lag == 0 }
-            return whole < group.wants && whole <= group.voting.quorum(of: group.wants)
-        }
-    }
+    package var isUrgent: Bool { groups.contains { $0.standing(isTold: true).isAtRisk } }
 }
 
 extension ForeignBroker {
@@ -26,7 +23,16 @@ extension ForeignBroker {
             else { return nil }
             return (rate, group)
         }
-        return copies.map(\.rate).min().map { Throttle(bytesPerSecond: $0, groups: copies.map(\.group)) }
+        guard let rate = copies.map(\.rate).min() else { return nil }
+        var throttle = Throttle(bytesPerSecond: rate, groups: copies.map(\.group))
+        throttle.isPaused = pauses?.isPaused == true && (!throttle.isUrgent || Mutant.pausesUrgentCopies.isActive)
+        return throttle
+    }
+
+    /// Decides after a look whether the copies rest during the next one.
+    mutating func paceCopies(for steps: [ReplicaStep], at now: Instant) {
+        guard let flow = look?.rules.flow, let rate = throttle(for: steps)?.bytesPerSecond else { return pauses = nil }
+        if pauses == nil { pauses = CopyPauses(flow, at: now) } else { pauses?.note(flow, rate: rate, at: now) }
     }
 
     /// Whether the broker sends or receives a copy whose rate follows its progress, so that looks should be frequent.

@@ -11,7 +11,7 @@ struct PartitionPlaces: Sendable {
     var parts: [MemberID: Part] = [:]
     /// The revision of the table.
     var revision: UInt64 = 0
-    /// ``MemberSigns/digest`` at that time.
+    /// ``NodeStandings/digest`` at that time.
     var presence: UInt64 = 0
     /// If the view was made from an earlier one: the revision of that one, and the rows that have changed since.
     var update: (since: UInt64, changed: [Int])?

@@ -41,6 +41,8 @@ public struct ClusterView: Sendable {
     /// What the coordinator proposes.
     package var proposal: ProposalView?
     package var approval: ApprovalView?
+    /// The names of the voters.
+    package var voters: [String] = []
     /// Where each partition stands in ``partitions``.
     var places = PartitionPlaces()
 
@@ -70,6 +72,8 @@ public struct MemberView: Hashable, Sendable {
     public var replicasToMove = 0
     /// Whether it has ever reported what its broker holds.
     package var hasReported = true
+    /// Whether its agent has restarted, and its broker has not reported since.
+    var isReportFormer = false
     /// Whether it is present, and reports that its broker does not answer.
     package var isBrokerAbsent = false
     /// Whether its attributes are those of its last process, and not those of one before a restart.
@@ -130,6 +134,9 @@ public struct PartitionView: Hashable, Sendable {
     package var brokerDemand: Int?
     /// How its group decides.
     package var voting = ReplicaReport.Voting.promoted
+    /// ``GroupStanding/minInSync``
+    package var minInSync: Int?
+    package var phase = GroupPhase.established
     /// The bytes that are written to it per second, averaged over some hours; nil if no broker has told that yet.
     public var traffic: UInt64?
 
@@ -141,13 +148,7 @@ public struct PartitionView: Hashable, Sendable {
     public var inSync: Int { replicas.count { $0.isVoter && $0.state == .inSync } }
     /// Whether fewer replicas are in sync than there should be. If no topic declares the partition, that is the number
     /// that its broker wants, or else its number of voters.
-    public var isUnderReplicated: Bool { inSync < demand(voters: replicas.count(where: \.isVoter)) }
-
-    /// How many replicas it should have. There may be more voters, because some brokers make the new replicas beside
-    /// all old ones.
-    package func demand(voters: Int) -> Int {
-        replicationFactor > 0 ? replicationFactor : brokerDemand ?? voters
-    }
+    public var isUnderReplicated: Bool { standing.isUnderReplicated }
 }
 
 /// The newest plan and how far it is.

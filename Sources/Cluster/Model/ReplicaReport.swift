@@ -34,6 +34,8 @@ public struct ReplicaReport: Hashable, Codable, Sendable {
     package var traffic: UInt64?
     /// What the group's leader says of the other voters; nil if this report does not tell.
     package var peers: Peers?
+    /// How many replicas must be in sync for writes; nil if ``voting`` alone decides.
+    package var minInSync: Int?
 
     /// The other voters that are not in sync. Usually there are none, so this is cheaper to publish than ``inSync``.
     package struct Peers: Hashable, Codable, Sendable {
@@ -73,16 +75,5 @@ public struct ReplicaReport: Hashable, Codable, Sendable {
         self.bytes = bytes
         self.totalBytes = totalBytes
         self.isCaughtUp = isCaughtUp
-    }
-}
-
-extension ReplicaReport.Voting {
-    /// How many of `count` members have to be present for the group to decide anything.
-    package func quorum(of count: Int) -> Int { self == .none ? 1 : count / 2 + 1 }
-
-    /// How many other members have to be in sync so that one of `count` members can stop. Even where groups do not
-    /// vote, brokers refuse writes that would reach too few replicas.
-    package func neededBeside(oneOf count: Int) -> Int {
-        self == .none ? min(count - 1, count / 2 + 1) : count / 2 + 1
     }
 }

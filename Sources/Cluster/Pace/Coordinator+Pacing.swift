@@ -44,8 +44,7 @@ extension Coordinator {
             let group = situation.group(of: row), let leader = group.leader
         else { return nil }
         guard goal.lane == .recovery, !Mutant.repairsGently.isActive else { return Source(id: leader, isUrgent: false) }
-        let whole = group.voters.count { situation.roster.condition(of: $0, in: group, row) == .inSync }
-        return Source(id: leader, isUrgent: whole <= row.voting.quorum(of: goal.change.target.count))
+        return Source(id: leader, isUrgent: GroupStanding(group, row, situation.roster).isAtRisk)
     }
 
     /// Why a copy has to wait for its sender; nil if it need not.
@@ -76,7 +75,7 @@ extension Coordinator {
             let isHeld = goal.ending != nil || goal.wait != nil || now - transfer.progressAt >= .seconds(60)
             let copying = goal.receivers.filter { id in
                 !isHeld && !transfer.copied.contains(id) && row.holder(id)?.report.isCaughtUp != true
-                    && situation.roster.signs(of: id).canTake
+                    && situation.roster.standing(of: id).canTake
             }
             let lacking: UInt64 = copying.reduce(0) {
                 $0 + max(1, row.bytes - min(row.bytes, row.holder($1)?.report.bytes ?? 0))
@@ -127,8 +126,8 @@ extension Coordinator {
             // Kafka throttles the followers together with the copy, so a lower rate would keep them behind.
             if receivers.contains(where: group.voters.contains), !Mutant.yieldsToTheThrottled.isActive { continue }
             counts[leader, default: 0] += group.voters.count { id in
-                !receivers.contains(id) && situation.roster.condition(of: id, in: group, row) == .behind
-                    && situation.roster.signs(of: id).canTake
+                !receivers.contains(id) && situation.roster.condition(of: id, in: group, row) == .catchingUp
+                    && situation.roster.standing(of: id).canTake
                     && situation.directives.emptying(of: situation.roster.name(of: id)) == nil
             }
         }

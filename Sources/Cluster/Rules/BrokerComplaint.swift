@@ -8,10 +8,21 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
         case failedDisk = "disk-failed"
         /// The adapter knows of something that it cannot see.
         case unseen = "not-seen"
-        /// A group that Muster only watches has too few members in sync.
+        /// A group that Muster only watches takes no writes.
         case watchedGroup = "group-down"
+        /// Such a group works, and does not reach one of its members.
+        case watchedGroupShort = "group-short"
+        /// Such a group works, and one of its members is catching up.
+        case watchedGroupBehind = "group-behind"
         /// The broker belongs to another cluster than the brokers of the other members.
         case otherCluster = "other-cluster"
+
+        var subject: ClusterFault.Subject {
+            self == .watchedGroupShort || self == .watchedGroupBehind ? .group : .broker
+        }
+
+        /// Whether no waiting ends it.
+        var needsOperator: Bool { self != .watchedGroup && self != .watchedGroupBehind }
     }
 
     /// The most bytes of a text, because all complaints must fit into one packet with the node's attributes.
@@ -20,11 +31,17 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
     package let kind: Kind
     /// What it is about, for people: `disk, memory`.
     package let text: String
+    /// The broker's command that mends the first of the groups that it is about; nil if there is none.
+    package let remedy: String?
 
-    /// Creates a complaint. The text is cut, and loses its control characters.
-    package init(_ kind: Kind, text: String) {
+    /// Creates a complaint. The text is cut, and loses its control characters. A command that would change is left out.
+    package init(_ kind: Kind, text: String, remedy: String? = nil) {
         (self.kind, self.text) = (kind, text.printable(atMost: Self.longestText))
+        self.remedy = remedy?.printable(atMost: BrokerFacts.longestText) == remedy ? remedy : nil
     }
+
+    /// The same for members before protocol 6, which would take what they do not know for a tag.
+    var readableEarlier: BrokerComplaint? { kind.subject == .group ? nil : BrokerComplaint(kind, text: text) }
 
     /// What the complaint keeps Muster from judging, as a noun phrase; nil if nothing.
     var unseen: String? {
@@ -34,11 +51,15 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
 
     /// What is wrong with a node, and what to do.
     func sentence(about node: String) -> String {
-        switch kind {
+        let mend = remedy.map { "; if that is gone for good, run: \($0)" } ?? ""
+        return switch kind {
         case .alarm: "the broker of \(node) has an alarm (\(text)), and gets no new replicas: remove its cause"
         case .failedDisk: "a disk of \(node) has failed (\(text)), and the node gets no new replicas: replace the disk"
         case .unseen: "the agent of \(node) cannot see \(text): run 'muster agent --check' there"
-        case .watchedGroup: "the broker of \(node) shows too few members in sync in \(text): start the missing brokers"
+        case .watchedGroup:
+            "the broker of \(node) shows too few members in sync in \(text): start the missing brokers\(mend)"
+        case .watchedGroupShort: "a member is missing in \(text), which Muster does not repair: start its broker\(mend)"
+        case .watchedGroupBehind: "a member is catching up in \(text)"
         case .otherCluster:
             "the broker of \(node) belongs to another cluster (\(text)): let it join the others, or stop its agent"
         }
@@ -47,8 +68,8 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
 
 extension BrokerComplaint {
     /// One complaint about some subjects; nil if there are none.
-    init?(_ kind: Kind, about subjects: [String]) {
+    init?(_ kind: Kind, about subjects: [String], remedy: String? = nil) {
         guard !subjects.isEmpty, !Mutant.ignoresAlarms.isActive else { return nil }
-        self.init(kind, text: NameList(subjects).text)
+        self.init(kind, text: NameList(subjects).text, remedy: remedy)
     }
 }

@@ -29,6 +29,25 @@ package struct BrokerRules: Hashable, Codable, Sendable {
         }
     }
 
+    /// The shell command that mends a watched group of one kind which has lost a member.
+    package struct Remedy: Hashable, Codable, Sendable {
+        package var kind: String
+        /// With `{node}` in the place of the lost member, and `{1}`, `{2}`… in that of the texts of the group's key.
+        package var command: String
+
+        package init(kind: String, command: String) { (self.kind, self.command) = (kind, command) }
+    }
+
+    /// Counters of the bytes of the groups whose copies the node sends under a throttle.
+    package struct Flow: Hashable, Codable, Sendable {
+        /// What the copies have gained.
+        package var copied: UInt64
+        /// What applications have written.
+        package var written: UInt64
+
+        package init(copied: UInt64, written: UInt64) { (self.copied, self.written) = (copied, written) }
+    }
+
     /// The identity of the broker's cluster.
     package var cluster: String?
     /// Every node that the broker still counts as its own, dead ones too.
@@ -46,6 +65,9 @@ package struct BrokerRules: Hashable, Codable, Sendable {
     package var failedDisks: [String] = []
     /// What the adapter knows to be there and cannot see, as noun phrases.
     package var unseen: [String] = []
+    /// They are only shown.
+    package var remedies: [Remedy]?
+    package var flow: Flow?
 
     package init() {}
 }

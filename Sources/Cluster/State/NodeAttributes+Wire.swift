@@ -6,7 +6,7 @@ extension NodeAttributes {
     /// The protocol version of nodes that publish none.
     package static let firstProtocolVersion = 1
     /// The protocol version of this release. Formats that are new in it are sent once every present member reads them.
-    package static let currentProtocolVersion = 5
+    package static let currentProtocolVersion = 6
     /// A node publishes its protocol version as a label, because 0.1.0 (protocol 1) reads everything after the capacity
     /// as labels.
     private static let protocolVersionKey = "muster.protocol"
@@ -50,6 +50,10 @@ extension NodeAttributes {
             } else if let kind = BrokerComplaint.Kind.allCases.first(where: { $0.key == tag.key }) {
                 troubles.complaints.removeAll { $0.kind == kind }
                 troubles.complaints.append(BrokerComplaint(kind, text: tag.value))
+            } else if let kind = BrokerComplaint.Kind.allCases.first(where: { $0.remedyKey == tag.key }) {
+                guard let place = troubles.complaints.firstIndex(where: { $0.kind == kind }) else { continue }
+                troubles.complaints[place] = BrokerComplaint(
+                    kind, text: troubles.complaints[place].text, remedy: tag.value)
             } else if tag.key == NodeAttributes.votersKey {
                 shared.voters = SharedSettings.voters(in: tag.value)
             } else if tag.key == NodeAttributes.topicsKey {
@@ -126,7 +130,10 @@ extension NodeAttributes {
         if let balance = shared.balance { labels.append(Tag(key: NodeAttributes.balanceKey, value: balance.rawValue)) }
         if let release { labels.append(Tag(key: NodeAttributes.releaseKey, value: release)) }
         if !keys.isEmpty { labels.append(Tag(key: NodeAttributes.keysKey, value: keys.joined(separator: ","))) }
-        for tag in labels + tags + facts.lesserLabels {
+        let remedies = troubles.complaints.compactMap { complaint in
+            complaint.remedy.map { Tag(key: complaint.kind.remedyKey, value: $0) }
+        }
+        for tag in labels + tags + facts.lesserLabels + remedies {
             let size = ValueWriter.size(of: tag.key) + ValueWriter.size(of: tag.value)
             guard tag.key.utf8.count <= 255, tag.value.utf8.count <= 255,
                 writer.bytes.count + size <= StateEntry.largestValue
@@ -141,4 +148,5 @@ extension NodeAttributes {
 extension BrokerComplaint.Kind {
     /// The label under which a node publishes such a complaint.
     fileprivate var key: String { "muster." + rawValue }
+    fileprivate var remedyKey: String { key + ".remedy" }
 }

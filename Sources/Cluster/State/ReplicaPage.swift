@@ -12,10 +12,10 @@ import SWIM
 /// wants follows; 8: the reason why the broker refuses a step follows; 16, only with 2: there are no votes; 32: the
 /// preferred leader follows; 64: the upcoming voters follow; 128: more flags follow, and what they announce. These are:
 /// 8: the report says what the leader says of the other voters, and lists of those follow that are 1: behind; 2:
-/// unreached; 4: omitted; 16: the traffic follows.
+/// unreached; 4: omitted; 16: the traffic follows; 32: the minimum in sync follows.
 ///
 /// Nodes with protocol 1 know only the first flag, those with protocol 2 or 3 the first four, and those with protocol 4
-/// all but the last.
+/// all but the last. Those with protocol 5 do not know the minimum.
 struct ReplicaPage: StatePage, Codable {
     private(set) var elements: [ReplicaReport] = []
     private(set) var size = 4
@@ -47,7 +47,7 @@ struct ReplicaPage: StatePage, Codable {
         let peers = report.peers?.lists.reduce(0) { $0 + ($1.isEmpty ? 0 : 1 + $1.count) } ?? 0
         let rest = (report.moreFlags == 0 ? 0 : 1) + peers + (report.traffic.map { ValueWriter.size(of: $0) } ?? 0)
         return joiners.count * 16 + (topics.contains(topic) ? 0 : ValueWriter.size(of: topic)) + references + numbers
-            + rest + 1
+            + rest + (report.minInSync == nil ? 0 : 1) + 1
     }
 
     mutating func append(_ report: ReplicaReport) {
@@ -81,6 +81,7 @@ struct ReplicaPage: StatePage, Codable {
             writer.write(report.moreFlags)
             for list in report.peers?.lists ?? [] where !list.isEmpty { write(list, to: &writer) }
             if let traffic = report.traffic { writer.write(number: traffic) }
+            if let minimum = report.minInSync { writer.write(number: minimum) }
         }
         return writer.bytes
     }
@@ -123,6 +124,7 @@ struct ReplicaPage: StatePage, Codable {
             let more: UInt8 = flags & 128 == 0 ? 0 : try reader.read()
             if more & 8 != 0 { report.peers = try readPeers(more, among: members, from: &reader) }
             if more & 16 != 0 { report.traffic = UInt64(try reader.readNumber(upTo: Int(WriteAverage.largestRate))) }
+            if more & 32 != 0 { report.minInSync = try reader.readNumber(upTo: largestGroup) }
             guard more == report.moreFlags, (more == 0) == (flags & 128 == 0) else { throw .badValue }
             guard report.isWellFormed, !reports.contains(where: { $0.partition == partition }) else { throw .badValue }
             reports.append(report)
@@ -158,7 +160,9 @@ struct ReplicaPage: StatePage, Codable {
 extension ReplicaReport: PageElement {
     func urgency(since earlier: ReplicaReport) -> Urgency {
         guard group == earlier.group, isCaughtUp == earlier.isCaughtUp, refusal == earlier.refusal,
-            preferredLeader == earlier.preferredLeader, upcomingVoters == earlier.upcomingVoters, peers == earlier.peers
+            preferredLeader == earlier.preferredLeader, upcomingVoters == earlier.upcomingVoters,
+            peers == earlier.peers,
+            minInSync == earlier.minInSync
         else { return .news }
         let isGrowth =
             isCaughtUp && wantedReplicas == earlier.wantedReplicas && (traffic == nil) == (earlier.traffic == nil)
@@ -167,7 +171,7 @@ extension ReplicaReport: PageElement {
     }
 
     fileprivate var moreFlags: UInt8 {
-        var flags: UInt8 = traffic == nil ? 0 : 16
+        var flags: UInt8 = (traffic == nil ? 0 : 16) | (minInSync == nil ? 0 : 32)
         guard let peers else { return flags }
         flags |= 8 | (peers.behind.isEmpty ? 0 : 1)
         return flags | (peers.unreached.isEmpty ? 0 : 2) | (peers.omitted.isEmpty ? 0 : 4)
@@ -198,6 +202,8 @@ extension ReplicaReport: PageElement {
             report.peers?.omitted = group.voters.filter { $0 != local && !inSync.contains($0) }
         }
         report.inSync = []
+        guard version < ClusterNode.standingVersion else { return report }
+        report.minInSync = nil
         guard version < ClusterNode.evidenceVersion else { return report }
         (report.peers, report.traffic) = (nil, nil)
         guard version < ClusterNode.votingVersion else { return report }
@@ -220,6 +226,7 @@ extension ReplicaReport: PageElement {
         return partition.isReplicable && upcomingVoters.count <= ReplicaPage.largestGroup
             && group.epoch <= EpochVoter.largestEpoch
             && (0...ReplicaPage.largestGroup).contains(wantedReplicas ?? 0)
+            && (0...ReplicaPage.largestGroup).contains(minInSync ?? 0)
             && group.voters.count <= ReplicaPage.largestGroup && group.learners.count <= ReplicaPage.largestGroup
     }
 }

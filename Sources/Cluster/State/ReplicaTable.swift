@@ -248,28 +248,12 @@ extension ReplicaTable {
         rows[row].hasExisted = true
         existedCount += 1
     }
-
-    /// The members that the groups name, sorted.
-    ///
-    /// The last report of a dead node does not count if its group has changed since. So once its replicas are placed
-    /// elsewhere, the dead node is not named any more.
-    func members(isPresent: (MemberID) -> Bool) -> [MemberID] {
-        var ids: [MemberID] = []
-        var isKnown: Set<MemberID> = []
-        for row in rows {
-            guard let group = row.group(isPresent: isPresent) else { continue }
-            for id in group.voters where isKnown.insert(id).inserted { ids.append(id) }
-            for id in group.learners where isKnown.insert(id).inserted { ids.append(id) }
-        }
-        ids.sort()
-        return ids
-    }
 }
 
 extension ReplicaTable.Row {
     /// The group's membership, by the report with the highest index. Reports of present members override the last
     /// reports of absent ones, because no node can act on those.
-    func group(isPresent: (MemberID) -> Bool) -> GroupConfiguration? {
+    func newestGroup(isPresent: (MemberID) -> Bool) -> GroupConfiguration? {
         var best: GroupConfiguration?
         var bestIsPresent = false
         for holder in holders {
@@ -282,10 +266,7 @@ extension ReplicaTable.Row {
             best = group
             bestIsPresent = isPresent
         }
-        // An undeclared partition counts as deleted if only absent members have reported it, and other members of its
-        // group are present.
-        let isDeleted = !isDeclared && !bestIsPresent && best?.voters.contains(where: isPresent) ?? false
-        return isDeleted && !Mutant.remembersDeleted.isActive ? nil : best
+        return best
     }
 
     /// The first report with this configuration of the group.
@@ -296,6 +277,11 @@ extension ReplicaTable.Row {
     /// How the group decides on its members.
     var voting: ReplicaReport.Voting {
         holders.lazy.map(\.report.voting).first { $0 != .promoted } ?? .promoted
+    }
+
+    /// How many replicas must be in sync for writes, by the broker; nil if it does not tell.
+    func minInSync(of group: GroupConfiguration) -> Int? {
+        holders.first { $0.report.minInSync != nil && $0.report.group == group }?.report.minInSync
     }
 
     /// Replicas count as no larger than this, whatever is reported: 256 TiB.

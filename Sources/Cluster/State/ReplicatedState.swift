@@ -164,6 +164,11 @@ struct ReplicatedState: Codable {
     /// The version with which a node has announced the pages of its report; nil if it has not.
     func inventoryVersion(of id: MemberID) -> UInt64? { owner(id)?.entry(StateKey(.inventory))?.version }
 
+    /// Whether a node's last report is from an earlier run of its agent.
+    func isReportFormer(of member: Member) -> Bool {
+        inventoryVersion(of: member.id).map { $0 < Self.firstVersion(bootEpoch: member.incarnation.bootEpoch) } ?? false
+    }
+
     /// Whether a node has published that its broker is gone: it announces one page more than there is, see
     /// ``HostedReplicas/noteBrokerAbsent(at:)``. While a long report is still arriving, other pages are missing, too.
     func isBrokerAbsent(_ id: MemberID) -> Bool {

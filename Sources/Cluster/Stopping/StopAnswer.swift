@@ -7,10 +7,14 @@ package struct StopAnswer: Hashable, Sendable {
     package var led: [PartitionID] = []
     /// The partitions that would have no majority in sync without the node.
     package var endangered: [PartitionID] = []
+    /// Whether the first of them would fall below its broker's minimum.
+    package var isBelowMinimum = false
     /// Partitions with so few replicas that they cannot do without the node. The node does not wait for them.
     package var unprotected: [PartitionID] = []
     /// Partitions whose broker needs all replicas for writes, so that no stop can ever be safe.
     package var stalled: [PartitionID] = []
+    /// The partitions of which no other node has a replica in sync.
+    package var onlyCopies: [PartitionID] = []
     /// The same as ``led``, ``endangered``, ``unprotected`` and ``stalled`` for the groups that Muster only watches.
     package var ledWatched: [WatchedGroup.ID] = []
     package var endangeredWatched: [WatchedGroup.ID] = []
@@ -26,6 +30,8 @@ package struct StopAnswer: Hashable, Sendable {
     package var isEarly = false
     /// How many groups on the node Muster does not see, or does not report.
     package var unreported = 0
+    /// How many groups on the node the look of the node that answers does not show, at least.
+    package var unshown = 0
     /// What an adapter knows to be there and cannot see; nil if there is nothing.
     package var unseen: String?
     /// Whether the broker beside the node that answers cannot be asked, so that no fresh look tells how the groups are.
@@ -34,13 +40,18 @@ package struct StopAnswer: Hashable, Sendable {
     package var needsLook = false
     /// Whether the whole cluster is being stopped, so that no partition can stay available.
     package var isShutdown = false
+    /// Whether there is a coordinator, which can move leaders.
+    package var isCoordinated = true
+    /// Whether other agents or an adapter tell how the other brokers are.
+    package var seesOthers = true
 
     /// An answer with nothing against it.
     package init() {}
 
     /// Whether the node can stop now.
     package var isYes: Bool {
-        isShutdown || isYesIfStallsAreAccepted && stalled.isEmpty && stalledWatched.isEmpty && !isLeading
+        guard !isShutdown else { return true }
+        return isYesIfStallsAreAccepted && stalled.isEmpty && stalledWatched.isEmpty && !isLeading
     }
 
     /// Whether it leads a group that another member could lead.
@@ -48,11 +59,40 @@ package struct StopAnswer: Hashable, Sendable {
 
     /// Whether the node can stop now, if the operator accepts what no waiting would end: that the groups in ``stalled``
     /// and ``stalledWatched`` stop working, and with ``keepsLeaders`` that the broker has to choose other leaders.
-    package var isYesIfStallsAreAccepted: Bool { isShutdown || isClear && !needsLook }
+    package var isYesIfStallsAreAccepted: Bool { isShutdown || (isClear && !needsLook) }
 
-    /// Whether nothing is known against it.
+    /// Whether nothing is known against it, and nothing is unknown.
     var isClear: Bool {
-        !isEarly && !isBlind && unreported == 0 && endangered.isEmpty && endangeredWatched.isEmpty
-            && (!isLeading || keepsLeaders) && unseen == nil
+        guard !isEarly, !isBlind, unreported == 0, unshown == 0, unseen == nil else { return false }
+        return !isEndangering && (!isLeading || keepsLeaders)
+    }
+
+    private var isEndangering: Bool { !endangered.isEmpty || !endangeredWatched.isEmpty }
+
+    /// What waiting is good for.
+    package var outlook: StopOutlook {
+        guard !isYesIfStallsAreAccepted else { return .mayStop }
+        guard seesOthers, !isBlind else { return .unknown }
+        if isEndangering { return .hurts }
+        return isMovingLeaders ? .handsOver : .unknown
+    }
+
+    /// Whether the node still leads groups, and their leaders can be moved now.
+    package var isMovingLeaders: Bool { (isCoordinated && !led.isEmpty) || isHandingOver }
+
+    // MARK: - Adding groups
+
+    mutating func note(_ harm: StopHarm, leads: Bool, of partition: PartitionID) {
+        if harm.isEndangered { endangered.append(partition) }
+        if case .stalls = harm { stalled.append(partition) }
+        if harm == .interrupts { unprotected.append(partition) }
+        if leads, harm != .interrupts, harm != .isDone { led.append(partition) }
+    }
+
+    mutating func note(_ harm: StopHarm, leads: Bool, of group: WatchedGroup.ID) {
+        if harm.isEndangered { endangeredWatched.append(group) }
+        if case .stalls = harm { stalledWatched.append(group) }
+        if harm == .interrupts { unprotectedWatched.append(group) }
+        if leads, harm == .none { ledWatched.append(group) }
     }
 }

@@ -195,7 +195,7 @@ struct Witness: ~Copyable {
     ) -> Bool {
         guard let lookAt = memory.lookAt, lookAt <= now else { return false }
         let (strangers, voterObservations) = (memory.strangers.map(\.id), voterObservations)
-        let ids = state.partitions.members { membership.member($0)?.state.isPresent ?? false }
+        let ids = NodeStandings(membership, state, voterObservations.agentless).namedMembers(in: state.partitions)
         let counted = ids.map { id in
             var attributes = state.attributes(of: id) ?? voterObservations.attributes(of: id)
             attributes?.tags = []

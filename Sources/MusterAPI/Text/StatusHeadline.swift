@@ -8,7 +8,10 @@ package enum StatusHeadline {
     }
 
     private static func summary(_ status: Status) -> String {
-        var parts = [Units.count(status.members.alive, "member"), Units.count(status.partitions.total, "partition")]
+        var parts = [
+            Units.count(status.members.alive, "member"),
+            Units.count(status.partitions.total, status.noun ?? "partition"),
+        ]
         if let coordinator = status.coordination.coordinator { parts.append("\(coordinator) coordinates") }
         if let moves = status.moves, moves.waiting + moves.running > 0 {
             parts.append("\(Units.count(moves.waiting + moves.running, "move")) to go")
@@ -33,16 +36,24 @@ package enum StatusHeadline {
         }
         // Only this agent reports problems of its broker.
         if let broker = status.broker, broker.state != .waiting || status.unreadyReason == nil { add(broker.trouble) }
-        status.brokerFaults.forEach { add($0.text) }
+        let brokerFaults = status.faults(of: "broker")
+        brokerFaults.forEach { add($0.text) }
         let holds = status.coordination.holds.filter { $0.subject == nil }
         holds.filter { $0.remainingSeconds == nil }.forEach { add(HoldText.plain($0)) }
         add(absence(status))
-        status.refused.filter { $0.reason.rule != "no-agent" || status.brokerFaults.isEmpty }
+        status.refused.filter { $0.reason.rule != "no-agent" || brokerFaults.isEmpty }
             .forEach { add("cannot place \(RefusalText.line($0))") }
         if problems.isEmpty { add(shortage(status)) }
-        if problems.isEmpty { holds.filter(\.isTrouble).forEach { add(HoldText.plain($0)) } }
-        if problems.isEmpty, status.isUncoordinated { add("there is no coordinator\(status.coordination.vacancy)") }
+        // A refusal of writes is worth its own line, whatever causes it.
+        status.faults(of: "group").filter { $0.rule == "below-minimum" && !problems.joined().contains($0.text) }
+            .forEach { add($0.text) }
+        let ofPlan = status.faults(of: "plan").map(\.rule)
+        if problems.isEmpty { holds.filter { ofPlan.contains($0.rule) }.forEach { add(HoldText.plain($0)) } }
+        if problems.isEmpty, ofPlan.contains("uncoordinated") {
+            add("there is no coordinator\(status.coordination.vacancy)")
+        }
         status.warnings.forEach { add($0.text) }
+        if problems.isEmpty { status.knownFaults.forEach { add($0.text) } }
         return problems
     }
 
@@ -83,11 +94,14 @@ package enum StatusHeadline {
                 + "\(count == 1 ? "its" : "their") replicas on nodes with room ('muster plan confirm' starts that now)"
         }
         if let hold = waits.first { return HoldText.plain(hold) }
+        if status.members.dead == 0, let moves = status.moves, moves.waiting + moves.running > 0 {
+            return "\(who) left with replicas; \(progress(status))"
+        }
         if status.partitions.underReplicated == 0, status.partitions.leaderless == 0 {
             let them = count == 1 ? "it" : "them"
             let name = count == 1 ? status.absent?.first ?? "NODE" : "NODE"
             return
-                "\(who) \(verb) dead, but no partition lacks a replica: start \(them), or run 'muster remove \(name)'"
+                "\(who) \(verb) dead, but no \(status.noun ?? "partition") lacks a replica: start \(them), or run 'muster remove \(name)'"
         }
         let state = status.members.dead > 0 ? "dead" : "away"
         let isMoving = status.moves.map { $0.waiting + $0.running > 0 } ?? false
@@ -110,21 +124,22 @@ package enum StatusHeadline {
 
     /// The partitions that lack a leader or replicas although no member is missing.
     private static func shortage(_ status: Status) -> String? {
-        let partitions = status.partitions
-        guard partitions.leaderless > 0 || partitions.underReplicated > 0 else { return nil }
-        let leaderless = partitions.leaderless - min(partitions.leaderless, partitions.leaderUnknown ?? 0)
-        let lack =
-            leaderless > 0
-            ? "\(Units.count(leaderless, "partition")) without a leader"
-            : "\(Units.count(partitions.underReplicated, "partition")) with too few replicas in sync"
-        return "\(lack); \(progress(status))"
+        // The faults of watched groups are warnings, and say what to do.
+        let lack = status.faults(of: "group").first { fault in !status.warnings.contains { $0.rule == fault.rule } }
+        return lack.map { "\($0.text); \(progress(status))" }
     }
 
     /// The progress of the repair, or what it waits for.
     private static func progress(_ status: Status) -> String {
         if let moves = status.moves, moves.waiting + moves.running > 0 {
+            let isHeld =
+                moves.running == 0
+                && status.coordination.holds.contains { $0.subject == nil && $0.remainingSeconds == nil }
             let all = moves.waiting + moves.running + moves.done + moves.failed
-            return "Muster is repairing this: \(moves.done) of \(Units.count(all, "move")) done"
+            let done = "\(moves.done) of \(Units.count(all, "move")) done"
+            if (moves.repairs ?? 1) > 0, !isHeld { return "Muster is repairing this: \(done)" }
+            if let refusal = moves.refused?.first { return "Muster cannot move \(RefusalText.line(refusal))" }
+            if !isHeld, status.partitions.underReplicated == 0 { return done }
         }
         if status.act == "never" { return "placement.act is never, so Muster does not repair this" }
         // A node that gets no new replicas is rarely the reason.
@@ -134,6 +149,6 @@ package enum StatusHeadline {
         }
         return status.coordination.coordinator == nil
             ? "there is no coordinator: start a majority of the nodes in 'cluster.voters'"
-            : "'muster partitions list' shows which partitions lack replicas"
+            : "'muster partitions list' shows which \(status.noun ?? "partition")s lack replicas"
     }
 }

@@ -93,7 +93,7 @@ struct LeaveCommand: AsyncParsableCommand {
         }
         try Self.checkSeen(try await client.member(own.name))
         guard let failure else { return true }
-        try Self.checkCopies(on: own.name, among: try await client.partitions())
+        try Self.checkCopies(try await client.stopRecord(of: own.name))
         Terminal.say("\(own.name) leaves: \(failure.message)")
         return false
     }
@@ -105,14 +105,9 @@ struct LeaveCommand: AsyncParsableCommand {
     }
 
     /// Refuses if no other node has a partition in sync. Without this node's agent, no member might report it.
-    static func checkCopies(on node: String, among partitions: [PartitionRecord]) throws(CommandFailure) {
-        let only = partitions.filter { partition in
-            partition.replicas.contains { $0.member == node }
-                && !partition.replicas.contains { $0.member != node && $0.state == .inSync }
-        }
-        guard let first = only.first else { return }
-        let more = only.count > 1 ? " and \(only.count - 1) more" : ""
-        throw stay(of: node, because: "it has the only copy of \(first.name)\(more), and its drain goes on")
+    static func checkCopies(_ record: StopRecord) throws(CommandFailure) {
+        guard let only = record.onlyCopies else { return }
+        throw stay(of: record.node, because: "it has the only copy of \(only), and its drain goes on")
     }
 
     private static func stay(of node: String, because reason: String, status: Int32 = Exit.timedOut) -> CommandFailure {

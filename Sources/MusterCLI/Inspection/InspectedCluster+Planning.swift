@@ -5,11 +5,32 @@ import PlacementFiles
 import Sidecar
 
 extension InspectedCluster {
-    /// The cluster as the planner gets it, and the partitions that must stay as they are: those without a leader, those
-    /// that the broker is changing, and those whose tags no node has. Partitions that Muster does not manage are left out.
+    /// What agents with these settings would move next.
+    func preview(with configuration: ClusterConfiguration) throws(PlacementError) -> PlanPreview {
+        let brokers = nodes.filter { $0.state != .quorumOnly }.map { node in
+            var rules = node.rules
+            // The usual margins are shares of the disk's size.
+            if rules.room?.capacity == 0 { rules.room = node.spare.map { BrokerRules.Room(capacity: 0, free: $0) } }
+            return PlanPreview.Broker(
+                name: node.name, rules: node.holdsReplicas ? rules : nil, isDrained: node.state == .drained)
+        }
+        let running = Set(nodes.filter(\.holdsReplicas).map(\.name))
+        var look = look
+        // Their own agents would tell how these are.
+        for place in look.groups.indices where !look.knowsMembers(of: look.groups[place]) {
+            look.groups[place].members = look.groups[place].members.map {
+                Look.Member(name: $0.name, lag: running.contains($0.name) ? 0 : nil)
+            }
+        }
+        return try PlanPreview(look, brokers: brokers, traffic: { survey.traffic[$0] }, configuration: configuration)
+    }
+
+    /// The cluster as a file for `muster plan`, and the partitions that such a plan must leave as they are: those without
+    /// a leader, those that the broker is changing, and those whose tags no node has. Partitions that Muster does not
+    /// manage are left out.
     ///
     /// - Complexity: O(replicas), and O(nodes) for each group that requires tags.
-    func plannerInput() -> (file: ClusterFile, kept: [PartitionID]) {
+    func clusterFile() -> (file: ClusterFile, kept: [PartitionID]) {
         var file = ClusterFile(nodes: [], partitions: [])
         var kept: [PartitionID] = []
         var held: [String: UInt64] = [:]

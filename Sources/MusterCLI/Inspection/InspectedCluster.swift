@@ -29,19 +29,15 @@ struct InspectedCluster {
         /// The broker's word for it, such as `partition` or `consumer`.
         var kind: String
         var name: String
-        var leader: String?
-        var members: [Look.Member]
-        /// How many members must be in sync for writes.
-        var needs: Int
-        /// How many members it should have.
-        var wants: Int
+        var standing: GroupStanding<String>
         /// The member that the broker makes the leader again by itself.
         var prefers: String?
         /// Whether the broker is changing its members.
         var isChanging = false
 
         var isQuorum: Bool { kind == WatchedGroup.quorum }
-        var inSync: [String] { members.compactMap { $0.lag == 0 ? $0.name : nil } }
+        var members: [String] { standing.voters.map(\.node) }
+        var inSync: [String] { standing.voters.filter { $0.condition == .inSync }.map(\.node) }
     }
 
     /// The broker's name for people.
@@ -69,14 +65,15 @@ struct InspectedCluster {
         var untold = 0
         func add(_ group: Group, isTold: Bool) {
             guard !isTold else { return groups.append(group) }
-            presumed.formUnion(group.members.map(\.name))
+            presumed.formUnion(group.members)
             untold += 1
         }
         for group in survey.look.groups {
-            add(Group(group, kind: noun), isTold: survey.look.knowsMembers(of: group))
+            add(Group(group, kind: noun, in: survey.look), isTold: survey.look.knowsMembers(of: group))
         }
         for group in survey.look.watched {
-            add(Group(group), isTold: group.isRelayed || group.leader == survey.look.heading.node)
+            let shown = Group(kind: group.id.kind, name: group.id.name, standing: survey.look.standing(of: group))
+            add(shown, isTold: survey.look.knowsMembers(of: group))
         }
         nodes = findNodes(presuming: presumed)
         unseen = look.rules.unseen
@@ -92,10 +89,10 @@ struct InspectedCluster {
         var names = Set(look.rules.nodes)
         var (voting, holding, placed): (Set<String>, Set<String>, Set<String>) = ([], [], presumed)
         for group in groups {
-            for member in group.members {
-                if group.isQuorum { names.insert(member.name) } else { placed.insert(member.name) }
-                guard member.lag != nil else { continue }
-                if group.isQuorum { voting.insert(member.name) } else { holding.insert(member.name) }
+            for voter in group.standing.voters {
+                if group.isQuorum { names.insert(voter.node) } else { placed.insert(voter.node) }
+                guard voter.condition.isReached else { continue }
+                if group.isQuorum { voting.insert(voter.node) } else { holding.insert(voter.node) }
             }
         }
         for group in look.groups { placed.formUnion(group.becomes ?? []) }
@@ -128,17 +125,10 @@ struct InspectedCluster {
 }
 
 extension InspectedCluster.Group {
-    fileprivate init(_ group: Look.Group, kind: String) {
+    fileprivate init(_ group: Look.Group, kind: String, in look: Look) {
         self.init(
-            kind: kind, name: group.partition.description, leader: group.leader, members: group.members,
-            needs: group.needs ?? group.voting.quorum(of: group.members.count), wants: group.wants,
-            prefers: group.prefers, isChanging: group.becomes != nil)
-    }
-
-    fileprivate init(_ group: WatchedGroup) {
-        self.init(
-            kind: group.id.kind, name: group.id.name, leader: group.leader, members: group.members,
-            needs: group.needs ?? group.members.count / 2 + 1, wants: group.members.count)
+            kind: kind, name: group.partition.description, standing: look.standing(of: group), prefers: group.prefers,
+            isChanging: group.becomes != nil)
     }
 }
 

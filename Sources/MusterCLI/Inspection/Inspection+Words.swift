@@ -57,8 +57,10 @@ extension Inspection {
         let harmful = outages.filter { !$0.isHarmless }
         var rows = harmful.prefix(most).map { ("\($0.kind) \($0.name)", $0.consequences, false) }
         if harmful.count > most { rows.append(("\(harmful.count - most) more", ["--all shows them"], false)) }
+        let rest = cluster.unseen.isEmpty ? "nothing" : "unknown: Muster does not see everything"
         for kind in [Outage.Kind.node, .rack] where outages.contains(where: { $0.kind == kind && $0.isHarmless }) {
-            rows.append((harmful.contains { $0.kind == kind } ? "any other \(kind)" : "any \(kind)", ["nothing"], true))
+            let subject = harmful.contains { $0.kind == kind } ? "any other \(kind)" : "any \(kind)"
+            rows.append((subject, [rest], cluster.unseen.isEmpty))
         }
         return rows
     }
@@ -66,7 +68,9 @@ extension Inspection {
     /// What the plan does and what it costs, a sentence each.
     var cost: [String] {
         // There may be much to do that no move can do.
-        guard !plan.plan.moves.isEmpty else { return ["nothing to move"] }
+        guard !plan.plan.moves.isEmpty else {
+            return [cluster.unseen.isEmpty ? "nothing to move" : "nothing to move among the groups that Muster sees"]
+        }
         var lines = [PlacementTable.summary(plan)]
         var traffic: [String: (sent: UInt64, received: UInt64)] = [:]
         for move in plan.moves {
@@ -86,7 +90,7 @@ extension Inspection {
 
     /// What the plan leaves undone, and why.
     var remarks: [String] {
-        var lines = plan.warnings.map(\.text)
+        var lines = holds.map { "agents would wait first: \($0.text)" } + plan.warnings.map(\.text)
         lines += plan.refused.prefix(3).map { "cannot place \($0.partition): \($0.reason.text)" }
         if plan.refused.count > 3 { lines.append("cannot place \(plan.refused.count - 3) more; --output json has all") }
         if !kept.isEmpty {

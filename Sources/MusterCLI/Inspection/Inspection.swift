@@ -44,19 +44,31 @@ struct Inspection {
     let plan: PlanResult
     /// The partitions that the plan leaves as they are, even if something is wrong with them.
     let kept: [PartitionID]
+    /// Why agents would wait for an operator before they move anything.
+    let holds: [Reason]
 
-    /// A coordinator leaves this much of a node's capacity free when it balances, in thousandths.
-    private static let balanceReserve: UInt32 = 100
-    /// Up to this many pairs of a node and a partition, a coordinator looks for the plan that copies the least.
-    private static let largestExactPlan = 100_000
-
-    init(_ cluster: InspectedCluster, choice: PlanChoice) throws {
+    /// - Parameter configuration: the settings of the agents whose moves it shows, unless options ask for another plan.
+    init(_ cluster: InspectedCluster, choice: PlanChoice, configuration: ClusterConfiguration) throws {
         self.cluster = cluster
         outages = Outage.all(in: cluster)
         risks = Risk.all(in: cluster, outages: outages)
-        let (file, kept) = cluster.plannerInput()
-        self.kept = kept
-        plan = try Self.plan(for: file, on: cluster.nodes, choice: choice)
+        let (file, kept) = cluster.clusterFile()
+        var (choice, configuration) = (choice, configuration)
+        if let balance = choice.balance { configuration.balance = balance == .load ? .load : .counts }
+        if !choice.namesBalance, configuration.balance == .load, file.partitions.contains(where: { $0.bytes > 0 }) {
+            choice.balance = .load
+        }
+        if choice.isBeyondAgents {
+            var policy = choice.policy
+            policy.balanceReserve = PlanPreview.balanceReserve
+            (plan, holds) = (try choice.plan(for: file, policy: policy), [])
+        } else {
+            let preview = try cluster.preview(with: configuration)
+            plan = try PlanResult(file, adopting: preview.plan, policy: choice.policy, limits: choice.limits)
+            holds = preview.holds
+        }
+        let moved = Set(plan.moves.map(\.partition))
+        self.kept = kept.filter { !moved.contains($0) }
 
         var (now, planned): ([String: Load], [String: Load]) = ([:], [:])
         let leaderless = Set(cluster.look.groups.lazy.filter { $0.leader == nil }.map(\.partition))
@@ -83,38 +95,6 @@ struct Inspection {
                 name: $0.name, rack: $0.rules.rack, state: $0.state, room: $0.rules.room, now: now[$0.name] ?? Load(),
                 planned: planned[$0.name] ?? Load())
         }
-    }
-
-    /// Plans as a coordinator does after `muster init`, unless options say otherwise. With capacities the planner is
-    /// slower, and cannot prove that it copies as little as possible. So they count only if the plan does not fit
-    /// without them.
-    private static func plan(
-        for file: ClusterFile, on nodes: [InspectedCluster.Node], choice: PlanChoice
-    ) throws -> PlanResult {
-        var (unlimited, choice) = (file, choice)
-        let bytes = file.partitions.reduce(0) { $0 + Double($1.bytes) * Double($1.replicas.count) }
-        if !choice.namesBalance, bytes > Double(LoadTrigger.triflingBytes) * Double(file.nodes.count) {
-            choice.balance = .load
-        }
-        for index in unlimited.nodes.indices { unlimited.nodes[index].capacity = nil }
-        let first = try plan(for: unlimited, choice: choice)
-        var received: [String: UInt64] = [:]
-        for move in first.moves {
-            for name in move.add { received[name, default: 0].add(saturating: move.bytes) }
-        }
-        let fits = nodes.allSatisfy { received[$0.name] ?? 0 <= $0.spare ?? .max }
-        return fits ? first : try plan(for: file, choice: choice)
-    }
-
-    private static func plan(for file: ClusterFile, choice: PlanChoice) throws -> PlanResult {
-        var policy = choice.policy
-        policy.balanceReserve = balanceReserve
-        let first = try choice.plan(for: file, policy: policy)
-        guard policy.solver == .fast, !first.isForMoreThanCounts, first.plan.replicaMoves > first.plan.lowerBound,
-            file.nodes.count * file.partitions.count <= largestExactPlan
-        else { return first }
-        policy.solver = .exact
-        return try choice.plan(for: file, policy: policy)
     }
 
     /// The five partitions that are written to most, with their bytes per second.

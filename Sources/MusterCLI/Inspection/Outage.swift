@@ -44,15 +44,12 @@ struct Outage: Encodable, Equatable {
             }
             causes[node.name]? += [rackPlaces[rack]].compactMap(\.self)
         }
-        // By outage: how many of one group's replicas in sync it takes.
-        var taken = [Int](repeating: 0, count: outages.count)
-        for group in cluster.groups where group.leader != nil {
+        for group in cluster.groups where group.standing.isLed {
             let inSync = group.inSync
-            let places = inSync.flatMap { causes[$0] ?? [] }
-            for place in places { taken[place] += 1 }
-            for place in places where taken[place] > 0 {
-                outages[place].note(group, inSync: inSync.count, losing: taken[place])
-                taken[place] = 0
+            var places: [Int] = []
+            for place in inSync.flatMap({ causes[$0] ?? [] }) where !places.contains(place) { places.append(place) }
+            for place in places {
+                outages[place].note(group, losing: inSync.filter { causes[$0]?.contains(place) == true })
             }
         }
         return outages.sorted { $0.harm > $1.harm }
@@ -60,11 +57,13 @@ struct Outage: Encodable, Equatable {
 
     private var harm: (Int, Int, Int) { (quorums.count, offline.count, stalled.count) }
 
-    private mutating func note(_ group: InspectedCluster.Group, inSync: Int, losing lost: Int) {
-        let stalls = inSync >= group.needs && inSync - lost < group.needs
+    private mutating func note(_ group: InspectedCluster.Group, losing lost: [String]) {
+        let rest = group.standing.without(lost)
+        // Another member takes over the lead.
+        let stalls = group.standing.takesWrites && rest.spareReplicas < 0
         if group.isQuorum {
             if stalls { quorums.add(group) }
-        } else if lost == inSync {
+        } else if rest.inSync == 0 {
             offline.add(group)
         } else if stalls {
             stalled.add(group)

@@ -91,18 +91,18 @@ struct Risk: Encodable, Equatable {
         // No group can have more replicas than there are nodes.
         let most = cluster.nodes.count { $0.state != .quorumOnly }
         for group in cluster.groups {
-            if let fault = fault(of: group, wanting: group.isQuorum ? group.wants : min(group.wants, most)) {
+            if let fault = fault(of: group, among: most) {
                 found[fault, default: GroupNames()].add(group)
             }
-            if group.members.count == 1, group.wants == 1, !group.isQuorum {
+            if group.members.count == 1, group.standing.replicationFactor == 1, !group.isQuorum {
                 found[.oneReplica, default: GroupNames()].add(group)
-            } else if hasRacks, group.members.count > 1, let rack = racks[group.members[0].name],
-                group.members.allSatisfy({ racks[$0.name] == rack })
+            } else if hasRacks, group.members.count > 1, let rack = racks[group.members[0]],
+                group.members.allSatisfy({ racks[$0] == rack })
             {
                 found[.oneRack, default: GroupNames()].add(group)
             }
             if group.isChanging { found[.changing, default: GroupNames()].add(group) }
-            if let preferred = group.prefers, let leader = group.leader, leader != preferred,
+            if let preferred = group.prefers, let leader = group.standing.leader, leader != preferred,
                 group.inSync.contains(preferred)
             {
                 found[.otherLeader, default: GroupNames()].add(group)
@@ -116,14 +116,15 @@ struct Risk: Encodable, Equatable {
     }
 
     /// The worst thing that is wrong with a group's members.
-    private static func fault(of group: InspectedCluster.Group, wanting wanted: Int) -> Rule? {
-        let inSync = group.members.count { $0.lag == 0 }
-        if group.leader == nil || inSync < group.needs {
-            return group.isQuorum ? .quorumDown : group.leader == nil ? .noLeader : .writesStopped
+    private static func fault(of group: InspectedCluster.Group, among nodes: Int) -> Rule? {
+        var standing = group.standing
+        guard standing.takesWrites else {
+            return group.isQuorum ? .quorumDown : standing.isLed ? .writesStopped : .noLeader
         }
-        if group.members.count(where: { $0.lag != nil }) < wanted { return .missingReplicas }
+        if !group.isQuorum { standing.replicationFactor = min(standing.replicationFactor, nodes) }
+        if standing.reached < standing.replicationFactor { return .missingReplicas }
         // During a move the new replicas are behind, and the old ones stand in for them.
-        return inSync < wanted ? .behind : nil
+        return standing.isUnderReplicated ? .behind : nil
     }
 
     // MARK: - Nodes

@@ -94,6 +94,32 @@ package struct PlanResult: Sendable {
             ? plan.after : try planner.score(nodes: cluster.nodes, partitions: assignment)
     }
 
+    /// Takes all moves of a plan that a coordinator has made for the cluster.
+    ///
+    /// - Throws: `PlacementError` if the cluster contradicts itself.
+    package init(_ cluster: ClusterFile, adopting plan: Plan, policy: Policy, limits: Waves.Limits)
+        throws(PlacementError)
+    {
+        var policy = policy
+        policy.rules += cluster.rules
+        (self.cluster, self.policy, self.plan) = (cluster, policy, plan)
+        (planned, moves, leftOut) = (PlannedCluster(cluster, PlanSelection()).cluster, plan.moves, 0)
+        let assignment = Self.apply(plan.moves, to: cluster.partitions)
+        self.assignment = assignment
+        waves = Waves(plan.moves, limits: limits, nodes: cluster.nodes, partitions: cluster.partitions)
+        before = try Planner(policy: policy).score(nodes: planned.nodes, partitions: planned.partitions)
+        after = try Planner(policy: policy).score(nodes: cluster.nodes, partitions: assignment)
+        load = policy.loadTolerance.map { _ in
+            (
+                LoadBalance(nodes: cluster.nodes, partitions: cluster.partitions, rules: policy.rules),
+                LoadBalance(nodes: cluster.nodes, partitions: assignment, rules: policy.rules)
+            )
+        }
+        let scarcity = NodeScarcity(plan.refused, in: cluster)
+        refused = scarcity.others
+        warnings = cluster.warnings + InSyncMinimum(cluster).warnings + scarcity.warnings + waves.warnings
+    }
+
     /// Whether the plan is for all purposes.
     package var isForEverything: Bool { policy.purposes.count == Move.Class.allCases.count }
     /// Whether the plan evens out topics or the load, and so may copy more than even counts need.

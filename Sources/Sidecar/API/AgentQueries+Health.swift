@@ -40,6 +40,17 @@ extension AgentQueries {
         return readiness
     }
 
+    /// What keeps this agent from judging, or from serving its broker. ``ClusterHealth`` has all other faults.
+    func ownFaults(_ view: ClusterView, _ statistics: NodeStatistics) -> [ClusterFault] {
+        var faults: [ClusterFault] = []
+        let readiness = readiness(view, statistics)
+        if !readiness.ready { faults.append(ClusterFault(.agent, "not-ready", readiness.reason ?? "")) }
+        if let record = broker?.record(isDetailed: false), record.state != .reporting {
+            faults.append(ClusterFault(.agent, "broker-not-reporting", record.trouble ?? ""))
+        }
+        return faults + (broker?.unmanaged ?? []).map { ClusterFault(.plan, "cannot-place", RefusalText.line($0)) }
+    }
+
     /// All conditions of readiness. An unknown condition counts as not met.
     private func checks(
         _ view: ClusterView, _ statistics: NodeStatistics, startsOthers: Bool

@@ -79,7 +79,7 @@ extension AgentQueries {
         var coordination = Status.Coordination(view, name: AgentQueries.names(view))
         coordination.voters = voters
         if let index = coordination.holds.firstIndex(where: { $0.rule == "no-quorum" }),
-            let strangers = AgentQueries.strangers(among: voters, view)
+            let strangers = AgentQueries.strangers(in: view)
         {
             coordination.holds[index].text += "; " + strangers
         }
@@ -87,17 +87,18 @@ extension AgentQueries {
     }
 
     /// A warning about voters that may be misspelt, if there is a majority nevertheless.
-    static func warnings(ofVoters voters: [String], _ view: ClusterView, holds: [HoldRecord]) -> [ReasonRecord] {
-        guard !holds.contains(where: { $0.rule == "no-quorum" }), let strangers = strangers(among: voters, view) else {
+    static func warnings(ofVotersIn view: ClusterView, holds: [HoldRecord]) -> [ReasonRecord] {
+        guard !holds.contains(where: { $0.rule == "no-quorum" }), let strangers = strangers(in: view) else {
             return []
         }
         return [ReasonRecord(rule: "unknown-voter", text: strangers)]
     }
 
     /// A warning about partitions that want more replicas than possible. The partitions still work.
-    static func warnings(of partitions: PartitionTally) -> [ReasonRecord] {
+    func warnings(of partitions: PartitionTally) -> [ReasonRecord] {
         guard partitions.excessive > 0 else { return [] }
-        let subject = partitions.excessive == 1 ? "a partition wants" : "\(partitions.excessive) partitions want"
+        let subject =
+            partitions.excessive == 1 ? "a \(words.group) wants" : "\(words.groups(partitions.excessive)) want"
         return [
             ReasonRecord(rule: "few-nodes", text: "\(subject) more replicas than there are nodes; each node has one")
         ]
@@ -105,12 +106,10 @@ extension AgentQueries {
 
     /// Describes voters that no member was ever named after. Nil if there are none, or if no other member is present
     /// that could know them.
-    private static func strangers(among voters: [String], _ view: ClusterView) -> String? {
-        let present = view.members.filter { $0.member.state.isPresent }.map(\.member.name)
-        guard present.count > 1 else { return nil }
-        let known = Set(view.members.map(\.member.name))
-        let strangers = voters.filter { !known.contains($0) }
+    private static func strangers(in view: ClusterView) -> String? {
+        let (voters, strangers) = (view.voters, view.unseenVoters)
         guard !strangers.isEmpty else { return nil }
+        let present = view.members.filter { $0.member.state.isPresent }.map(\.member.name)
         let candidates = present.filter { !voters.contains($0) }
         // A voter that has not started yet may be named like the others: n4 is no misspelt n1.
         let meant = candidates.filter { candidate in

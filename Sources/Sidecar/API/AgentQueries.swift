@@ -19,6 +19,7 @@ struct AgentQueries: Sendable {
     let broker: BrokerExchange?
     /// Whether the agent has a broker. An agent without a driver only knows members.
     let hasBroker: Bool
+    var words = BrokerWords()
     private let start = ContinuousClock().now
 
     init(
@@ -39,7 +40,7 @@ struct AgentQueries: Sendable {
         let local = source.localMember
         let statistics = source.statistics
         let name = AgentQueries.names(view)
-        let health = ClusterHealth(view)
+        let health = ClusterHealth(view, words: words)
         let partitions = health.partitions
         let coordination = coordination(view)
         let plan = view.plan.map { PlanRecord($0, holds: [], directives: []) }
@@ -50,9 +51,10 @@ struct AgentQueries: Sendable {
             version: MusterVersion.current, cluster: cluster, name: local.name, id: local.id.description,
             address: local.endpoint.description, processID: Int(getpid()),
             uptimeSeconds: Double(seconds) + Double(attoseconds) / 1e18, ready: readiness(view, statistics).ready,
-            warnings: health.faults.map(ReasonRecord.init) + AgentQueries.warnings(statistics)
-                + AgentQueries.warnings(ofVoters: voters, view, holds: coordination.holds)
-                + AgentQueries.warnings(of: partitions),
+            warnings: health.faults.filter(\.isWarning).map { ReasonRecord($0.reason) }
+                + AgentQueries.warnings(statistics)
+                + AgentQueries.warnings(ofVotersIn: view, holds: coordination.holds)
+                + warnings(of: partitions),
             members: .init(alive: count(.alive), suspect: count(.suspect), dead: count(.dead), left: count(.left)),
             partitions: .init(
                 total: partitions.total, underReplicated: partitions.underReplicated, leaderless: partitions.leaderless,
@@ -78,7 +80,9 @@ struct AgentQueries: Sendable {
         let present = Set(view.members.lazy.filter { $0.member.state.isPresent }.map(\.member.name))
         let replaced = status.absent?.filter(present.contains) ?? []
         if !replaced.isEmpty { status.replaced = replaced }
-        status.healthy = health.isGreen && status.isHealthy
+        (status.partitions.unavailable, status.noun) = (partitions.unavailable, words.group)
+        let faults = ownFaults(view, statistics) + health.faults
+        (status.faults, status.healthy) = (faults.map(FaultRecord.init), faults.isEmpty)
         let problems = StatusHeadline.problems(status)
         status.headline = StatusHeadline.line(status, problems: problems)
         status.problems = problems
@@ -190,10 +194,10 @@ struct AgentQueries: Sendable {
             plan, holds: coordination(view).holds,
             directives: view.directives.map { DirectiveRecord($0, name: name) })
         record.proposal = view.proposal.map { ProposalRecord($0) }
-        let words = broker?.words ?? [:]
+        let answers = broker?.words ?? [:]
         for (index, move) in plan.moves.enumerated() {
             record.moves[index].committer = move.step.map { name($0.leader) }
-            if let word = words[move.move.partition], AgentQueries.concerns(word, move, of: plan) {
+            if let word = answers[move.move.partition], AgentQueries.concerns(word, move, of: plan) {
                 record.moves[index].brokerWord = word
             }
         }

@@ -52,9 +52,11 @@ extension HoldRecord {
 extension Status.Moves {
     init(_ plan: PlanRecord) {
         let moves = plan.moves
+        let open = moves.filter { !$0.state.isOver }
+        let going = open.filter { $0.wait?.rule != PlanView.MoveView.refusedRule }
+        let running = going.count { $0.state != .waiting }
         self.init(
-            waiting: moves.count { $0.state == .waiting },
-            running: moves.count { !$0.state.isOver && $0.state != .waiting }, done: moves.count { $0.state == .done },
+            waiting: open.count - running, running: running, done: moves.count { $0.state == .done },
             failed: moves.count { $0.state.isOver && $0.state != .done && !$0.isNeedless },
             bytesDone: Status.Moves.sum(moves.map(\.bytesDone)), bytesTotal: Status.Moves.sum(moves.map(\.bytesTotal)),
             bytesPerSecond: Status.Moves.sum(moves.filter { !$0.state.isOver }.map(\.bytesPerSecond)))
@@ -63,6 +65,7 @@ extension Status.Moves {
                 move.state != .waiting && $0.rule == PlanView.MoveView.refusedRule ? (move.name, $0) : nil
             }
         }
+        repairs = going.count { $0.class == .recover }
         if !refusals.isEmpty { refused = RefusalRecord.byReason(refusals) }
     }
 

@@ -74,13 +74,38 @@ extension PartitionRecord {
             underReplicated: view.isUnderReplicated, epoch: view.group?.epoch ?? 0,
             configIndex: view.group?.index ?? 0,
             leftovers: view.leftovers.map { Leftover(member: name($0.member), bytes: $0.bytes) })
-        if condition == .withoutMajority, view.voting == .none {
-            // One replica is enough for these groups.
-            condition = leader == nil ? .leaderless : underReplicated ? .underReplicated : .ok
-        }
+        let standing = view.standing
+        (condition, takesWrites, neededForWrites) = (
+            Condition(standing), standing.takesWrites, standing.neededForWrites
+        )
         traffic = view.traffic
         let away = view.replicas.filter { $0.isVoter && isAway($0.member) }
         if !away.isEmpty { self.away = away.map { name($0.member) } }
+    }
+}
+
+extension PartitionRecord.Condition {
+    fileprivate init(_ group: GroupStanding<MemberID>) {
+        self =
+            if group.voters.isEmpty {
+                .absent
+            } else if group.reached == 0 {
+                .withoutReplica
+            } else if group.reached < group.neededToDecide {
+                .withoutMajority
+            } else if !group.isLed {
+                .leaderless
+            } else {
+                group.isUnderReplicated ? .underReplicated : .ok
+            }
+    }
+}
+
+extension FaultRecord {
+    init(_ fault: ClusterFault) {
+        self.init(
+            rule: fault.reason.rule, text: fault.reason.text, subject: fault.subject.rawValue,
+            needsOperator: fault.needsOperator)
     }
 }
 

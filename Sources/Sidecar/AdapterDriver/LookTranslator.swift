@@ -56,6 +56,7 @@ struct LookTranslator {
         var heading = Look.Heading(node: answer.node)
         (heading.isDrained, heading.hidden, heading.batch) = (answer.isDrained, answer.hidden, answer.batch)
         (heading.cancels, heading.relays, heading.throttles) = (answer.cancels, answer.relays, answer.throttles)
+        heading.showsAll = answer.showsAll ? true : nil
         return Look(heading, groups: groups.elements, rules: answer.rules, watched: watched.elements)
     }
 }
@@ -74,7 +75,7 @@ extension BrokerThrottle {
     init(_ throttle: Throttle) {
         self.init(
             bytesPerSecond: throttle.bytesPerSecond,
-            groups: throttle.groups.map(\.name), isUrgent: throttle.isUrgent)
+            groups: throttle.groups.map(\.name), isUrgent: throttle.isUrgent, isPaused: throttle.isPaused)
     }
 }
 

@@ -51,6 +51,52 @@ public struct Agent: Sendable {
         OpenFileLimit.raise(to: 4_096)
         logger.info("agent starts", metadata: ["event": "agent-started", "version": "\(MusterVersion.current)"])
         for warning in configuration.warnings { logger.warning("\(warning)") }
+        let parts = try makeParts()
+        try await withThrowingTaskGroup(of: Ending.self) { tasks in
+            func watch(_ work: @escaping @Sendable () async throws -> Void) {
+                tasks.addTask {
+                    try await work()
+                    return .watcher
+                }
+            }
+            watch { try await obey(signals, parts) }
+            watch {
+                for await _ in parts.leaveRequests {
+                    parts.node.leaveForGood()
+                    await parts.services.triggerGracefulShutdown()
+                }
+            }
+            if let manager = parts.manager {
+                watch { await Agent.notify(manager, of: parts.node, socketPath: configuration.socketPath) }
+            }
+            // By then the node has joined, and its broker has reported.
+            watch { if (try? await Task.sleep(for: .seconds(60))) != nil { ProgramText.release() } }
+            if let stop {
+                watch {
+                    await stop()
+                    if !Task.isCancelled { await parts.services.triggerGracefulShutdown() }
+                }
+            }
+            tasks.addTask {
+                try await parts.services.run()
+                return .services
+            }
+            defer { tasks.cancelAll() }
+            while let ending = try await tasks.next(), ending != .services {}
+        }
+    }
+
+    /// What a running agent consists of.
+    private struct Parts: Sendable {
+        let node: MusterNode
+        let services: ServiceGroup
+        let reloader: Reloader
+        let manager: ServiceNotification?
+        /// The API's requests to leave for good.
+        let leaveRequests: AsyncStream<Void>
+    }
+
+    private func makeParts() throws -> Parts {
         // The socket is checked before the state directory is touched, because two agents must not share a socket.
         let socket = SocketFile(path: configuration.socketPath)
         let (driver, exchange) = Agent.makeDriver(configuration, logger: logger)
@@ -62,20 +108,26 @@ public struct Agent: Sendable {
         if !canLockMemory() { logger.warning("\(Agent.lockingAdvice)") }
         try socket.prepare()
 
-        let queries = AgentQueries(
+        var queries = AgentQueries(
             source: node, cluster: configuration.node.clusterName, hasSeeds: !configuration.node.seeds.isEmpty,
             voters: configuration.node.cluster.voters, broker: exchange, hasBroker: driver != nil)
+        queries.words = configuration.words
         let manager = ServiceNotification(environment: ProcessInfo.processInfo.environment)
-        let reloader = Reloader(
-            configuration, node: node, read: reread, log: log, manager: manager, logger: logger)
+        let reloader = Reloader(configuration, node: node, read: reread, log: log, manager: manager, logger: logger)
         let (left, leaving) = AsyncStream.makeStream(of: Void.self)
         let router = APIRouter(
             queries: queries, logger: logger, leave: { leaving.yield() },
             reload: { () async throws(Problem) in try await reloader.reload() }, registry: registry,
             port: configuration.listener?.address.port)
+        return Parts(
+            node: node, services: services(for: node, router, at: socket), reloader: reloader, manager: manager,
+            leaveRequests: left)
+    }
+
+    /// Services stop in reverse order. So the API still answers while the node leaves, and event streams end with the
+    /// node's own departure as the last event.
+    private func services(for node: MusterNode, _ router: APIRouter, at socket: SocketFile) -> ServiceGroup {
         let connections = ConnectionLimits(free: OpenFileLimit.free)
-        // Services stop in reverse order. So the API still answers while the node leaves, and event streams end with
-        // the node's own departure as the last event.
         var services: [ServiceGroupConfiguration.ServiceConfiguration] = [
             .init(
                 service: APIServer(
@@ -96,67 +148,32 @@ public struct Agent: Sendable {
                     maximumConnections: connections.remote))
         }
         add(node)
-        var groupConfiguration = ServiceGroupConfiguration(services: services, logger: logger)
-        groupConfiguration.maximumGracefulShutdownDuration = Agent.longestEnd(configuration.node)
-        let group = ServiceGroup(configuration: groupConfiguration)
+        var group = ServiceGroupConfiguration(services: services, logger: logger)
+        group.maximumGracefulShutdownDuration = Agent.longestEnd(configuration.node)
+        return ServiceGroup(configuration: group)
+    }
 
-        try await withThrowingTaskGroup(of: Ending.self) { tasks in
-            let logger = logger
-            tasks.addTask {
-                var isLeaving = false
-                for await signal in signals {
-                    guard signal != .sighup else {
-                        // The signal loop does not wait for the reload, so that it handles the next signal at once.
-                        // Errors in the file are logged.
-                        Task { _ = try? await reloader.reload() }
-                        continue
-                    }
-                    guard !isLeaving else {
-                        logger.warning("stopping at once", metadata: ["signal": "\(signal)"])
-                        throw CancellationError()
-                    }
-                    isLeaving = true
-                    let leavesForGood = reloader.leavesOnTermination.load(ordering: .relaxed)
-                    logger.info(
-                        leavesForGood ? "leaving" : "stopping",
-                        metadata: ["event": "agent-\(leavesForGood ? "leaving" : "stopping")", "signal": "\(signal)"])
-                    if leavesForGood { node.leaveForGood() }
-                    await group.triggerGracefulShutdown()
-                }
-                return .watcher
+    /// - Throws: `CancellationError` at the second signal to stop.
+    private func obey(_ signals: UnixSignalsSequence, _ parts: Parts) async throws {
+        var isLeaving = false
+        for await signal in signals {
+            guard signal != .sighup else {
+                // This loop does not wait for the reload, so that it handles the next signal at once. Errors in the
+                // file are logged.
+                Task { _ = try? await parts.reloader.reload() }
+                continue
             }
-            tasks.addTask {
-                for await _ in left {
-                    node.leaveForGood()
-                    await group.triggerGracefulShutdown()
-                }
-                return .watcher
+            guard !isLeaving else {
+                logger.warning("stopping at once", metadata: ["signal": "\(signal)"])
+                throw CancellationError()
             }
-            if let manager {
-                let socketPath = configuration.socketPath
-                tasks.addTask {
-                    await Agent.notify(manager, of: node, socketPath: socketPath)
-                    return .watcher
-                }
-            }
-            tasks.addTask {
-                // By then the node has joined, and its broker has reported.
-                if (try? await Task.sleep(for: .seconds(60))) != nil { ProgramText.release() }
-                return .watcher
-            }
-            if let stop {
-                tasks.addTask {
-                    await stop()
-                    if !Task.isCancelled { await group.triggerGracefulShutdown() }
-                    return .watcher
-                }
-            }
-            tasks.addTask {
-                try await group.run()
-                return .services
-            }
-            defer { tasks.cancelAll() }
-            while let ending = try await tasks.next(), ending != .services {}
+            isLeaving = true
+            let leavesForGood = parts.reloader.leavesOnTermination.load(ordering: .relaxed)
+            logger.info(
+                leavesForGood ? "leaving" : "stopping",
+                metadata: ["event": "agent-\(leavesForGood ? "leaving" : "stopping")", "signal": "\(signal)"])
+            if leavesForGood { parts.node.leaveForGood() }
+            await parts.services.triggerGracefulShutdown()
         }
     }
 

@@ -1,3 +1,4 @@
+import Cluster
 public import Logging
 public import Muster
 package import SidecarConfiguration
@@ -29,6 +30,8 @@ public struct AgentConfiguration: Sendable {
 
     /// The broker of this agent, if its adapter comes with Muster.
     package var broker: BrokerKind? { settings.broker }
+    /// The words for messages about that broker.
+    var words: BrokerWords { broker?.words ?? BrokerWords() }
     /// The defaults that are in force because of the broker: the settings' paths and their values.
     package var brokerDefaults: [(path: String, value: String)] { settings.brokerDefaults }
     /// ``logLevel`` as a logger's level.

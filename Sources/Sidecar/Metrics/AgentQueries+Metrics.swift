@@ -65,7 +65,7 @@ extension AgentQueries {
             MetricFamily("muster_leaderless_partitions", "Partitions without a present leader.", tally.leaderless),
             MetricFamily(
                 "muster_unavailable_partitions",
-                "Partitions that accept no writes, because they lack a leader or a majority of their voters.",
+                "Partitions that accept no writes: they lack a leader, a majority, or the broker's minimum in sync.",
                 tally.unavailable),
         ]
     }
@@ -110,7 +110,7 @@ extension AgentQueries {
     private func agentFamilies(_ view: ClusterView, _ statistics: NodeStatistics) -> [MetricFamily] {
         let holds = view.coordination.holds.map { HoldRecord(rule: $0.rule, text: $0.text) }
         let warnings =
-            Self.warnings(statistics) + Self.warnings(ofVoters: voters, view, holds: holds)
+            Self.warnings(statistics) + Self.warnings(ofVotersIn: view, holds: holds)
             + view.warnings.map { ReasonRecord(rule: $0.rule, text: $0.text) }
         let subscriptions = source.subscriptions
         let keys = source.keys

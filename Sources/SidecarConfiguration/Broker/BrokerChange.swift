@@ -114,9 +114,14 @@ package struct BrokerThrottle: Hashable, Encodable, Sendable {
     var groups: [AdapterRequest.GroupName]
     /// True if the copies must not pause; nil otherwise.
     var urgent: Bool?
+    /// True if the copies rest until the next request; nil otherwise.
+    var pause: Bool?
 
-    package init(bytesPerSecond: UInt64, groups: [AdapterRequest.GroupName], isUrgent: Bool = false) {
-        (self.bytesPerSecond, self.groups, urgent) = (bytesPerSecond, groups, isUrgent ? true : nil)
+    package init(
+        bytesPerSecond: UInt64, groups: [AdapterRequest.GroupName], isUrgent: Bool = false, isPaused: Bool = false
+    ) {
+        (self.bytesPerSecond, self.groups) = (bytesPerSecond, groups)
+        (urgent, pause) = (isUrgent ? true : nil, isPaused ? true : nil)
     }
 }
 

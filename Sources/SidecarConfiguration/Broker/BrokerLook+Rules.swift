@@ -63,6 +63,9 @@ extension BrokerLook {
         try Self.check(texts: rules.nodes, most: BrokerDescription.mostHosts, longest: 255, at: "nodes")
         try Self.check(
             texts: rules.forgetEach.map(\.command), most: Self.mostLabels, longest: Self.longestText, at: "forgetEach")
+        try Self.check(
+            texts: rules.remedies?.map(\.command) ?? [], most: Self.mostLabels, longest: Self.longestText,
+            at: "remedies")
         try Self.check(texts: rules.tags ?? [], most: Self.mostLabels, longest: 255, at: "tags")
         try rules.checkTroubles()
         try Self.check(texts: rules.unseen, most: Self.mostUnseen, longest: Self.longestText, at: "unseen")

@@ -107,6 +107,8 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
     package var cancels = false
     /// Whether each group is shown as its leader sees it.
     package var relays = false
+    /// Whether ``groups`` and ``watched`` list those of the whole cluster.
+    package var showsAll = false
     /// Whether the broker slows its copies down to a rate. False: it could, but the adapter may not ask it to.
     package var throttles: Bool?
     /// Whether the adapter understands ``AdapterRequest/check``.
@@ -126,7 +128,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
     private enum CodingKeys: String, CodingKey, CaseIterable {
         case node, groups, drained, batch, hidden, cancels, relays, failed
         case checks, watched, cluster, nodes, forget, forgetEach, rack, tags, room, alarms, failedDisks, unseen
-        case overview, throttles
+        case overview, throttles, showsAll, remedies, flow
     }
 
     /// Decodes a look; keys that it does not have are refused.
@@ -144,6 +146,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         hidden = Int(Int32(clamping: try container.decodeNumberIfPresent(forKey: .hidden) ?? 0))
         cancels = try container.decodeIfPresent(Bool.self, forKey: .cancels) ?? false
         relays = try container.decodeIfPresent(Bool.self, forKey: .relays) ?? false
+        showsAll = try container.decodeIfPresent(Bool.self, forKey: .showsAll) ?? false
         throttles = try container.decodeIfPresent(Bool.self, forKey: .throttles)
         checks = try container.decodeIfPresent(Bool.self, forKey: .checks) ?? false
         watched = try container.decodeIfPresent([Watched].self, forKey: .watched) ?? []
@@ -153,6 +156,9 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         rules.forget = try container.decodeIfPresent(String.self, forKey: .forget)
         rules.forgetEach = (try container.decodeIfPresent([String: String].self, forKey: .forgetEach) ?? [:])
             .sorted { $0.key.utf8.lexicographicallyPrecedes($1.key.utf8) }.map(BrokerRules.Removal.init)
+        rules.remedies = try container.decodeIfPresent([String: String].self, forKey: .remedies)?
+            .sorted { $0.key.utf8.lexicographicallyPrecedes($1.key.utf8) }.map(BrokerRules.Remedy.init)
+        rules.flow = try container.decodeIfPresent(BrokerRules.Flow.self, forKey: .flow)
         rules.rack = try container.decodeIfPresent(String.self, forKey: .rack)
         rules.tags = try container.decodeSetIfPresent(forKey: .tags)
         rules.room = try container.decodeIfPresent(BrokerCondition.Room.self, forKey: .room).map(BrokerRules.Room.init)

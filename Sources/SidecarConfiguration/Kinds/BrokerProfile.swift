@@ -1,3 +1,5 @@
+package import Cluster
+
 /// Everything that Muster knows of one kind of broker, apart from its adapter. ``BrokerKind`` has one for each kind.
 package struct BrokerProfile: Sendable {
     /// Reads a setting that is a path.
@@ -72,6 +74,10 @@ extension BrokerKind {
 
     /// The broker's own word for a replication group.
     package var group: String { profile.group }
+    /// The same with its word for the minimum in sync, for messages.
+    package var words: BrokerWords {
+        self == .kafka ? BrokerWords(group: group, minimum: "min.insync.replicas") : BrokerWords(group: group)
+    }
 
     /// A warning if Muster's promises do not hold with a version of this broker; nil if they do, or if the version is unknown.
     ///

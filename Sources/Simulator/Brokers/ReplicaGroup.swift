@@ -61,6 +61,8 @@ struct ReplicaGroup {
     var preferred: MemberID?
     /// Since when another member has led although the preferred one could.
     var standInSince: UInt64?
+    /// Whether a new list has put the preferred member first, and that has not led yet.
+    var awaitsElection = false
     /// When the last learner was added.
     var learnerSince: UInt64 = 0
     /// Whether it should exist: Muster manages it, or an application has created it and not deleted it.

@@ -6,9 +6,15 @@ import SWIM
 /// first node.
 extension SimulatedBrokers {
     /// An application creates the groups of a topic.
-    mutating func create(_ topic: String, _ reach: Reach) {
+    mutating func create(_ topic: String, at time: UInt64, _ reach: Reach) {
         expect(topic)
         createGroups(through: 0, reach)
+        // Kafka's controller names the first leader. The others elect it.
+        guard model.likeness == .nats || model.likeness == .rabbitmq else { return }
+        for index in groups.indices
+        where groups[index].partition.topic == topic && groups[index].configuration.index == 1 {
+            groups[index].electedAt = time + 500_000_000
+        }
     }
 
     /// Marks the groups of a topic as wanted, without creating them.
@@ -35,6 +41,7 @@ extension SimulatedBrokers {
     mutating func delete(_ topic: String, _ reach: Reach) {
         for index in groups.indices where groups[index].partition.topic == topic {
             groups[index].isWanted = false
+            (groups[index].upcoming, groups[index].joiners) = ([], [])
             groups[index].configuration = GroupConfiguration(index: 0, epoch: 0, voters: [])
             for node in groups[index].replicas.map(\.node) { forget(index, at: node, reach) }
         }

@@ -70,8 +70,9 @@ extension SimulatedBrokers {
             try admit(joiner, to: index, isReached: hears(leader, joiner, at: time, reach))
         }
         beginChange(of: index, to: list, isMusters: true, reach)
-        groups[index].preferred = list.first
+        (groups[index].preferred, groups[index].awaitsElection) = (list.first, true)
         finishChange(of: index, reach)
+        guard case .lead = change.next else { return }
         if let first = nodes(of: list).first, mayTakeLead(first, of: index, reach) { lead(index, by: first, reach) }
     }
 

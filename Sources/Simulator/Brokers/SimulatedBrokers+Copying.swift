@@ -3,6 +3,9 @@ import Placement
 import SWIM
 
 extension SimulatedBrokers {
+    /// After this time, in nanoseconds, another adapter ends a pause that its own agent has not.
+    private static let longestPause: UInt64 = 20_000_000_000
+
     /// Lets all nodes copy for the time since the last call.
     ///
     /// A node's bandwidth is shared equally by its incoming copies, and likewise by its outgoing ones. The smaller
@@ -41,6 +44,7 @@ extension SimulatedBrokers {
             let (sum, carry) = low.addingReportingOverflow(copies[place].rest)
             let paid = UInt64(1_000_000_000).dividingFullWidth((min(high + (carry ? 1 : 0), 999_999_999), sum))
             copies[place].rest = paid.remainder
+            processes[source].sent &+= paid.quotient
             if receive(paid.quotient, copy) { isWhole = true }
         }
         if isWhole { areCopiesStale = true }
@@ -54,12 +58,14 @@ extension SimulatedBrokers {
         guard model.areForeign else { return groups[copy.group].rateLimit ?? .max }
         let throttle = processes[source].throttle
         guard throttle.groups.contains(copy.group) else { return .max }
+        if let since = processes[source].pausedSince, copiedUntil - since < Self.longestPause { return 0 }
         let writes = (flows.first { $0.group == copy.group }?.rate ?? 0) * UInt64(groups[copy.group].replicationFactor)
         return throttle.rate / count - min(throttle.rate / count, writes)
     }
 
     /// Sets a broker's throttle. Without one from its agent, it keeps the last one for the copies that go on.
     mutating func set(_ throttle: Throttle?, at node: Int) {
+        processes[node].pausedSince = throttle?.isPaused == true ? processes[node].pausedSince ?? copiedUntil : nil
         let moving = processes[node].throttle.groups.filter { !groups[$0].upcoming.isEmpty }
         let named = throttle?.groups.compactMap { group(of: $0.partition) } ?? []
         processes[node].throttle = (

@@ -56,9 +56,12 @@ extension SimulatedBrokers {
         heading.isDrained = processes[node].drainedSince != nil
         heading.batch = model.kind == .kafka ? 1_000 : 1
         heading.cancels = model.cancels && model.kind != .rabbitmq
-        (heading.relays, heading.throttles) = (true, model.throttles)
+        (heading.relays, heading.throttles, heading.showsAll) = (true, model.throttles, model.showsAll)
         heading.hidden = groups.count { $0.isHidden && $0.replica(at: node) != nil }
-        let shown = order.filter { groups[$0].exists && !groups[$0].isHidden && processes[node].lie != .empty }
+        let shown = order.filter { index in
+            guard groups[index].exists, !groups[index].isHidden, processes[node].lie != .empty else { return false }
+            return model.showsAll || groups[index].configuration.voters.contains(ids[node])
+        }
         var look = Look(heading, groups: [], rules: rules(of: node))
         guard !processes[node].faults.contains(.otherCluster) else { return look }
         look.groups = shown.map { account(of: $0, from: node, at: time, reach) }
@@ -66,6 +69,7 @@ extension SimulatedBrokers {
             look.groups[place].hasLeftover = true
         }
         if !model.quorum.isEmpty { look.watched = [quorum(from: node, at: time, reach)] }
+        if !model.journal.isEmpty { look.watched.append(journal(from: node, at: time, reach)) }
         return look
     }
 

@@ -7,6 +7,8 @@ import SWIM
 extension SimulatedBrokers {
     /// How long another member leads before the preferred one gets the lead back, in nanoseconds.
     private static let standInTime: UInt64 = 5_000_000_000
+    /// The same after a new list. Kafka checks its preferred leaders this seldom, so Muster has to ask for the election.
+    private static let electionInterval: UInt64 = 300_000_000_000
     /// How long it takes until all agents know that a broker is drained, in nanoseconds.
     private static let drainNotice: UInt64 = 5_000_000_000
 
@@ -32,6 +34,11 @@ extension SimulatedBrokers {
         guard let group = group(of: partition).map({ groups[$0] }) else { return false }
         func has(_ members: [MemberID]) -> Bool { nodes(of: members).contains { names[$0] == name } }
         return has(group.configuration.learners) || !group.upcoming.isEmpty && !has(group.upcoming)
+    }
+
+    /// The names of all nodes that a group has, or is to have.
+    func members(of group: ReplicaGroup) -> [String] {
+        nodes(of: group.configuration.voters + group.configuration.learners + group.upcoming).map { names[$0] }
     }
 
     /// Ends a group's change if its new members have caught up.
@@ -105,6 +112,7 @@ extension SimulatedBrokers {
     }
 
     private mutating func returnLead(_ index: Int, at time: UInt64, _ reach: Reach) {
+        if groups[index].preferred == groups[index].configuration.leader { groups[index].awaitsElection = false }
         let group = groups[index]
         guard let preferred = group.preferred.flatMap({ indices[$0] }), mayTakeLead(preferred, of: index, reach) else {
             groups[index].standInSince = nil
@@ -112,7 +120,7 @@ extension SimulatedBrokers {
         }
         let since = group.standInSince ?? time
         groups[index].standInSince = since
-        guard time - since >= Self.standInTime else { return }
+        guard time - since >= (group.awaitsElection ? Self.electionInterval : Self.standInTime) else { return }
         groups[index].standInSince = nil
         lead(index, by: preferred, reach)
     }

@@ -1,6 +1,6 @@
 import Cluster
 
-/// The group with which foreign brokers decide about their own cluster.
+/// The groups that Muster only watches, above all that with which foreign brokers decide about their own cluster.
 extension SimulatedBrokers {
     /// Whether its leader can be made to step down, as in NATS.
     var handsOverQuorum: Bool { model.kind == .nats }
@@ -23,5 +23,19 @@ extension SimulatedBrokers {
             leader: leader.map { names[$0] }, members: members.sorted { $0.name < $1.name })
         (quorum.isRelayed, quorum.handsOver) = (true, handsOverQuorum)
         return quorum
+    }
+
+    /// A stream that Muster only watches, as the broker of `node` sees it. The first member that is heard leads.
+    func journal(from node: Int, at time: UInt64, _ reach: Reach) -> WatchedGroup {
+        let heard = model.journal.filter { hears(node, $0, at: time, reach) }
+        let leader = 2 * heard.count > model.journal.count ? heard.first : nil
+        let members = model.journal.map {
+            Look.Member(name: names[$0], lag: leader != nil && heard.contains($0) ? 0 : nil)
+        }
+        var journal = WatchedGroup(
+            WatchedGroup.ID(kind: "stream", key: ["journal"], name: "journal"), leader: leader.map { names[$0] },
+            members: members.sorted { $0.name < $1.name })
+        journal.isRelayed = true
+        return journal
     }
 }

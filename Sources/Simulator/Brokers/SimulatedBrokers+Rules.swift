@@ -15,6 +15,12 @@ extension SimulatedBrokers {
         // A broker that shuts down may be missing from the list in which it finds its rack.
         if model.tellsRacks, processes[node].drainedSince == nil { rules.rack = racks[node] }
         if !model.taggedTopics.isEmpty { rules.tags = model.taggedNodes.contains(node) ? [Self.tag] : [] }
+        if !model.journal.isEmpty {
+            rules.remedies = [BrokerRules.Remedy(kind: "stream", command: "drop-replica {1} {node}")]
+        }
+        if model.throttles == true, !processes[node].throttle.groups.isEmpty {
+            rules.flow = BrokerRules.Flow(copied: processes[node].sent, written: 0)
+        }
         if faults.contains(.alarm) { rules.alarms = ["disk"] }
         if faults.contains(.partlySeen) { rules.unseen = ["an account"] }
         if faults.contains(.diskFails) { rules.failedDisks = ["/data/b"] }

@@ -27,6 +27,10 @@ struct SimulatedBrokers {
         var disk: BrokerRules.Room?
         /// The most bytes per second that it sends for the copies of some groups.
         var throttle: (rate: UInt64, groups: [Int]) = (.max, [])
+        /// Since when its throttled copies have rested.
+        var pausedSince: UInt64?
+        /// The bytes of all copies that it has sent.
+        var sent: UInt64 = 0
         /// Whether it has sent so much for copies that its followers are behind.
         var isSwamped = false
         /// Whether the other brokers count it as one of them.

@@ -89,6 +89,17 @@ extension Engine {
         }
     }
 
+    /// Checks that no copy rests which a group needs to take writes, or to outlast the next failure.
+    mutating func watchPause(_ throttle: Throttle, at node: Int) {
+        observer.evidence.add(.pauses)
+        let urgent = throttle.groups.first { group in
+            let inSync = group.members.count { $0.lag == 0 }
+            return inSync < group.wants && inSync <= max(1, scenario.brokers.needs ?? 1)
+        }
+        guard let urgent else { return }
+        observer.violate(.noHarm, "\(hosts[node].name) pauses the copy that \(urgent.partition) needs at once", at: now)
+    }
+
     /// Whether no fault has touched a broker.
     private func isWell(_ name: String) -> Bool {
         brokers.names.firstIndex(of: name).map { !promises.wasBrokerHit[$0] } ?? false

@@ -97,10 +97,11 @@ extension Engine {
             brokers.groups.contains(where: { !brokers.isReplicated($0) { hosts[$0].isUp && hosts[$0].isBrokerUp } })
         else { return placement.endSilences() }
         let view = nodes[node].view(at: hosts[node].clock(at: now))
-        let (indices, names) = (brokers.indices, brokers.names)
-        guard let silence = placement.silence(of: view, name: { indices[$0].map { names[$0] } ?? "" }, at: now) else {
-            return
+        let truth = brokers
+        let members = { (partition: PartitionID) in
+            truth.group(of: partition).map { truth.members(of: truth.groups[$0]) } ?? []
         }
+        guard let silence = placement.silence(of: view, members: members, at: now) else { return }
         observer.violate(.everythingExplained, "\(hosts[node].name): \(silence)", at: now)
         placement.endSilences()
     }

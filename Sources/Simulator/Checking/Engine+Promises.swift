@@ -35,8 +35,8 @@ extension Engine {
     func says(_ text: String, at node: Int) -> Bool {
         let view = nodes[node].view(at: hosts[node].clock(at: now))
         let reasons =
-            ClusterHealth(view).faults + view.warnings + view.coordination.holds.map(\.reason)
-            + (view.plan?.refused.map(\.reason) ?? [])
+            ClusterHealth(view).faults.map(\.reason) + view.warnings + view.coordination.holds.map(\.reason)
+            + (view.plan?.refused.map(\.reason) ?? []) + (view.plan?.moves.compactMap(\.wait) ?? [])
         let consent = [view.proposal.map { "it proposes \($0.summary.copies) copies" }, view.approval?.ending?.text]
         let drains = view.directives.compactMap { order in
             if case .drain(let name, _) = order.directive { "the drain of \(name) is \(order.state)" } else { nil }
@@ -86,11 +86,13 @@ extension Engine {
     /// Whether a broker refuses the connections of its adapter, has an alarm or a failed disk, is only partly seen, or has
     /// left its cluster.
     private func isUnwell(_ node: Int) -> Bool {
-        scenario.brokers.areForeign && hasBroker(node) && hosts[node].isUp && hosts[node].pausedUntil <= now
-            && (!hosts[node].isBrokerUp
-                || brokers.processes[node].faults.contains {
-                    [.alarm, .diskFails, .partlySeen, .otherCluster].contains($0)
-                })
+        guard scenario.brokers.areForeign, hasBroker(node), hosts[node].isUp, hosts[node].pausedUntil <= now else {
+            return false
+        }
+        return !hosts[node].isBrokerUp
+            || brokers.processes[node].faults.contains {
+                [.alarm, .diskFails, .partlySeen, .otherCluster].contains($0)
+            }
     }
 
     /// Whether the brokers say that a group lacks its leader or a replica in sync.
@@ -133,10 +135,19 @@ extension Engine {
     /// Asks a node whether the others can stop, as if the question had come just before its look began.
     mutating func watchStopAnswers(after look: Look, askedAt: UInt64, at node: Int) {
         guard observer.isEnabled else { return }
+        // An agent has to know that its adapter shows only some groups.
+        var whole = look
+        if !scenario.brokers.showsAll {
+            let shown = Set(look.groups.map(\.partition))
+            whole.groups += brokers.groups.indices.filter {
+                brokers.groups[$0].exists && !shown.contains(brokers.groups[$0].partition)
+            }
+            .map { brokers.account(of: $0, from: nil, at: now, brokerReach) }
+        }
         // Only a node that leads nothing can get a yes.
         for other in hosts.indices
-        where hosts[other].isUp && !look.groups.contains(where: { $0.leader == hosts[other].name }) {
-            guard let objection = stopObjection(to: other, by: look, askedThrough: node), loss(without: other) != nil
+        where hosts[other].isUp && !whole.groups.contains(where: { $0.leader == hosts[other].name }) {
+            guard let objection = stopObjection(to: other, by: whole, askedThrough: node), loss(without: other) != nil
             else { continue }
             let answer = nodes[node].stopAnswer(
                 for: hosts[other].id, askedAt: hosts[node].clock(at: askedAt), at: hosts[node].clock(at: now))
@@ -189,10 +200,7 @@ extension Engine {
         guard !open.isEmpty else { return }
         promises.progress.at = now
         let causes = NamedCauses(nodes[node].view(at: hosts[node].clock(at: now)), isLasting: true)
-        let unexplained = open.first { group in
-            let members = group.configuration.voters + group.configuration.learners + group.upcoming
-            return !causes.explain(group.partition, on: brokers.nodes(of: members).map { hosts[$0].name })
-        }
+        let unexplained = open.first { !causes.explain($0.partition, on: brokers.members(of: $0)) }
         guard let unexplained else { return }
         observer.violate(
             .itEnds,

@@ -328,14 +328,14 @@ struct PlacementWatch {
 
     /// Checks that the coordinator says why partitions lack replicas. Returns the first one that has lacked a reason
     /// for too long.
-    mutating func silence(of view: ClusterView, name: (MemberID) -> String, at time: UInt64) -> String? {
+    mutating func silence(of view: ClusterView, members: (PartitionID) -> [String], at time: UInt64) -> String? {
         guard view.coordination.holds.allSatisfy({ !$0.rule.isEmpty && !$0.text.isEmpty }) else {
             return "a hold has no reason"
         }
         var open: [Silence] = []
         let causes = NamedCauses(view, isLasting: false)
         for partition in view.partitions where partition.isLackingReplicas {
-            guard !causes.explain(partition.id, on: partition.replicas.map { name($0.member) }) else { continue }
+            guard !causes.explain(partition.id, on: members(partition.id)) else { continue }
             let since = silences.first { $0.partition == partition.id }?.since ?? time
             open.append(Silence(partition: partition.id, since: since))
         }

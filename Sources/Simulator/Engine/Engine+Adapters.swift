@@ -60,7 +60,9 @@ extension Engine {
     private mutating func beginLook(at node: Int) {
         settleBrokers()
         if brokers.model.throttles == true, hosts[node].isBrokerUp {
-            brokers.set(tell(.throttle, node).throttle, at: node)
+            let throttle = tell(.throttle, node).throttle
+            if let throttle, throttle.isPaused { watchPause(throttle, at: node) }
+            brokers.set(throttle, at: node)
         }
         let isHung = hosts[node].isBrokerUp && brokers.processes[node].faults.contains(.hung)
         adapters[node].looking = SimulatedAdapter.Looking(

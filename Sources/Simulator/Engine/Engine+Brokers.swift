@@ -126,7 +126,7 @@ extension Engine {
             brokers.append(bytes, to: topic, at: now, brokerReach)
             afterBrokers()
         case .createGroups(let topic):
-            brokers.create(topic, brokerReach)
+            brokers.create(topic, at: now, brokerReach)
             afterBrokers()
         case .deleteGroups(let topic):
             brokers.delete(topic, brokerReach)

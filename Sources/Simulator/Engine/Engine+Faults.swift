@@ -105,8 +105,11 @@ extension Engine {
                 act(.step(fault: index, .crash(node: node)), at: now + UInt64(place) * every)
                 act(.step(fault: index, .restart(node: node)), at: now + UInt64(place) * every + down)
             }
-        case .stopWhenSafe(let selector, _):
-            for node in touch(selector, &stream) { askToStop(node, of: index) }
+        case .stopWhenSafe(let selector, _, let isPod):
+            for node in touch(selector, &stream) {
+                if isPod { podStops.append(PodStop(node: node, since: now)) }
+                askToStop(node, of: index)
+            }
         case .flap(let selector, _, _):
             picks[index] = touch(selector, &stream, index)
             perform(.flap, of: index)

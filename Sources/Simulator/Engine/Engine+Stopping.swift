@@ -10,7 +10,7 @@ extension Engine {
 
     /// An operator asks a node whether it can stop.
     mutating func askToStop(_ node: Int, of fault: Int) {
-        guard hosts[node].isUp else { return }
+        guard hosts[node].isUp else { return holdPod(node, of: fault, after: nil) }
         guard hosts[node].pausedUntil <= now else {
             return act(.step(fault: fault, .askToStop(node: node)), at: hosts[node].pausedUntil)
         }
@@ -26,13 +26,15 @@ extension Engine {
     ///
     /// - Parameter objection: why the node could not stop at the time of the question, as far as foreign brokers knew.
     mutating func answerStop(_ node: Int, of fault: Int, askedAt: UInt64, objection: String?) {
-        guard case .stopWhenSafe(_, let down) = scenario.timeline[fault].action else { return }
         let answer = nodes[node].prepareStop(
             askedAt: hosts[node].clock(at: askedAt), at: hosts[node].clock(at: now), into: &effects)
         drain(node)
         if answer?.needsLook == true {
             adapters[node].question = (fault, askedAt, objection)
             return wantLook(node)
+        }
+        if answer?.isYes != true, podStops.contains(where: { $0.node == node }) {
+            return holdPod(node, of: fault, after: answer)
         }
         guard let answer, answer.isYes else {
             return act(.step(fault: fault, .askToStop(node: node)), at: now + Engine.askingInterval)
@@ -47,9 +49,40 @@ extension Engine {
         if !answer.isShutdown, brokers.handsOverQuorum, brokers.quorumLeader(from: node, at: now, brokerReach) == node {
             observer.violate(.stopsUnnoticed, "\(hosts[node].name) stops while it leads the brokers' quorum", at: now)
         }
+        stop(node, of: fault)
+    }
+
+    /// The stop hook of a Pod asks again, or lets the broker stop without a yes.
+    ///
+    /// - Parameter answer: nil if no agent has answered.
+    private mutating func holdPod(_ node: Int, of fault: Int, after answer: StopAnswer?) {
+        guard let place = podStops.firstIndex(where: { $0.node == node }) else { return }
+        let (outlook, time) = (answer?.outlook ?? .unknown, now - podStops[place].since)
+        if answer != nil { podStops[place].answeredAt = now }
+        if podStops[place].hold.continues(after: outlook, leaders: answer?.led.count, at: time) {
+            if now - podStops[place].answeredAt > PodStop.longestSilence {
+                observer.violate(.noHarm, "the Pod of \(hosts[node].name) waits for an agent that is gone", at: now)
+            }
+            return act(.step(fault: fault, .askToStop(node: node)), at: now + Engine.askingInterval)
+        }
+        placement.disturb(at: now)
+        settleBrokers()
+        if answer?.outlook == .hurts, time < StopHold.usualLimit, let loss = loss(without: node) {
+            observer.violate(.stopsUnnoticed, "the Pod of \(hosts[node].name) stops, and \(loss)", at: now)
+        }
+        if hosts[node].isUp { nodes[node].stopAnyway(at: hosts[node].clock(at: now), into: &effects) }
+        stop(node, of: fault)
+    }
+
+    /// The broker stops, and then the agent leaves the cluster.
+    private mutating func stop(_ node: Int, of fault: Int) {
+        guard case .stopWhenSafe(_, let down, _) = scenario.timeline[fault].action else { return }
+        podStops.removeAll { $0.node == node }
         stopBroker(node)
-        nodes[node].stop(at: hosts[node].clock(at: now), into: &effects)
-        drain(node)
+        if hosts[node].isUp {
+            nodes[node].stop(at: hosts[node].clock(at: now), into: &effects)
+            drain(node)
+        }
         if let down { act(.step(fault: fault, .startAgent(node: node)), at: now + down) }
     }
 

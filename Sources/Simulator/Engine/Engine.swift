@@ -60,6 +60,7 @@ struct Engine: ~Copyable {
     var promises: PromiseWatch
     /// By node, if the brokers are foreign; else empty.
     var adapters: [SimulatedAdapter]
+    var podStops: [PodStop] = []
     /// When each deaf node last sent to each other one, as `from * count + to`. Empty while no node has been deaf.
     var askedAt: [UInt64?] = []
     var trace: TraceHash

@@ -43,7 +43,7 @@ struct Fault: Hashable, Sendable {
         /// One node after the other is restarted.
         case rollingRestart(Selector, every: UInt64, down: UInt64)
         /// Each node asks whether it can stop, stops once it can, and starts again after `down`; nil: never.
-        case stopWhenSafe(Selector, down: UInt64?)
+        case stopWhenSafe(Selector, down: UInt64?, isPod: Bool = false)
         /// Nodes crash and restart repeatedly.
         case flap(Selector, down: UInt64, up: UInt64)
         /// The node with this index starts in place of another, which ends if `replaces` names it.

@@ -24,6 +24,8 @@ enum Metric: String, CaseIterable, Sendable {
     case leftovers
     /// The seconds in which a node's followers were behind because it sent copies too fast, over all nodes.
     case swamped
+    /// Times that a node let its copies rest for one look.
+    case pauses
     /// Times that a node said "not healthy". Each node is asked every tenth of a second.
     case unhealthy
     /// Times that the coordinator avoided a healthy node because of a failed copy, counted each second.

@@ -176,6 +176,10 @@ public struct Scenario: Sendable {
         var needs: Int?
         /// The nodes that form the brokers' own quorum.
         var quorum: [Int] = []
+        /// The nodes of a stream that Muster only watches.
+        var journal: [Int] = []
+        /// Whether each adapter shows all groups, or only those of its own node.
+        var showsAll = true
         /// The size of each broker's disk in bytes; nil: the brokers do not tell their room.
         var disk: UInt64?
         /// Whether the brokers tell their racks, and the agents' settings have none.

@@ -4,7 +4,7 @@ import Cluster
 extension ScenarioParser {
     static let foreignKeys = [
         "like", "cancels", "agentless", "hidden", "stray_steps", "needs", "quorum", "disk", "tell_racks", "tag",
-        "throttles", "spare",
+        "throttles", "spare", "journal", "shows_all",
     ]
 
     /// Reads `like`, which also sets the times of that broker and of its adapter.
@@ -40,6 +40,10 @@ extension ScenarioParser {
         if let node = reader["quorum"] {
             scenario.brokers.quorum = try selector(node, name: "quorum", allowing: .fixed).fixedNodes ?? []
         }
+        if let node = reader["journal"] {
+            scenario.brokers.journal = try selector(node, name: "journal", allowing: .fixed).fixedNodes ?? []
+        }
+        scenario.brokers.showsAll = try reader.flag("shows_all") ?? true
         scenario.brokers.disk = try reader.size("disk")
         scenario.brokers.tellsRacks = try reader.flag("tell_racks") ?? false
         if let node = reader["tag"] {

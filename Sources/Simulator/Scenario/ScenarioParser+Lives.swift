@@ -15,9 +15,9 @@ extension ScenarioParser {
             guard case .mapping = value.content else {
                 return .stopWhenSafe(try selector(value, name: verb, allowing: [.picked]), down: nil)
             }
-            let inner = try MappingReader(value, name: verb, allowed: ["nodes", "down"], file: file)
+            let inner = try MappingReader(value, name: verb, allowed: ["nodes", "down", "pod"], file: file)
             let nodes = try selector(try inner.required("nodes"), name: verb, allowing: [.picked])
-            return .stopWhenSafe(nodes, down: try inner.duration("down"))
+            return .stopWhenSafe(nodes, down: try inner.duration("down"), isPod: try inner.flag("pod") ?? false)
         case "flap":
             let inner = try MappingReader(value, name: verb, allowed: ["nodes", "down", "up"], file: file)
             let nodes = try selector(try inner.required("nodes"), name: verb, allowing: [.picked])

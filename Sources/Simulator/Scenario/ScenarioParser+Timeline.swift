@@ -275,7 +275,7 @@ extension ScenarioParser {
             switch fault.action {
             case .crash(let selector), .agentCrash(let selector), .agentStop(let selector), .leave(let selector),
                 .agentLeave(let selector),
-                .rollingRestart(let selector, _, _), .stopWhenSafe(let selector, _),
+                .rollingRestart(let selector, _, _), .stopWhenSafe(let selector, _, _),
                 .flap(let selector, _, _):
                 return selector.fixedNodes?.contains(member) ?? true
             case .substitute(_, let replaced):

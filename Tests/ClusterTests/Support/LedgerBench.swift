@@ -29,10 +29,10 @@ struct LedgerBench {
     private var cluster: ForeignBroker.Surroundings {
         let signs = members.map { candidate in
             let member = candidate.member
-            return (member.id, BrokerSigns(state: member.state, isAbsent: absent.contains(Int(member.id.low))))
+            return (member.id, NodeStanding(agent: member.state, answersAgent: !absent.contains(Int(member.id.low))))
         }
         return ForeignBroker.Surroundings(
-            members: members, agentless: agentless, evidence: MemberSigns(signs), table: table, nodeCount: 4)
+            members: members, agentless: agentless, evidence: NodeStandings(signs), table: table, nodeCount: 4)
     }
 
     static func group(_ lags: [String: UInt64?], leader: String? = "r1", topic: String = "orders") -> Look.Group {

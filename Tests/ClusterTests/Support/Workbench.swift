@@ -141,7 +141,7 @@ struct Workbench {
     /// Makes the coordinator check which members the groups name, and which of them it waits for.
     mutating func survey() {
         coordinator.pending = []
-        coordinator.situation.named = state.partitions.members { coordinator.situation.roster[$0]?.isPresent ?? false }
+        coordinator.situation.named = coordinator.situation.roster.namedMembers(in: state.partitions)
         _ = coordinator.situation.advance(to: now)
         coordinator.holds = coordinator.situation.delays
     }

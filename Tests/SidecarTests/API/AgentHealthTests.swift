@@ -145,7 +145,7 @@ import Testing
             view.members[1].attributes = NodeAttributes()
             change(&view.members[1])
             let status = queries(view: view).status()
-            let faults = status.brokerFaults
+            let faults = status.faults(of: "broker")
             #expect(faults.allSatisfy { $0.text.contains("n2") && status.healthy == false })
             return faults.map(\.rule)
         }
@@ -158,7 +158,7 @@ import Testing
     @Test func aNodeWithGroupsThatMusterCannotJudgeCannotStop() {
         var answer = StopAnswer()
         answer.unreported = 3
-        let record = StopRecord(answer, of: "n1", names: \.description, isCoordinated: true)
+        let record = StopRecord(answer, of: "n1", names: \.description)
         #expect(!record.safe && record.reason?.hasPrefix("Muster cannot judge 3 groups of its broker") == true)
         #expect(record.hurts == nil && record.handsOver == nil)
     }
@@ -167,7 +167,8 @@ import Testing
         var answer = StopAnswer()
         answer.led = [FakeSource.twoMembers.partitions[0].id]
         func record(isCoordinated: Bool = true, seesOthers: Bool = true) -> StopRecord {
-            StopRecord(answer, of: "n1", names: \.description, isCoordinated: isCoordinated, seesOthers: seesOthers)
+            (answer.isCoordinated, answer.seesOthers) = (isCoordinated, seesOthers)
+            return StopRecord(answer, of: "n1", names: \.description)
         }
         #expect(record().handsOver == true && record().hurts == nil)
         #expect(record(isCoordinated: false).handsOver == nil)

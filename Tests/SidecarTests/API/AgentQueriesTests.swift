@@ -14,7 +14,9 @@ import Testing
         let status = queries.status()
         #expect(status.name == "n1")
         #expect(status.members == .init(alive: 1, suspect: 0, dead: 1, left: 0))
-        #expect(status.partitions == .init(total: 2, underReplicated: 2, leaderless: 1, withoutMajority: 1))
+        var partitions = Status.Partitions(total: 2, underReplicated: 2, leaderless: 1, withoutMajority: 1)
+        partitions.unavailable = 2
+        #expect(status.partitions == partitions)
         var coordination = Status.Coordination(
             coordinator: "n1", epoch: 2, isLocal: true, holds: [.init(rule: "stabilizing", text: "wait")])
         coordination.voters = []
@@ -59,7 +61,8 @@ import Testing
         view.members[1].member.state = .alive
         view.coordination.holds = [HoldView(rule: "no-quorum", text: "no answer from m1, n3")]
         func status(_ voters: [String]) -> Status {
-            AgentQueries(source: FakeSource(view), cluster: "c", hasSeeds: true, voters: voters).status()
+            view.voters = voters
+            return AgentQueries(source: FakeSource(view), cluster: "c", hasSeeds: true, voters: voters).status()
         }
         let text =
             "\"cluster.voters\" names m1, n3, but no such member has been seen; did you mean n1?"
@@ -184,7 +187,7 @@ import Testing
                 .init(member: "n1", role: .leader, state: .inSync, bytes: 10, totalBytes: 10),
                 .init(member: "n2", role: .follower, state: .missing, bytes: 0, totalBytes: 10),
             ], inSync: 1, underReplicated: true, epoch: 2, configIndex: 4)
-        record.away = ["n2"]
+        (record.away, record.takesWrites, record.neededForWrites) = (["n2"], false, 2)
         #expect(try queries.partition(topic: "orders", index: "0") == record)
         #expect(try queries.partition(topic: "orders", index: "1").leader == nil)
         #expect(try queries.partitions(topic: nil).map(\.name) == ["orders/0", "orders/1"])

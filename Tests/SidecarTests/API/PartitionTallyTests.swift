@@ -28,9 +28,11 @@ import Testing
                             let all = zip(ids, [first, second, third]).compactMap { id, state in
                                 state.map {
                                     PartitionView.Replica(
-                                        member: id, isVoter: $0 != .catchingUp, state: $0, bytes: 1, totalBytes: 1)
+                                        member: id, isVoter: $0 != .catchingUp, state: $0, bytes: 1, totalBytes: 1,
+                                        isUnreached: $0 == .missing && id != ids[2])
                                 }
                             }
+                            guard !all.contains(where: { $0.member == leader && !$0.isVoter }) else { continue }
                             let group = GroupConfiguration(
                                 index: 1, epoch: 1, voters: all.filter(\.isVoter).map(\.member), leader: leader)
                             view.partitions.append(

@@ -47,7 +47,7 @@ import Testing
                         incarnation: Incarnation(bootEpoch: 1)), broker: "r\(id.low)")
             }
             let cluster = ForeignBroker.Surroundings(
-                members: members, evidence: MemberSigns(Self.ids.map { ($0, BrokerSigns(state: .alive)) }),
+                members: members, evidence: NodeStandings(Self.ids.map { ($0, NodeStanding(agent: .alive)) }),
                 table: ReplicaTable(topics: []), nodeCount: 3)
             var output = ForeignOutput()
             switch input {

@@ -98,7 +98,7 @@ import Testing
             #expect(BalancerState(view, hasVoters: true) == .paused, "\(hold)")
             let lines = metrics(of: view).filter { $0.hasPrefix("muster_balancer_state{") && $0.hasSuffix(" 1") }
             #expect(lines == [#"muster_balancer_state{state="off"} 1"#, #"muster_balancer_state{state="paused"} 1"#])
-            #expect(!HoldRecord(hold.view(at: end), in: view).isTrouble)
+            #expect(!hold.view(at: end).isTrouble)
         }
         let others: [Hold] = [
             .noQuorum(missing: NameList(["b"]), voters: 3), .uncoordinated(voters: 3),
@@ -111,9 +111,9 @@ import Testing
             var view = ClusterView()
             view.coordination.holds = [hold.view(at: Instant(nanoseconds: 0))]
             #expect([.stalled, .starting].contains(BalancerState(view, hasVoters: true)), "\(hold)")
-            #expect(HoldRecord(hold.view(at: end), in: view).isTrouble)
+            #expect(hold.view(at: end).isTrouble)
         }
         let settling = Hold.stabilizing(until: end).view(at: Instant(nanoseconds: 0))
-        #expect(!HoldRecord(settling, in: ClusterView()).isTrouble)
+        #expect(!settling.isTrouble)
     }
 }

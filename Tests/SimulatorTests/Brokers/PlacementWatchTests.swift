@@ -176,21 +176,29 @@ import Testing
                 id: partition, replicationFactor: 3,
                 group: GroupConfiguration(index: 1, epoch: 1, voters: [ids[0], ids[1]]), replicas: [])
         ]
-        #expect(watch.silence(of: view, name: \.description, at: 10 * second) == nil)
-        #expect(watch.silence(of: view, name: \.description, at: 30 * second) == nil)
+        #expect(watch.silence(of: view, members: { _ in ["n1", "n2"] }, at: 10 * second) == nil)
+        #expect(watch.silence(of: view, members: { _ in ["n1", "n2"] }, at: 30 * second) == nil)
         var explained = view
         explained.coordination.holds = [HoldView(rule: "mass-failure", text: "half is gone")]
-        #expect(watch.silence(of: explained, name: \.description, at: 31 * second) == nil)
-        #expect(watch.silence(of: view, name: \.description, at: 40 * second) == nil, "the time starts again")
-        #expect(watch.silence(of: view, name: \.description, at: 61 * second) != nil)
+        #expect(watch.silence(of: explained, members: { _ in ["n1", "n2"] }, at: 31 * second) == nil)
+        #expect(
+            watch.silence(of: view, members: { _ in ["n1", "n2"] }, at: 40 * second) == nil, "the time starts again")
+        #expect(watch.silence(of: view, members: { _ in ["n1", "n2"] }, at: 61 * second) != nil)
         explained = view
         explained.plan = plan([move(.recover, add: ["n4"], remove: [])])
         explained.plan?.moves[0].wait = Reason(rule: "budget", text: "b4 in 2/2")
-        #expect(watch.silence(of: explained, name: \.description, at: 62 * second) == nil)
+        #expect(watch.silence(of: explained, members: { _ in ["n1", "n2"] }, at: 62 * second) == nil)
         explained.plan?.moves[0].wait = nil
-        #expect(watch.silence(of: explained, name: \.description, at: 63 * second) == nil)
-        #expect(watch.silence(of: explained, name: \.description, at: 84 * second) != nil, "it waits and does not say for what")
+        #expect(watch.silence(of: explained, members: { _ in ["n1", "n2"] }, at: 63 * second) == nil)
+        #expect(
+            watch.silence(of: explained, members: { _ in ["n1", "n2"] }, at: 84 * second) != nil,
+            "it waits and does not say for what")
+        explained.coordination.holds = [HoldView(rule: "flapping", text: "it flaps", subject: .node("n7"))]
+        #expect(
+            watch.silence(of: explained, members: { _ in ["n1", "n2"] }, at: 85 * second) != nil, "n7 is no member")
+        #expect(watch.silence(of: explained, members: { _ in ["n1", "n7"] }, at: 86 * second) == nil)
         explained.coordination.holds = [HoldView(rule: "", text: "")]
-        #expect(watch.silence(of: explained, name: \.description, at: 90 * second) == "a hold has no reason")
+        #expect(
+            watch.silence(of: explained, members: { _ in ["n1", "n2"] }, at: 90 * second) == "a hold has no reason")
     }
 }

@@ -23,19 +23,11 @@ import org.apache.kafka.common.TopicPartitionInfo;
  *
  * <p>Kafka limits the mean of the last ten to eleven seconds. After a pause it sends the bytes of all these seconds at once, and repeats
  * that burst whenever it leaves the window. So the value permits what was sent within the window, and what a token bucket holds.
- *
- * <p>While a copy fills a slow link, each write waits for a fetch of that copy, and a producer's requests pile up. A short pause lets the
- * broker answer them all. So slow copies pause for every third look, also if the rate is far too high for the link. Urgent
- * copies do not, nor do those that would then gain too little on the writes.
  */
 final class Allowance {
     private static final long WINDOW_SECONDS = 10;
     /** The largest credit, and the largest debt. */
     private static final long LONGEST_SECONDS = 3;
-    /** Above so many bytes per second, a fetch of a megabyte holds no write up for long. */
-    private static final long FAST = 25_000_000;
-    /** How long slow copies go on after the look that has found them. */
-    private static final long LONGEST_FLOW = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** The sizes of the throttled partitions at the last look, by broker. */
     private Map<Integer, Map<TopicPartition, Long>> sizes = Map.of();
@@ -46,16 +38,14 @@ final class Allowance {
 
     /** The bucket, in seconds of the rate. It holds one second, or a few if looks take long. Negative: too much was sent. */
     private double credit = 1;
-    /** Since when each look has found slow copies; null after a pause. */
-    private Long slowSince;
-    private boolean isPaused;
+    /** All bytes that throttled copies have gained, and that were written to their partitions. */
+    private long allCopied, allWritten;
 
     /** The value if nothing was sent lately. */
     static long first(long rate) { return rate / WINDOW_SECONDS; }
 
     /** The value now. One that is nearly the rate is the rate, so that it need not be written again and again. */
     long value(long rate) {
-        if (isPaused) return 0;
         long now = System.nanoTime();
         sent.removeIf(each -> now - each[0] >= TimeUnit.SECONDS.toNanos(WINDOW_SECONDS + 1));
         long bytes = sent.stream().mapToLong(each -> each[1]).sum(), value = first((long) (rate * credit) + bytes);
@@ -70,8 +60,6 @@ final class Allowance {
         if (throttled.isEmpty() && lacking.isEmpty()) {
             sizes = Map.of();
             credit = 1;
-            slowSince = null;
-            isPaused = false;
             return;
         }
         Map<Integer, Set<TopicPartition>> watched = new HashMap<>(Map.of(own, new HashSet<>(throttled)));
@@ -113,13 +101,14 @@ final class Allowance {
         double pause = sizes.isEmpty() || sent.isEmpty() ? 1 : (System.nanoTime() - sent.getLast()[0]) / 1e9;
         double most = Math.max(1, Math.min(LONGEST_SECONDS, Math.floor(pause * 1.5)));
         if (throttle != null) credit = Math.max(-LONGEST_SECONDS, Math.min(most, credit + pause - (double) bytes / throttle.rate));
-        boolean mayPause = throttle != null && !throttle.isUrgent && copied > 2 * written && copied < FAST * pause;
-        if (isPaused || !mayPause) slowSince = null;
-        else if (slowSince == null) slowSince = System.nanoTime();
-        isPaused = slowSince != null && System.nanoTime() - slowSince >= LONGEST_FLOW;
+        allCopied += copied;
+        allWritten += written;
         sizes = found;
         sent.add(new long[] {System.nanoTime(), bytes});
     }
+
+    /** The `flow` of a look, from which the agent decides on pauses. */
+    Map<String, Object> flow() { return Json.object("copied", allCopied, "written", allWritten); }
 
     private static List<Integer> copiers(TopicPartitionInfo info) {
         List<Integer> copiers = new ArrayList<>(Looks.numbers(info.replicas()));

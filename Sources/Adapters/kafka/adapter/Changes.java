@@ -12,10 +12,12 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.PartitionReassignment;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.errors.ElectionNotNeededException;
 import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -23,18 +25,16 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 /** Begins changes. Kafka is told the replicas that a partition should have, and adds, copies and drops by itself. */
 final class Changes {
     private final Connection connection;
-    private final Elections elections;
 
-    Changes(Connection connection) {
-        this.connection = connection;
-        elections = new Elections(connection);
-    }
+    Changes(Connection connection) { this.connection = connection; }
 
     /** What is asked for, in Kafka's terms. */
     private static final class Change {
         final TopicPartition partition;
         /** Whether the reassignment under way is to be stopped. Then there is no goal. */
         final boolean cancels;
+        /** Whether the first of the goal is to lead now. Otherwise Kafka only prefers it. */
+        final boolean elects;
         final List<Integer> goal;
         final List<Integer> now;
         /** What the partition was being changed to when it was looked at; null: nothing. */
@@ -42,7 +42,9 @@ final class Changes {
 
         Change(Map<String, Object> request) {
             partition = partition(request);
-            cancels = request.get("next") instanceof Map && Boolean.TRUE.equals(((Map<?, ?>) request.get("next")).get("cancel"));
+            Map<?, ?> next = request.get("next") instanceof Map ? (Map<?, ?>) request.get("next") : Map.of();
+            cancels = Boolean.TRUE.equals(next.get("cancel"));
+            elects = next.get("lead") != null;
             goal = cancels ? List.of() : numbers(request.get("replicas"));
             now = numbers(request.get("now"));
             becomes = request.containsKey("becomes") ? numbers(request.get("becomes")) : null;
@@ -92,21 +94,35 @@ final class Changes {
             if (!isUnderWay && (present != null || !Looks.numbers(info.replicas()).equals(change.goal))) {
                 lists.put(change.partition, Optional.of(new NewPartitionReassignment(change.goal)));
             }
-            if (info == null || !Looks.hasLeader(info) || info.leader().id() != change.goal.get(0)) led.add(change.partition);
+            if (change.elects) led.add(change.partition);
         }
-        if (!cancelled.isEmpty()) elections.end(cancelled.keySet());
         refusals.putAll(alter(admin, cancelled));
         lists.keySet().removeAll(refusals.keySet());
         if (throttle != null && !lists.isEmpty()) throttle.set(admin, connection.own(brokers).id());
         refusals.putAll(alter(admin, lists));
         led.removeAll(refusals.keySet());
-        elections.begin(led);
+        refusals.putAll(elect(admin, led));
         List<Map<String, Object>> answers = new ArrayList<>();
         for (Change change : changes) {
             String refusal = refusals.get(change.partition);
             answers.add(refusal == null ? Map.of() : Map.of("refused", refusal));
         }
         return answers;
+    }
+
+    /** Lets the first replicas of some partitions lead. Returns why Kafka has refused some. */
+    private Map<TopicPartition, String> elect(Admin admin, Set<TopicPartition> partitions) throws Exception {
+        Map<TopicPartition, String> refusals = new HashMap<>();
+        if (partitions.isEmpty()) return refusals;
+        try {
+            admin.electLeaders(ElectionType.PREFERRED, partitions).partitions().get().forEach((partition, problem) -> problem
+                .filter(cause -> !(cause instanceof ElectionNotNeededException))
+                .ifPresent(cause -> refusals.put(partition, connection.explain(cause))));
+        } catch (ExecutionException problem) {
+            if (problem.getCause() instanceof RetriableException) throw problem;
+            partitions.forEach(partition -> refusals.put(partition, connection.explain(problem.getCause())));
+        }
+        return refusals;
     }
 
     /** Sends new lists of replicas; an empty value cancels a reassignment. Returns why Kafka has refused some. */

@@ -104,6 +104,8 @@ final class Looks {
         if (count > 0) answer.put("hidden", count);
         if (contract >= 3) rules.add(answer, node, disks.volumes(), hidden.names());
         if (contract >= 4) answer.put("throttles", throttles.arePossible());
+        if (contract >= 5) answer.put("showsAll", true);
+        if (contract >= 5 && throttle != null) answer.put("flow", throttles.allowance().flow());
         return answer;
     }
 

@@ -12,12 +12,12 @@ import org.apache.kafka.common.config.ConfigResource;
 /** What a request's `throttle` asks for: one rate for the copies that the own broker sends of some partitions. */
 final class Throttle {
     final long rate;
-    final boolean isUrgent;
+    final boolean isPaused;
     final Set<TopicPartition> partitions;
 
-    private Throttle(long rate, boolean isUrgent, Set<TopicPartition> partitions) {
+    private Throttle(long rate, boolean isPaused, Set<TopicPartition> partitions) {
         this.rate = rate;
-        this.isUrgent = isUrgent;
+        this.isPaused = isPaused;
         this.partitions = partitions;
     }
 
@@ -28,7 +28,7 @@ final class Throttle {
         Object rate = throttle.get("bytesPerSecond");
         if (!(rate instanceof Long) || (Long) rate < 1) throw new IllegalArgumentException("expected \"bytesPerSecond\" above 0");
         return new Throttle(
-            Math.min((Long) rate, 1L << 50), Boolean.TRUE.equals(throttle.get("urgent")),
+            Math.min((Long) rate, 1L << 50), Boolean.TRUE.equals(throttle.get("pause")),
             Json.objects(throttle.get("groups")).stream().map(Changes::partition).collect(Collectors.toSet()));
     }
 

@@ -63,7 +63,7 @@ final class Throttles {
         ThrottleSettings.Edits edits = new ThrottleSettings.Edits();
         if (wish != null && settings.foreign(own) == null) needed.addAll(wish.entries(own));
         if (wish != null && arePossible() && known.contains(ThrottleSettings.broker(own))) {
-            wish.add(edits, settings, own, allowance.value(wish.rate));
+            wish.add(edits, settings, own, wish.isPaused ? 0 : allowance.value(wish.rate));
         }
         edits.change(overdue(idleEntries, settings.entries(), needed, entry -> entry.broker), AlterConfigOp.OpType.SUBTRACT);
         Set<Integer> senders = needed.stream().map(entry -> entry.broker).collect(Collectors.toSet());

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Foundation
 import Glibc
+import Muster
 import Placement
 import PlacementFiles
 import Sidecar
@@ -72,7 +73,7 @@ struct InspectCommand: AsyncParsableCommand {
         }
         let format = json ? .json : output
         if format == .cluster {
-            let (file, kept) = cluster.plannerInput()
+            let (file, kept) = cluster.clusterFile()
             if !kept.isEmpty {
                 let names = kept.map(\.description).listed(most: 3)
                 Terminal.say("muster: the file cannot say that these should stay as they are now: \(names)")
@@ -80,7 +81,7 @@ struct InspectCommand: AsyncParsableCommand {
             Terminal.print(file.json)
             if html == nil, kafkaDir == nil { return }
         }
-        let inspection = try Inspection(cluster, choice: choice)
+        let inspection = try Inspection(cluster, choice: choice, configuration: source.configuration.node.cluster)
         switch format {
         case .table:
             Terminal.print(

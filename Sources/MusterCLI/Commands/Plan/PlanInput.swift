@@ -221,6 +221,14 @@ struct PlanChoice: ParsableArguments {
     /// Whether an option says what is evened out.
     var namesBalance: Bool { balance != nil || loadPercent != nil || balanceTopics || exact }
 
+    /// Whether an option asks for a plan that no setting of the agents gives.
+    var isBeyondAgents: Bool {
+        let isLimited = maxMoves != nil || maxBytes != nil || !freeze.isEmpty || goal != [.all]
+        return isLimited || exact || balanceTopics || loadPercent != nil
+    }
+
+    var limits: Waves.Limits { Waves.Limits(partitions: waveSize, incoming: maxIn ?? .max, outgoing: maxOut ?? .max) }
+
     private var purposes: Set<Move.Class> { goal.reduce(into: []) { $0.formUnion($1.classes) } }
 
     /// In thousandths; `nil` for a plan by counts.
@@ -263,7 +271,7 @@ struct PlanChoice: ParsableArguments {
         do {
             return try PlanResult(
                 cluster, policy: policy ?? self.policy, selection: selection,
-                limits: Waves.Limits(partitions: waveSize, incoming: maxIn ?? .max, outgoing: maxOut ?? .max))
+                limits: limits)
         } catch {
             throw CommandFailure("\(error)")
         }

@@ -35,11 +35,9 @@ enum PlanVerdict: Int32 {
                 .movesToMake
             } else if !status.refused.isEmpty {
                 .infeasible
-            } else if status.partitions.underReplicated > 0 || status.partitions.leaderless > 0 || isAsked
-                || status.brokerFaults.contains(where: { !Status.lastingFaults.contains($0.rule) })
-            {
+            } else if isAsked || status.dataFaults.contains(where: { $0.needsOperator != true }) {
                 .movesToMake
-            } else if !status.brokerFaults.isEmpty {
+            } else if !status.dataFaults.isEmpty {
                 .infeasible
             } else {
                 .nothingToDo

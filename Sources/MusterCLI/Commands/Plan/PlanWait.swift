@@ -41,7 +41,7 @@ extension PlanCommand {
             if options.isJSON { Terminal.print(try OutputFormat.json(status, isPretty: false)) }
             guard verdict == .nothingToDo else {
                 for line in Wait.lines(status) { Terminal.say(line.text) }
-                for fault in status.brokerFaults { Terminal.say(fault.text) }
+                for fault in status.dataFaults { Terminal.say(fault.text) }
                 throw ExitCode(verdict.rawValue)
             }
             if !options.isJSON { Terminal.say("nothing is left to do") }

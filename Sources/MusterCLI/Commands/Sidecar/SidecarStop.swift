@@ -1,4 +1,5 @@
 import ArgumentParser
+import Cluster
 import Glibc
 import MusterAPI
 import MusterClient
@@ -47,7 +48,7 @@ extension SidecarCommand {
         private func hold(_ client: MusterClient) async throws -> String {
             let release = Files.parent(of: agent.path) + "/broker-may-stop"
             let start = ContinuousClock.now
-            var hold = StopHold(limit: wait?.duration ?? .seconds(55 * 60))
+            var hold = StopHold(limit: wait.map { Self.nanoseconds($0.duration) } ?? StopHold.usualLimit)
             var record: StopRecord?
             var line = "\(release) exists"
             while !Files.exists(release) {
@@ -57,12 +58,27 @@ extension SidecarCommand {
                 } catch {
                     (record, line) = (nil, "\(error)")
                 }
-                guard hold.continues(after: record, at: .now - start) else { break }
+                let time = Self.nanoseconds(.now - start)
+                guard hold.continues(after: record?.outlook ?? .unknown, leaders: record?.leaders, at: time) else {
+                    break
+                }
                 try await Task.sleep(for: StopQuestion.interval)
             }
             // Otherwise a node that asks next would count on this broker while it shuts down.
             if record?.safe == false { _ = try? await client.prepareStop(anyway: true) }
             return line
         }
+
+        private static func nanoseconds(_ duration: Duration) -> UInt64 {
+            UInt64(clamping: duration.attoseconds / 1_000_000_000)
+        }
+    }
+}
+
+extension StopRecord {
+    /// The agent's ``StopAnswer/outlook``.
+    var outlook: StopOutlook {
+        if safe || onlyStalls == true { return .mayStop }
+        return hurts == true ? .hurts : handsOver == true ? .handsOver : .unknown
     }
 }

@@ -57,7 +57,10 @@ struct StreamChange {
         }
         if system.greeting.resetsLogsAfterMoves, let end = try renewSnapshot(beforeMoveFrom: going) { return end }
         let answer = try system.ask(Subject.move(key), ["server": .text(going), "tags": .texts([target.nodeTag])])
-        guard answer["error"]["err_code"].number == Self.unknownServer else { return Outcome(answer) }
+        guard answer["error"]["err_code"].number == Self.unknownServer else {
+            return Outcome(answer) == .begun
+                ? .begun : try zoneRefusal(of: target, replacing: going, system) ?? Outcome(answer)
+        }
 
         // The server that decides has forgotten the name. It can still remove that replica, and chooses the new place
         // itself. If it finds none, the stream has one replica less for good. So the target has to fit.
@@ -71,6 +74,19 @@ struct StreamChange {
             return .refused("\(coming) \(isExcluded ? "has" : "lacks") the tag \(name)")
         }
         return Outcome(try account.ask(Subject.removePeer(key), ["peer": .text(going)]))
+    }
+
+    /// Explains a refused move if a member that stays is in the target's zone. NATS only says that it finds no server.
+    private func zoneRefusal(of target: ServerReport, replacing going: String, _ system: Connection) throws(Failure)
+        -> Outcome?
+    {
+        guard let zone = target.rack else { return nil }
+        for name in present where name != going {
+            guard try report(of: name, through: system)?.rack == zone else { continue }
+            return .refused(
+                "unique_tag allows one replica in each zone, and \(zone) has one: start a server in another zone")
+        }
+        return nil
     }
 
     /// Makes the leader step down, because its successor takes a snapshot unless it has one. Without a snapshot, a new

@@ -21,6 +21,11 @@ struct Group {
         members.updateValue(leads ? 0 : nil, forKey: server)
     }
 
+    /// A group of which no member answers.
+    init(unreached names: [String]) {
+        members = Dictionary(uniqueKeysWithValues: names.map { ($0, nil) })
+    }
+
     /// How many members are reached.
     var reached: Int { members.values.count { $0 != nil } }
 

@@ -7,6 +7,7 @@ struct Listing {
     let isLeaving: Bool
     /// The accounts of the streams with a replica on that server.
     let ownAccounts: Set<String>
+    let streams: Set<GroupKey>
     /// The value of `groups`.
     let groups: JSONValue
     /// Elements of `watched`; nil if the consumers were not asked for.
@@ -24,6 +25,7 @@ struct Listing {
         self.contract = contract
         self.taken = taken
         servers = Set(census.reports.keys)
+        self.streams = Set(streams.keys)
         size = census.size
         isLeaving = greeting.isLeaving
         isWhole = streams.values.allSatisfy(\.isWhole)

@@ -1,12 +1,20 @@
 /// The answer to a look.
 struct Look {
     private static let mostUnseen = 20
+    /// What an operator runs for a watched group whose server is gone for good.
+    private static var remedies: JSONValue {
+        .object([
+            (WatchedGroup.consumerKind, .text("nats server cluster peer-remove {node}")),
+            (OfflineStreams.kind, .text("nats stream rm {2}")),
+        ])
+    }
 
     let connection: Connection
     let servers: Servers
     let census: Census
     let listing: Listing
     let meta: WatchedGroup?
+    var offline: [WatchedGroup] = []
 
     /// The report of the server beside the agent; nil if it has no JetStream, or is about to end.
     private var own: ServerReport? { census.reports[connection.name] }
@@ -24,19 +32,20 @@ struct Look {
         ]
         if contract >= 2 { fields += [("cancels", true), ("relays", true)] }
         if contract >= 3 { fields += rules }
+        if contract >= 5 { fields += [("showsAll", true), ("remedies", Self.remedies)] }
         return .object(fields)
     }
 
     /// The keys of contract 3.
     private var rules: [(String, JSONValue)] {
         let nodes = meta.flatMap { $0.group.leader == nil ? nil : $0.group.members.keys.sorted() }
-        let watched = (meta.map { [$0.value] } ?? []) + (listing.consumers ?? [])
+        let watched = (meta.map { [$0.value] } ?? []) + (listing.consumers ?? []) + offline.map(\.value)
         let unseen = unseen
         return [
             ("checks", true),
             ("cluster", JSONValue(census.cluster(of: connection))),
             ("nodes", nodes.map(JSONValue.texts) ?? .absent),
-            ("forget", meta == nil ? .absent : "nats server cluster peer-remove {node}"),
+            ("forget", meta == nil ? .absent : .text("nats server cluster peer-remove {node}")),
             ("rack", JSONValue(own?.rack)),
             ("tags", own.map { .texts(census.tags(of: $0)) } ?? .absent),
             ("room", room.map { ["capacity": .number($0.capacity), "free": .number($0.free)] } ?? .absent),

@@ -18,6 +18,7 @@ struct Lookout {
     private var gaps = GapWatch()
     private var figures = Figures()
     private var quorums = Quorums()
+    private var offline = OfflineStreams()
     private var metaMembers: [String] = []
     private var consumerCount: UInt64?
     private var restsUntil = Duration.zero
@@ -36,8 +37,11 @@ struct Lookout {
             let (census, listing) = try survey(through: connection, contract: contract, isFresh: isFresh)
             let meta = WatchedGroup.meta(in: census, own: connection.name, known: metaMembers, names: &names)
             if let meta, meta.group.leader != nil { metaMembers = meta.group.members.keys.sorted() }
-            return try Look(connection: connection, servers: servers, census: census, listing: listing, meta: meta)
-                .value(contract: contract)
+            var look = Look(connection: connection, servers: servers, census: census, listing: listing, meta: meta)
+            if contract >= 3 {
+                look.offline = offline.groups(besides: listing.streams, of: census, meta: meta, servers: servers)
+            }
+            return try look.value(contract: contract)
         } catch {
             // To ask an overloaded server again makes it worse. The connection stays: a server that is about to end does so
             // at once when its last client has gone.
@@ -86,7 +90,9 @@ struct Lookout {
         }
         let consumers =
             listsConsumers
-            ? WatchedGroup.consumers(in: census, own: own, quorums: quorums, users: servers.users, names: &names) : nil
+            ? WatchedGroup.consumers(
+                in: census, own: own, isForAll: contract >= 5, quorums: quorums, users: servers.users, names: &names)
+            : nil
         let listing = Listing(
             streams: streams, consumers: consumers, of: census, greeting: connection.greeting, contract: contract,
             taken: taken)

@@ -31,6 +31,8 @@ struct Overview {
         let meta = WatchedGroup.meta(in: census, own: own, known: [], names: &names)
         let consumers = WatchedGroup.consumers(
             in: census, own: own, isForAll: true, users: servers.users, names: &names)
+        var offline = OfflineStreams()
+        let watched = consumers + offline.groups(besides: Set(streams.keys), of: census, meta: meta, servers: servers)
         let unseen =
             Self.unseen(beside: meta, in: census)
             + (listsConsumers ? [] : ["the consumers, which have more than \(Lookout.mostConsumers) replicas"])
@@ -38,7 +40,7 @@ struct Overview {
         value = [
             "node": .text(own), "relays": true, "cluster": JSONValue(census.cluster(of: connection)),
             "groups": .array(streams.keys.sorted().compactMap { streams[$0]?.value(key: $0, contract: 3) }),
-            "watched": .array(((meta.map { [$0] } ?? []) + consumers).map(\.value)),
+            "watched": .array(((meta.map { [$0] } ?? []) + watched).map(\.value)),
             "unseen": .texts(unseen).only(if: !unseen.isEmpty),
             "overview": ["broker": .text("NATS \(connection.greeting.version)"), "nodes": .object(nodes)],
         ]

@@ -1,0 +1,59 @@
+import SWIM
+
+/// The standings of all members, as one node knows them now. The coordinator has the same in its ``Roster``.
+struct NodeStandings: BrokerEvidence {
+    private var standings: [MemberID: NodeStanding] = [:]
+    private let agentless: AgentlessBrokers
+    /// Changes whenever a replica's condition may change without a new report.
+    private(set) var digest: UInt64 = 0
+    /// Whether any member's agent can ask its broker.
+    private(set) var isAnySpeaking = false
+
+    init(_ members: [(id: MemberID, standing: NodeStanding)], agentless: AgentlessBrokers = AgentlessBrokers()) {
+        self.agentless = agentless
+        standings.reserveCapacity(members.count)
+        for (id, own) in members {
+            standings[id] = own
+            if own.isSpeaking { isAnySpeaking = true }
+            let states = UInt64(own.agent?.rawValue ?? .max) << 4 | UInt64(own.state.rawValue) << 1
+            let flags = states | (own.hasReportedAll ? 1 : 0)
+            digest &+= RandomGenerator.mix(id.high ^ RandomGenerator.mix(id.low &+ (own.firstVersion | flags)))
+        }
+        for id in agentless.seen { digest &+= RandomGenerator.mix(id.low) }
+    }
+
+    func standing(of id: MemberID) -> NodeStanding {
+        standings[id] ?? NodeStanding(agent: nil, isSeen: agentless.isSeen(id))
+    }
+
+    /// The same with what brokers say of each other.
+    ///
+    /// - Complexity: O(replicas)
+    func withContacts(of members: [MemberID], in table: ReplicaTable) -> NodeStandings {
+        let contacts = contacts(in: table)
+        var result = self
+        for id in members { result.standings[id]?.note(contacts[id] ?? .untold) }
+        return result
+    }
+}
+
+extension NodeStandings {
+    /// - Complexity: O(members)
+    init(_ membership: borrowing Membership, _ state: ReplicatedState, _ agentless: AgentlessBrokers) {
+        var members: [(id: MemberID, standing: NodeStanding)] = []
+        for slot in 0..<membership.slotCount {
+            guard let member = membership.member(at: slot) else { continue }
+            members.append((member.id, NodeStanding(member, in: state, agentless)))
+        }
+        self.init(members, agentless: agentless)
+    }
+}
+
+extension ClusterNode {
+    /// What this node knows of each member's agent and broker.
+    ///
+    /// - Complexity: O(members)
+    var nodeStandings: NodeStandings {
+        NodeStandings(membership, replication.state, witness.voterObservations.agentless)
+    }
+}

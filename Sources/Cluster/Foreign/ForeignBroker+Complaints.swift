@@ -1,0 +1,109 @@
+import Placement
+import SWIM
+
+/// What the last look says is wrong with the node, and with the groups that Muster only watches.
+extension ForeignBroker {
+    /// A watched group that has just appeared, and is not whole yet.
+    struct Newcomer: Codable {
+        var id: WatchedGroup.ID
+        var since: Instant
+    }
+
+    /// What one watched group lacks.
+    private struct Lack {
+        var kind: BrokerComplaint.Kind
+        var text: String
+        var remedy: String?
+    }
+
+    /// What the broker says is wrong with its node.
+    ///
+    /// - Complexity: O(watched groups)
+    var complaints: [BrokerComplaint] {
+        guard isAnswering, let look else { return [] }
+        let lacks = look.watched.compactMap { lack(in: $0, of: look) }.sorted { $0.text < $1.text }
+        let watched = BrokerComplaint.Kind.allCases.compactMap { kind in
+            let alike = lacks.filter { $0.kind == kind }
+            return BrokerComplaint(kind, about: alike.map(\.text), remedy: alike.first?.remedy)
+        }
+        let other = BrokerComplaint(
+            .otherCluster, about: look.heading.isOfOtherCluster ? [look.rules.cluster ?? ""] : [])
+        return look.rules.complaints + watched + [other].compactMap(\.self)
+    }
+
+    /// The watched groups of a new look that applications are still creating, in order.
+    ///
+    /// - Complexity: O(watched groups)
+    func newcomers(in next: Look, at now: Instant) -> [Newcomer] {
+        guard let look, !Mutant.alarmsAtBirths.isActive else { return [] }
+        let earlier = newcomers ?? []
+        return next.watched.compactMap { group in
+            guard !group.isPlainlyWhole else { return nil }
+            let place = look.watched.partitioningIndex { $0.id >= group.id }
+            guard place < look.watched.count, look.watched[place].id == group.id else {
+                return Newcomer(id: group.id, since: now)
+            }
+            return earlier.first(withID: group.id).flatMap { now - $0.since < Self.electionPatience ? $0 : nil }
+        }
+    }
+
+    private func lack(in group: WatchedGroup, of look: Look) -> Lack? {
+        guard !group.isPlainlyWhole, look.knowsMembers(of: group), newcomers?.first(withID: group.id) == nil else {
+            return nil
+        }
+        let standing = look.standing(of: group)
+        var missed = standing.voters.filter { !$0.condition.isReached }.map(\.node)
+        let remedy = missed.first.flatMap { look.rules.remedy(for: group, lacking: $0) }
+        guard standing.takesWrites else {
+            guard !Mutant.overlooksDownGroups.isActive else { return nil }
+            return Lack(kind: .watchedGroup, text: group.id.description, remedy: remedy)
+        }
+        if group.id.kind == WatchedGroup.quorum {
+            // Nothing else would tell of a member that never had an agent.
+            let strangers = NameList(missed.filter { names[$0] == nil })
+            if strangers.count > 0, !Mutant.overlooksControllers.isActive {
+                return Lack(kind: .watchedGroup, text: "\(group.id), which misses \(strangers.text)")
+            }
+            // A node that is gone belongs to it until an operator tells the broker. There is a warning for that.
+            missed.removeAll { !hasSpeakingAgent($0) }
+        }
+        // One agent's word is enough, because each costs gossip.
+        guard let leader = group.leader, leader == look.heading.node || !hasSpeakingAgent(leader) else { return nil }
+        guard !Mutant.overlooksShortGroups.isActive else { return nil }
+        if let first = missed.first {
+            return Lack(kind: .watchedGroupShort, text: "\(group.id) (\(first))", remedy: remedy)
+        }
+        return standing.inSync < standing.reached ? Lack(kind: .watchedGroupBehind, text: group.id.description) : nil
+    }
+}
+
+extension [ForeignBroker.Newcomer] {
+    fileprivate func first(withID id: WatchedGroup.ID) -> Element? {
+        let place = partitioningIndex { $0.id >= id }
+        return place < count && self[place].id == id ? self[place] : nil
+    }
+}
+
+extension WatchedGroup {
+    /// Whether it cannot lack anything. Nearly all groups are like that, and need no standing.
+    fileprivate var isPlainlyWhole: Bool {
+        leader != nil && (needs ?? 0) <= members.count && members.allSatisfy { $0.condition(isTold: true) == .inSync }
+    }
+}
+
+extension BrokerRules {
+    /// The broker's command for a watched group that has lost a member. Names stay text in it.
+    fileprivate func remedy(for group: WatchedGroup, lacking node: String) -> String? {
+        guard let command = remedies?.first(where: { $0.kind == group.id.kind })?.command else { return nil }
+        let values = [("{node}", node)] + group.id.key.enumerated().map { ("{\($0.offset + 1)}", $0.element) }
+        let words = command.split(separator: " ").map { word in
+            values.first { $0.0 == word }.map { ShellWord.quoted($0.1) } ?? String(word)
+        }
+        return words.joined(separator: " ")
+    }
+}
+
+extension WatchedGroup.ID: CustomStringConvertible {
+    /// `consumer orders/billing`
+    package var description: String { "\(kind) \(name)" }
+}

@@ -1,0 +1,199 @@
+import Placement
+package import SWIM
+
+/// Judges whether a node can stop. Every agent gives the same answer, or says that it cannot know.
+extension ClusterNode {
+    /// What the judgement of one stop rests on.
+    private struct Stop {
+        let node: MemberID
+        /// The members that stop before it, and count as gone already.
+        let earlier: [MemberID]
+        let evidence: NodeStandings
+        /// Whether its broker is known to be down, so that the stop costs no group anything.
+        let isBrokerDown: Bool
+        let now: Instant
+    }
+
+    /// Whether a node can stop without any group losing its leader, or replicas that it needs.
+    ///
+    /// - Parameter askedAt: when the question came, if that was earlier. Beside a broker that does not know Muster, a
+    ///   yes needs a look that began after it.
+    /// - Complexity: O(replicas)
+    package func stopAnswer(for id: MemberID, askedAt: Instant? = nil, at now: Instant) -> StopAnswer {
+        let request = id == local ? stopRequest : nil
+        let evidence = nodeStandings.withContacts(of: [id], in: replication.state.partitions)
+        let stop = Stop(
+            node: id, earlier: members(stoppingBefore: request.map { StopTurn($0.stage, of: id) }, besides: id),
+            evidence: evidence,
+            // The broker may be back: only the look can tell.
+            isBrokerDown: evidence.standing(of: id).state == .down && (foreign?.allowsAbsence(of: id) ?? true), now: now
+        )
+        var answer = StopAnswer()
+        answer.keepsLeaders = act == .never
+        answer.isCoordinated = coordinationView(at: now).coordinator != nil
+        answer.seesOthers = membership.presentCount > 1 || foreign != nil
+        let judged = judgePartitions(stop, into: &answer)
+        judgeWatchedGroups(stop, into: &answer)
+        if let request {
+            answer.isHandingOver = !answer.ledWatched.isEmpty && request.handOvers <= StopRequest.mostHandOvers
+            // Two nodes that ask at the same moment must have time to hear of each other.
+            answer.isEarly = now - request.askedAt < configuration.stabilize && !Mutant.stopsAtOnce.isActive
+            answer.isShutdown = isShutdown(since: request.askedAt, at: now)
+        }
+        if catchingUpFor(at: now) > 0 || comparingFor(at: now) > 0 { answer.isEarly = true }
+        noteUnseen(stop, judged: judged, into: &answer)
+        guard let foreign, !Mutant.stopsByOldLooks.isActive else { return answer }
+        answer.isBlind = isBlind(foreign, to: stop)
+        answer.needsLook = answer.isClear && !foreign.hasLooked(since: askedAt ?? now)
+        return answer
+    }
+
+    // MARK: - Groups
+
+    /// Returns the partitions that it has judged.
+    private func judgePartitions(_ stop: Stop, into answer: inout StopAnswer) -> Set<PartitionID> {
+        let nodes = nodesForReplicas
+        var judged: Set<PartitionID> = []
+        for row in replication.state.partitions.rows {
+            guard let group = stop.evidence.group(of: row), group.voters.contains(stop.node) else { continue }
+            judged.insert(row.id)
+            var standing = partitionView(row, nodes: nodes, stop.evidence).standing
+            // No group can have more replicas than there are nodes, known or not.
+            let unheard = group.voters.count { stop.evidence.standing(of: $0).agent == nil }
+            standing.replicationFactor = min(standing.replicationFactor, nodes + unheard)
+            var leads = group.leader == stop.node
+            if let foreign, foreign.isAnswering, let look = foreign.look {
+                guard let seen = look.place(of: row.id).map({ look.groups[$0] }) else {
+                    // The group was deleted, or only other agents see it.
+                    if look.heading.showsAll == true { continue }
+                    if !Mutant.judgesUnseenGroups.isActive { answer.unshown += 1 }
+                    continue
+                }
+                let fresh = look.standing(of: seen)
+                standing.minInSync = fresh.minInSync
+                if look.knowsMembers(of: seen) {
+                    standing = standing.limited { id in foreign.names.name(of: id).flatMap { fresh[$0] } ?? .unknown }
+                    leads = leads || seen.leader.flatMap { foreign.names[$0] } == stop.node
+                }
+            }
+            standing = standing.limited { isCountedOn($0, stop) ? .inSync : .unknown }
+            if standing.without([stop.node]).inSync == 0 { answer.onlyCopies.append(row.id) }
+            let harm = standing.without(stop.earlier).harm(ofStopping: stop.node, isDown: stop.isBrokerDown)
+            answer.note(harm, leads: leads, of: row.id)
+            guard harm.isEndangered else { continue }
+            if answer.endangered.count == 1 {
+                answer.isBelowMinimum = standing.without(stop.earlier + [stop.node]).inSync < (standing.minInSync ?? 0)
+            }
+            answer.earlier += stop.earlier.filter { group.voters.contains($0) && !answer.earlier.contains($0) }
+        }
+        return judged
+    }
+
+    private func judgeWatchedGroups(_ stop: Stop, into answer: inout StopAnswer) {
+        foreign?.judgeWatched(stopOf: stop.node, isBrokerGone: stop.isBrokerDown, into: &answer) { id in
+            !stop.earlier.contains(id) && !hasJustDied(id, at: stop.now)
+                && stop.evidence.standing(of: id).agent != .suspect
+        }
+    }
+
+    /// Whether a member's broker counts for a stop. If its agent is missing, others must have seen the broker since. If
+    /// the agent has just died, the broker may have died with it, and other brokers may not have noticed yet.
+    private func isCountedOn(_ id: MemberID, _ stop: Stop) -> Bool {
+        switch stop.evidence.standing(of: id).state {
+        case .away: false
+        case .agentless: !hasJustDied(id, at: stop.now)
+        case .serving, .cutOff, .unasked, .down: true
+        }
+    }
+
+    private func hasJustDied(_ id: MemberID, at now: Instant) -> Bool {
+        guard let slot = membership.slot(of: id), membership.standing(of: id)?.state == .dead else { return false }
+        return now - membership.stateSince(at: slot) < configuration.reportPatience / 2
+            && !Mutant.countsOnTheJustDead.isActive
+    }
+
+    // MARK: - What is not known
+
+    private func noteUnseen(_ stop: Stop, judged: Set<PartitionID>, into answer: inout StopAnswer) {
+        guard !stop.isBrokerDown, !Mutant.takesSilenceForHealth.isActive else { return answer.unshown = 0 }
+        let attributes = replication.state.attributes(of: stop.node)
+        let troubles = attributes?.troubles ?? NodeAttributes.Troubles()
+        answer.unreported = max(troubles.unreported, foreign?.unjudged(on: stop.node, isKnown: judged.contains) ?? 0)
+        // The answer rests on what this node's adapter sees, too.
+        answer.unseen = (troubles.complaints + (foreign?.complaints ?? [])).compactMap(\.unseen).first
+        // Only the node's own look is sure to show all its watched groups.
+        guard stop.node != local, let look = foreign?.look, look.heading.showsAll != true else { return }
+        if attributes?.facts.unmoved != nil, !Mutant.judgesUnseenGroups.isActive { answer.unshown += 1 }
+    }
+
+    /// Whether no look of this node can tell how the groups of the stopping node are.
+    private func isBlind(_ foreign: ForeignBroker, to stop: Stop) -> Bool {
+        // No group can name a member whose broker's name is unknown.
+        guard knowsBroker(of: stop.node) else { return true }
+        let isOwn = stop.node == local
+        // A look at another cluster shows none of the node's groups.
+        if !isOwn, foreign.look?.heading.isOfOtherCluster == true, !Mutant.answersForOtherClusters.isActive {
+            return true
+        }
+        // A broker that does not answer is only known to be gone if another agent can ask its own.
+        let isKnownDown = isOwn && stop.isBrokerDown && stop.evidence.isAnySpeaking
+        return !foreign.isAnswering && !isKnownDown
+    }
+
+    func knowsBroker(of id: MemberID) -> Bool {
+        foreign?.names.name(of: id) != nil || foreign?.memory.identities.contains { $0.member == id } ?? false
+    }
+
+    // MARK: - Other stops
+
+    /// The members that stop before a node does; if that does not stop, all that are about to stop.
+    private func members(stoppingBefore turn: StopTurn?, besides own: MemberID) -> [MemberID] {
+        guard !Mutant.stopsTogether.isActive else { return [] }
+        return (0..<membership.slotCount).compactMap { slot in
+            guard let member = membership.member(at: slot), member.id != own, member.state.isPresent,
+                let stage = replication.state.attributes(of: member.id)?.stopping
+            else { return nil }
+            return turn.map { StopTurn(stage, of: member.id) < $0 } ?? true ? member.id : nil
+        }
+    }
+
+    /// Whether the whole cluster is being stopped: since this node asked, all other members have announced that they
+    /// stop or have stopped, and none came back in five minutes. Otherwise the node would wait for them for ever.
+    private func isShutdown(since askedAt: Instant, at now: Instant) -> Bool {
+        var lastLeave: Instant?
+        for slot in 0..<membership.slotCount {
+            guard let member = membership.member(at: slot), member.id != local else { continue }
+            switch member.state {
+            case .left where membership.stateSince(at: slot) < askedAt: continue
+            case .left: lastLeave = max(lastLeave ?? askedAt, membership.stateSince(at: slot))
+            case .alive where replication.state.attributes(of: member.id)?.stopping != nil: continue
+            case .alive, .suspect, .dead: return false
+            }
+        }
+        guard let lastLeave, !Mutant.outlastsClusters.isActive else { return false }
+        return now - lastLeave >= StopRequest.shutdownPatience
+    }
+}
+
+extension ForeignBroker {
+    /// Holds the stop of a member against the watched groups of the last look.
+    ///
+    /// - Parameter isStaying: whether a member counts as the look shows it.
+    func judgeWatched(
+        stopOf node: MemberID, isBrokerGone: Bool = false, into answer: inout StopAnswer,
+        isStaying: (MemberID) -> Bool
+    ) {
+        guard isAnswering, let look, let name = names.name(of: node), !Mutant.ignoresWatchedGroups.isActive else {
+            return
+        }
+        for group in look.watched where group.members.contains(where: { $0.name == name }) {
+            // A member without an agent, such as a dedicated controller, counts as the broker shows it.
+            let standing = look.standing(of: group).limited { names[$0].map(isStaying) ?? true ? .inSync : .unknown }
+            // Without its quorum the broker elects and creates nothing, also on the nodes that stay.
+            let isVital = group.id.kind == WatchedGroup.quorum && names.known.count > 1
+            let harm = standing.harm(ofStopping: name, isDown: isBrokerGone, isVital: isVital)
+            let leads = group.leader == name && group.handsOver && !Mutant.keepsWatchedLeads.isActive
+            answer.note(harm, leads: leads, of: group.id)
+        }
+    }
+}

@@ -1,0 +1,100 @@
+import Cluster
+import MusterAPI
+import Placement
+import SWIM
+
+extension StopRecord {
+    /// An answer in words.
+    init(_ answer: StopAnswer, of node: String, names: (MemberID) -> String, words: BrokerWords = BrokerWords()) {
+        self.init(
+            node: node, safe: answer.isYes, leaders: answer.led.count, endangered: answer.endangered.count,
+            unprotected: answer.unprotected.count)
+        let text = StopWords(answer: answer, words: words)
+        onlyCopies = text.list(answer.onlyCopies)
+        switch answer.outlook {
+        case .mayStop: if !answer.isYes { onlyStalls = true }
+        case .hurts: (hurts, handsOver) = (true, answer.isMovingLeaders ? true : nil)
+        case .handsOver: handsOver = true
+        case .unknown: break
+        }
+        let reasons = answer.outlook == .mayStop ? text.remarks : text.objections(names: names)
+        if !reasons.isEmpty { reason = reasons.joined(separator: "; ") }
+    }
+}
+
+private struct StopWords {
+    let answer: StopAnswer
+    let words: BrokerWords
+
+    /// What will suffer from a stop that no waiting makes safer.
+    var remarks: [String] {
+        var remarks: [String?] = []
+        if !answer.isYes {
+            remarks.append(stalls)
+            if answer.isLeading {
+                remarks.append(
+                    "it leads \(list(answer.led) ?? "groups"), and placement.act is never, so writes wait until the broker has "
+                        + "chosen other leaders")
+            }
+        }
+        remarks.append(
+            list(answer.unprotected, answer.unprotectedWatched).map {
+                "\($0) will be unavailable without it, because of too few replicas"
+            })
+        remarks.append(list([], answer.ledWatched).map { "it still leads \($0)" })
+        return remarks.compactMap(\.self)
+    }
+
+    /// Why the node cannot stop yet.
+    func objections(names: (MemberID) -> String) -> [String] {
+        var reasons: [String?] = []
+        if answer.unreported > 0 {
+            reasons.append(
+                "Muster cannot judge \(Units.count(answer.unreported, "group")) of its broker ('muster status' there says why)"
+            )
+        }
+        if answer.unshown > 0 {
+            reasons.append("this agent's broker does not show all groups of that node (ask on that node)")
+        }
+        reasons.append(answer.unseen.map { "Muster cannot see \($0)" })
+        if answer.isBlind || answer.needsLook {
+            reasons.append("this agent cannot ask its own broker about that node ('muster status' says why)")
+        }
+        reasons.append(
+            list(answer.led).map {
+                "it leads \($0)" + (answer.isCoordinated ? "" : ", and no coordinator can move leaders")
+            })
+        let others = answer.earlier.map(names).joined(separator: ", ")
+        let lack = answer.isBelowMinimum ? "would fall below \(words.minimum)" : "would have no majority in sync"
+        reasons.append(
+            list(answer.endangered).map { "\($0) \(lack)" + (others.isEmpty ? "" : ", because \(others) stops, too") })
+        reasons.append(list([], answer.endangeredWatched).map { "\($0) would have too few members in sync" })
+        if answer.isHandingOver { reasons.append(list([], answer.ledWatched).map { "it leads \($0)" }) }
+        if reasons.allSatisfy({ $0 == nil }) { reasons.append("the other members must be informed first") }
+        // Waiting does not end this, so the operator learns it before any leader has moved.
+        return (reasons + [stalls]).compactMap(\.self)
+    }
+
+    private var stalls: String? {
+        list(answer.stalled, answer.stalledWatched).map {
+            "\($0) will refuse writes without it, because the broker needs all members in sync"
+        }
+    }
+
+    /// `orders/3 and 4 other partitions, consumer orders/billing`; nil if there are none.
+    func list(_ partitions: [PartitionID], _ watched: [WatchedGroup.ID] = []) -> String? {
+        var parts: [String] = []
+        if let first = partitions.first {
+            let others = partitions.count - 1
+            parts.append(
+                "\(first)" + (others == 0 ? "" : " and \(others) other \(words.group)\(others == 1 ? "" : "s")"))
+        }
+        if !watched.isEmpty {
+            let named = watched.prefix(5).map(\.description)
+            parts.append(
+                named.joined(separator: ", ")
+                    + (watched.count > named.count ? " and \(watched.count - named.count) more" : ""))
+        }
+        return parts.isEmpty ? nil : parts.joined(separator: ", ")
+    }
+}
