@@ -13,7 +13,7 @@ nodes:
 voters: [n1, n2, n3]
 topics:
   - {name: orders, partitions: 1, replicas: 3, size: 600MB}
-brokers: {like: kafka, throttles: false, report: 1s, bandwidth: 30MB/s}
+brokers: {like: kafka, report: 1s, bandwidth: 30MB/s}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:

@@ -15,7 +15,7 @@ voters: [n1, n2, n3]
 topics:
   - {name: orders, partitions: 5, replicas: 2, size: 400MB}
   - {name: logs, partitions: 6, replicas: 2, size: 100MB}
-brokers: {like: kafka, throttles: false}
+brokers: {like: kafka}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:

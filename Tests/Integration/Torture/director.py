@@ -81,7 +81,6 @@ class Director:
         cluster.tell("no more faults")
         while not (operator.pay() & self.forget() & self.has_ended()) and cluster.now() < self.history.calm + CALM:
             time.sleep(2)
-            operator.approve()      # a move that was given up may leave a replica too many
         self.history.end = cluster.now()
         witness.stop()
         self.read_back()
