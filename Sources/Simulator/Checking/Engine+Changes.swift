@@ -61,7 +61,8 @@ extension Engine {
                 return "the lead goes to \(name), which the broker does not count as in sync"
             }
             if let leader = seen.leader, leader != hosts[node].name, change.replicas.contains(leader),
-                seen.members.contains(where: { $0.name == leader && $0.lag == 0 }), isWell(leader)
+                seen.members.contains(where: { $0.name == leader && $0.lag == 0 }), isWell(leader),
+                nodes[node].order(for: leader, at: hosts[node].clock(at: now)) == nil
             {
                 return "it takes the lead from \(leader), which is healthy"
             }
