@@ -89,6 +89,8 @@ extension Engine {
         guard scenario.brokers.areForeign, hasBroker(node), hosts[node].isUp, hosts[node].pausedUntil <= now else {
             return false
         }
+        // An agent that has said that it leaves tells of its broker no more than one that has ended.
+        guard nodes[node].membership.standing(of: hosts[node].id)?.state != .left else { return false }
         return !hosts[node].isBrokerUp
             || brokers.processes[node].faults.contains {
                 [.alarm, .diskFails, .partlySeen, .otherCluster].contains($0)
