@@ -90,7 +90,7 @@ def pauses_if_asked(cluster: Cluster, adapter: Adapter) -> None:
 
 
 def removes_own(cluster: Cluster, adapter: Adapter) -> None:
-    """an agent that knows of no copy keeps the throttles of reassignments, until they end or another broker leads"""
+    """an agent that knows of no copy keeps the throttles of reassignments, until they end or another broker leads; no empty list stays"""
     with cluster.change():
         cluster.partitions |= {ORDERS: copying(), ("orders", 1): copying()}
         cluster.throttles = {"1": "496878", "orders": "0:001,1:001,2:001"}
@@ -105,19 +105,26 @@ def removes_own(cluster: Cluster, adapter: Adapter) -> None:
     cancel = move(ORDERS, [1, 2, 3, 4], [1, 2, 3]) | {"becomes": ["1", "2", "4"], "next": {"cancel": True}}
     expect("the answer to a cancel", adapter.ask(cancel), {})
     expect("those after it", settle(cluster, adapter), {"orders": ""})
-    expect("the next look", look(cluster, adapter), (True, {"orders": ""}, []))
+    expect("the next look, while the topic has another copy", look(cluster, adapter), (True, {"orders": ""}, []))
+    with cluster.change():
+        cluster.partitions["orders", 1].finish()
+    expect("a look when the moves are over", look(cluster, adapter), (True, {}, ["settings"]))
+    with cluster.change():
+        cluster.throttles = {"carts": ""}
+    for request in ({"fresh": True}, {}):
+        expect("a look beside an empty list of another tool", look(cluster, adapter, request), (True, {"carts": ""}, []))
 
 
 def removes_only_if_asked(cluster: Cluster, adapter: Adapter) -> None:
     """with contract 5 a look removes nothing unless it is asked to"""
     with cluster.change():
         cluster.throttles = dict(OWN)
-    for request, left in (({}, OWN), ({"unthrottle": True}, {"orders": ""})):
-        adapter.rules(contract=5, **request)
-        time.sleep(GRACE)
-        adapter.rules(contract=5, **request)
+    for request, left in (({}, OWN), ({"unthrottle": True}, {})):
+        for pause in (0, GRACE, 0):
+            time.sleep(pause)
+            adapter.rules(contract=5, **request)
         with cluster.change():
-            expect(f"the throttles after two looks with {request}", cluster.throttles, left)
+            expect(f"the throttles after three looks with {request}", cluster.throttles, left)
 
 
 def removes_orphans(cluster: Cluster, adapter: Adapter) -> None:

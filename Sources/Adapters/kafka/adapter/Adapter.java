@@ -54,11 +54,8 @@ public final class Adapter {
             Map<String, Object> request = Json.read(line);
             switch (String.valueOf(request.get("do"))) {
                 case "look":
-                    long contract = request.get("contract") instanceof Long ? (Long) request.get("contract") : 1;
-                    if (Boolean.TRUE.equals(request.get("overview"))) return new Overview(connection).look(contract);
-                    // Before contract 5 every look asks for that.
-                    boolean unthrottles = contract < 5 || Boolean.TRUE.equals(request.get("unthrottle"));
-                    return looks.look(contract, Boolean.TRUE.equals(request.get("fresh")), Throttle.of(request), unthrottles);
+                    Request look = new Request(request);
+                    return Boolean.TRUE.equals(request.get("overview")) ? new Overview(connection).look(look.contract) : looks.look(look);
                 case "change": return begin(List.of(request), Throttle.of(request)).get(0);
                 case "changes": return Map.of("answers", begin(Json.objects(request.get("changes")), Throttle.of(request)));
                 case "hand-over":

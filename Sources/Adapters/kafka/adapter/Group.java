@@ -37,6 +37,9 @@ final class Group {
             "leader", Looks.hasLeader(info) ? info.leader().idString() : null, "prefers", goal.get(0).toString());
     }
 
+    /** The keys that name it. */
+    Map<String, Object> name() { return Json.object("key", List.of(partition.topic()), "partition", partition.partition()); }
+
     /** How many replicas it has, apart from those that come or go. */
     int factor() { return isMoving ? goal.size() : replicas.size(); }
 

@@ -52,7 +52,14 @@ final class Looks {
     /** Since when the controller has not answered; null if it answered the last look. */
     private Long silentSince;
     /** The groups of the last look, in `ORDER`. A hash table would be slow, because partitions of numbered topics have equal hashes. */
-    private final Deque<Group> shown = new ArrayDeque<>();
+    private List<Group> shown = List.of();
+    /** The partitions, the topics and the brokers as they were read last. */
+    private Map<TopicPartition, TopicPartitionInfo> partitions = Map.of();
+    private Set<String> topics = Set.of();
+    private Set<Integer> alive = Set.of();
+    /** The mark of the last look; null if that has failed. It begins anywhere, so that no mark of an earlier process fits. */
+    private Long mark;
+    private long hiddenCount, lastMark = System.currentTimeMillis();
 
     Looks(Connection connection) {
         this.connection = connection;
@@ -61,58 +68,90 @@ final class Looks {
         rules.minimums().share(throttles.settings()::take);
     }
 
-    /** Answers a look. An agent refuses the keys of a later `contract` than its own. `throttle` may be null. */
-    Map<String, Object> look(long contract, boolean isFresh, Throttle throttle, boolean unthrottles) throws Exception {
+    /** Answers a look. */
+    Map<String, Object> look(Request request) throws Exception {
+        long contract = request.contract;
+        boolean isKnown = mark != null && mark.equals(request.since);
+        mark = null;
         Admin admin = connection.admin();
-        KafkaFuture<Set<String>> topics = admin.listTopics(new ListTopicsOptions().listInternal(true)).names();
         List<Node> brokers = connection.brokers();
         Node node = connection.own(brokers);
         int own = node.id();
-        Set<Integer> alive = new HashSet<>(numbers(brokers));
-        Map<TopicPartition, TopicPartitionInfo> partitions = partitions(admin, topics.get());
+        Set<Integer> formerBrokers = alive;
+        alive = new HashSet<>(numbers(brokers));
+        // A broker that comes or goes changes partitions of all topics.
+        Set<String> asked = isKnown && !request.isFresh && alive.equals(formerBrokers) ? request.topics : null;
+        readPartitions(admin, asked);
         disks.read(admin, own, partitions);
-        if (contract >= 3) {
+        if (contract >= 3 && asked == null) {
             rules.readCluster(admin);
-            rules.minimums().read(admin, topics.get(), alive, isFresh);
+            rules.minimums().read(admin, topics, alive, request.isFresh);
         }
         if (contract >= 4) writes.read(admin, own, partitions, disks);
-        throttles.allowance().read(admin, own, throttle, partitions, alive);
+        throttles.allowance().read(admin, own, request.throttle, partitions, alive);
         // The last questions: without a controller, its broker answers nothing else on this connection until that has timed out.
         readReassignments(admin);
-        if (contract >= 3) rules.controllers().read(admin, silentSince == null);
+        if (contract >= 3 && asked == null) rules.controllers().read(admin, silentSince == null);
         if (contract >= 4 && silentSince == null) {
             Set<ThrottleSettings.Entry> copies = copies(partitions);
-            Set<ConfigResource> known = throttles.read(admin, own, throttle, copies, topics.get(), alive, isFresh);
-            if (throttle != null || unthrottles) throttles.keep(admin, throttle, copies, known);
+            Set<ConfigResource> known = throttles.read(admin, own, request.throttle, copies, topics, alive, request.isFresh);
+            if (request.throttle != null || request.unthrottles) throttles.keep(admin, request.throttle, copies, known);
         }
 
-        Deque<Group> before = new ArrayDeque<>(shown);
-        shown.clear();
-        List<Object> groups = new ArrayList<>(partitions.size());
-        partitions.forEach((partition, info) -> {
-            Group earlier = take(partition, before), group = group(partition, info, earlier, own, alive, contract);
-            if (group.isLike(earlier)) group = earlier;
-            shown.add(group);
-            groups.add(group.text(own));
-        });
-        Map<String, Object> answer = Json.object("node", Integer.toString(own), "batch", BATCH, "groups", groups);
+        Map<String, Object> answer = Json.object("node", Integer.toString(own), "batch", BATCH);
+        addGroups(answer, own, contract, asked, isKnown);
         if (disks.volumes().areCordoned()) answer.put("drained", true);
         if (contract < 2) return answer;
         answer.put("cancels", true);
         answer.put("relays", true);
-        long count = hidden.count(admin, disks.held(), topics.get());
-        if (count > 0) answer.put("hidden", count);
+        // A topic may have been created since the list was read.
+        if (asked == null) hiddenCount = hidden.count(admin, disks.held(), topics);
+        if (hiddenCount > 0) answer.put("hidden", hiddenCount);
         if (contract >= 3) rules.add(answer, node, disks.volumes(), hidden.names());
         if (contract >= 4) answer.put("throttles", throttles.arePossible());
-        if (contract >= 5) answer.put("showsAll", true);
-        if (contract >= 5 && throttle != null) answer.put("flow", throttles.allowance().flow());
+        if (contract < 5) return answer;
+        answer.put("showsAll", true);
+        if (request.throttle != null) answer.put("flow", throttles.allowance().flow());
+        if (isKnown) answer.put("since", request.since);
+        mark = ++lastMark;
+        answer.put("mark", mark);
         return answer;
     }
 
-    /** Removes the groups up to that of a partition, and returns that one; null if there is none. */
-    private static Group take(TopicPartition partition, Deque<Group> groups) {
-        while (!groups.isEmpty() && ORDER.compare(groups.peek().partition, partition) < 0) groups.remove();
-        return !groups.isEmpty() && groups.peek().partition.equals(partition) ? groups.remove() : null;
+    /** Reads the partitions of some topics again; null: of all. */
+    private void readPartitions(Admin admin, Set<String> asked) throws Exception {
+        if (asked == null) {
+            topics = admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
+            partitions = partitions(admin, topics);
+            return;
+        }
+        Map<TopicPartition, TopicPartitionInfo> read = partitions(admin, asked);
+        partitions.keySet().removeIf(partition -> asked.contains(partition.topic()));
+        partitions.putAll(read);
+    }
+
+    /**
+     * Adds the groups to an answer: only those that are new, changed or gone, if the agent has the last look.
+     *
+     * @param asked the topics that were read again; null: all.
+     */
+    private void addGroups(Map<String, Object> answer, int own, long contract, Set<String> asked, boolean isKnown) {
+        Deque<Group> before = new ArrayDeque<>(shown);
+        List<Group> now = new ArrayList<>(partitions.size());
+        List<Object> groups = new ArrayList<>(), gone = new ArrayList<>();
+        partitions.forEach((partition, info) -> {
+            while (!before.isEmpty() && ORDER.compare(before.peek().partition, partition) < 0) gone.add(before.remove().name());
+            Group earlier = !before.isEmpty() && before.peek().partition.equals(partition) ? before.remove() : null;
+            boolean isKept = earlier != null && asked != null && !asked.contains(partition.topic());
+            Group group = isKept ? earlier : group(partition, info, earlier, own, alive, contract);
+            if (!isKept && group.isLike(earlier)) group = earlier;
+            now.add(group);
+            if (group != earlier || !isKnown) groups.add(group.text(own));
+        });
+        before.forEach(group -> gone.add(group.name()));
+        shown = now;
+        answer.put("groups", groups);
+        if (isKnown && !gone.isEmpty()) answer.put("gone", gone);
     }
 
     /** The partitions that are being reassigned, each with the broker that sends its copies. */

@@ -38,6 +38,8 @@ final class ThrottleSettings {
     private final Set<Integer> foreignRates = new HashSet<>();
     private final Map<String, Set<Entry>> entries = new HashMap<>();
     private final Map<String, List<String>> foreignEntries = new HashMap<>();
+    /** The topics whose own settings have the list without any entry. */
+    private final Set<String> emptyLists = new HashSet<>();
 
     /** One of Muster's entries: the broker's rate holds for the partition while that broker leads it. */
     static final class Entry {
@@ -76,6 +78,8 @@ final class ThrottleSettings {
 
     Set<Entry> entries() { return entries.values().stream().flatMap(Set::stream).collect(Collectors.toSet()); }
 
+    boolean hasEmptyList(String topic) { return emptyLists.contains(topic); }
+
     /** Names a throttle of others that a rate of this broker would replace or change; null if there is none. */
     String foreign(int broker) {
         if (foreignRates.contains(broker)) return RATE + " of broker " + broker;
@@ -88,6 +92,7 @@ final class ThrottleSettings {
     void retain(Set<String> topics) {
         entries.keySet().retainAll(topics);
         foreignEntries.keySet().retainAll(topics);
+        emptyLists.retainAll(topics);
     }
 
     /** Notes the settings of a broker or a topic. */
@@ -109,7 +114,12 @@ final class ThrottleSettings {
     private void takeList(String topic, ConfigEntry list) {
         entries.remove(topic);
         foreignEntries.remove(topic);
-        if (list == null || list.value() == null || list.value().isBlank()) return;
+        emptyLists.remove(topic);
+        if (list == null || list.value() == null) return;
+        if (list.value().isBlank()) {
+            if (list.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG) emptyLists.add(topic);
+            return;
+        }
         for (String text : list.value().trim().split("\\s*,\\s*")) {
             Matcher marked = MARKED.matcher(text);
             if (marked.matches() && Long.parseLong(marked.group(2)) <= Integer.MAX_VALUE) {
@@ -144,6 +154,8 @@ final class ThrottleSettings {
         void setRate(int broker, long rate) { put(broker(broker), RATE, Long.toString(rate), AlterConfigOp.OpType.SET); }
 
         void removeRate(int broker) { put(broker(broker), RATE, "", AlterConfigOp.OpType.DELETE); }
+
+        void removeList(String topic) { put(topic(topic), LIST, "", AlterConfigOp.OpType.DELETE); }
 
         /** The controller changes the list, so that no entry is lost that another agent adds at the same time. */
         void change(Collection<Entry> entries, AlterConfigOp.OpType how) {

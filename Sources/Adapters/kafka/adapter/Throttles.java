@@ -21,6 +21,9 @@ final class Throttles {
      */
     private static final long OWN_GRACE = TimeUnit.SECONDS.toNanos(2), OTHERS_GRACE = TimeUnit.SECONDS.toNanos(20);
 
+    /** For how many copies without a throttle a look asks whether another tool has set one. */
+    private static final int MOST_ASKED = 50;
+
     private final Connection connection;
     private final ThrottleSettings settings = new ThrottleSettings();
     private final ThrottleRights rights = new ThrottleRights();
@@ -28,6 +31,8 @@ final class Throttles {
     /** Since when entries, and the rates of brokers, have been idle. */
     private final Map<Entry, Long> idleEntries = new HashMap<>();
     private final Map<Integer, Long> idleRates = new HashMap<>();
+    /** The topics from whose lists this process has removed entries, until it has seen what is left. */
+    private final Set<String> shortened = new HashSet<>();
     private int own;
     /** Why the own broker gets no throttle; null if it does. */
     private String obstacle = "Kafka has not answered yet";
@@ -50,6 +55,7 @@ final class Throttles {
         throws InterruptedException {
         this.own = own;
         settings.retain(topics);
+        shortened.retainAll(topics);
         rights.read(admin, topics, isFresh);
         Set<ConfigResource> known = settings.read(admin, due(wish, copies, alive));
         note(settings.foreign(own));
@@ -65,7 +71,10 @@ final class Throttles {
         if (wish != null && arePossible() && known.contains(ThrottleSettings.broker(own))) {
             wish.add(edits, settings, own, wish.isPaused ? 0 : allowance.value(wish.rate));
         }
-        edits.change(overdue(idleEntries, settings.entries(), needed, entry -> entry.broker), AlterConfigOp.OpType.SUBTRACT);
+        Set<Entry> idle = overdue(idleEntries, settings.entries(), needed, entry -> entry.broker);
+        edits.change(idle, AlterConfigOp.OpType.SUBTRACT);
+        removeEmptyLists(edits, needed, known);
+        idle.forEach(entry -> shortened.add(entry.partition.topic()));
         Set<Integer> senders = needed.stream().map(entry -> entry.broker).collect(Collectors.toSet());
         // Only the broker's own agent ends a pause, and it may be gone.
         senders.removeIf(broker -> settings.isPaused(broker) && (broker != own || wish == null));
@@ -77,12 +86,25 @@ final class Throttles {
         note(settings.foreign(own));
     }
 
+    /** Kafka keeps a list whose last entry was removed. It is deleted once no copy of its topic needs it, so that no trace is left. */
+    private void removeEmptyLists(ThrottleSettings.Edits edits, Set<Entry> needed, Set<ConfigResource> known) {
+        Set<String> busy = needed.stream().map(entry -> entry.partition.topic()).collect(Collectors.toSet());
+        settings.entries().forEach(entry -> busy.add(entry.partition.topic()));
+        shortened.removeIf(topic -> {
+            if (busy.contains(topic) || !known.contains(ThrottleSettings.topic(topic))) return false;
+            if (settings.hasEmptyList(topic)) edits.removeList(topic);
+            return !settings.hasEmptyList(topic);
+        });
+    }
+
     /** The brokers and topics whose throttles this look may change. */
     private Set<ConfigResource> due(Throttle wish, Set<Entry> copies, Set<Integer> alive) {
         Set<ConfigResource> due = wish == null ? new HashSet<>() : wish.resources(own);
         Set<Entry> entries = settings.entries();
         entries.removeIf(entry -> entry.broker != own && copies.contains(entry));
-        copies.stream().filter(entry -> entry.broker == own).forEach(entries::add);
+        // Small copies have no throttle, and there may be thousands.
+        copies.stream().filter(entry -> entry.broker == own).limit(MOST_ASKED).forEach(entries::add);
+        shortened.forEach(topic -> due.add(ThrottleSettings.topic(topic)));
         for (Entry entry : entries) {
             due.add(ThrottleSettings.topic(entry.partition.topic()));
             if (alive.contains(entry.broker)) due.add(ThrottleSettings.broker(entry.broker));

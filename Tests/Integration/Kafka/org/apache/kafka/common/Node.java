@@ -13,4 +13,10 @@ public class Node {
     public String host() { return id == 4 ? "127.0.1.1" : "127.0.0.1"; }
     public int port() { return 29090 + id; }
     public String rack() { return "rack-" + id; }
+
+    @Override
+    public boolean equals(Object other) { return other instanceof Node && ((Node) other).id() == id(); }
+
+    @Override
+    public int hashCode() { return id(); }
 }

@@ -1,0 +1,91 @@
+"""Tests of check-kafka: an agent that has a look is told only what has changed since."""
+from kafka_stand_in import CARTS, ORDERS, Adapter, Cluster, Json, Partition, expect, move
+
+ABOUT_ORDERS = [{"key": ["orders"], "partition": 0}]
+ALL = ["carts", "orders"]
+
+
+class Agent:
+    """Asks for the changes since its last look."""
+
+    def __init__(self, adapter: Adapter) -> None:
+        self.adapter = adapter
+        self.last = adapter.rules(contract=5, fresh=True)
+
+    def look(self, **more: object) -> tuple[list[str], list[Json] | None]:
+        """The topics of the groups in the answer, and its `gone`."""
+        mark, self.last = self.last["mark"], self.adapter.rules(contract=5, since=self.last["mark"], **more)
+        expect("since", self.last.get("since"), mark)
+        expect("whether the mark is new", self.last["mark"] != mark, True)
+        return list(self.last["groups"]), self.last.get("gone")
+
+
+def expect_whole(what: str, look: Json) -> None:
+    expect(what, (list(look["groups"]), look.keys() & {"mark", "since", "gone"}), (ALL, {"mark"}))
+
+
+def tells_changes(cluster: Cluster, adapter: Adapter) -> None:
+    """a look since a mark has the groups that are new, changed or gone, and all other keys"""
+    agent = Agent(adapter)
+    expect_whole("the first look", first := agent.last)
+    expect("a look when nothing has changed", agent.look(), ([], None))
+    expect("its other keys", agent.last | {"groups": first["groups"], "mark": first["mark"]}, first | {"since": first["mark"]})
+    adapter.ask(move(ORDERS, [1, 2, 3], [1, 2, 4]))
+    expect("a look after a change", agent.look(), (["orders"], None))
+    expect("its goal", agent.last["groups"]["orders"]["becomes"], ["1", "2", "4"])
+    with cluster.change():
+        cluster.partitions |= {(topic, 0): Partition([2], [2], 2) for topic in ("a", "m", "z")}
+    expect("a look with new topics", agent.look(), (["a", "m", "z"], None))
+    with cluster.change():
+        cluster.partitions = {name: cluster.partitions[name] for name in (CARTS, ORDERS)}
+    expect("a look without them", agent.look(), ([], [{"key": [topic], "partition": 0} for topic in ("a", "m", "z")]))
+    expect("the next look", agent.look(), ([], None))
+
+
+def asks_about_some(cluster: Cluster, adapter: Adapter) -> None:
+    """a look about some groups describes only their topics, unless it is fresh or a broker has gone"""
+    def elect(orders: int, carts: int) -> None:
+        with cluster.change():
+            cluster.partitions[ORDERS].leader, cluster.partitions[CARTS].leader = orders, carts
+
+    agent = Agent(adapter)
+    with cluster.change():
+        cluster.partitions[CARTS].state = "denied"      # Kafka would refuse to describe it
+    elect(2, 5)
+    expect("a look about orders", agent.look(about=ABOUT_ORDERS), (["orders"], None))
+    with cluster.change():
+        cluster.partitions[CARTS].state = "listed"
+    expect("a look about nothing", agent.look(about=[]), ([], None))
+    expect("a look about everything", agent.look(), (["carts"], None))
+    elect(1, 2)
+    expect("a fresh look about orders", agent.look(about=ABOUT_ORDERS, fresh=True), (ALL, None))
+    cluster.kill(5)
+    expect("a look about orders when a broker has gone", agent.look(about=ABOUT_ORDERS), (["carts"], None))
+    with cluster.change():
+        del cluster.partitions[ORDERS]
+    expect("a look about a deleted topic", agent.look(about=ABOUT_ORDERS), ([], ABOUT_ORDERS))
+
+
+def starts_again(cluster: Cluster, adapter: Adapter) -> None:
+    """a look is whole after a stale mark or a failed look, and for an earlier agent"""
+    def look(mark: int, contract: int = 5) -> Json:
+        return adapter.rules(contract=contract, since=mark, about=ABOUT_ORDERS)
+
+    stale = Agent(adapter).last["mark"]
+    look(stale)
+    expect_whole("a look since a stale mark", last := look(stale))
+    with cluster.change():
+        cluster.silent = [1]
+    expect("a look at a dead broker", list(adapter.ask({"do": "look", "contract": 5, "since": last["mark"]})), ["failed"])
+    with cluster.change():
+        cluster.silent = []
+    expect_whole("a look after that", last := look(last["mark"]))
+    earlier = look(last["mark"], contract=4)
+    expect("a look for contract 4", earlier, {key: value for key, value in last.items() if key not in ("mark", "showsAll")})
+    expect("its keys", sorted(earlier), [
+        "batch", "cancels", "checks", "cluster", "forget", "forgetEach", "groups", "node", "nodes", "rack", "relays", "room", "throttles",
+        "watched"])
+    expect_whole("a look since the mark before that", look(last["mark"]))
+
+
+TESTS = [tells_changes, asks_about_some, starts_again]
