@@ -5,9 +5,10 @@ import socket
 import subprocess
 import time
 from pathlib import Path
+from typing import Any
 
 from broker import Broker
-from children import Child, Failure, free_ports, plain_environment
+from children import Child, Failure, free_ports, plain_environment, wait_until
 
 Settings = dict[str, dict[str, object]]
 
@@ -52,12 +53,15 @@ class Agents:
         """Where an agent answers operators."""
         return str(self.directory / f"{name}.sock")
 
-    def caveats(self, name: str) -> list[str]:
-        """What `muster agent --check` has against the version of a node's broker."""
-        said = subprocess.run(
+    def check(self, name: str) -> subprocess.CompletedProcess[str]:
+        """Runs `muster agent --check` beside a node."""
+        return subprocess.run(
             [*self.broker.hosts.enter(name), self.program, "agent", "--config", self.configure(name), "--check"],
-            env=self.broker.environment, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=120).stderr
-        return [line for line in said.splitlines() if "promises do not hold" in line]
+            env=self.broker.environment, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=120)
+
+    def caveats(self, name: str) -> list[str]:
+        """What that check has against the version of a node's broker."""
+        return [line for line in self.check(name).stderr.splitlines() if "promises do not hold" in line]
 
     def wait(self, name: str) -> None:
         """Waits until an agent answers operators, which it does soon after its start."""
@@ -69,12 +73,24 @@ class Agents:
                 return
             time.sleep(0.1)
 
+    def wait_for_report(self, name: str) -> None:
+        """Waits until an agent has heard from its broker."""
+        self.wait(name)
+        wait_until(f"the agent on {name} to report", lambda: self.status(name).get("broker", {}).get("state") == "reporting", 300)
+
     def attempt(self, *arguments: str, at: str | None = None, seconds: float = 400) -> subprocess.CompletedProcess[str]:
         """Runs `muster` to its end, as an operator beside an agent would."""
         where = ["--socket", self.path(at)] if at else []
         return subprocess.run(
             [self.program, *arguments, *where], env=plain_environment(), stdin=subprocess.DEVNULL, capture_output=True, text=True,
             timeout=seconds)
+
+    def status(self, name: str) -> dict[str, Any]:
+        """What `muster status --json` prints."""
+        result = self.attempt("status", "--json", at=name)
+        if not result.stdout:
+            raise Failure(f"the agent on {name} tells no status: {result.stderr.strip()}")
+        return dict(json.loads(result.stdout))
 
     def run(self, *arguments: str, at: str | None = None) -> None:
         """Runs a command that has to succeed."""

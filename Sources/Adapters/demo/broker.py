@@ -5,6 +5,7 @@ from collections.abc import Generator, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
 from children import Child, Failure, is_listening, plain_environment, wait_for_port
 from hosts import Hosts
@@ -80,6 +81,8 @@ class Broker(ABC):
     """Whether the lead can be given to a named member. Otherwise leaders step down until that member wins."""
     full_disk_blocks_all = False
     """Whether one full disk blocks the publishers of all nodes."""
+    report_seconds = 1
+    """How long a node may take for a report. Set it before the first one."""
 
     def __init__(
         self, directory: Path, names: list[str], muster: Path | None = None, hosts: Hosts | None = None, adapters: Path | None = None,
@@ -113,6 +116,13 @@ class Broker(ABC):
         """Waits until a node takes connections."""
         wait_for_port(self.children[name], self.ports[name], f"{self.title} on {name}", 300, self.hosts.address(name))
 
+    def start_all(self, names: list[str]) -> None:
+        """Starts nodes, and waits for them."""
+        for name in names:
+            self.start(name)
+        for name in names:
+            self.wait(name)
+
     @abstractmethod
     def adapter(self, name: str) -> list[str]:
         """The command of the adapter program beside a node."""
@@ -121,9 +131,26 @@ class Broker(ABC):
     def driver(self, name: str) -> dict[str, object]:
         """How an agent speaks to the node beside it: `driver` in its configuration."""
 
+    def options(self, name: str) -> list[str]:
+        """The same as options of `muster inspect`."""
+        driver: dict[str, Any] = self.driver(name)
+        return [
+            f"--driver-{driver['kind']}-{key.replace('_', '-')}={','.join(value) if isinstance(value, list) else value}"
+            for key, value in driver[driver["kind"]].items()]
+
     @abstractmethod
     def declare(self, queues: list[Key]) -> None:
         """Declares queues of three replicas, as an application does. Has patience with a cluster that has just started."""
+
+    def declare_many(self, count: int) -> list[Key]:
+        """Declares further queues of three replicas, and returns their keys."""
+        queues = [self.spare(f"q{number}") for number in range(count)]
+        for number, queue in enumerate(queues):
+            try:
+                self.create_at(self.turn(number), queue)      # RabbitMQ's leaders then need not move
+            except self.errors:
+                self.declare([queue])
+        return queues
 
     @abstractmethod
     def spare(self, name: str) -> Key:
@@ -151,7 +178,7 @@ class Broker(ABC):
 
     @abstractmethod
     def report(self, name: str) -> Report:
-        """Asks one node. Throws one of ``errors`` if it does not answer within about a second."""
+        """Asks one node. Throws one of ``errors`` if it does not answer within about ``report_seconds``."""
 
     @abstractmethod
     def forget(self, name: str, at: str) -> None:

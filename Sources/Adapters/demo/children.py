@@ -2,10 +2,12 @@
 import contextlib
 import os
 import random
+import shutil
 import socket
 import subprocess
+import sys
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 
 
@@ -43,6 +45,26 @@ def stop(children: Sequence[Child]) -> None:
         child.process.wait()
 
 
+def output(command: Sequence[str | Path], environment: Mapping[str, str], seconds: float = 600) -> str:
+    """Runs a command that has to succeed, and returns what it prints."""
+    result = subprocess.run(
+        ["setpriv", "--pdeathsig", "KILL", "--", *command], env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True,
+        timeout=seconds)
+    if result.returncode != 0:
+        raise Failure(f"{' '.join(map(str, command))[:300]}: {(result.stdout + result.stderr).strip()[-2000:]}")
+    return result.stdout
+
+
+def keep_logs(directory: Path, folder: Path) -> None:
+    """Replaces a folder by one with the logs of a cluster's nodes and agents."""
+    shutil.rmtree(folder, ignore_errors=True)
+    folder.mkdir(parents=True)
+    for pattern in ("*.log", "n?/*.log", "n?/log/*.log"):
+        for log in directory.glob(pattern):
+            shutil.copy(log, folder / "-".join(log.relative_to(directory).parts))
+    print(f"logs: {folder}", file=sys.stderr)
+
+
 def free_ports(kind: socket.SocketKind, count: int) -> list[int]:
     """Ports on 127.0.0.1 that are free, below those that the system gives to connections: some are used only later."""
     end = int(Path("/proc/sys/net/ipv4/ip_local_port_range").read_text().split()[0])
@@ -71,6 +93,15 @@ def wait_for_port(child: Child, port: int, what: str, seconds: float, address: s
         if time.monotonic() > deadline:
             raise Failure(f"{what} does not listen after {seconds:.0f} s; see {child.log}")
         time.sleep(0.1)
+
+
+def wait_until(what: str, condition: Callable[[], object], seconds: float) -> None:
+    """Fails if the condition does not hold in time."""
+    deadline = time.monotonic() + seconds
+    while not condition():
+        if time.monotonic() > deadline:
+            raise Failure(f"waited in vain for {what}")
+        time.sleep(0.5)
 
 
 def plain_environment() -> dict[str, str]:

@@ -15,11 +15,12 @@ from confluent_kafka import Consumer, KafkaError, KafkaException, Message, Produ
 from confluent_kafka.admin import AdminClient, NewTopic
 
 from broker import ADAPTERS, TIMEOUT, Broker, Key, Publisher, Report, View
-from children import Child, Failure, free_ports
+from children import Child, Failure, free_ports, output
 
 # Requests that the client library lacks, or sends to a broker of its own choice: their keys and versions.
 METADATA, DESCRIBE_QUORUM, UNREGISTER_BROKER = (3, 7), (55, 0), (64, 0)
 NOT_REGISTERED = 102
+JAVA = {"KAFKA_JVM_PERFORMANCE_OPTS": "-XX:+UseSerialGC -XX:TieredStopAtLevel=1", "KAFKA_JMX_OPTS": "-Djava.net.preferIPv4Stack=true"}
 
 
 class Kafka(Broker):
@@ -32,6 +33,7 @@ class Kafka(Broker):
     # As many topics have it: Kafka needs no majority, and neither does a repair.
     two_replicas = {"payments"}
     two_looks, failover = 15, 25
+    heap = "256m"
 
     def set_up(self) -> None:
         self.home = Path(os.environ.get("KAFKA_HOME", "/opt/kafka"))
@@ -75,8 +77,13 @@ log.cleaner.enable=false
         self.children[name] = Child(
             [*self.hosts.enter(name), "sh", "-c", run, "sh", self.home / "bin", "MusterDemonstration0AA", settings,
                 self.hosts.disk(name) / "meta.properties"], home / "output.log", self.environment | {
-                "KAFKA_HEAP_OPTS": "-Xmx256m -Xms64m", "KAFKA_JVM_PERFORMANCE_OPTS": "-XX:+UseSerialGC -XX:TieredStopAtLevel=1",
-                "KAFKA_JMX_OPTS": "-Djava.net.preferIPv4Stack=true", "LOG_DIR": str(home)})
+                "KAFKA_HEAP_OPTS": f"-Xmx{self.heap} -Xms64m", "LOG_DIR": str(home)} | JAVA)
+
+    def tool(self, program: str, name: str, *arguments: str | Path) -> str:
+        """Runs one of Kafka's tools against a broker."""
+        return output(
+            [self.home / "bin" / program, "--bootstrap-server", self.address(name), *arguments],
+            self.environment | JAVA | {"LOG_DIR": str(self.directory / name)})
 
     def wait(self, name: str) -> None:
         super().wait(name)
@@ -115,6 +122,10 @@ log.cleaner.enable=false
     def declare(self, queues: list[Key]) -> None:
         self.create(list(self.children), queues, 60)
 
+    def declare_many(self, count: int) -> list[Key]:
+        self.declare(queues := [(f"q{number // 10}", str(number % 10)) for number in range(count)])
+        return queues
+
     def spare(self, name: str) -> Key:
         return name, "0"
 
@@ -135,7 +146,8 @@ log.cleaner.enable=false
             raise OSError(f"Kafka answers with error {error}")
 
     def report(self, name: str) -> Report:
-        answer, views = ask(self.hosts.address(name), self.ports[name], METADATA, struct.pack(">i?", -1, False), 1), {}
+        answer = ask(self.hosts.address(name), self.ports[name], METADATA, struct.pack(">i?", -1, False), self.report_seconds)
+        views = {}
         for _ in range(answer.take("4xi")[0]):      # the brokers: number, host, port, rack
             answer.take("i"), answer.text(), answer.take("i"), answer.text()
         answer.text()
@@ -155,7 +167,7 @@ log.cleaner.enable=false
         """Only the active controller describes the quorum without an error."""
         topic = b"\x13__cluster_metadata"
         request = b"\0\x02" + topic + struct.pack(">Bixxx", 2, 0)
-        answer = ask(self.hosts.address(name), self.controllers[name], DESCRIBE_QUORUM, request, 1)
+        answer = ask(self.hosts.address(name), self.controllers[name], DESCRIBE_QUORUM, request, self.report_seconds)
         return answer.take("xh") == (0,) and answer.take(f"x{len(topic)}xx4xh") == (0,)
 
     def publisher(self, node: str, queue: Key) -> Publisher:
@@ -195,7 +207,7 @@ class Answer:
     """The bytes of a broker's answer that are not read yet."""
 
     def __init__(self, data: bytes) -> None:
-        self.data = data
+        self.data = memoryview(data)
 
     def take(self, form: str) -> tuple[Any, ...]:
         size = struct.calcsize(f">{form}")

@@ -169,7 +169,8 @@ system_account: SYS
 
     def monitor(self, name: str) -> Message:
         """What a server says of its JetStream and its streams."""
-        with contextlib.closing(http.client.HTTPConnection(self.hosts.address(name), self.monitors[name], timeout=1)) as monitor:
+        monitor = http.client.HTTPConnection(self.hosts.address(name), self.monitors[name], timeout=self.report_seconds)
+        with contextlib.closing(monitor):
             monitor.request("GET", "/jsz?accounts=true&streams=true&config=true")
             data: Message = json.load(monitor.getresponse())
         return data

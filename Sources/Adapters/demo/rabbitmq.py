@@ -16,7 +16,7 @@ from pika.adapters.blocking_connection import BlockingChannel
 from pika.adapters.utils.connection_workflow import AMQPConnectorException
 
 from broker import ADAPTERS, TIMEOUT, Broker, Key, Publisher, Report, View
-from children import Child, Failure, free_ports, wait_for_port
+from children import Child, Failure, free_ports, output, wait_for_port
 
 USER = "demo"
 # Erlang: a hidden node that reads names of nodes from each line, has these nodes describe their Raft servers, and prints a line of JSON.
@@ -51,7 +51,7 @@ ok = io:setopts([binary, {encoding, latin1}]),
 (fun Serve() ->
     Line = case file:read_line(standard_io) of {ok, Text} -> Text; _ -> halt() end,
     Asked = [erpc:send_request(binary_to_atom(Node), Report) || Node <- string:lexemes(Line, " \\n")],
-    Deadline = erlang:monotonic_time(millisecond) + 1000,
+    Deadline = erlang:monotonic_time(millisecond) + Patience,
     Answers = [try erpc:receive_response(Request, max(0, Deadline - erlang:monotonic_time(millisecond))) catch _:_ -> "null" end
         || Request <- Asked],
     ok = file:write(standard_io, ["[", lists:join(",", Answers), "]\\n"]),
@@ -133,13 +133,20 @@ cluster_formation.classic_config.nodes.1 = {self.full_name(self.names[0])}
             "RABBITMQ_MNESIA_BASE": str(self.hosts.disk(name)),
             "RABBITMQ_LOG_BASE": str(home / "log"),
             "RABBITMQ_GENERATED_CONFIG_DIR": str(home / "generated"),
-            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS":
-                "+S 1:1 +SDio 4 +sbwt none +sbwtdcpu none +sbwtdio none "
-                f"-kernel inet_dist_use_interface {{{address.replace('.', ',')}}}",
+            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": f"+S 1:1 +SDio 4 +sbwt none +sbwtdcpu none +sbwtdio none {self.interface(name)}",
             "detached": "1",        # the shell becomes the node, so that its process id is the node's
         })
         if is_first:
             self.wait(name)         # the others need somebody to join
+
+    def tool(self, program: str, name: str, *arguments: str, seconds: float = 120) -> str:
+        """Runs one of RabbitMQ's tools on a node's host. It listens only on that node's address."""
+        return output(
+            [*self.hosts.enter(name), self.server.with_name(program), "-n", self.full_name(name), *arguments],
+            self.environment | {"RABBITMQ_CONF_ENV_FILE": "/dev/null", "RABBITMQ_CTL_ERL_ARGS": self.interface(name)}, seconds)
+
+    def interface(self, name: str) -> str:
+        return f"-kernel inet_dist_use_interface {{{self.hosts.address(name).replace('.', ',')}}}"
 
     def adapter(self, name: str) -> list[str]:
         return [str(self.escript), str(self.adapters / "rabbitmq"), self.full_name(name), str(self.cookie)]
@@ -181,17 +188,11 @@ cluster_formation.classic_config.nodes.1 = {self.full_name(self.names[0])}
             link.channel.queue_delete(queue[1])
 
     def forget(self, name: str, at: str) -> None:
-        command: list[str | Path] = [
-            *self.hosts.enter(at), self.server.with_name("rabbitmqctl"), "-n", self.full_name(at), "forget_cluster_node",
-            self.full_name(name)]
         try:
-            result = subprocess.run(
-                command, env=self.environment | {"RABBITMQ_CONF_ENV_FILE": "/dev/null"}, stdin=subprocess.DEVNULL, capture_output=True,
-                text=True, timeout=60)
-        except subprocess.TimeoutExpired as error:
-            raise TimeoutError(error) from None
-        if result.returncode != 0 and "not in the cluster" not in result.stderr + result.stdout:
-            raise OSError(result.stderr + result.stdout)
+            self.tool("rabbitmqctl", at, "forget_cluster_node", self.full_name(name), seconds=60)
+        except (Failure, subprocess.TimeoutExpired) as error:
+            if "not in the cluster" not in str(error):
+                raise OSError(error) from None
 
     def empty(self, name: str, at: str) -> None:
         """RabbitMQ takes back a node without its data only as a new one."""
@@ -208,7 +209,7 @@ cluster_formation.classic_config.nodes.1 = {self.full_name(self.names[0])}
             self.witness = self.witness or subprocess.Popen(
                 [self.escript.with_name("erl"), "-noshell", "+S", "1:1", "+sbwt", "none", "+sbwtdcpu", "none", "+sbwtdio", "none",
                     "-sname", "witness@localhost", "-dist_listen", "false", "-start_epmd", "false", "-kernel", "logger_level", "none",
-                    "-eval", WITNESS],
+                    "-eval", f"Patience = {self.report_seconds * 1000}, {WITNESS}"],
                 env=self.environment | {"ERL_CRASH_DUMP_SECONDS": "0"}, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
             assert self.witness.stdin and self.witness.stdout
             self.witness.stdin.write(" ".join(map(self.full_name, names)).encode() + b"\n")
