@@ -48,10 +48,7 @@ class Check(ABC):
         """Tries everything, and prints what works."""
 
     def start(self) -> None:
-        for name in self.broker.names:
-            self.broker.start(name)
-        for name in self.broker.names:
-            self.broker.wait(name)
+        self.broker.start_all(self.broker.names)
         self.broker.declare(self.broker.queues)
         self.observer = Observer(self.broker, self.broker.names[0], print)
 
@@ -88,10 +85,8 @@ class Check(ABC):
 
     def is_inspected(self) -> None:
         """Runs `muster inspect` with the settings of the first node's agent."""
-        driver: dict[str, Any] = self.broker.driver(self.broker.names[0])
-        kind, page = driver["kind"], self.broker.directory / "inspection.html"
-        options = [f"--driver-{kind}-{key.replace('_', '-')}={value}" for key, value in driver[kind].items()]
-        nodes = self.inspect(*options, "--html", str(page))["nodes"]
+        page = self.broker.directory / "inspection.html"
+        nodes = self.inspect(*self.broker.options(self.broker.names[0]), "--html", str(page))["nodes"]
         if len(nodes) != len(self.storing()) or any(node["state"] != "up" or node["name"] not in page.read_text() for node in nodes):
             raise Failure(f"muster inspect shows the nodes {nodes}")
         print("muster inspect shows all nodes", flush=True)
@@ -134,8 +129,18 @@ class Check(ABC):
             program.communicate()
 
 
+def check_with_agents(broker: str, program: Path) -> None:
+    """Runs the short demonstration, and check-read-only."""
+    for what, command in {
+        "the demonstration": [ROOT / "Sources/Adapters/demo", broker, "--muster", program, "--short"],
+        "check-read-only": [ROOT / "Tests/Integration/check-read-only", program, broker],
+    }.items():
+        if subprocess.run([sys.executable, "-B", *command]).returncode != 0:
+            raise Failure(f"{what} failed")
+
+
 def main(check: type[Check], versions: Mapping[str, Install]) -> int:
-    """Tries the versions that the command line names, or all: first without an agent, then the short demonstration."""
+    """Tries the versions that the command line names, or all: first without an agent, then with agents."""
     tool, program = Path(sys.argv[0]).name, Path(sys.argv[1]).resolve()
     if unknown := [version for version in sys.argv[2:] if version not in versions]:
         print(f"{tool}: VERSION is {', '.join(versions)}, and not {unknown[0]}", file=sys.stderr)
@@ -151,9 +156,7 @@ def main(check: type[Check], versions: Mapping[str, Install]) -> int:
                     nodes.hold_to_contract()
                     nodes.is_inspected()
                     nodes.run()
-            demonstration = [sys.executable, "-B", ROOT / "Sources/Adapters/demo", broker, "--muster", program, "--short"]
-            if subprocess.run(demonstration).returncode != 0:
-                raise Failure("the demonstration failed")
+            check_with_agents(broker, program)
         except (Failure, subprocess.SubprocessError) as error:
             print(f"{tool}, {version}: {error}", file=sys.stderr)
             return 1

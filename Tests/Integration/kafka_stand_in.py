@@ -10,11 +10,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import IO, Any
 
+from foreign_brokers import Failure
+
 Json = dict[str, Any]
-
-
-class Failure(Exception):
-    """What is not as it should be."""
 
 
 def expect(what: str, found: object, wanted: object) -> None:
