@@ -42,6 +42,7 @@ def repetition(options: argparse.Namespace) -> str:
     if options.adapters or options.no_modes or not options.muster.resolve().is_relative_to(ROOT / ".build"):
         return shlex.join([sys.executable, "-B", *(word for word in sys.argv if word != "--isolated")])
     words = [f"BROKER={options.broker}", f"SEED={options.seed}"] + [f"ROUNDS={options.rounds}"] * (options.rounds != ROUNDS)
+    words += [f"GROUPS={options.groups}"] * (options.groups > 0)
     if options.broker == "kafka" and "KAFKA_HOME" in os.environ:
         words.append(f"KAFKA_HOME={os.environ['KAFKA_HOME']}")
     return shlex.join(["make", "torture", *words])
@@ -83,7 +84,8 @@ def run(options: argparse.Namespace, folder: Path) -> int:
     shutil.rmtree(logs, ignore_errors=True)
     logs.mkdir(parents=True)
     try:
-        director = Director(options.broker, options.seed, options.muster.resolve(), options.adapters and options.adapters.resolve(), logs)
+        adapters = options.adapters and options.adapters.resolve()
+        director = Director(options.broker, options.seed, options.groups, options.muster.resolve(), adapters, logs)
         (logs / "start").write_text(f"Second 0 of the run is {time.strftime('%FT%TZ', time.gmtime())}.\n")
         history = director.run(drawn(options))
     except (Failure, OSError, subprocess.SubprocessError) as error:
@@ -104,6 +106,7 @@ def main() -> int:
     parser.add_argument("broker", help="kafka, nats or rabbitmq")
     parser.add_argument("--seed", type=int, required=True)
     parser.add_argument("--rounds", type=int, default=ROUNDS, choices=range(1, 101), metavar="N", help=f"default: {ROUNDS}")
+    parser.add_argument("--groups", type=int, default=0, metavar="N", help="add idle groups to the applications' dozen, up to this number")
     parser.add_argument("--muster", type=Path, default=ROOT / ".build/debug/muster", help="the program muster")
     parser.add_argument("--adapters", type=Path, help="a folder of adapters, such as /usr/lib/muster; default: those of this tree")
     parser.add_argument("--output", type=Path, default=ROOT / ".build/torture", help="gets a folder for the run")

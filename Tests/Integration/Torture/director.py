@@ -32,6 +32,8 @@ MEGABYTES = [16, 8, 8, 4, 4, 1]
 LOAD_FACTOR = 4
 # What a small disk has free: several times what applications write in a round, and less than the large groups.
 SMALL_BYTES = 3_000_000
+# For so many groups a node may take one more second to answer the witness.
+GROUPS_PER_SECOND = 250
 # Seconds after the last fault in which all has to end.
 CALM = 180
 
@@ -42,10 +44,13 @@ def acting(round: Round) -> str:
 
 
 class Director:
-    def __init__(self, name: str, seed: int, program: Path, adapters: Path | None, logs: Path) -> None:
+    def __init__(self, name: str, seed: int, groups: int, program: Path, adapters: Path | None, logs: Path) -> None:
+        """If the applications have fewer than `groups`, the rest are idle ones."""
         self.chance = random.Random(seed)
         self.network = Network(logs, NODES)
         self.broker = find(name)(self.network.directory, NODES, program, self.network, adapters)
+        self.idle = max(0, groups - len(self.broker.queues + self.broker.later))
+        self.broker.report_seconds += self.idle // GROUPS_PER_SECOND
         self.traffic = Traffic(self.broker, lambda: min(4_000, int(50 * random.paretovariate(1.2))), pause=0.4)
         agents = Agents(program, self.network.directory, self.broker, copy.deepcopy(SETTINGS))
         self.cluster = Cluster(self.network, self.broker, agents, self.traffic)
@@ -101,6 +106,8 @@ class Director:
         self.history.habits = cluster.habits()
         queues = self.broker.queues + self.broker.later
         self.broker.declare(queues)
+        if self.idle:
+            self.history.messages |= {title(queue): Messages([]) for queue in self.broker.declare_many(self.idle)}
         for rank, queue in enumerate(self.chance.sample(queues, len(queues))):
             megabytes = MEGABYTES[rank] * (LOAD_FACTOR if first.balance == "load" else 1) if rank < len(MEGABYTES) else 0
             self.traffic.add(Application(queue, megabytes * 1_000_000), consumes=0 <= rank - len(MEGABYTES) < 3)

@@ -54,6 +54,12 @@ class Day(unittest.TestCase):
 
 
 class NothingIsLost(Day):
+    def test_an_idle_group_has_no_outage_but_has_to_be_whole(self):
+        self.history.messages["orders"].attempts = []
+        self.expect()
+        self.group(100, 201, members=["n1", "n2"], in_sync=["n1", "n2"])
+        self.expect((ENDS, 200, "orders"))
+
     def test_a_quiet_day_holds(self):
         self.answer("health", 50)
         self.expect()
