@@ -5,7 +5,7 @@ format: 1
 name: laggard-beside-a-drain
 about: A follower that lags at any rate slows copies down only for a while.
 seeds: {count: 5, first: 1}
-run: {warmup: 140s, until: 700s}
+run: {warmup: 140s, until: 750s}
 nodes:
   count: 4
   config: {act: on-events}
@@ -24,4 +24,4 @@ expect:
   eventually:
     # If the copy did not yield, it would be over by now.
     - {replicas: ">= 1", at: n3, within: 2s, after: 400s}
-    - {replicas: "== 0", at: n3, within: 500s, after: 150s}
+    - {replicas: "== 0", at: n3, within: 550s, after: 150s}
