@@ -22,7 +22,7 @@ links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:
   - {at: 80s, crash: n5}
-  - {at: 80s, when: {before: 2..13}, for: 30s, pause: coordinator}
+  - {at: 100s, when: {before: 2..13}, for: 30s, pause: coordinator}
 expect:
   always:
     - moves-near-optimum
