@@ -20,6 +20,8 @@
 -define(MANY_QUEUES, 100).
 %% The least time for which they keep their figures, in milliseconds.
 -define(FIGURES_FOR, 40000).
+%% How many changes are begun side by side.
+-define(BATCH, 16).
 
 main([]) -> main([""]);
 main(["" | Rest]) -> main(["rabbit" | Rest]);
@@ -62,6 +64,7 @@ serve(Node, Output, Turn, Memory) ->
                 #{<<"do">> := <<"look">>} = Look -> look(Node, Look, Turn, Memory);
                 #{<<"do">> := <<"describe">>} -> {describe(Node), Memory};
                 #{<<"do">> := <<"change">>} = Change -> {change(Node, Change), Memory};
+                #{<<"do">> := <<"changes">>, <<"changes">> := Changes} -> {#{answers => changes(Node, Changes)}, Memory};
                 #{<<"do">> := <<"hand-over">>, <<"groups">> := Groups} -> {#{answers => hand_over(Node, Groups)}, Memory};
                 #{<<"do">> := <<"delete-leftovers">>, <<"groups">> := Groups} ->
                     {#{answers => [delete_leftover(Node, Key) || #{<<"key">> := Key} <- Groups]}, Memory};
@@ -201,7 +204,7 @@ look(Node, Look, Turn, Earlier) ->
         2 -> {Answer#{relays => true}, Memory};
         Contract ->
             {Rules, Next} = rules(Survey, Others, Memory),
-            Later = [Key || Contract >= 5, Key <- [{showsAll, true}, {remedies, remedies()}]],
+            Later = [Key || Contract >= 5, Key <- [{showsAll, true}, {remedies, remedies()}, {batch, ?BATCH}]],
             {maps:merge(Answer#{relays => true}, maps:merge(Rules, maps:from_list(Later))), Next}
     end.
 
@@ -639,6 +642,14 @@ problems(Node) ->
         not is_map_key(space, Disk), not is_map_key(request, Disk)].
 
 %% Changes
+
+%% Starts changes of different queues side by side.
+changes(Node, Changes) ->
+    Begun = [spawn_monitor(fun() -> exit({answer, catch change(Node, Change)}) end) || Change <- Changes],
+    [receive
+        {'DOWN', Monitor, process, Process, {answer, Answer}} when is_map(Answer) -> Answer;
+        {'DOWN', Monitor, process, Process, Other} -> #{failed => text("~0tP", [Other, 12])}
+    end || {Process, Monitor} <- Begun].
 
 %% Starts one change. RabbitMQ refuses within a second, if at all; the end is not waited for.
 change(Node, #{<<"key">> := [Host, Name], <<"now">> := Now, <<"next">> := Next}) ->

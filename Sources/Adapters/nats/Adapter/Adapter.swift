@@ -31,7 +31,8 @@ package struct Adapter {
         return switch request["do"].text {
         case "look" where request["overview"].isTrue: try Overview(servers, contract: contract).value
         case "look": try lookout.look(contract: contract, isFresh: request["fresh"].isTrue)
-        case "change": try StreamChange(request, servers: servers).begin().value
+        case "change": ChangeBatch(servers).begin([request])[0].value
+        case "changes": ["answers": .array(ChangeBatch(servers).begin(Array(request["changes"].elements)).map(\.value))]
         case "hand-over": ["answers": .array(try HandOver(request, servers: servers).begin().map(\.value))]
         case "describe": try Description(servers).value
         case "check": ["problems": .texts(SetUpCheck(servers: servers).problems())]

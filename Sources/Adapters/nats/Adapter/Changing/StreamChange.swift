@@ -1,6 +1,4 @@
 /// Moves one replica of a stream, or its leader. NATS does all steps of a move by itself.
-///
-/// Each change has connections of its own, because there may be hours between two.
 struct StreamChange {
     /// NATS's error for a server whose name it does not know.
     private static let unknownServer: UInt64 = 10044
@@ -10,79 +8,87 @@ struct StreamChange {
     private static let noReplacement: UInt64 = 10075
 
     private let request: JSON
-    private let servers: Servers
+    private let batch: ChangeBatch
     private let key: GroupKey
     /// The members that the agent has seen.
     private let present: [String]
     /// The destination of the move that the agent has seen.
     private let becomes: [String]
 
-    init(_ request: JSON, servers: Servers) throws(Failure) {
+    init(_ request: JSON, in batch: ChangeBatch) throws(Failure) {
         let parts = request["key"].texts
         guard parts.count == 2 else { throw Failure("the key of a stream is its account and its name") }
         self.request = request
-        self.servers = servers
+        self.batch = batch
         key = GroupKey(account: parts[0], stream: parts[1])
         present = request["now"].texts
         becomes = request["becomes"].texts
     }
 
-    func begin() throws(Failure) -> Outcome {
-        if request["next"]["cancel"].isTrue { return try cancel() }
+    private var servers: Servers { batch.servers }
+
+    func begin() throws(Failure) -> ChangeBatch.Beginning {
+        if request["next"]["cancel"].isTrue { return .over(try cancel()) }
         if let name = request["next"]["lead"].text { return try lead(name) }
         let goal = request["replicas"].texts
         // The server that a replica is on its way to has died, and NATS would wait for it.
-        guard becomes.allSatisfy(goal.contains) else { return try cancel() }
+        guard becomes.allSatisfy(goal.contains) else { return .over(try cancel()) }
         let going = present.filter { !goal.contains($0) }
-        guard let first = going.first else { return .refused("a stream has as many replicas as its num_replicas says") }
-        guard let coming = goal.first(where: { !present.contains($0) }) else {
-            return try endMove(from: request["next"]["drop"].text ?? first)
+        guard let first = going.first else {
+            return .over(.refused("a stream has as many replicas as its num_replicas says"))
         }
-        return try move(from: request["replaces"].text ?? first, to: coming)
+        guard let coming = goal.first(where: { !present.contains($0) }) else {
+            return .over(try endMove(from: request["next"]["drop"].text ?? first))
+        }
+        return try prepareMove(from: request["replaces"].text ?? first, to: coming)
     }
 
     // MARK: - Replicas
 
-    private func move(from going: String, to coming: String) throws(Failure) -> Outcome {
-        guard !key.account.contains(".") else { return .refused("NATS moves no stream of an account with a dot") }
-        let system = try servers.system()
+    private func prepareMove(from going: String, to coming: String) throws(Failure) -> ChangeBatch.Beginning {
+        guard !key.account.contains(".") else {
+            return .over(.refused("NATS moves no stream of an account with a dot"))
+        }
+        let system = try batch.system()
         // NATS takes a target that has just died, and drops the old replica once a majority of the new set is current.
-        guard let target = try report(of: coming, through: system) else { return silence(of: coming, system) }
-        guard target.hasJetStream else { return .refused("JetStream is off on \(coming)") }
+        guard let target = try batch.report(of: coming) else { return .over(silence(of: coming, system)) }
+        guard target.hasJetStream else { return .over(.refused("JetStream is off on \(coming)")) }
         // Otherwise NATS would choose any server that has this tag by mistake.
-        guard !target.lacksNodeTag else { return .refused("\(coming) lacks the tag \(target.nodeTag)") }
+        guard !target.lacksNodeTag else { return .over(.refused("\(coming) lacks the tag \(target.nodeTag)")) }
         // The agent that acts is beside a member. NATS would move the whole stream to the cluster that has the tag.
         if let home = system.greeting.cluster, target.cluster != home {
-            return .refused("\(coming) is not in the stream's cluster \(home)")
+            return .over(.refused("\(coming) is not in the stream's cluster \(home)"))
         }
-        if system.greeting.resetsLogsAfterMoves, let end = try renewSnapshot(beforeMoveFrom: going) { return end }
-        let answer = try system.ask(Subject.move(key), ["server": .text(going), "tags": .texts([target.nodeTag])])
+        guard system.greeting.resetsLogsAfterMoves else { return .over(try move(from: going, to: target)) }
+        return try renewSnapshot(beforeMoveFrom: going, to: target)
+    }
+
+    private func move(from going: String, to target: ServerReport) throws(Failure) -> Outcome {
+        let answer = try batch.system().ask(
+            Subject.move(key), ["server": .text(going), "tags": .texts([target.nodeTag])])
         guard answer["error"]["err_code"].number == Self.unknownServer else {
-            return Outcome(answer) == .begun
-                ? .begun : try zoneRefusal(of: target, replacing: going, system) ?? Outcome(answer)
+            return Outcome(answer) == .begun ? .begun : try zoneRefusal(of: target, replacing: going) ?? Outcome(answer)
         }
 
         // The server that decides has forgotten the name. It can still remove that replica, and chooses the new place
         // itself. If it finds none, the stream has one replica less for good. So the target has to fit.
-        guard let account = try servers.account(key.account) else {
+        guard let account = try batch.account(key.account) else {
             return servers.noUser(of: key.account, to: "replace \(going), which NATS has forgotten")
         }
         for tag in try account.ask(Subject.info(key))["config"]["placement"]["tags"].texts {
             let isExcluded = tag.hasPrefix("!")
             let name = tag.dropFirst(isExcluded ? 1 : 0)
             guard target.tags.contains(name.lowercased()) == isExcluded else { continue }
-            return .refused("\(coming) \(isExcluded ? "has" : "lacks") the tag \(name)")
+            return .refused("\(target.name) \(isExcluded ? "has" : "lacks") the tag \(name)")
         }
         return Outcome(try account.ask(Subject.removePeer(key), ["peer": .text(going)]))
     }
 
     /// Explains a refused move if a member that stays is in the target's zone. NATS only says that it finds no server.
-    private func zoneRefusal(of target: ServerReport, replacing going: String, _ system: Connection) throws(Failure)
-        -> Outcome?
-    {
+    private func zoneRefusal(of target: ServerReport, replacing going: String) throws(Failure) -> Outcome? {
         guard let zone = target.rack else { return nil }
         for name in present where name != going {
-            guard try report(of: name, through: system)?.rack == zone else { continue }
+            guard try batch.report(of: name)?.rack == zone else { continue }
             return .refused(
                 "unique_tag allows one replica in each zone, and \(zone) has one: start a server in another zone")
         }
@@ -91,29 +97,35 @@ struct StreamChange {
 
     /// Makes the leader step down, because its successor takes a snapshot unless it has one. Without a snapshot, a new
     /// replica gets only what was written since the Raft log was reset.
-    ///
-    /// - Returns: nil if the move is to be asked for.
-    private func renewSnapshot(beforeMoveFrom going: String) throws(Failure) -> Outcome? {
-        guard present.count > 1, let account = try? servers.account(key.account) else { return nil }
+    private func renewSnapshot(beforeMoveFrom going: String, to target: ServerReport) throws(Failure)
+        -> ChangeBatch.Beginning
+    {
+        guard present.count > 1, let account = try? batch.account(key.account) else {
+            return .over(try move(from: going, to: target))
+        }
         let raft = RaftView(try account.ask(Subject.info(key))["cluster"], of: "")
         // The agent of the new leader may repeat the change. A further election would disturb the copy.
-        guard raft.peers.count < present.count else { return .begun }
+        guard raft.peers.count < present.count else { return .over(.begun) }
         // A replica that is lost to the agent, although its leader hears it, is incomplete. It must not be elected.
         let isIncomplete =
             request["replacedIsDead"].isTrue
             && raft.peers.contains { $0.name == going && !$0.isSilent && !$0.isOffline }
-        guard !isIncomplete else { return nil }
-        let outcome = try elect(through: account) { $0 != $1 } ?? .refused("NATS elects no other leader")
-        return outcome == .begun ? nil : outcome
+        guard !isIncomplete else { return .over(try move(from: going, to: target)) }
+        return .electing(Election(key) { $0 != $1 }) { outcome throws(Failure) in
+            guard outcome == .begun else { return outcome ?? .refused("NATS elects no other leader") }
+            // The target may have died during the elections.
+            guard try batch.report(of: target.name) != nil else { return silence(of: target.name, try batch.system()) }
+            return try move(from: going, to: target)
+        }
     }
 
     /// NATS drops the old replica by itself, unless its server is dead and has the only replica of a consumer.
     private func endMove(from going: String) throws(Failure) -> Outcome {
-        guard let stream = try stream(through: try servers.system()), stream.group.isLost(going),
+        guard let stream = try batch.stream(key), stream.group.isLost(going),
             stream.group.members.keys.count(where: stream.group.isInSync) >= stream.wants,
             stream.becomes?.contains(going) != true
         else { return .begun }
-        guard let account = try servers.account(key.account) else {
+        guard let account = try batch.account(key.account) else {
             return servers.noUser(of: key.account, to: "remove \(going), which does not answer")
         }
         let answer = try account.ask(Subject.removePeer(key), ["peer": .text(going)])
@@ -124,8 +136,8 @@ struct StreamChange {
 
     /// Stops the move that the agent has seen. NATS removes the new replica.
     private func cancel() throws(Failure) -> Outcome {
-        let system = try servers.system()
-        guard let stream = try stream(through: system),
+        let system = try batch.system()
+        guard let stream = try batch.stream(key),
             stream.becomes != nil || stream.group.members.count > stream.wants
         else { return .begun }
         let members = stream.group.members.keys.sorted()
@@ -141,67 +153,20 @@ struct StreamChange {
 
     // MARK: - The leader
 
-    private func lead(_ name: String) throws(Failure) -> Outcome {
-        guard let account = try servers.account(key.account) else {
-            return servers.noUser(of: key.account, to: "change the leader")
+    private func lead(_ name: String) throws(Failure) -> ChangeBatch.Beginning {
+        guard let account = try batch.account(key.account) else {
+            return .over(servers.noUser(of: key.account, to: "change the leader"))
         }
         // NATS lets a leader step down for a dead server, too, and elects another one each time.
-        let system = try servers.system()
-        guard try report(of: name, through: system) != nil else { return silence(of: name, system) }
+        guard try batch.report(of: name) != nil else { return .over(silence(of: name, try batch.system())) }
         let wish: JSONValue =
             account.greeting.letsClientsChooseLeaders ? ["placement": ["preferred": .text(name)]] : [:]
-        return try elect(through: account, wish) { leader, _ in leader == name }
-            ?? .refused("NATS elects others than \(name)")
-    }
-
-    /// Makes leaders step down until a wanted one leads. Before 2.11 NATS lets no client choose.
-    ///
-    /// - Returns: nil if none does in time.
-    private func elect(
-        through account: Connection, _ wish: JSONValue = [:],
-        isWanted: (_ leader: String, _ first: String) -> Bool
-    ) throws(Failure) -> Outcome? {
-        let deadline = servers.host.now + .seconds(15)
-        var (first, former): (String?, String?) = (nil, nil)
-        while servers.host.now < deadline {
-            // Amid an election no server may answer.
-            guard let about = try account.answer(to: try account.request(Subject.info(key)), within: .seconds(2)) else {
-                continue
-            }
-            let leader = about["cluster"]["leader"].text
-            first = first ?? leader
-            if about["error"].exists { return Outcome(about) }
-            if let leader, let first, isWanted(leader, first) { return .begun }
-            // A leader that has stepped down is still named for a moment.
-            if let leader, leader != former {
-                let outcome = Outcome(try account.ask(Subject.stepDown(key), wish))
-                guard outcome == .begun else { return outcome }
-                former = leader
-            }
-            servers.host.sleep(for: .milliseconds(200))
+        return .electing(Election(key, wish: wish) { leader, _ in leader == name }) { outcome in
+            outcome ?? .refused("NATS elects others than \(name)")
         }
-        return nil
     }
 
     // MARK: - Questions
-
-    /// The stream as it is now; nil if no server lists it.
-    private func stream(through system: Connection) throws(Failure) -> StreamGroup? {
-        let census = try Census(.streams(account: key.account), through: system)
-        var names = ServerNames()
-        names.meet(census)
-        return StreamGroup.all(in: census, own: system.name, names: &names)[key]
-    }
-
-    /// Another server's report; nil if that server does not answer.
-    private func report(of name: String, through system: Connection) throws(Failure) -> ServerReport? {
-        // Every server answers whose name contains this one.
-        let request = try system.request(Subject.everyServer("JSZ"), ["server_name": .text(name)])
-        while let answer = try system.answer(to: request, within: .seconds(2)) {
-            if let report = ServerReport(answer), report.name == name { return report }
-        }
-        return nil
-    }
 
     private func silence(of name: String, _ system: Connection) -> Outcome {
         .refused("\(name) does not answer \(system.name)")

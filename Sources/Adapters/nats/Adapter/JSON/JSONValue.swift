@@ -1,5 +1,5 @@
 /// A JSON value that the adapter writes. Members of objects keep their order.
-enum JSONValue {
+enum JSONValue: Sendable {
     /// An object leaves out a member with this value.
     case absent
     case null

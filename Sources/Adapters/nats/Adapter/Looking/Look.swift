@@ -32,7 +32,9 @@ struct Look {
         ]
         if contract >= 2 { fields += [("cancels", true), ("relays", true)] }
         if contract >= 3 { fields += rules }
-        if contract >= 5 { fields += [("showsAll", true), ("remedies", Self.remedies)] }
+        if contract >= 5 {
+            fields += [("showsAll", true), ("remedies", Self.remedies), ("batch", .number(ChangeBatch.size))]
+        }
         return .object(fields)
     }
 

@@ -101,6 +101,24 @@ final class Connection {
         return nil
     }
 
+    /// Sends some requests at once. Returns the first answer to each; nil for one that does not begin in time.
+    func ask(each questions: [(subject: String, body: JSONValue)], within patience: Duration) throws(Failure) -> [JSON?]
+    {
+        var places: [String: Int] = [:]
+        for (place, question) in questions.enumerated() {
+            places[try request(question.subject, question.body).inbox] = place
+        }
+        var answers = [JSON?](repeating: nil, count: questions.count)
+        let (deadline, end) = (host.now + patience, host.now + Self.longestRequest)
+        while !places.isEmpty, let frame = try frame(until: deadline, atLatest: end) {
+            guard case .message(let subject, let payload) = frame, let place = places.removeValue(forKey: subject)
+            else { continue }
+            guard let answer = JSON(payload) else { throw Failure("the server's answer is not JSON, or too complex") }
+            answers[place] = answer
+        }
+        return answers
+    }
+
     /// Waits until the server has handled everything that was sent. Throws if it has objected.
     func flush() throws(Failure) {
         let deadline = host.now + Self.patience

@@ -1,0 +1,107 @@
+/// The changes of one request. They share their connections, and their elections are held side by side.
+///
+/// Each request has connections of its own, because there may be hours between two.
+final class ChangeBatch {
+    /// How many changes one request may have.
+    static let size: UInt64 = 50
+    /// When the last change is begun, the last election, and the last move after one. The agent waits for 30 s.
+    private static let limits: (changes: Duration, elections: Duration, moves: Duration) =
+        (.seconds(8), .seconds(15), .seconds(22))
+    /// For how long changes share what a server has said.
+    private static let freshness = Duration.seconds(1)
+
+    /// How far a change has got.
+    enum Beginning {
+        case over(Outcome)
+        /// It goes on after an election, with that one's outcome; nil: no wanted leader was elected in time.
+        case electing(Election, then: (Outcome?) throws(Failure) -> Outcome)
+    }
+
+    let servers: Servers
+    /// By account; nil is the system account.
+    private var connections: [String?: Connection] = [:]
+    private var reports: [String: (report: ServerReport?, at: Duration)] = [:]
+    private var streams: [String: (groups: [GroupKey: StreamGroup], at: Duration)] = [:]
+
+    init(_ servers: Servers) { self.servers = servers }
+
+    /// Begins changes. Returns one outcome for each, in their order.
+    func begin(_ requests: [JSON]) -> [Outcome] {
+        var outcomes = [Outcome](repeating: .failed("NATS took too long for the other changes"), count: requests.count)
+        var waiting: [(place: Int, election: Election, then: (Outcome?) throws(Failure) -> Outcome)] = []
+        let began = servers.host.now
+        for (place, request) in requests.enumerated() where servers.host.now < began + Self.limits.changes {
+            do throws(Failure) {
+                switch try StreamChange(request, in: self).begin() {
+                case .over(let outcome): outcomes[place] = outcome
+                case .electing(let election, let then): waiting.append((place, election, then))
+                }
+            } catch {
+                outcomes[place] = fail(error)
+            }
+        }
+        let deadline = began + Self.limits.elections
+        for name in Set(waiting.map(\.election.key.account)).sorted() where servers.host.now < deadline {
+            let own = waiting.filter { $0.election.key.account == name }
+            var done = 0
+            do throws(Failure) {
+                guard let account = try account(name) else { continue }
+                let results = try Election.hold(
+                    own.map(\.election), through: account, until: deadline, on: servers.host)
+                for (change, result) in zip(own, results) where servers.host.now < began + Self.limits.moves {
+                    outcomes[change.place] = try change.then(result)
+                    done += 1
+                }
+            } catch {
+                for change in own[done...] { outcomes[change.place] = fail(error) }
+            }
+        }
+        return outcomes
+    }
+
+    /// A connection that fails is not used again.
+    private func fail(_ failure: Failure) -> Outcome {
+        connections = [:]
+        return .failed(failure.description)
+    }
+
+    /// ``Servers/system()``
+    func system() throws(Failure) -> Connection {
+        if let connection = connections[nil] { return connection }
+        let connection = try servers.system()
+        connections[nil] = connection
+        return connection
+    }
+
+    /// ``Servers/account(_:)``
+    func account(_ name: String) throws(Failure) -> Connection? {
+        if connections[name] == nil { connections[name] = try servers.account(name) }
+        return connections[name]
+    }
+
+    /// Another server's report; nil if that server does not answer.
+    func report(of name: String) throws(Failure) -> ServerReport? {
+        if let known = reports[name], servers.host.now < known.at + Self.freshness { return known.report }
+        let system = try system()
+        // Every server answers whose name contains this one.
+        let request = try system.request(Subject.everyServer("JSZ"), ["server_name": .text(name)])
+        var found: ServerReport?
+        while found == nil, let answer = try system.answer(to: request, within: .seconds(2)) {
+            found = ServerReport(answer).flatMap { $0.name == name ? $0 : nil }
+        }
+        reports[name] = (found, servers.host.now)
+        return found
+    }
+
+    /// A stream as its servers list it; nil if none does.
+    func stream(_ key: GroupKey) throws(Failure) -> StreamGroup? {
+        if let known = streams[key.account], servers.host.now < known.at + Self.freshness { return known.groups[key] }
+        let system = try system()
+        let census = try Census(.streams(account: key.account), through: system)
+        var names = ServerNames()
+        names.meet(census)
+        let groups = StreamGroup.all(in: census, own: system.name, names: &names)
+        streams[key.account] = (groups, servers.host.now)
+        return groups[key]
+    }
+}

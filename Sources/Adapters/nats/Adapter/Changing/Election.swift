@@ -1,0 +1,53 @@
+/// Makes the leaders of a stream step down until a wanted one leads. Before 2.11 NATS lets no client choose.
+struct Election {
+    let key: GroupKey
+    private let wish: JSONValue
+    private let isWanted: (_ leader: String, _ first: String) -> Bool
+    /// The leader at the start, and the last one that has stepped down.
+    private var first: String?
+    private var former: String?
+    /// Nil while no wanted one leads.
+    private var outcome: Outcome?
+
+    init(_ key: GroupKey, wish: JSONValue = [:], isWanted: @escaping (_ leader: String, _ first: String) -> Bool) {
+        (self.key, self.wish, self.isWanted) = (key, wish, isWanted)
+    }
+
+    /// Holds elections of one account side by side. Returns the outcome of each; nil if no wanted one leads in time.
+    static func hold(
+        _ elections: [Election], through account: Connection, until deadline: Duration, on host: any Host
+    ) throws(Failure) -> [Outcome?] {
+        var elections = elections
+        while host.now < deadline {
+            let open = elections.indices.filter { elections[$0].outcome == nil }
+            // Amid an election no server may answer.
+            let infos = try account.ask(each: open.map { (Subject.info(elections[$0].key), [:]) }, within: .seconds(2))
+            let unseated = zip(open, infos).filter { index, info in info.map { elections[index].note($0) } ?? false }
+                .map(\.0)
+            let requests = unseated.map { (Subject.stepDown(elections[$0].key), elections[$0].wish) }
+            for (index, answer) in zip(unseated, try account.ask(each: requests, within: Connection.patience)) {
+                let outcome =
+                    answer.map { Outcome($0) } ?? .failed("no answer to \(Subject.stepDown(elections[index].key))")
+                if outcome != .begun { elections[index].outcome = outcome }
+            }
+            guard elections.contains(where: { $0.outcome == nil }) else { break }
+            host.sleep(for: .milliseconds(200))
+        }
+        return elections.map(\.outcome)
+    }
+
+    /// Handles what the stream says of itself. Returns whether its leader has to step down.
+    private mutating func note(_ info: JSON) -> Bool {
+        guard !info["error"].exists else {
+            outcome = Outcome(info)
+            return false
+        }
+        guard let leader = info["cluster"]["leader"].text else { return false }
+        first = first ?? leader
+        if isWanted(leader, first ?? leader) { outcome = .begun }
+        // A leader that has stepped down is still named for a moment.
+        guard outcome == nil, leader != former else { return false }
+        former = leader
+        return true
+    }
+}
