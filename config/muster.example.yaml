@@ -109,9 +109,9 @@ placement:
 
 # The broker, or the way to reach it. Settings of a driver that is not chosen are errors.
 #
-# - kafka, rabbitmq, nats: these brokers, through adapters that come with Muster. Some defaults differ: `maximum_moves` 200,
-#   `maximum_moves_in` 20, `maximum_moves_out` 40, `maximum_rack_moves_in` 40, `maximum_rack_moves_out` 80, and with kafka also times of
-#   `adapter`. You may set the times and limits of `adapter`, too. `muster agent --check` prints the defaults that differ, and tries to
+# - kafka, rabbitmq, nats: these brokers, through adapters that come with Muster. Some defaults differ: `maximum_moves` and
+#   the limits of racks are 200, those of a node 50, and `output_limit` is 64MiB. With kafka the counts are ten times these, and times of
+#   `adapter` differ. You may set the times and limits of `adapter`, too. `muster agent --check` prints the defaults that differ, and tries to
 #   reach the broker
 # - directory: the broker that comes with Muster; replicas are directories of segment files
 # - watch: the broker itself uses `api.socket`, as described in Sources/Sidecar/Sidecar.docc/BrokerContract.md

@@ -41,9 +41,13 @@ static inline int muster_release_text(void) {
 /// `mallopt(3)`.
 extern int muster_mallopt(int parameter, int value) __asm__("mallopt");
 
+/// `malloc_trim(3)`.
+extern int muster_malloc_trim(unsigned long pad) __asm__("malloc_trim");
+
 /// Parameters of `mallopt(3)`.
 static const int MUSTER_M_TRIM_THRESHOLD = -1;
 static const int MUSTER_M_TOP_PAD = -2;
 static const int MUSTER_M_MMAP_MAX = -4;
+static const int MUSTER_M_ARENA_MAX = -8;
 
 #endif

@@ -17,6 +17,8 @@ public struct ClusterEffects: ~Copyable {
     public private(set) var viewChanged = false
     /// The moves that are over, if this node coordinates. The driver need not act on them.
     package private(set) var endedMoves: [EndedMove] = []
+    /// The coordinator's work. Run it on another thread, and pass its result to ``ClusterNode/endTick(_:at:into:)``.
+    package internal(set) var tick: CoordinatorTick?
     /// What the ledger has made of steps. The caller of the ledger gets them, too.
     private(set) var turns: [Turn] = []
     /// The node has left and may be shut down.
@@ -32,6 +34,7 @@ public struct ClusterEffects: ~Copyable {
         if !steps.isEmpty { steps.removeAll(keepingCapacity: true) }
         if !endedMoves.isEmpty { endedMoves = [] }
         if !turns.isEmpty { turns = [] }
+        if tick != nil { tick = nil }
         desiredChanged = false
         viewChanged = false
         leaveCompleted = false

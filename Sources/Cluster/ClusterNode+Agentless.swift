@@ -1,3 +1,4 @@
+import Placement
 import SWIM
 
 extension ClusterNode {
@@ -19,13 +20,25 @@ extension ClusterNode {
     mutating func takeReport(_ reports: [ReplicaReport], at now: Instant) {
         witness.noteSightings(in: reports, at: now)
         let reports = trafficMeter.measure(reports, in: replication.state.partitions, at: now)
-        let versions = [ClusterNode.standingVersion, ClusterNode.evidenceVersion, ClusterNode.votingVersion, 2]
-        let (version, local) = (versions.first { everybodyReads(version: $0) } ?? 1, local)
-        let isPlain = version == ClusterNode.standingVersion && reports.allSatisfy { $0.inSync.isEmpty }
-        replication.report(isPlain ? reports : reports.map { $0.readable(inVersion: version, of: local) }, at: now)
+        replication.report(readable(reports), at: now)
         statistics.rejectedReports = replication.rejectedReports
         publishAgentless(at: now)
         noteBroker(isPresent: true, at: now)
+    }
+
+    /// Handles what has changed since the last report of the local broker.
+    mutating func takeReport(changed: [ReplicaReport], removed: [PartitionID], at now: Instant) {
+        let reports = changed.map { trafficMeter.labelled($0, in: replication.state.partitions) }
+        replication.report(changed: readable(reports), removed: removed, at: now)
+        statistics.rejectedReports = replication.rejectedReports
+    }
+
+    /// The reports as every member can read them.
+    private func readable(_ reports: [ReplicaReport]) -> [ReplicaReport] {
+        let versions = [ClusterNode.standingVersion, ClusterNode.evidenceVersion, ClusterNode.votingVersion, 2]
+        let (version, local) = (versions.first { everybodyReads(version: $0) } ?? 1, local)
+        let isPlain = version == ClusterNode.standingVersion && reports.allSatisfy { $0.inSync.isEmpty }
+        return isPlain ? reports : reports.map { $0.readable(inVersion: version, of: local) }
     }
 
     /// The local broker is gone, or does not answer.

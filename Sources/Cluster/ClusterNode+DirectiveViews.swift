@@ -18,7 +18,9 @@ extension ClusterNode {
     }
 
     /// The directives that still apply, in the order in which they were given, then the last void ones.
-    func directiveViews(partitions: [PartitionView], at now: Instant) -> [DirectiveView] {
+    ///
+    /// - Parameter unshown: the members whose reports the partitions do not show yet.
+    func directiveViews(partitions: [PartitionView], lacking unshown: [MemberID], at now: Instant) -> [DirectiveView] {
         var records = orders.directives.records.filter { $0.directive != nil }
         guard !records.isEmpty else { return [] }
         records.sort { $0.stamp != $1.stamp ? $0.stamp < $1.stamp : $0.subject < $1.subject }
@@ -36,7 +38,7 @@ extension ClusterNode {
             index += group.count
             guard let directive = first.directive else { continue }
             var view = view(
-                of: group.first { $0.isActive } ?? first, directive, partitions: partitions, at: now)
+                of: group.first { $0.isActive } ?? first, directive, partitions: partitions, lacking: unshown, at: now)
             if first.lost != nil, view.state == .active {
                 let lost = group.compactMap { $0.isActive ? $0.lost : nil }
                 view.left = ClusterNode.count(lost, in: partitions)
@@ -80,7 +82,8 @@ extension ClusterNode {
     }
 
     private func view(
-        of record: DirectiveEntry, _ directive: Directive, partitions: [PartitionView], at now: Instant
+        of record: DirectiveEntry, _ directive: Directive, partitions: [PartitionView], lacking unshown: [MemberID],
+        at now: Instant
     ) -> DirectiveView {
         var view = DirectiveView(
             directive: directive, author: record.author, age: record.age(at: now),
@@ -89,19 +92,18 @@ extension ClusterNode {
         guard record.isActive else { return view }
         switch directive {
         case .drain(let name, _), .replace(let name, _):
-            view.left = partitions.count { partition in
-                partition.replicas.contains { membership.member($0.member)?.name == name }
-            }
-            view.left = max(view.left, unreportedGroups(of: name), isUnheard(name) ? 1 : 0)
+            let ids = membership.members.filter { $0.name == name }.map(\.id)
+            view.left = partitions.indices.count { partitions[$0].replicas.contains { ids.contains($0.member) } }
+            let isUnknown = isUnheard(name) || ids.contains(where: unshown.contains)
+            view.left = max(view.left, unreportedGroups(of: name), isUnknown ? 1 : 0)
             if view.left == 0 { view.state = .done }
         case .maintenance(let name, _):
             if record.remaining(at: now) == 0 {
                 view.state = .void
                 view.reason = Reason(rule: "window-over", text: "the maintenance window is over")
             } else {
-                view.left = partitions.count { partition in
-                    partition.group?.leader.flatMap { membership.member($0) }?.name == name
-                }
+                let ids = membership.members.filter { $0.name == name }.map(\.id)
+                view.left = partitions.indices.count { partitions[$0].group?.leader.map(ids.contains) ?? false }
             }
         case .cordon, .uncordon, .pause, .resume, .cancel, .rollback, .confirm: break
         }

@@ -13,7 +13,7 @@ extension ClusterNode {
 
     /// What this node knows about a partition; nil if it has not heard of it. This is cheaper than a view, too.
     package func partition(_ id: PartitionID) -> PartitionView? {
-        replication.state.partitions.row(of: id).map { partitionView($0, nodes: nodesForReplicas, nodeStandings) }
+        replication.state.partitions.row(of: id).map { partitionSurvey.view(of: $0) }
     }
 
     /// Every member as a plan would see it now. The coordinator uses its own situation. Another node works one out in
@@ -26,7 +26,9 @@ extension ClusterNode {
         var situation = coordinator?.situation ?? Situation(configuration, at: now)
         if coordinator == nil {
             situation.directives = orders.directives
-            situation.update(from: replication.state, membership, witness.voterObservations, witness.flapHistory)
+            let (state, observations) = (replication.state, witness.voterObservations)
+            let members = situation.members(in: membership, state, observations, witness.flapHistory)
+            situation.update(members: members, from: state, observations)
         }
         situation.now = now
         let targets = moves.filter { $0.state != .waiting && !$0.state.isOver }.flatMap(\.move.add)

@@ -70,8 +70,7 @@ extension ClusterNode {
             case .digest: self = .digest(try DigestMessage(from: &reader))
             case .versions: self = .versions(try VersionsMessage(from: &reader))
             case .request: self = .request(try RequestMessage(from: &reader))
-            // Entries that this node has asked for are usually new.
-            case .entries: self = .entries(try EntriesMessage.read(from: &reader) { _, _ in false })
+            case .entries: self = .entries(try EntriesMessage.read(from: &reader, isHeld: isHeld))
             }
         }
 

@@ -35,7 +35,8 @@ extension ClusterNode {
                     to: replication.state, hasMadeSteps: hasMadeSteps, membership, at: now)
                 follow(outcome, at: now, into: &effects)
             }
-            if !changes.isDisjoint(with: [.plan, .groups, .progress]) { updateInbox(at: now, into: &effects) }
+            if !changes.isDisjoint(with: [.plan, .groups, .progress]) { inbox.isStale = true }
+            updateInbox(at: now, into: &effects)
             witness.note(changes, partitions: replication.state.partitions.rows.count, at: now)
             coordinator?.note(changes, at: now)
             assert(replication.state.checkInvariants(), "the replicated state is inconsistent")
@@ -88,20 +89,32 @@ extension ClusterNode {
         }
     }
 
-    /// Takes the steps of the highest epoch that concern the local broker, and hands new ones to it.
-    private mutating func updateInbox(at now: Instant, into effects: inout ClusterEffects) {
-        var steps: [ReplicaStep] = []
-        if let (id, tenure) = highestTenure(), tenure.epoch >= election.promise.promisedEpoch || !election.isVoter,
+    /// The pages with the steps of the highest epoch, and that epoch.
+    var stepPages: (pages: [[ReplicaStep]], epoch: UInt64) {
+        guard let (id, tenure) = highestTenure(), tenure.epoch >= election.promise.promisedEpoch || !election.isVoter,
             let owner = replication.state.owner(id)
-        {
-            for entry in owner.pages(.steps).prefix(tenure.stepPages) {
-                guard case .steps(let page) = entry.payload else { continue }
-                for step in page where step.epoch == tenure.epoch && step.involves(local) { steps.append(step) }
-                // The remaining steps follow when these are done.
-                guard steps.count < StepInbox.largestCount else { break }
+        else { return ([], 0) }
+        let pages = owner.pages(.steps).prefix(tenure.stepPages).map { entry in
+            if case .steps(let page) = entry.payload { page } else { [ReplicaStep]() }
+        }
+        return (pages, tenure.epoch)
+    }
+
+    /// Takes the steps that concern the local broker, and hands new ones to it, if that is due.
+    mutating func updateInbox(at now: Instant, into effects: inout ClusterEffects) {
+        guard inbox.isStale, inbox.rest.isOver(at: now) else { return }
+        let (pages, epoch) = stepPages
+        var steps: [ReplicaStep] = []
+        // The remaining steps follow when these are done.
+        for page in pages where steps.count < StepInbox.largestCount {
+            for place in page.indices where page[place].epoch == epoch && page[place].involves(local) {
+                steps.append(page[place])
             }
         }
         let fresh = inbox.update(steps, partitions: replication.state.partitions, at: now, local: local)
+        inbox.isStale = false
+        inbox.rest.begin(
+            after: pages.reduce(0) { $0 + $1.count }, each: .microseconds(100), atMost: .milliseconds(200), at: now)
         for step in fresh { effects.perform(step) }
         if inbox.hasChanged { effects.markDesiredChanged() }
     }

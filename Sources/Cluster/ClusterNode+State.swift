@@ -7,6 +7,7 @@ extension ClusterNode {
     /// Publishes, sends and compares replicated state, and repeats steps, if that is due.
     mutating func advanceReplication(at now: Instant, into effects: inout ClusterEffects) {
         replication.advance(to: now, &membership, into: &effects, counting: &statistics)
+        updateInbox(at: now, into: &effects)
         if let deadline = inbox.deadline, deadline <= now {
             for step in inbox.takeOverdue(at: now) { effects.perform(step) }
         }
@@ -72,7 +73,7 @@ extension ClusterNode {
         publishAgentless(at: now, force: true)
         publishMemory(force: true, at: now)
         if coordinator != nil {
-            publishPlan(at: now, force: true)
+            publishWholePlan(at: now)
         } else if isOfTenure {
             publishEndOfTenure(epoch: election.candidate.highestEpoch, at: now)
         }

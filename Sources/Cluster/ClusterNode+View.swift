@@ -8,13 +8,22 @@ extension ClusterNode {
 
     /// The same as ``view(at:)``, with less work if an earlier view of this node is given.
     package func view(at now: Instant, after earlier: ClusterView?) -> ClusterView {
+        let former = earlier.map { PartitionViews($0.partitions, $0.places) } ?? PartitionViews()
+        return view(at: now, showing: partitionSurvey.views(after: former))
+    }
+
+    /// The same with views of the partitions that were made before.
+    ///
+    /// - Complexity: O(members + moves), and a glance at each partition while a node is emptied.
+    package func view(at now: Instant, showing partitions: PartitionViews) -> ClusterView {
         var view = ClusterView()
         let roster = roster
         view.stateDigest = replication.state.digest
-        (view.partitions, view.places) = partitionViews(after: earlier)
+        (view.partitions, view.places) = (partitions.views, partitions.places)
         view.members = memberViews(view.places.parts, at: now)
         showStrangers(in: &view)
-        view.catchingUpFor = catchingUpFor(at: now)
+        let unshown = unshownReports(in: partitions)
+        view.catchingUpFor = unshown.isEmpty ? catchingUpFor(at: now) : patience(at: now)
         view.comparingFor = comparingFor(at: now)
         let unplaced = view.members.filter { $0.attributes == nil }.map { PlacementRule.Selector.node($0.member.name) }
         let aliases = RackAliases(of: view.members.lazy.map(\.attributes))
@@ -23,11 +32,13 @@ extension ClusterNode {
         view.topics = configuration.topics.map { TopicView(declaration: $0, isAgreed: agreed.contains($0.name)) }
         view.agentlessBrokers = witness.voterObservations.agentless.named
         view.plan = planView(roster: roster)
+        let (members, parts) = (view.members, view.places.parts)
+        view.plan?.estimate(among: members, parts, voting: replication.state.partitions.voting, configuration)
         (view.act, view.proposal, view.approval) = (act, proposal, approvalView(at: now))
         (view.coordination, view.voters) = (coordinationView(at: now), configuration.voters)
         if !election.settings.entries.isEmpty { view.warnings = settingsWarnings(view.members) }
         view.warnings += ruleWarnings(view.members, parts: view.places.parts) + paceWarnings(view)
-        view.directives = directiveViews(partitions: view.partitions, at: now)
+        view.directives = directiveViews(partitions: view.partitions, lacking: unshown, at: now)
         if coordinator == nil {
             view.coordination.holds =
                 election.holds(of: view.coordination.coordinator, in: replication.state, membership, at: now)
@@ -148,17 +159,28 @@ extension ClusterNode {
     /// For how much longer, at most, this node may not know what others hold, because it has just joined. The limit is
     /// ``ClusterConfiguration/reportPatience``, because some brokers never report, and updates may never end.
     func catchingUpFor(at now: Instant) -> Nanoseconds {
-        guard membership.presentCount > 1, !replication.comparison.hasAgreed, let own = membership.slot(of: local)
-        else { return 0 }
-        let age = now - membership.stateSince(at: own)
-        guard age < configuration.reportPatience else { return 0 }
+        guard membership.presentCount > 1, !replication.comparison.hasAgreed, patience(at: now) > 0 else { return 0 }
         for slot in 0..<membership.slotCount {
             guard let member = membership.member(at: slot), member.state.isPresent,
                 replication.state.attributes(of: member.id)?.willReport ?? true
             else { continue }
-            if !replication.state.hasFullReport(of: member.id) { return configuration.reportPatience - age }
+            if !replication.state.hasFullReport(of: member.id) { return patience(at: now) }
         }
         return 0
+    }
+
+    /// What is left of ``ClusterConfiguration/reportPatience`` since this node has joined.
+    private func patience(at now: Instant) -> Nanoseconds {
+        guard let own = membership.slot(of: local) else { return 0 }
+        return configuration.reportPatience - min(configuration.reportPatience, now - membership.stateSince(at: own))
+    }
+
+    /// The members whose reports have become complete since some views were made.
+    private func unshownReports(in partitions: PartitionViews) -> [MemberID] {
+        let evidence = nodeStandings
+        return membership.members.map(\.id).filter {
+            evidence.standing(of: $0).hasReportedAll && !partitions.showsReport(of: $0)
+        }
     }
 
     // MARK: - The plan
@@ -167,8 +189,15 @@ extension ClusterNode {
     private func planView(roster: Roster) -> PlanView? {
         let (state, highest) = (replication.state, highestTenure(hasPlan: true))
         guard let (id, tenure) = highest, let owner = state.owner(id) else { return inheritedPlanView(roster: roster) }
-        var planned = ClusterNode.moves(of: tenure, owner: owner)
-        planned.sort { $0.ordinal != $1.ordinal ? $0.ordinal < $1.ordinal : $0.partition < $1.partition }
+        let planned = ClusterNode.moves(of: tenure, owner: owner)
+        let order = planned.indices.sorted { first, second in
+            let (one, other) = (planned[first].ordinal, planned[second].ordinal)
+            return one != other ? one < other : planned[first].partition < planned[second].partition
+        }
+        // The moves of a long plan do not say that they wait for their turn.
+        let turn = order.last.flatMap {
+            planned[$0].ordinal >= PlannedMove.longPlan ? MoveWait.behind.reason(roster) : nil
+        }
         var steps: [PartitionID: ReplicaStep] = [:]
         for entry in owner.pages(.steps).prefix(tenure.stepPages) {
             guard case .steps(let page) = entry.payload else { continue }
@@ -181,9 +210,19 @@ extension ClusterNode {
             else { continue }
             refused += page.elements
         }
+        let moves = order.map { index in
+            let isWaiting = planned[index].state == .waiting
+            // Among thousands, only the moves that run are worth a look at their replicas.
+            let isSkimmed = turn != nil && (isWaiting || planned[index].state == .done)
+            var view =
+                isSkimmed
+                ? planned[index].outline
+                : moveView(planned[index], step: steps[planned[index].partition], roster: roster)
+            if isWaiting, view.wait == nil { view.wait = turn }
+            return view
+        }
         return PlanView(
-            epoch: tenure.epoch, generation: tenure.generation,
-            moves: planned.map { moveView($0, step: steps[$0.partition], roster: roster) }, refused: refused,
+            epoch: tenure.epoch, generation: tenure.generation, moves: moves, refused: refused,
             lowerBound: tenure.lowerBound)
     }
 
@@ -314,5 +353,15 @@ extension UInt64 {
     fileprivate func addingSaturating(_ other: UInt64) -> UInt64 {
         let (sum, overflow) = addingReportingOverflow(other)
         return overflow ? .max : sum
+    }
+}
+
+extension PlannedMove {
+    /// The view of a move that waits or is done, by the sizes in the plan.
+    fileprivate var outline: PlanView.MoveView {
+        let total = move.add.reduce(0 as UInt64) { sum, _ in sum.addingSaturating(move.bytes) }
+        var view = PlanView.MoveView(move: move, state: state, bytesDone: state == .done ? total : 0, bytesTotal: total)
+        view.wait = wait
+        return view
     }
 }

@@ -48,6 +48,10 @@ public struct ClusterNode: ~Copyable {
     var replication: Replication
     var election: Election
     var coordinator: Coordinator?
+    /// Whether the driver does the coordinator's work on a large cluster apart: see ``ClusterEffects/tick``.
+    package var defersTicks = false
+    /// The work that the driver was given last, until it is done.
+    var openTick: CoordinatorTick?
     var inbox = StepInbox()
     var orders: Orders
     var witness: Witness

@@ -198,7 +198,9 @@ public final class MusterNode: Service {
         while await ask({ $0.isCatchingUp }) ?? false, .now < end, !Task.isCancelled {
             try? await Task.sleep(for: .milliseconds(100))
         }
-        return await ask { $0.obstacle(to: directive) } ?? nil
+        guard let trial = await ask({ $0.trial(of: directive) }) ?? nil else { return nil }
+        // It costs as much as a plan.
+        return try? await NIOThreadPool.singleton.runIfActive { trial.obstacle }
     }
 
     /// Asks the engine on its loop; nil if the node does not run.
@@ -489,6 +491,7 @@ extension MusterNode {
             credentials: credentials, socket: socket, published: published, hub: hub, changes: changeHub,
             wakeUps: wakeUps, steps: steps,
             desired: desired, brokerEndsWithNode: driver?.endsWithNode ?? true, names: Workplace("names", for: gateway),
+            plans: Workplace("plans", for: gateway), views: Workplace("views", for: gateway),
             resolve: { seeds in
                 let answer = resolver.resolve(seeds, excluding: local.endpoint)
                 return (answer, check(answer.lookups))

@@ -100,6 +100,8 @@ public struct Status: Hashable, Codable, Sendable {
         public var refused: [RefusalRecord]?
         /// The open moves that bring a missing replica back, without those that are refused. Nil from agents before 0.4.0.
         public var repairs: Int?
+        /// How long the open moves are likely to take; nil if there are none, or if that is not known.
+        public var remainingSeconds: Double?
 
         /// Creates counts.
         public init(

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Glibc
+import SystemCalls
 
 /// The entry point of the program `muster`.
 @main
@@ -9,6 +10,8 @@ enum Main {
         signal(SIGPIPE, SIG_IGN)
         do {
             var command = try MusterCommand.parseAsRoot()
+            // Before any other thread has a heap.
+            if command is AgentCommand { Heap.share() }
             if var command = command as? any AsyncParsableCommand {
                 try await command.run()
             } else {

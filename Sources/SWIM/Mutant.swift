@@ -439,7 +439,7 @@ package enum Mutant: String, CaseIterable, Sendable {
     case yieldsToTheThrottled = "yields-to-the-throttled"
     /// Followers count as slow by themselves although the copies have not kept to the lowest rate.
     case excusesWithoutYielding = "excuses-without-yielding"
-    /// An urgent repair does not search for a higher rate while followers lag.
+    /// An urgent repair keeps to the highest rate that was measured.
     case repairsAtKnownRate = "repairs-at-known-rate"
     /// The search for a higher rate ends while the copies still speed up.
     case endsSearchEarly = "ends-search-early"
@@ -532,6 +532,24 @@ package enum Mutant: String, CaseIterable, Sendable {
     case repairsInOrder = "repairs-in-order"
     /// A broker counts as well before its restarted agent has looked at it.
     case trustsRestartedAgents = "trusts-restarted-agents"
+    /// Thousands of pages are passed on as rumours.
+    case gossipsEverything = "gossips-everything"
+    /// The progress of copies is passed on as rumours.
+    case gossipsCounters = "gossips-counters"
+    /// A new page of reports is announced before it has arrived.
+    case announcesPagesAtOnce = "announces-pages-at-once"
+    /// A copy of a few megabytes gets a throttle.
+    case throttlesSmallCopies = "throttles-small-copies"
+    /// Small copies leave the capacity for repairs unused while there are none.
+    case idlesTheReserve = "idles-the-reserve"
+    /// Only a count limits the large copies into a node.
+    case floodsReceivers = "floods-receivers"
+    /// A broker loses its leaders because its own look is late.
+    case relievesTheLate = "relieves-the-late"
+    /// A sender pays off the debts of a rate that was measured too low.
+    case waitsOutDebts = "waits-out-debts"
+    /// A search stays ended although the copies then reach the rate that it has tried.
+    case trustsFirstMeasurements = "trusts-first-measurements"
 
     // In the brokers.
 

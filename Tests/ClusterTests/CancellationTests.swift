@@ -228,7 +228,7 @@ import Testing
     }
 
     @Test func whatIsDoneIsUndoneInReverse() {
-        var bench = finished { $0.maximumMoves = 4 }
+        var bench = finished { $0.maximumMoves = 2 }
         #expect(bench.goals.map(\.state) == [.done, .done, .done, .catchingUp])
         bench.goBack()
         bench.look()
@@ -236,10 +236,8 @@ import Testing
         #expect(moves.map(\.partition.index) == [3, 2, 1, 0])
         #expect(moves[1].move.add == ["n3"] && moves[1].move.remove == ["n4"])
         #expect(moves[1].change.target == ids(1, 2, 3) && moves[1].move.reasons.map(\.rule) == ["rollback"])
-        // Half the budget is kept for recoveries.
         #expect(bench.active == [3, 2])
-        #expect(
-            bench.wait(0) == "budget: the cluster already makes 2 moves (limit 4, 2 of it kept for recoveries)")
+        #expect(bench.wait(0) == "budget: the cluster already makes 2 moves (limit 2)")
         #expect(bench.action(3) == .removeLearner(.fixture(4)) && bench.action(2) == .addLearner(.fixture(3)))
         // A second request does not undo it twice.
         bench.goBack()

@@ -34,14 +34,15 @@ import Testing
             for (number, report) in reports.enumerated() {
                 guard var report else { continue }
                 report.voting = voting
-                _ = table.replace([], with: [report], of: .fixture(UInt64(number)), page: 0, version: versions[number])
+                _ = table.replace(page: 0, of: .fixture(UInt64(number)), with: [report], version: versions[number])
             }
             return table
         }
 
         var evidence: NodeStandings {
             let ids = (1...3).map(MemberID.fixture)
-            return NodeStandings(zip(ids, signs.dropFirst()).map { ($0, $1.standing) }).withContacts(of: ids, in: table)
+            let standings = NodeStandings(zip(ids, signs.dropFirst()).map { ($0, $1.standing) })
+            return standings.noting(standings.contacts(of: ids, in: table), of: ids)
         }
 
         var third: ReplicaCondition { evidence.condition(of: .fixture(3), in: .fixture([1, 2, 3]), table.rows[0]) }
@@ -62,6 +63,19 @@ import Testing
         #expect(group { $0.reports[1]?.peers?.omitted = [.fixture(3)] }.third == .catchingUp)
         #expect(group { $0.reports[3]?.isCaughtUp = false }.third == .catchingUp)
         #expect(group { $0.signs[3].state = .suspect }.third == .unknown)
+    }
+
+    /// A follower's report of the next leader has overtaken that leader's own, and n3 has left the group since.
+    @Test func aLeaderThatHasNotReportedYetIsNoFault() {
+        func phase(_ change: (inout Group) -> Void) -> GroupPhase {
+            var group = group { ($0.reports[1]?.group.leader, $0.reports[3]) = (.fixture(3), nil) }
+            change(&group)
+            return group.evidence.phase(of: .fixture([1, 2, 3]), group.table.rows[0])
+        }
+        #expect(phase { _ in } == .comingOrGoing)
+        #expect(phase { $0.signs[3].state = .dead } == .established)
+        #expect(phase { $0.reports[2]?.isCaughtUp = false } == .established)
+        #expect(phase { $0.reports[1]?.group.leader = .fixture(1) } == .established)
     }
 
     @Test func goodNewsCountsOnlyWhileItIsFresh() {

@@ -19,7 +19,7 @@ import Testing
         var table = ReplicaTable(
             topics: [TopicDeclaration(name: "orders", partitions: 1, replicationFactor: 2)], managing: patterns)
         for (owner, reports) in reports {
-            _ = table.replace([], with: reports, of: .fixture(owner), page: 0, version: 1)
+            _ = table.replace(page: 0, of: .fixture(owner), with: reports, version: 1)
         }
         return table
     }

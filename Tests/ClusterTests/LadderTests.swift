@@ -48,11 +48,12 @@ import Testing
         func plan(_ voterObservations: VoterObservations) -> Coordinator {
             var coordinator = Coordinator(epoch: 99, configuration: configuration, at: harness.now)
             for step in 0..<100 as Range<UInt64> {
-                _ = coordinator.tick(
+                let input = coordinator.beginTick(
                     state: node.brain.replication.state, membership: node.brain.membership,
                     directives: DirectiveRegister(),
                     voterObservations: voterObservations, flapHistory: node.brain.witness.flapHistory, hasQuorum: true,
                     at: harness.now + .milliseconds(100) * step)
+                _ = coordinator.tick(input, for: .init(readsGoals: true, readsRefusals: true, floor: 0))
             }
             return coordinator
         }

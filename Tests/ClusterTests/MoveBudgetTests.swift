@@ -8,7 +8,7 @@ import Testing
 @Suite struct MoveBudgetTests {
     /// Groups of voters 1, 2 and 3, led by `leaders`, each with a move of one replica to one of `targets`.
     private func bench(
-        _ class: Move.Class = .recover, targets: [UInt64], leaders: [UInt64]? = nil,
+        _ class: Move.Class = .recover, targets: [UInt64], leaders: [UInt64]? = nil, bytes: UInt64 = 1_000,
         _ configure: (inout ClusterConfiguration) -> Void
     ) -> Workbench {
         var bench = Workbench {
@@ -20,7 +20,7 @@ import Testing
         for (index, target) in targets.enumerated() {
             let leader = leaders?[index] ?? 1
             bench.setGroup(index, voters: [1, 2, 3], leader: leader)
-            bench.add(index, `class`, add: [target], remove: [3], target: [1, 2, target])
+            bench.add(index, `class`, add: [target], remove: [3], target: [1, 2, target], bytes: bytes)
         }
         return bench
     }
@@ -66,7 +66,7 @@ import Testing
 
     /// Copies that only balance leave room: a recovery to the same node does not wait for them.
     @Test func balanceNeverStarvesRecovery() {
-        var bench = bench(.balance, targets: [4, 4, 4]) {
+        var bench = bench(.balance, targets: [4, 4, 4], leaders: [1, 2, 1], bytes: 2 * MoveTime.smallCopy) {
             $0.maximumMovesIn = 4
             $0.maximumMoves = 4
             $0.recoveryShare = 50

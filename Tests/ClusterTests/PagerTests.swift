@@ -104,7 +104,7 @@ import Testing
         var hosted = HostedReplicas()
         var now = Instant(nanoseconds: 0)
         hosted.update([.fixture(1, bytes: 1)], at: now)
-        let first = hosted.publish(into: &state, at: now).map(\.key.kind)
+        let first = hosted.publish(into: &state, at: now).map(\.entry.key.kind)
         #expect(first == [.inventory, .replicas])
         #expect(hosted.deadline == nil)
         // Two changes in a second are published once, at the end of the second.

@@ -21,6 +21,15 @@ import Testing
         #expect(Screen.cut("\u{1B}[31mab\u{1B}[0m", to: 3) == "\u{1B}[31mab\u{1B}[0m", "colours take no room")
     }
 
+    @Test func progressIsALineEveryTenSeconds() {
+        var changes = ChangedLines()
+        let shown = (0..<25).flatMap { second in
+            changes.update(
+                [.init("\(900 - second) left", counting: "left"), .init("n4 drains")], after: .seconds(second))
+        }
+        #expect(shown == ["900 left", "n4 drains", "890 left", "880 left"])
+    }
+
     @Test func onlyChangesAreLines() {
         var changes = ChangedLines()
         #expect(changes.update([.init("a"), .init("b 1s", key: "b")]) == ["a", "b 1s"])

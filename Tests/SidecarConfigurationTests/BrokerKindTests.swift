@@ -50,9 +50,9 @@ import Testing
 
     @Test func defaultsFitTheBroker() throws {
         let kafka = try settings("driver: {kind: kafka}")
-        #expect(kafka.cluster.maximumMoves == 200 && kafka.cluster.maximumMovesIn == 20)
-        #expect(kafka.cluster.maximumMovesOut == 40 && kafka.cluster.managedPatterns == ["*"])
-        #expect(kafka.brokerDefaults.contains { $0 == ("placement.maximum_moves", "200") })
+        #expect(kafka.cluster.maximumMoves == 2_000 && kafka.cluster.maximumMovesIn == 500)
+        #expect(kafka.cluster.maximumMovesOut == 500 && kafka.cluster.managedPatterns == ["*"])
+        #expect(kafka.brokerDefaults.contains { $0 == ("placement.maximum_moves", "2000") })
         #expect(kafka.brokerDefaults.contains { $0 == ("driver.adapter.interval", "5s") })
         let own = try settings(
             "placement: {maximum_moves: 10}\ndriver: {kind: kafka, adapter: {interval: 1s, expire_after: 40s}}")
@@ -75,7 +75,8 @@ import Testing
             _ = try settings("driver: {kind: \(kind.rawValue)}")
         }
         #expect(
-            ConfigurationKey.named("placement.maximum_moves")?.fallbackText == "50, 200 with kafka/rabbitmq/nats")
+            ConfigurationKey.named("placement.maximum_moves")?.fallbackText
+                == "50, 2000 with kafka, 200 with rabbitmq/nats")
     }
 
     @Test(arguments: [

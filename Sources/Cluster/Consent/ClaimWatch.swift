@@ -28,7 +28,7 @@ struct ClaimWatch: Codable {
 
     /// - Complexity: O(members × log directives)
     mutating func look(at situation: Situation, _ table: ReplicaTable, hasPlanned: Bool) {
-        let isForeign = formerBrokers != nil || table.rows.first.map { $0.voting != .promoted } ?? false
+        let isForeign = formerBrokers != nil || table.voting != .promoted
         for entry in situation.roster.entries where Member.isValidName(entry.name.utf8) {
             let isMet = (!entry.hasSaidAll && (isForeign || hasPlanned)) || !met.insert(entry.id).inserted
             guard situation.act != .never else { continue }

@@ -60,9 +60,12 @@ struct AbsentReplicas: Codable {
         for number in table.order {
             let row = table.rows[Int(number)]
             guard let group = roster.group(of: row) else { continue }
+            guard !group.learners.isEmpty || group.voters.contains(where: { row.place(of: $0) == nil }) else {
+                continue
+            }
             var absent: [Item] = []
             for (place, id) in (group.voters + group.learners).enumerated() {
-                guard let entry = roster[id], entry.isPresent, entry.hasReported, row.holder(id) == nil,
+                guard let entry = roster[id], entry.isPresent, entry.hasReported, row.place(of: id) == nil,
                     // The leader speaks for a new member until that one's agent has looked again. But it cannot tell a
                     // replica on a failed disk from one that is behind.
                     entry.hasFailedDisk || roster.condition(of: id, in: group, row) >= .unknown

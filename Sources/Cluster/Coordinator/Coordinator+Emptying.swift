@@ -64,29 +64,35 @@ extension Coordinator {
     }
 }
 
-extension ClusterNode {
-    /// Why a node cannot be emptied as a directive asks; nil if it can, or if the directive is about something else.
-    /// Also nil while this node has only just started and does not know, see ``isCatchingUp``.
+/// The question whether a node can be emptied, with everything that the answer needs. The answer costs as much as a
+/// plan, and can be worked out on another thread.
+package struct EmptyingTrial: Sendable {
+    fileprivate var name: String
+    fileprivate var order: DirectiveEntry
+    /// How many groups of the node's broker Muster does not manage.
+    fileprivate var unreported: Int
+    fileprivate var coordinator: Coordinator
+    /// The plan that the coordinator continues; nil if it is this node's own, and has its goals.
+    fileprivate var inherited: InheritedPlan?
+    fileprivate var members: [Roster.Entry]
+    fileprivate var state: ReplicatedState
+    fileprivate var voterObservations: VoterObservations
+
+    /// Why the node cannot be emptied; nil if it can.
     ///
     /// If the moves began despite such a reason, some replicas would move away, and back again once the operator gives
     /// up.
-    package func obstacle(to directive: Directive, at now: Instant) -> DirectiveObjection? {
-        let name: String
-        switch directive {
-        case .drain(let node, _), .replace(let node, _): name = node
-        default: return nil
-        }
-        guard !isSilent, !isCatchingUp, !election.candidate.voters.isEmpty, act != .never else { return nil }
-        let unreported = unreportedGroups(of: name)
+    package var obstacle: DirectiveObjection? {
         guard unreported == 0 else {
             return DirectiveObjection(
                 .nowhereToGo,
                 "\(name) cannot be emptied: Muster does not manage \(unreported) of its broker's groups ('muster status' "
                     + "there says why)")
         }
-        let order = DirectiveEntry(
-            .directive(directive), stamp: orders.directives.nextStamp, author: local, elapsed: 0, asOf: now)
-        let (trial, table) = (trial(at: now), replication.state.partitions)
+        var trial = coordinator
+        let table = state.partitions
+        trial.situation.update(members: members, from: state, voterObservations)
+        if let inherited { trial.target.goals = inherited.goals(in: table, trial.situation) }
         let left = trial.remainder(on: name, after: order, in: table)
         guard let first = left.first, !Mutant.emptiesRegardless.isActive else { return nil }
         let what =
@@ -103,16 +109,34 @@ extension ClusterNode {
             : first.reason.text + (tags.map { "; it requires the tags \(NameList($0).text)" } ?? "")
         return DirectiveObjection(.nowhereToGo, "\(name) cannot be emptied: \(what) (\(cause))")
     }
+}
 
-    /// A coordinator with this node's knowledge, to try things out.
-    private func trial(at now: Instant) -> Coordinator {
-        let (state, plan) = (replication.state, coordinator == nil ? newestPlan() : InheritedPlan())
+extension ClusterNode {
+    /// The trial of a directive; nil if it empties no node. Also nil while this node has only just started and does not
+    /// know, see ``isCatchingUp``.
+    package func trial(of directive: Directive, at now: Instant) -> EmptyingTrial? {
+        let name: String
+        switch directive {
+        case .drain(let node, _), .replace(let node, _): name = node
+        default: return nil
+        }
+        guard !isSilent, !isCatchingUp, !election.candidate.voters.isEmpty, act != .never else { return nil }
+        let (state, observations) = (replication.state, witness.voterObservations)
         var trial = coordinator ?? Coordinator(epoch: 0, configuration: configuration, at: now)
         trial.situation.now = now
         trial.situation.directives = orders.directives
         trial.situation.requirements = foreign?.requirements ?? []
-        trial.situation.update(from: state, membership, witness.voterObservations, witness.flapHistory)
-        if coordinator == nil { trial.target.goals = plan.goals(in: state.partitions, trial.situation) }
-        return trial
+        let members = trial.situation.members(in: membership, state, observations, witness.flapHistory)
+        let order = DirectiveEntry(
+            .directive(directive), stamp: orders.directives.nextStamp, author: local, elapsed: 0, asOf: now)
+        return EmptyingTrial(
+            name: name, order: order, unreported: unreportedGroups(of: name), coordinator: trial,
+            inherited: coordinator == nil ? newestPlan() : nil, members: members, state: state,
+            voterObservations: observations)
+    }
+
+    /// Why a node cannot be emptied as a directive asks; nil if it can, or if there is no trial.
+    package func obstacle(to directive: Directive, at now: Instant) -> DirectiveObjection? {
+        trial(of: directive, at: now)?.obstacle
     }
 }

@@ -5,16 +5,18 @@ import SWIM
 extension Coordinator {
     /// Gives another leader to every group whose leader is gone or has to hand over, unless it is on its way to a goal anyway.
     ///
-    /// - Complexity: O(partitions + goals)
+    /// - Complexity: O(partitions + goals); while a survey is due, which will find the others, O(steps + goals).
     mutating func replaceLeaders(in table: ReplicaTable) {
         let relieved = Set(situation.roster.entries.lazy.filter(situation.isRelieved).map(\.id))
         let active = target.active
         // If the target names a leader, that one is preferred: then the lead changes only once.
         var wanted: [PartitionID: MemberID] = [:]
-        for goal in target.goals where goal.isWaiting { wanted[goal.partition] = goal.change.leader }
+        for index in target.goals.indices where target.goals[index].isWaiting {
+            wanted[target.goals[index].partition] = target.goals[index].change.leader
+        }
         var present = leaderSteps[...]
         var steps: [ReplicaStep] = []
-        for number in table.order {
+        for number in survey.isDue ? leaderSteps.compactMap({ table.numbers[$0.partition] }) : table.order {
             let row = table.rows[Int(number)]
             guard !row.holders.isEmpty, let group = situation.group(of: row), !group.voters.isEmpty else { continue }
             if let leader = group.leader, !relieved.contains(leader), situation.isServing(leader, row) { continue }
@@ -40,6 +42,7 @@ extension Coordinator {
                     to: GroupChange(target: group.voters, leader: heir)))
         }
         if steps != leaderSteps { haveStepsChanged = true }
+        if survey.isDue, steps.count < leaderSteps.count { survey.changed += leaderSteps.map(\.partition) }
         leaderSteps = steps
     }
 }

@@ -36,16 +36,7 @@ extension Coordinator {
             }
         }
         if force || haveMovesChanged {
-            var planned: [PlannedMove] = []
-            for (ordinal, goal) in target.goals.enumerated() {
-                planned.append(
-                    PlannedMove(
-                        ordinal: ordinal, move: goal.toldMove, state: goal.state,
-                        bytesPerSecond: goal.told.bytesPerSecond, idle: goal.told.idle,
-                        wait: goal.told.wait?.reason(situation.roster), tellsCause: true))
-            }
-            planned.sort { $0.partition < $1.partition }
-            for change in movePages.update(planned) {
+            for change in movePages.update(plannedMoves) {
                 let page = movePages.pages[change.page]
                 let payload = StatePayload.PlanPage(epoch: epoch, generation: generation, elements: page.elements)
                 pages.append((StateKey(.moves, page: UInt16(change.page)), .moves(payload), page.encoded()))
@@ -77,6 +68,19 @@ extension Coordinator {
         haveMovesChanged = false
         arePlanPagesNew = false
         return [(StateKey(.tenure), .tenure(tenure), tenure.encoded())] + pages
+    }
+
+    /// The goals as they are published. Those of a long plan say less.
+    private var plannedMoves: [PlannedMove] {
+        let isLong = target.goals.count > PlannedMove.longPlan
+        return target.goals.indices.map { ordinal in
+            var (move, told) = (target.goals[ordinal].toldMove, target.goals[ordinal].told)
+            if isLong, move.reasons.count > 1 { move.reasons = [move.reasons[0]] }
+            if isLong, told.wait == .behind { told.wait = nil }
+            return PlannedMove(
+                ordinal: ordinal, move: move, state: target.goals[ordinal].state, bytesPerSecond: told.bytesPerSecond,
+                idle: told.idle, wait: told.wait?.reason(situation.roster), tellsCause: true)
+        }
     }
 
     private func proposalPages(of proposal: Proposal) -> [Page] {

@@ -4,6 +4,7 @@ extension Coordinator {
     /// Applies other budgets and times. Moves that are under way go on; later plans follow the new settings.
     mutating func reconfigure(_ configuration: ClusterConfiguration, at now: Instant) {
         let former = self.configuration
+        abandonTick()
         self.configuration = Mutant.noBudget.isActive ? configuration.unbounded : configuration
         situation.configuration = configuration
         situation.absent.patience = AbsentReplicas.Patience(configuration)

@@ -4,32 +4,41 @@ import SWIM
 extension Coordinator {
     /// The most goals for which the particular reason to wait is given.
     static let mostExplained = 100
+    /// After so many goals that have to wait, those behind them are tried only now and then.
+    private static let mostPassedOver = 500
 
     /// Starts goals in the order of the plan, as far as the budgets allow, and notes why the others wait.
     ///
     /// - Complexity: O(goals)
     mutating func startGoals(in table: ReplicaTable, _ brakes: Brakes) {
         byteBudget.advance(to: situation.now)
-        guard target.goals.contains(where: \.isWaiting) else { return }
+        let waiting = target.goals.indices.filter { target.goals[$0].isWaiting }
+        guard !waiting.isEmpty else { return }
         if let wait = isSuperseded || isOnlyWatching ? .superseded : brakes.wait {
-            for index in target.goals.indices where target.goals[index].isWaiting { target.goals[index].wait = wait }
-            return
+            for index in waiting { target.goals[index].wait = wait }
+            return queueRest = Rest()
         }
         let isRecovering = isMissingReplicas
-        var budgets = MoveBudgets(
-            configuration,
-            othersWait: target.goals.contains {
-                $0.isWaiting && $0.lane == .other && !(isRecovering && $0.move.isBalance)
-            })
+        let othersWait = waiting.contains { index in
+            target.goals[index].lane == .other && !(isRecovering && target.goals[index].move.isBalance)
+        }
+        var budgets = MoveBudgets(configuration, othersWait: othersWait, isRecovering: isRecovering)
         func scopes(of goal: Goal) -> [MoveBudgets.Scope] {
             let source = goal.receivers.isEmpty ? nil : situation.group(of: goal.partition, in: table)?.leader
             return goal.scopes(source: source, roster: situation.roster)
         }
-        for goal in target.goals where goal.isActive { budgets.take(scopes(of: goal), lane: goal.lane) }
+        for index in target.goals.indices where target.goals[index].isActive {
+            let goal = target.goals[index]
+            budgets.take(scopes(of: goal), lane: goal.lane, bytes: goal.move.bytes)
+        }
+        let triesAll = queueRest.isOver(at: situation.now)
+        if triesAll {
+            queueRest.begin(after: waiting.count, each: .microseconds(200), atMost: .seconds(2), at: situation.now)
+        }
+        if roomRest.isOver(at: situation.now) { rooms = nil }
         let leaderless = Set(leaderSteps.map(\.partition))
         var explained = 0
-        var rooms: Rooms?
-        for index in target.goals.indices where target.goals[index].isWaiting {
+        for index in waiting where triesAll || explained < Coordinator.mostPassedOver {
             var goal = target.goals[index]
             let scopes = scopes(of: goal)
             if let wait = obstacle(
@@ -40,8 +49,8 @@ extension Coordinator {
                 target.goals[index].wait = explained > Coordinator.mostExplained ? .behind : wait
                 continue
             }
-            if takeRoom(for: goal, from: &rooms, in: table) {
-                budgets.take(scopes, lane: goal.lane)
+            if takeRoom(for: goal, in: table) {
+                budgets.take(scopes, lane: goal.lane, bytes: goal.move.bytes)
                 start(&goal, in: table)
             } else {
                 end(&goal, as: .cancelled)
@@ -52,14 +61,18 @@ extension Coordinator {
 
     /// Takes the room for a goal's copies. Returns false if they do not fit any more, because data has grown since the
     /// plan.
-    ///
-    /// - Parameter rooms: what is left; nil until a goal needs it.
-    private func takeRoom(for goal: Goal, from rooms: inout Rooms?, in table: ReplicaTable) -> Bool {
+    private mutating func takeRoom(for goal: Goal, in table: ReplicaTable) -> Bool {
         guard let row = table.row(of: goal.partition), !Mutant.startsWithoutRoom.isActive else { return true }
-        let receivers = goal.receivers.filter { row.holder($0) == nil }
+        let receivers = goal.receivers.filter { row.place(of: $0) == nil }.map(situation.roster.name)
         guard !receivers.isEmpty else { return true }
-        rooms = rooms ?? Rooms(in: table, situation, target)
-        return rooms?.take(row.bytes, on: receivers.map(situation.roster.name)) == nil
+        if rooms != nil {
+            if rooms?.take(row.bytes, on: receivers) == nil { return true }
+            // Moves that have ended since the sum may have made room.
+            guard roomsAddedAt < situation.now else { return false }
+        }
+        (rooms, roomsAddedAt) = (Rooms(in: table, situation, target), situation.now)
+        roomRest.begin(after: table.rows.count, each: .microseconds(50), atMost: .seconds(5), at: situation.now)
+        return rooms?.take(row.bytes, on: receivers) == nil
     }
 
     /// Starts a goal, and takes the bytes that are left to copy from the budgets.
@@ -99,7 +112,12 @@ extension Coordinator {
         let receivers = goal.change.isCreation ? goal.change.target : goal.receivers
         if let away = receivers.first(where: situation.isAwaited) { return .away(away) }
         if isUnremembered(goal) { return .unremembered }
-        if let exhaustion = budgets.exhausted(by: scopes, lane: goal.lane) { return .budget(exhaustion) }
+        if let exhaustion = budgets.exhausted(by: scopes, lane: goal.lane, isBrief: goal.isBrief) {
+            return .budget(exhaustion)
+        }
+        if !goal.isBrief, let busy = receivers.first(where: { budgets.isSaturated($0, lane: goal.lane) }) {
+            return .intake(busy)
+        }
         if !goal.receivers.isEmpty, !goal.change.isCreation, !byteBudget.hasRoom(in: goal.lane) {
             return .bytes(byteBudget.rate)
         }

@@ -16,7 +16,7 @@ extension Coordinator {
         guard target.isReached || target.open != basis.open || isSuperseded else { return }
         let obstacles = obstacles()
         holds += obstacles
-        if brakes.permitPlans, obstacles.isEmpty, reviewAt <= situation.now { review(in: table) }
+        if brakes.permitPlans, obstacles.isEmpty, !survey.isDue, reviewAt <= situation.now { review(in: table) }
         if uncertain > 0, !situation.isComplete {
             holds.append(.uncertain(partitions: uncertain, expected: situation.expectedMembers))
         }
@@ -79,7 +79,7 @@ extension Coordinator {
     /// Notes that there is a new target.
     mutating func publishTarget() {
         target.generation += 1
-        inherited = InheritedPlan()
+        (inherited, queueRest, rooms) = (InheritedPlan(), Rest(), nil)
         arePlanPagesNew = true
         haveMovesChanged = true
     }

@@ -28,6 +28,25 @@ struct Coordinator: Codable {
         var brake: MoveWait?
     }
 
+    /// A tick that runs apart, on a copy of the coordinator.
+    struct AwaitedTick: Equatable, Codable {
+        var beganAt: Instant
+        var changes: StateChanges
+        var hadQuorum: Bool
+    }
+
+    /// When the situation is worked out again, which takes a pass over all groups.
+    struct Survey: Codable {
+        /// Whether something has changed since the last one.
+        var isDue = false
+        /// A change of the members or an order ends it. Changes of groups wait for it.
+        var rest = Rest()
+        /// The members in the list at the last one.
+        var members: [Roster.Entry] = []
+        /// The partitions whose steps have ended since, while it was due.
+        var changed: [PartitionID] = []
+    }
+
     var configuration: ClusterConfiguration
     /// The promised epoch.
     let epoch: UInt64
@@ -90,8 +109,15 @@ struct Coordinator: Codable {
     /// What changed since the last tick.
     var pending: StateChanges = [.presence, .attributes, .groups]
     private var lastTick: Instant?
-    /// How many partitions there were at the last tick.
-    private var partitionCount = 0
+    /// Nil if none is under way.
+    var awaitedTick: AwaitedTick?
+    var survey = Survey()
+    /// Spaces the passes over all goals that wait, and those that add up the nodes' room.
+    var queueRest = Rest()
+    var roomRest = Rest()
+    /// The room that is left for goals to start in, and when it was added up; nil if it has to be.
+    var rooms: Rooms?
+    var roomsAddedAt = Instant(nanoseconds: 0)
 
     // MARK: Publishing
 
@@ -119,15 +145,15 @@ struct Coordinator: Codable {
         min(.seconds(1), max(.milliseconds(50), configuration.stabilize / 4))
     }
 
-    /// How often it looks while something happens. With many partitions it looks less often, so that the node can do
-    /// its other work.
+    /// How often it looks while something happens. With a long plan it looks less often, and does more each time.
     private var busyInterval: Nanoseconds {
-        max(min(.milliseconds(100), idleInterval), .milliseconds(20) * UInt64(partitionCount / 1000))
+        max(min(.milliseconds(100), idleInterval), .microseconds(30) * UInt64(target.goals.count))
     }
 
-    /// When ``tick(state:membership:directives:voterObservations:flapHistory:hasQuorum:at:)`` is due.
+    /// When the next tick is due.
     @inline(__always)
     var deadline: Instant {
+        guard awaitedTick == nil else { return Instant(nanoseconds: .max) }
         guard let lastTick else { return situation.beganAt }
         return lastTick + (pending.isEmpty ? idleInterval : busyInterval)
     }
@@ -145,45 +171,83 @@ struct Coordinator: Codable {
         }
     }
 
-    /// Takes the four steps. Returns whether anything changed that is published.
+    /// Begins a tick. Returns what it reads.
     ///
-    /// - Complexity: O(active moves) while only progress is reported, else O(members + partitions).
-    mutating func tick(
+    /// - Complexity: O(members)
+    mutating func beginTick(
         state: ReplicatedState, membership: borrowing Membership, directives: DirectiveRegister,
-        voterObservations: VoterObservations,
-        flapHistory: FlapHistory, hasQuorum: Bool, at now: Instant
-    ) -> Bool {
-        lastTick = now
-        let (oldHolds, table) = (holds, state.partitions)
-        partitionCount = table.rows.count
+        voterObservations: VoterObservations, flapHistory: FlapHistory, hasQuorum: Bool, at now: Instant
+    ) -> CoordinatorTick.Input {
+        let changes = pending
+        (lastTick, pending, situation.now) = (now, [], now)
+        situation.search.note(membership)
+        if !changes.isDisjoint(with: .surveyed) { survey.isDue = true }
+        return CoordinatorTick.Input(
+            state: state,
+            members: survey.isDue ? situation.members(in: membership, state, voterObservations, flapHistory) : nil,
+            directives: directives, voterObservations: voterObservations, hasQuorum: hasQuorum, changes: changes)
+    }
 
-        let proposed = consent.proposal?.summary
-        let hasLooked = look(
-            at: state, membership, directives, voterObservations, flapHistory, hasQuorum: hasQuorum, at: now)
-        let brakes = applyBrakes(hasQuorum: hasQuorum, in: table)
+    /// Takes the four steps.
+    ///
+    /// - Complexity: O(goals), and O(members + partitions) for a survey or a plan.
+    mutating func tick(_ input: CoordinatorTick.Input, for audience: CoordinatorTick.Audience)
+        -> CoordinatorTick.Outcome
+    {
+        let (oldHolds, proposed, table) = (holds, consent.proposal?.summary, input.state.partitions)
+        let hasLooked = look(at: input)
+        let brakes = applyBrakes(hasQuorum: input.hasQuorum, in: table)
         chooseTarget(in: table, brakes, hasLooked: hasLooked)
         takeSteps(in: table, brakes, hasLooked: hasLooked)
+        areGroupsChanging = target.goals.indices.contains { target.goals[$0].isActive }
 
-        areGroupsChanging = target.goals.contains(where: \.isActive)
-        return holds != oldHolds || haveStepsChanged || haveMovesChanged || holdPages.isStale(at: now)
-            || consent.proposal?.summary != proposed
+        let (now, proposal) = (situation.now, consent.proposal?.summary)
+        let hasChanged =
+            holds != oldHolds || haveStepsChanged || haveMovesChanged || holdPages.isStale(at: now)
+            || proposal != proposed
+        let isReadOtherwise =
+            haveToldGoals != audience.readsGoals || toldProposal.summary != (audience.readsRefusals ? proposal : nil)
+        guard hasChanged || isReadOtherwise else { return CoordinatorTick.Outcome(hasChanged: false, pages: []) }
+        let pages = takePages(
+            force: false, tellsGoals: audience.readsGoals, tellsRefusals: audience.readsRefusals, floor: audience.floor,
+            at: now)
+        return CoordinatorTick.Outcome(hasChanged: hasChanged, pages: pages)
+    }
+
+    /// Continues as the copy on which the awaited tick has run.
+    mutating func resume(as copy: Coordinator, at now: Instant) {
+        let missed = pending
+        self = copy
+        (awaitedTick, lastTick) = (nil, now)
+        note(missed, at: now)
+    }
+
+    /// Gives up the awaited tick, if there is one, because this coordinator changes otherwise.
+    mutating func abandonTick() {
+        pending.formUnion(awaitedTick?.changes ?? [])
+        awaitedTick = nil
+    }
+
+    /// Works out the situation again, if that is due. Returns whether it was.
+    private mutating func takeSurvey(_ input: CoordinatorTick.Input) -> Bool {
+        guard let members = input.members else { return false }
+        let (table, now) = (input.state.partitions, situation.now)
+        guard survey.rest.isOver(at: now) || members != survey.members || input.changes.contains(.directives) else {
+            return false
+        }
+        situation.update(members: members, from: input.state, input.voterObservations)
+        let asked = target.goals.lazy.filter(\.isActive).map(\.partition) + leaderSteps.map(\.partition)
+        situation.noteElections(in: table, asked: Set(asked + survey.changed))
+        survey = Survey(members: members)
+        survey.rest.begin(after: table.rows.count, each: .microseconds(50), atMost: .seconds(5), at: now)
+        return true
     }
 
     /// Updates the situation. Returns whether it may have changed.
-    private mutating func look(
-        at state: ReplicatedState, _ membership: borrowing Membership, _ directives: DirectiveRegister,
-        _ voterObservations: VoterObservations, _ flapHistory: FlapHistory, hasQuorum: Bool, at now: Instant
-    ) -> Bool {
-        let changes = pending
-        pending = []
-        situation.now = now
-        situation.search.note(membership)
-        var hasLooked = !changes.isDisjoint(with: .surveyed)
-        if hasLooked {
-            situation.update(from: state, membership, voterObservations, flapHistory)
-            let asked = target.goals.lazy.filter(\.isActive).map(\.partition) + leaderSteps.map(\.partition)
-            situation.noteElections(in: state.partitions, asked: Set(asked))
-        }
+    private mutating func look(at input: CoordinatorTick.Input) -> Bool {
+        let (state, changes, directives, hasQuorum) = (input.state, input.changes, input.directives, input.hasQuorum)
+        let now = situation.now
+        var hasLooked = takeSurvey(input)
         for partition in situation.excuseTargets(in: state.partitions) { reconsider(partition, in: state.partitions) }
         // A coordinator without its majority must not act on directives.
         if hasQuorum { followDirectives(directives, in: state.partitions) }
@@ -215,7 +279,9 @@ struct Coordinator: Codable {
 
     /// All steps that the brokers should do now, in the order of their partitions.
     var steps: [ReplicaStep] {
-        (leaderSteps + target.goals.compactMap { $0.transfer?.step }).sorted { $0.partition < $1.partition }
+        (leaderSteps + target.goals.indices.compactMap { target.goals[$0].transfer?.step }).sorted {
+            $0.partition < $1.partition
+        }
     }
 
     /// Makes a step with the next number.

@@ -61,7 +61,7 @@ struct GroupHealth {
             preferredLeader = report.preferredLeader
             upcomingVoters = Mutant.fightsBrokers.isActive ? [] : report.upcomingVoters
         }
-        domains = members.map { roster[$0]?.attributes?.domain ?? [] }
+        domains = members.map { roster.rack(of: $0) ?? [] }
         agentless = members.filter { !roster.isPresent($0) }
         replicas = members.map { id in
             guard let entry = roster[id], entry.isPresent || hasLivingBroker(entry) else { return (id, .gone) }

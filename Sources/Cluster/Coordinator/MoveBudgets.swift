@@ -3,8 +3,8 @@ import SWIM
 
 /// How many copies are under way: in the cluster, and into and out of each node and each rack.
 ///
-/// Every budget has two lanes. Other moves never use what is kept for recoveries, so a recovery does not wait for the
-/// end of a long copy that only balances. Recoveries use the whole budget while no other move waits, and only what is
+/// Every budget has two lanes. Only brief moves use what is kept for recoveries, and only while there are none. So a
+/// recovery does not wait for the end of a long copy that only balances. Recoveries use the whole budget while no other move waits, and only what is
 /// kept for them otherwise.
 struct MoveBudgets {
     /// What a copy counts against.
@@ -32,20 +32,29 @@ struct MoveBudgets {
     private struct Usage {
         var recoveries = 0
         var others = 0
+        /// The bytes of the copies, and of the recoveries among them.
+        var bytes: UInt64 = 0
+        var recoveryBytes: UInt64 = 0
     }
+
+    /// A node that receives both so many copies and so many bytes gets no further large one.
+    private static let intake: (copies: Int, bytes: UInt64) = (10, 1 << 30)
 
     private let configuration: ClusterConfiguration
     /// Whether other moves than recoveries wait and may start.
     private let othersWait: Bool
+    /// Whether there are recoveries, or may be soon.
+    private let isRecovering: Bool
     private var usages: [Scope: Usage] = [:]
 
-    init(_ configuration: ClusterConfiguration, othersWait: Bool) {
+    init(_ configuration: ClusterConfiguration, othersWait: Bool, isRecovering: Bool) {
         self.configuration = configuration
-        self.othersWait = othersWait
+        (self.othersWait, self.isRecovering) = (othersWait, isRecovering)
     }
 
     /// The first of a move's budgets that has no room for it; nil if all have.
-    func exhausted(by scopes: [Scope], lane: MoveLane) -> Exhaustion? {
+    func exhausted(by scopes: [Scope], lane: MoveLane, isBrief: Bool) -> Exhaustion? {
+        let borrows = isBrief && !isRecovering && !Mutant.idlesTheReserve.isActive
         for scope in scopes {
             let usage = usages[scope] ?? Usage()
             let total = limit(of: scope)
@@ -58,7 +67,7 @@ struct MoveBudgets {
                         scope: scope, used: usage.recoveries, limit: limit, kept: total - limit, lane: lane)
                 }
             case .other:
-                if usage.others >= total - kept {
+                if usage.others >= total - kept, !borrows {
                     return Exhaustion(scope: scope, used: usage.others, limit: total - kept, kept: kept, lane: lane)
                 }
             }
@@ -69,13 +78,26 @@ struct MoveBudgets {
         return nil
     }
 
+    /// Whether a node receives as many bytes as it should at once. A recovery waits only for recoveries.
+    func isSaturated(_ receiver: MemberID, lane: MoveLane) -> Bool {
+        guard let usage = usages[.into(receiver)], !Mutant.floodsReceivers.isActive else { return false }
+        let (copies, bytes) =
+            lane == .recovery ? (usage.recoveries, usage.recoveryBytes) : (usage.recoveries + usage.others, usage.bytes)
+        return copies >= Self.intake.copies && bytes >= Self.intake.bytes
+    }
+
     /// Counts a move that is under way.
-    mutating func take(_ scopes: [Scope], lane: MoveLane) {
+    mutating func take(_ scopes: [Scope], lane: MoveLane, bytes: UInt64) {
+        let bytes = min(bytes, Self.intake.bytes)
         for scope in scopes {
+            var usage = usages[scope] ?? Usage()
+            usage.bytes += bytes
             switch lane {
-            case .recovery: usages[scope, default: Usage()].recoveries += 1
-            case .other: usages[scope, default: Usage()].others += 1
+            case .recovery:
+                (usage.recoveries, usage.recoveryBytes) = (usage.recoveries + 1, usage.recoveryBytes + bytes)
+            case .other: usage.others += 1
             }
+            usages[scope] = usage
         }
     }
 
@@ -97,11 +119,11 @@ extension PlacementTarget.Goal {
         guard !change.isCreation, !receivers.isEmpty else { return scopes }
         for id in receivers {
             scopes.append(.into(id))
-            if let rack = roster[id]?.attributes?.domain, !rack.isEmpty { scopes.append(.intoRack(rack)) }
+            if let rack = roster.rack(of: id) { scopes.append(.intoRack(rack)) }
         }
         if let source {
             scopes.append(.from(source))
-            if let rack = roster[source]?.attributes?.domain, !rack.isEmpty { scopes.append(.fromRack(rack)) }
+            if let rack = roster.rack(of: source) { scopes.append(.fromRack(rack)) }
         }
         return scopes
     }

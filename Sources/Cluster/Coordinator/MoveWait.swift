@@ -9,6 +9,8 @@ enum MoveWait: Hashable, Codable {
     case bytes(UInt64)
     /// The node that would send the copy has no bandwidth to spare.
     case pace(MemberID)
+    /// The node that would receive the copy has enough bytes on their way to it.
+    case intake(MemberID)
     /// Replicas are missing: nothing is balanced before they are replaced.
     case recoveryFirst
     /// The node that is to copy went a moment ago: it may only be restarting.
@@ -42,6 +44,8 @@ enum MoveWait: Hashable, Codable {
             Reason(rule: "bytes-budget", text: "the budget of \(rate) bytes per second is used up")
         case .pace(let id):
             Reason(rule: "pace", text: "\(roster.name(of: id)) sends as much as it has bandwidth to spare")
+        case .intake(let id):
+            Reason(rule: "pace", text: "\(roster.name(of: id)) receives as many large copies as it should at once")
         case .recoveryFirst:
             Reason(rule: "recovery-first", text: "missing replicas are replaced before anything is balanced")
         case .away(let id):

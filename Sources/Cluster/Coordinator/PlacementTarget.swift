@@ -18,7 +18,7 @@ struct PlacementTarget: Codable {
     private(set) var isRollback = false
 
     /// Whether nothing is left to do.
-    var isReached: Bool { goals.allSatisfy(\.isOver) }
+    var isReached: Bool { goals.indices.allSatisfy { goals[$0].isOver } }
 
     /// The goals to which groups are on their way, by partition.
     var active: [PartitionID: Int] {
@@ -29,9 +29,10 @@ struct PlacementTarget: Codable {
 
     /// The partitions for which the planner is asked at once: their goals were given up, or are reached but not enough.
     var open: [PartitionID] {
-        goals.filter { goal in
-            goal.isOver && (goal.outcome != .done || goal.isOutdated && !Mutant.waitsForTheWholePlan.isActive)
-        }.map(\.partition)
+        goals.indices.filter { index in
+            guard let outcome = goals[index].outcome else { return false }
+            return outcome != .done || (goals[index].isOutdated && !Mutant.waitsForTheWholePlan.isActive)
+        }.map { goals[$0].partition }
     }
 
     /// Replaces older goals by those of a new plan for the same groups. Groups that are on their way to other goals go
@@ -108,7 +109,7 @@ extension PlacementTarget {
         /// The newest plan wants another change of the group. It is planned when this goal is reached.
         var isOutdated = false
         /// The group's progress, while it is on its way.
-        var transfer: Transfer?
+        @Indirect var transfer: Transfer?
         /// How it ended: done, failed, stalled or cancelled.
         var outcome: PlanView.MoveState?
         /// Why it waits, if it does.
@@ -132,14 +133,17 @@ extension PlacementTarget {
 
         var partition: PartitionID { move.partition }
         var state: PlanView.MoveState { outcome ?? transfer?.state ?? .waiting }
-        var isWaiting: Bool { transfer == nil && outcome == nil }
+        var isWaiting: Bool { !$transfer && outcome == nil }
         /// Whether the group is on its way.
-        var isActive: Bool { transfer != nil }
+        var isActive: Bool { $transfer }
         var isOver: Bool { outcome != nil }
         /// Whether it undoes an earlier one.
         var isRollback: Bool { move.cause == .rollback }
         /// The part of the budgets that it uses.
         var lane: MoveLane { move.class == .recover ? .recovery : .other }
+
+        /// Whether it ends in a moment, because it copies little or nothing.
+        var isBrief: Bool { receivers.isEmpty || change.isCreation || move.bytes <= MoveTime.smallCopy }
 
         /// All bytes that are copied for it.
         var bytes: UInt64 {

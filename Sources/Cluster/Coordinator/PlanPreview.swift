@@ -70,7 +70,7 @@ package struct PlanPreview {
             _ = ledger.take(own, beganAt: start, clock: 2, in: cluster, at: start)
             var reports = ledger.reports ?? []
             for place in reports.indices { reports[place].traffic = traffic(reports[place].partition) }
-            _ = table.replace([], with: reports, of: member.id, page: 0, version: 0)
+            _ = table.replace(page: 0, of: member.id, with: reports, version: 0)
             entries.append(
                 Roster.Entry(
                     id: member.id, name: member.name, state: member.state, since: start,

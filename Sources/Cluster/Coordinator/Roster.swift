@@ -111,11 +111,16 @@ struct Roster {
 
     func isPresent(_ id: MemberID) -> Bool { standing(of: id).isPresent }
 
+    /// A member's failure domains; nil if it has none. Entries are large, and this copies none.
+    func rack(of id: MemberID) -> [String]? {
+        numbers[id].flatMap { entries[Int($0)].attributes?.domain }.flatMap { $0.isEmpty ? nil : $0 }
+    }
+
     /// The identity of the member with a name.
     func id(named name: String) -> MemberID? { names[name].map { entries[Int($0)].id } }
 
     /// The name of an identity, known or not.
-    func name(of id: MemberID) -> String { self[id]?.name ?? Roster.nameOfUnknown(id) }
+    func name(of id: MemberID) -> String { numbers[id].map { entries[Int($0)].name } ?? Roster.nameOfUnknown(id) }
 
     static func shortForm(of id: MemberID) -> String { String(id.description.prefix(8)) }
     static func nameOfUnknown(_ id: MemberID) -> String { "unknown~" + shortForm(of: id) }
@@ -130,7 +135,7 @@ extension Roster: BrokerEvidence {
     ///
     /// - Complexity: O(replicas)
     mutating func noteContacts(in table: ReplicaTable) {
-        let contacts = contacts(in: table)
+        let contacts = contacts(of: entries.map(\.id), in: table)
         for index in entries.indices { entries[index].contact = contacts[entries[index].id] ?? .untold }
         standings = entries.map(\.standing)
     }

@@ -59,7 +59,7 @@ extension Situation {
     /// Whether a member's broker runs on without its agent: other brokers see it, or the agent is probably restarting.
     func hasLivingBroker(_ entry: Roster.Entry) -> Bool { entry.isBrokerSeen || isRestarting(entry) }
 
-    func isAwaited(_ id: MemberID) -> Bool { roster[id].map { awaitedUntil($0) != nil } ?? false }
+    func isAwaited(_ id: MemberID) -> Bool { !roster.isPresent(id) && roster[id].flatMap(awaitedUntil) != nil }
 
     /// Whether a copy to a member is not worth waiting for: its broker has been gone for longer than a start takes.
     func isLostAsTarget(_ id: MemberID) -> Bool {

@@ -66,8 +66,8 @@ extension Situation {
 
     /// Whether a group's leader is there: its broker reports the replica, or runs on without its agent.
     func isServing(_ leader: MemberID, _ row: ReplicaTable.Row) -> Bool {
-        guard let entry = roster[leader] else { return false }
-        return entry.isPresent ? row.holder(leader) != nil && !absent.hasLostBroker(leader) : hasLivingBroker(entry)
+        guard roster.isPresent(leader) else { return roster[leader].map(hasLivingBroker) ?? false }
+        return row.place(of: leader) != nil && !absent.hasLostBroker(leader)
     }
 
     /// The member that takes over from a leader that should not lead; nil if the leader may stay, or if no suitable

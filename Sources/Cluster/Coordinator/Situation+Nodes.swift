@@ -35,8 +35,10 @@ extension Situation {
         if isGivenUp(entry) {
             return node(entry.isBrokerSeen && !Mutant.buriesRunningBrokers.isActive ? .draining : .dead)
         }
-        // Without its broker it keeps what it has, but leads nothing.
-        return node(absent.hasLostBroker(entry.id) ? .maintenance : .cordoned)
+        // Without its broker it keeps what it has, but leads nothing. A look may only be late, so for a broker that
+        // elects by itself another one has to miss it, too.
+        let isOnlyLate = voting != .promoted && entry.contact != .unreached && !Mutant.relievesTheLate.isActive
+        return node(absent.hasLostBroker(entry.id) && !isOnlyLate ? .maintenance : .cordoned)
     }
 
     /// When time alone changes how the planner sees a member; nil if it does not.

@@ -43,6 +43,8 @@ struct Situation: Codable {
     private(set) var act: ClusterConfiguration.Act
     /// How far this node's own search for dead members is.
     var search = DeathSearch()
+    /// How the brokers' groups decide.
+    private(set) var voting = ReplicaReport.Voting.promoted
     /// Whether enough members have been seen to conclude that a partition without reports does not exist.
     private(set) var isComplete = false
 
@@ -108,13 +110,14 @@ struct Situation: Codable {
 
     // MARK: - Looking
 
-    /// Builds the roster from the member list and from the members that groups name.
+    /// The entries of the members in the list.
     ///
     /// - Parameter flapHistory: the failed copies that this node knows of.
-    mutating func update(
-        from state: ReplicatedState, _ membership: borrowing Membership, _ voterObservations: VoterObservations,
+    /// - Complexity: O(members)
+    mutating func members(
+        in membership: borrowing Membership, _ state: ReplicatedState, _ voterObservations: VoterObservations,
         _ flapHistory: FlapHistory
-    ) {
+    ) -> [Roster.Entry] {
         witnessesNeeded = voterObservations.quorum
         var entries: [Roster.Entry] = []
         isExistenceOpen = false
@@ -144,6 +147,16 @@ struct Situation: Codable {
             entry.noteBroker(voterObservations)
             entries.append(entry)
         }
+        return entries
+    }
+
+    /// Builds the roster from the members in the list and those that groups name.
+    ///
+    /// - Complexity: O(replicas)
+    mutating func update(
+        members listed: [Roster.Entry], from state: ReplicatedState, _ voterObservations: VoterObservations
+    ) {
+        var entries = listed
         let members = Roster(entries)
         let named = members.namedMembers(in: state.partitions)
         let unknown = named.filter { members[$0] == nil }
@@ -170,6 +183,7 @@ struct Situation: Codable {
     mutating func update(to roster: Roster, named: [MemberID]? = nil, in table: ReplicaTable) {
         (self.roster, self.named) = (roster, named ?? roster.namedMembers(in: table))
         self.roster.noteContacts(in: table)
+        voting = table.voting
         replaceable = replaceableMembers(in: table)
         absent.update(from: table, roster: self.roster, at: now)
         updateAct()

@@ -22,7 +22,13 @@ struct StepInbox: Codable {
     private var items: [Item] = []
 
     /// When the next step has to be handed over again; nil if there is none.
-    private(set) var deadline: Instant?
+    private var repeatsAt: Instant?
+    /// Whether the coordinator's steps or the reports have changed since the last update.
+    var isStale = false
+    /// Many steps arrive in many packets, which are taken together.
+    var rest = Rest()
+
+    var deadline: Instant? { Instant.earlier(repeatsAt, isStale ? rest.until : nil) }
     /// Whether a step came, changed or went with the last update.
     private(set) var hasChanged = false
 
@@ -58,7 +64,7 @@ struct StepInbox: Codable {
         // Steps that are not new were there before, so the number alone tells whether any was removed.
         hasChanged = !fresh.isEmpty || updated.count != items.count
         items = updated
-        deadline = nextDeadline
+        repeatsAt = nextDeadline
         return fresh
     }
 
@@ -70,7 +76,7 @@ struct StepInbox: Codable {
             items[index].handedOverAt = now
             overdue.append(items[index].step)
         }
-        deadline = nextDeadline
+        repeatsAt = nextDeadline
         return overdue
     }
 

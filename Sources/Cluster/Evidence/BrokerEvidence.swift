@@ -16,7 +16,9 @@ extension BrokerEvidence {
     /// one of its voters has reported all that it holds without it.
     func group(of row: ReplicaTable.Row) -> GroupConfiguration? {
         guard let group = row.newestGroup(isPresent: { standing(of: $0).isPresent }) else { return nil }
-        guard !row.isDeclared, !row.holders.contains(where: isHeard), !Mutant.remembersDeleted.isActive else {
+        guard !row.isDeclared, !row.holders.indices.contains(where: { isHeard($0, in: row) }),
+            !Mutant.remembersDeleted.isActive
+        else {
             return group
         }
         let isDenied = group.voters.contains { id in
@@ -41,18 +43,22 @@ extension BrokerEvidence {
         return ids
     }
 
-    /// Whether applications are creating or deleting a group.
+    /// Whether a group is being created or deleted, or has a leader whose agent has not told that yet.
     ///
     /// Agents look at different times. So for a moment others report a whole group that its leader's agent does not.
     func phase(of group: GroupConfiguration, _ row: ReplicaTable.Row) -> GroupPhase {
         guard row.voting != .promoted, let leader = group.leader, !Mutant.alarmsAtChurn.isActive else {
             return .established
         }
-        guard !row.holders.contains(where: { $0.owner == leader }), standing(of: leader).knowsItsGroups else {
-            return .established
+        if let own = row.place(of: leader) {
+            guard let named = row.holders[own].report.group.leader, named != leader,
+                group.voters.allSatisfy({ standing(of: $0).knowsItsGroups })
+            else { return .established }
         }
-        let hasBadNews = row.holders.contains { holder in
-            isHeard(holder) && (!holder.report.isCaughtUp || holder.report.peers?.isEmpty == false)
+        guard standing(of: leader).knowsItsGroups else { return .established }
+        let hasBadNews = row.holders.indices.contains { place in
+            let report = row.holders[place].report
+            return isHeard(place, in: row) && (!report.isCaughtUp || report.peers?.isEmpty == false)
         }
         return hasBadNews ? .established : .comingOrGoing
     }
@@ -70,7 +76,7 @@ extension BrokerEvidence {
             // Only a learner itself reports its progress.
             return verdict ?? (node.state == .agentless && isVoter ? .inSync : .unknown)
         }
-        guard let own = row.holder(id), isCurrent(own, node) else {
+        guard let own = row.place(of: id), isCurrent(row.holders[own].version, node) else {
             // A broker that was written for Muster verifies its replicas, and reports them at once.
             return row.voting == .promoted ? .unknown : verdict ?? .unknown
         }
@@ -78,8 +84,9 @@ extension BrokerEvidence {
         guard isVoter || group.learners.contains(id) else { return .catchingUp }
         if verdict == .catchingUp || verdict == .unknown { return .catchingUp }
         // Looks are taken at different times. One that shows other members says nothing about the group as it is now.
-        let isOutdated = verdict == .inSync && row.voting != .promoted && own.report.group.voters != group.voters
-        return own.report.isCaughtUp || isOutdated ? .inSync : .catchingUp
+        guard !row.holders[own].report.isCaughtUp else { return .inSync }
+        let isOutdated = row.voting != .promoted && row.holders[own].report.group.voters != group.voters
+        return verdict == .inSync && isOutdated ? .inSync : .catchingUp
     }
 
     /// What the group's authority says of a voter; nil if it says nothing.
@@ -92,37 +99,42 @@ extension BrokerEvidence {
         guard !Mutant.ignoresLeaders.isActive else { return nil }
         var own: ReplicaCondition??
         var relayed: ReplicaCondition?
-        for place in row.holders.indices where row.holders[place].report.peers != nil {
-            let holder = row.holders[place]
-            guard let peers = holder.report.peers, isHeard(holder) else { continue }
-            guard holder.report.group.leader == group.leader, holder.report.group.voters == group.voters else {
-                continue
-            }
-            let word = holder.owner == id ? nil : peers.condition(of: id)
-            if holder.owner == group.leader { own = .some(word) }
+        for place in row.holders.indices {
+            guard let peers = row.holders[place].report.peers, isHeard(place, in: row) else { continue }
+            guard row.holders[place].report.group.leader == group.leader,
+                row.holders[place].report.group.voters == group.voters
+            else { continue }
+            let owner = row.holders[place].owner
+            let word = owner == id ? nil : peers.condition(of: id)
+            if owner == group.leader { own = .some(word) }
             if let word { relayed = max(relayed ?? word, word) }
         }
         return own ?? relayed
     }
 
-    private func isHeard(_ holder: ReplicaTable.Holder) -> Bool {
-        let node = standing(of: holder.owner)
-        return node.isSpeaking && isCurrent(holder, node)
+    private func isHeard(_ place: Int, in row: ReplicaTable.Row) -> Bool {
+        let node = standing(of: row.holders[place].owner)
+        return node.isSpeaking && isCurrent(row.holders[place].version, node)
     }
 
     /// The report of an earlier run is kept until there is a new one. But the broker may not be up yet.
-    private func isCurrent(_ holder: ReplicaTable.Holder, _ node: NodeStanding) -> Bool {
-        holder.version >= node.firstVersion || Mutant.believesFormerReports.isActive
+    private func isCurrent(_ version: UInt64, _ node: NodeStanding) -> Bool {
+        version >= node.firstVersion || Mutant.believesFormerReports.isActive
     }
 
     /// Which brokers the others reach, by member. Only brokers that were not written for Muster tell that.
     ///
-    /// - Complexity: O(replicas)
-    func contacts(in table: ReplicaTable) -> [MemberID: NodeStanding.Contact] {
+    /// - Complexity: O(replicas), but only until all of these members are reached.
+    func contacts(of members: [MemberID], in table: ReplicaTable) -> [MemberID: NodeStanding.Contact] {
         var contacts: [MemberID: NodeStanding.Contact] = [:]
+        var open = members[...]
         for row in table.rows where row.voting != .promoted {
+            open = open.drop { contacts[$0] == .reached }
+            guard !open.isEmpty else { break }
             guard let group = group(of: row) else { continue }
-            for id in group.voters {
+            // One word that it is reached is enough. The leader is reached by the followers that it hears.
+            let isLeaderOpen = group.leader.map { contacts[$0] != .reached } ?? false
+            for id in group.voters where isLeaderOpen || contacts[id] != .reached {
                 guard let word = leaderVerdict(on: id, in: group, row), word != .unknown else { continue }
                 if word == .unreached {
                     contacts[id] = contacts[id] ?? .unreached

@@ -20,7 +20,7 @@ package enum ReplicaCondition: Comparable, Sendable {
 /// Where a group is in its life.
 package enum GroupPhase: Sendable {
     case established
-    /// An application is creating or deleting it, and not all agents have seen that yet. This is no fault.
+    /// It is being created or deleted, or has a new leader, and not all agents have seen that yet. This is no fault.
     case comingOrGoing
 }
 

@@ -3,6 +3,7 @@ import SWIM
 /// The standings of all members, as one node knows them now. The coordinator has the same in its ``Roster``.
 struct NodeStandings: BrokerEvidence {
     private var standings: [MemberID: NodeStanding] = [:]
+    let members: [MemberID]
     private let agentless: AgentlessBrokers
     /// Changes whenever a replica's condition may change without a new report.
     private(set) var digest: UInt64 = 0
@@ -10,7 +11,7 @@ struct NodeStandings: BrokerEvidence {
     private(set) var isAnySpeaking = false
 
     init(_ members: [(id: MemberID, standing: NodeStanding)], agentless: AgentlessBrokers = AgentlessBrokers()) {
-        self.agentless = agentless
+        (self.members, self.agentless) = (members.map(\.id), agentless)
         standings.reserveCapacity(members.count)
         for (id, own) in members {
             standings[id] = own
@@ -27,10 +28,7 @@ struct NodeStandings: BrokerEvidence {
     }
 
     /// The same with what brokers say of each other.
-    ///
-    /// - Complexity: O(replicas)
-    func withContacts(of members: [MemberID], in table: ReplicaTable) -> NodeStandings {
-        let contacts = contacts(in: table)
+    func noting(_ contacts: [MemberID: NodeStanding.Contact], of members: [MemberID]) -> NodeStandings {
         var result = self
         for id in members { result.standings[id]?.note(contacts[id] ?? .untold) }
         return result

@@ -83,13 +83,16 @@ struct ChangeCheck {
 
     // MARK: - Rules
 
+    /// The rule of a step that was made for other members than the group has now.
+    static let outdatedRule = "other-configuration"
+
     /// Only one agent acts for a group, and only on the members that the coordinator saw.
     private func checkConfiguration(for next: ForeignChange.Next) throws(Objection) {
         let isSame =
             group.members.count == step.expectedVoters.count
             && group.members.allSatisfy { names[$0.name].map(step.expectedVoters.contains) ?? false }
         guard isSame && (index ?? step.expectedIndex) == step.expectedIndex || Mutant.comparesNoMembers.isActive else {
-            throw Objection("other-configuration", "the group has changed since")
+            throw Objection(Self.outdatedRule, "the group has changed since")
         }
         guard group.leader != heading.node, !Mutant.actsForOtherLeaders.isActive else { return }
         // If the leader's agent is missing, the coordinator chooses another agent for the group.

@@ -7,6 +7,10 @@ package enum ForeignInput: Codable, Sendable {
     case attach(ForeignMemory, changeTimeout: Nanoseconds)
     /// A look has ended; nil: it has failed. The clock is in milliseconds since 1970.
     case look(Look?, beganAt: Instant, clock: UInt64)
+    /// The same, as the difference from the last look that the node has taken.
+    case changes(LookChanges, beganAt: Instant, clock: UInt64)
+    /// A look is about to begin that has only to follow the moves.
+    case focus
     /// A look is about to begin, and takes the throttle along.
     case throttle
     /// The adapter is free to begin changes.
@@ -25,7 +29,12 @@ package struct ForeignOutput: Sendable {
     package var handOvers: [WatchedGroup.ID] = []
     /// The groups whose leftovers on this node the broker should delete, after ``ForeignInput/ready``.
     package var leftovers: [Look.Group] = []
-    /// After a look: the broker's replicas; nil if it is not known yet whether these are all.
+    /// After a look: whether the next one may be told as its difference from this one.
+    package var isLookTaken = false
+    /// After ``ForeignInput/focus``: the groups to ask about; nil: all.
+    package var focus: [Look.Group]?
+    /// After a look: the broker's replicas; nil if it is not known yet whether these are all, or if only some were
+    /// looked at again.
     package var reports: [ReplicaReport]?
     /// After a look: the broker's groups that cannot be reported, each with the name of an unknown member.
     package var unreported: [(partition: PartitionID, stranger: String)] = []
@@ -47,7 +56,11 @@ extension ClusterNode {
     package mutating func take(
         _ input: ForeignInput, at now: Instant, into effects: inout ClusterEffects
     ) -> ForeignOutput {
-        if isRecorded { record(NodeInput(input, after: foreign?.look), at: now) }
+        if case .look(let look?, let beganAt, let clock) = input {
+            let changes = LookChanges(from: foreign?.look, to: look)
+            return take(.changes(changes, beganAt: beganAt, clock: clock), at: now, into: &effects)
+        }
+        if isRecorded { record(.foreign(input), at: now) }
         defer { if isRecorded { record(effects) } }
         firstEvent = effects.network.events.count
         anchorDirectives(at: now)
@@ -59,8 +72,13 @@ extension ClusterNode {
             if !isSilent {
                 describeItself(at: now) { [domain, foreign] in ($0.domain, $0.facts.rack) = (domain, foreign?.rack) }
             }
-        case .look(let look, let beganAt, let clock):
-            take(look, beganAt: beganAt, clock: clock, at: now, &output)
+        case .look(_, let beganAt, _):
+            foreign?.fail(lookBeganAt: beganAt)
+            noteLook(at: now, &output)
+        case .changes(let changes, let beganAt, let clock):
+            take(changes, beganAt: beganAt, clock: clock, at: now, &output)
+        case .focus:
+            output.focus = foreign?.focus(on: movingPartitions)
         case .throttle:
             output.throttle = takeThrottle()
             output.removesThrottles = removesThrottles
@@ -71,12 +89,10 @@ extension ClusterNode {
             output.handOvers = takeHandOvers(at: now)
             effects.note(output.turns)
         case .answers(let steps, let answers):
-            let before = foreign?.refusals(of: steps)
             for (step, answer) in zip(steps, answers) { foreign?.end(step, answer, at: now) }
-            if foreign?.refusals(of: steps) != before { reportForeign(at: now) }
+            reportForeign(at: now)
         }
-        if trafficMeter.takeSave(at: now) || foreign?.isUnsaved == true {
-            foreign?.isUnsaved = false
+        if trafficMeter.takeSave(at: now) || foreign?.takeSave(at: now) == true {
             output.memory = foreign?.memory
             output.memory?.traffic = trafficMeter.saved
         }
@@ -85,27 +101,42 @@ extension ClusterNode {
         return output
     }
 
+    /// The partitions with a step whose group has or gets a replica on this node.
+    private var movingPartitions: [PartitionID] {
+        stepPages.pages.flatMap { page in
+            page.indices.filter { page[$0].involves(local) || page[$0].expectedVoters.contains(local) }
+                .map { page[$0].partition }
+        }
+    }
+
     private mutating func take(
-        _ look: Look?, beganAt: Instant, clock: UInt64, at now: Instant, _ output: inout ForeignOutput
+        _ changes: LookChanges, beganAt: Instant, clock: UInt64, at now: Instant, _ output: inout ForeignOutput
     ) {
         let shown = (foreign?.look?.rules.nodes, foreign?.unmoved?.text)
-        if let look {
-            // Until the first report the room lacks the node's replicas. Adding them is no rise that has to last.
-            if foreign?.hasReported == false, look.rules.room != nil, !Mutant.keepsFirstRoom.isActive {
-                roomWatch = RoomWatch()
-            }
-            let (cluster, look) = (surroundings(at: now), isOfOtherCluster(look.rules) ? look.ofOtherCluster : look)
-            output.rival = foreign?.take(look, beganAt: beganAt, clock: clock, in: cluster, at: now)
-        } else {
-            foreign?.fail(lookBeganAt: beganAt)
+        let rules = changes.rules ?? foreign?.look?.rules ?? BrokerRules()
+        // Until the first report the room lacks the node's replicas. Adding them is no rise that has to last.
+        if foreign?.hasReported == false, rules.room != nil, !Mutant.keepsFirstRoom.isActive { roomWatch = RoomWatch() }
+        let isOwnCluster = !isOfOtherCluster(rules)
+        do {
+            let (cluster, former) = (surroundings(at: now), isOwnCluster ? nil : foreign?.look)
+            let taken =
+                isOwnCluster ? changes : LookChanges(from: former, to: changes.applied(to: former).ofOtherCluster)
+            output.rival = foreign?.take(taken, beganAt: beganAt, clock: clock, in: cluster, at: now)
         }
+        output.isLookTaken = isOwnCluster && output.rival == nil && foreign != nil
+        // The view shows these from the look itself.
+        if shown != (foreign?.look?.rules.nodes, foreign?.unmoved?.text) { replication.noteChange(.progress) }
+        noteLook(at: now, &output)
+    }
+
+    /// Publishes what follows from a look, whether it has succeeded or not.
+    private mutating func noteLook(at now: Instant, _ output: inout ForeignOutput) {
         guard foreign?.isAnswering == true else { return noteBrokerAbsent(at: now) }
         guard let look = foreign?.look, let groups = foreign?.groupsWithStrangers else { return }
         for group in groups where group.member(look.heading.node) != nil {
             output.unreported.append((group.partition, foreign?.stranger(in: group) ?? ""))
         }
-        // The view shows these from the look itself.
-        if groups != shownStrangers || shown != (look.rules.nodes, foreign?.unmoved?.text) {
+        if groups != shownStrangers {
             shownStrangers = groups
             replication.noteChange(.progress)
         }
@@ -140,14 +171,19 @@ extension ClusterNode {
         }
     }
 
-    /// Publishes the broker's replicas, if they are known.
+    /// Publishes what has changed of the broker's replicas. Returns all of them if they were all looked at.
     @discardableResult
     private mutating func reportForeign(at now: Instant) -> [ReplicaReport]? {
         let steps = inbox.steps
         foreign?.keepRefusals(of: steps)
-        guard let reports = foreign?.reports else { return nil }
-        takeReport(reports, at: now)
-        return reports
+        switch foreign?.takeReports() {
+        case .all(let reports)?:
+            takeReport(reports, at: now)
+            return reports
+        case .changes(let reports, let removed)?: takeReport(changed: reports, removed: removed, at: now)
+        case nil: break
+        }
+        return nil
     }
 
     private mutating func takeTurns(at now: Instant) -> [Turn] {
@@ -157,20 +193,21 @@ extension ClusterNode {
             return []
         }
         if steps.contains(where: { $0.goal == nil }) { addGoals(to: &steps, at: now) }
-        let before = foreign?.refusals(of: steps)
         let turns: [Turn]
         do {
-            let cluster = surroundings(at: now).withContacts
+            var cluster = surroundings(at: now)
+            cluster.note(foreign?.contacts.current(by: cluster.evidence, in: cluster.table, at: now) ?? [:])
             turns = foreign?.turns(for: steps, in: cluster, at: now) ?? []
         }
-        if foreign?.refusals(of: steps) != before { reportForeign(at: now) }
+        reportForeign(at: now)
         return turns
     }
 
     /// What would become of each of some steps if its turn came now. Nothing changes. Empty while the broker does not
     /// answer.
     package func turns(for steps: [ReplicaStep], at now: Instant) -> [Turn] {
-        let cluster = surroundings(at: now).withContacts
+        var cluster = surroundings(at: now)
+        cluster.note(cluster.evidence.contacts(of: cluster.evidence.members, in: cluster.table))
         return steps.compactMap { step in
             foreign?.outcome(of: step, in: cluster, at: now).map { Turn(step: step, outcome: $0) }
         }

@@ -50,7 +50,7 @@ extension ForeignBroker {
                 step: step, group: look.groups[place], heading: look.heading,
                 index: entries[place].configuration?.index, names: names, cluster: cluster)
             guard let change = try check.change() else {
-                entries[place].refusal = nil
+                entries[place].note(nil)
                 return .done
             }
             if step.epoch > epoch { (epoch, isUnsaved) = (step.epoch, true) }
@@ -59,7 +59,9 @@ extension ForeignBroker {
                 next: change.next, until: now + changeTimeout.multipliedSaturating(by: 2))
             return .change(change)
         } catch {
-            entries[place].refusal = Refused(step: step, text: MoveWait.ownObjection + error.reason.text)
+            // The leader's own report corrects a step that was made from an old one. Its target is not to blame.
+            let isOutdated = error.reason.rule == ChangeCheck.outdatedRule && entries[place].$configuration
+            entries[place].note(isOutdated ? nil : Refused(step: step, text: MoveWait.ownObjection + error.reason.text))
             return .refused(error.reason)
         }
     }
@@ -77,29 +79,48 @@ extension ForeignBroker {
         switch answer {
         case .begun:
             entries[place].underWay?.until = now + changeTimeout
-            entries[place].refusal = nil
+            entries[place].note(nil)
         case .refused(let reason):
             entries[place].underWay = nil
-            entries[place].refusal = Refused(step: step, text: reason.text)
+            entries[place].note(Refused(step: step, text: reason.text))
         case .unasked:
             entries[place].underWay = nil
         }
     }
 
-    /// The refusals of some steps' groups.
-    func refusals(of steps: [ReplicaStep]) -> [String?] {
-        steps.map { step in look?.place(of: step.partition).flatMap { entries[$0].refusal?.text } }
+    /// The groups that a narrow look has to ask about: those of some steps, those that are changing on this node, and
+    /// those whose election is awaited.
+    /// Nil if a look at all groups is needed.
+    func focus(on partitions: [PartitionID]) -> [Look.Group]? {
+        guard isAnswering, hasReported, let look else { return nil }
+        var isAsked = entries.indices.map { place in
+            entries[place].$underWay || entries[place].isStale || entries[place].leaderlessSince != nil
+                || (entries[place].$report && look.groups[place].becomes != nil)
+        }
+        for partition in partitions {
+            guard let place = look.place(of: partition) else { return nil }
+            isAsked[place] = true
+        }
+        let groups = isAsked.indices.filter { isAsked[$0] }.map { look.groups[$0] }
+        return groups.isEmpty ? nil : groups
     }
 
     /// Forgets the refusals of steps that are not desired any more.
     ///
     /// - Parameter steps: in the order of their partitions.
     mutating func keepRefusals(of steps: [ReplicaStep]) {
-        for place in entries.indices {
+        for place in entries.indices where entries[place].$refusal {
             guard let refused = entries[place].refusal?.step else { continue }
             let index = steps.partitioningIndex { $0.partition >= refused.partition }
-            if index == steps.count || !refused.isRepeated(by: steps[index]) { entries[place].refusal = nil }
+            if index == steps.count || !refused.isRepeated(by: steps[index]) { entries[place].note(nil) }
         }
+    }
+}
+
+extension ForeignBroker.Entry {
+    fileprivate mutating func note(_ refusal: ForeignBroker.Refused?) {
+        if refusal?.text != self.refusal?.text { isUntold = true }
+        self.refusal = refusal
     }
 }
 

@@ -34,13 +34,13 @@ extension ForeignBroker {
     /// The watched groups of a new look that applications are still creating, in order.
     ///
     /// - Complexity: O(watched groups)
-    func newcomers(in next: Look, at now: Instant) -> [Newcomer] {
-        guard let look, !Mutant.alarmsAtBirths.isActive else { return [] }
+    func newcomers(in watched: [WatchedGroup], after former: [WatchedGroup], at now: Instant) -> [Newcomer] {
+        guard !Mutant.alarmsAtBirths.isActive else { return [] }
         let earlier = newcomers ?? []
-        return next.watched.compactMap { group in
+        return watched.compactMap { group in
             guard !group.isPlainlyWhole else { return nil }
-            let place = look.watched.partitioningIndex { $0.id >= group.id }
-            guard place < look.watched.count, look.watched[place].id == group.id else {
+            let place = former.partitioningIndex { $0.id >= group.id }
+            guard place < former.count, former[place].id == group.id else {
                 return Newcomer(id: group.id, since: now)
             }
             return earlier.first(withID: group.id).flatMap { now - $0.since < Self.electionPatience ? $0 : nil }

@@ -10,9 +10,11 @@ struct ForeignBroker: Codable {
     /// What is noted of one group of the last look.
     struct Entry: Codable {
         /// The report on this broker's replica; nil if it has none, or if the group cannot be reported.
-        var report: ReplicaReport?
+        @Indirect var report: ReplicaReport?
+        /// Whether the report or the refusal has changed since ``takeReports(at:)``.
+        var isUntold = false
         /// The numbered configuration, if this broker leads.
-        var configuration: ForeignMemory.Configuration?
+        @Indirect var configuration: ForeignMemory.Configuration?
         /// Whether the group has a member that no agent reports as its broker.
         var hasStranger = false
         /// Since when ``report`` has been kept from an earlier look.
@@ -25,8 +27,8 @@ struct ForeignBroker: Codable {
         var isStale = true
         /// The largest lag of the replica since it was last complete.
         var farthest: UInt64 = 0
-        var underWay: UnderWay?
-        var refusal: Refused?
+        @Indirect var underWay: UnderWay?
+        @Indirect var refusal: Refused?
     }
 
     /// A change that was begun and whose effect is not visible yet.
@@ -56,7 +58,7 @@ struct ForeignBroker: Codable {
     /// One for each group of ``look``.
     var entries: [Entry] = []
     private(set) var names = BrokerNames()
-    /// When the last look began, whether it succeeded or not.
+    /// When the last look at all groups began, whether it succeeded or not.
     private(set) var lookedAt: Instant?
     /// Whether the last look succeeded, and has not expired.
     var isAnswering = false
@@ -87,6 +89,11 @@ struct ForeignBroker: Codable {
     /// The members whose agents could ask their brokers at the last look.
     private var speaking: [MemberID] = []
     private(set) var hasReported = false
+    /// What the node has not taken yet.
+    var untold = Untold()
+    /// Spaces the passes over all groups, which notice what no change of a group shows: its traffic, for example.
+    private var surveyRest = Rest()
+    var contacts = KnownContacts()
 
     init(local: MemberID, memory: ForeignMemory, changeTimeout: Nanoseconds) {
         self.local = local
@@ -105,21 +112,6 @@ struct ForeignBroker: Codable {
         memory.identities = names.known
         memory.rack = rack
         return memory
-    }
-
-    /// All replicas of the broker, in order, with the reasons why steps are refused. Nil while the broker does not
-    /// answer, or while too little is known to say whether these are all.
-    var reports: [ReplicaReport]? {
-        guard hasReported, isAnswering else { return nil }
-        var reports: [ReplicaReport] = []
-        reports.reserveCapacity(entries.count)
-        // Entries and groups are large. What runs at each look reads their fields by index, which copies nothing else.
-        for place in entries.indices {
-            guard var report = entries[place].report else { continue }
-            report.refusal = entries[place].refusal?.text
-            reports.append(report)
-        }
-        return reports
     }
 
     /// The groups with a member that no agent reports as its broker, in order.
@@ -186,82 +178,131 @@ struct ForeignBroker: Codable {
         if !Mutant.outlivesFailedLooks.isActive { isAnswering = false }
     }
 
+    /// Handles a whole look, as ``take(_:beganAt:clock:in:at:)-(LookChanges,_,_,_,_)`` does its changes.
+    mutating func take(
+        _ look: Look, beganAt: Instant, clock: UInt64, in cluster: Surroundings, at now: Instant
+    ) -> Member? {
+        take(LookChanges(from: self.look, to: look), beganAt: beganAt, clock: clock, in: cluster, at: now)
+    }
+
     /// Handles a look. Returns the member that has this broker's name already, if one does: then the look has failed.
     ///
     /// - Parameter clock: milliseconds since 1970. They number the configurations, so that the next leader has a higher
     ///   number.
-    /// - Complexity: O(groups)
+    /// - Complexity: O(changes), and a glance at each entry.
     mutating func take(
-        _ look: Look, beganAt: Instant, clock: UInt64, in cluster: Surroundings, at now: Instant
+        _ changes: LookChanges, beganAt: Instant, clock: UInt64, in cluster: Surroundings, at now: Instant
     ) -> Member? {
+        let heading = changes.heading
         var members = cluster.members
-        for index in members.indices where members[index].member.id == local {
-            members[index].broker = look.heading.node
-        }
+        for index in members.indices where members[index].member.id == local { members[index].broker = heading.node }
         // A member that joined later never heard of a lost member, but the voters remember it.
         let names = BrokerNames(
-            members, remembered: cluster.agentless + (self.look == nil ? restored.identities : self.names.known))
-        if let owner = names[look.heading.node], owner != local {
+            members, remembered: cluster.agentless + (look == nil ? restored.identities : self.names.known))
+        if let owner = names[heading.node], owner != local {
             fail(lookBeganAt: beganAt)
             return members.first { $0.member.id == owner }?.member
         }
         let speaking = members.map(\.member.id).filter { cluster.evidence.standing(of: $0).isSpeaking }
-        let isAllStale = names != self.names || speaking != self.speaking || look.heading != self.look?.heading
+        let isAllStale = names != self.names || speaking != self.speaking || heading != look?.heading
+        let isSurvey = !isAnswering || !hasReported || (!changes.isNarrow && surveyRest.isOver(at: now))
+        let look = apply(changes, known: cluster.table, at: now)
         // A broker that is shutting down may not tell its rack any more.
-        let keepsRack = look.heading.isDrained && !Mutant.forgetsRacksAtShutdown.isActive
+        let keepsRack = heading.isDrained && !Mutant.forgetsRacksAtShutdown.isActive
         let rack = look.rules.rack ?? (keepsRack ? self.rack : nil)
         if names != self.names || rack != self.rack { isUnsaved = true }
-        self.rack = rack
-        newcomers = newcomers(in: look, at: now)
-        let hasOtherGroups = look.groups != self.look?.groups ?? []
-        if hasOtherGroups { entries = entries(for: look, known: cluster.table) }
-        (self.look, self.names, self.speaking, lookedAt, isAnswering) = (look, names, speaking, beganAt, true)
-        restored = ForeignMemory()
+        (self.rack, self.names, self.speaking, isAnswering, restored) = (rack, names, speaking, true, ForeignMemory())
+        if !changes.isNarrow { lookedAt = beganAt }
         if isPassOver { (cursor, isPassOver) = (nil, false) }
+        if isSurvey {
+            untold.isAll = true
+            surveyRest.begin(after: entries.count, each: .microseconds(100), atMost: .seconds(4), at: now)
+        }
 
         var isWaiting = false
         for place in entries.indices {
+            if entries[place].$underWay { followChange(at: place, in: look, at: now) }
+            let isStale = isAllStale || entries[place].isStale
+            guard isStale || (isSurvey && entries[place].$configuration) else { continue }
             let (partition, leader) = (look.groups[place].partition, look.groups[place].leader)
-            if let change = entries[place].underWay, change.until <= now || change.next.isDone(in: look.groups[place]) {
-                entries[place].underWay = nil
-            }
-            let leaderlessSince = leader == nil ? entries[place].leaderlessSince ?? beganAt : nil
-            defer { entries[place].leaderlessSince = leaderlessSince }
             // Another broker may have led meanwhile. Then its configuration has the higher number.
-            let heard = leader == look.heading.node ? cluster.group(of: partition)?.0.index ?? 0 : 0
-            guard isAllStale || entries[place].isStale || heard > entries[place].configuration?.index ?? 0 else {
-                continue
-            }
+            let heard = leader == heading.node ? cluster.group(of: partition)?.0.index ?? 0 : 0
+            guard isStale || heard > entries[place].configuration?.index ?? 0 else { continue }
+            let leaderlessSince = leader == nil ? entries[place].leaderlessSince ?? beganAt : nil
             read(place, of: look, heard: heard, clock: clock, at: now)
+            entries[place].leaderlessSince = leaderlessSince
             if entries[place].hasStranger, entries[place].isStale { isWaiting = true }
         }
         // The first report must be complete, because other members would treat missing replicas as lost.
         if !isWaiting { hasReported = true }
-        if hasOtherGroups { requirements = look.groups.compactMap(TagRequirement.init) }
         // A node without replicas may be about to leave.
-        if unmoved?.isDue(at: now) ?? true || entries.allSatisfy({ $0.report == nil }) {
+        if unmoved?.isDue(at: now) ?? true || !entries.indices.contains(where: { entries[$0].$report }) {
             unmoved = UnmovedGroups(of: look, at: now)
         }
         return nil
     }
 
-    /// The entries for the groups of a new look: those of the last look, marked if their groups have changed.
-    private mutating func entries(for look: Look, known table: ReplicaTable) -> [Entry] {
-        let former = self.look?.groups ?? []
-        var (place, saved) = (0, restored.configurations[...])
-        let isFirst = self.look == nil
-        return look.groups.map { group in
-            while place < former.count, former[place].partition < group.partition { place += 1 }
-            while let first = saved.first, first.partition < group.partition { saved.removeFirst() }
-            guard place < former.count, former[place].partition == group.partition else {
-                var entry = Entry(configuration: saved.first?.partition == group.partition ? saved.first : nil)
-                if !isFirst, table.numbers[group.partition] == nil { entry.isNew = true }
-                return entry
+    /// Ends the wait for a change that the look shows, or whose time is over.
+    private mutating func followChange(at place: Int, in look: Look, at now: Instant) {
+        guard let change = entries[place].underWay else { return }
+        if change.until <= now || change.next.isDone(in: look.groups[place]) { entries[place].underWay = nil }
+    }
+
+    /// Brings ``look`` up to date in place, and marks the entries of the groups that have changed. Returns the look.
+    private mutating func apply(_ changes: LookChanges, known table: ReplicaTable, at now: Instant) -> Look {
+        let formerWatched = look?.watched
+        var look = self.look.take() ?? Look(changes.heading, groups: [])
+        (look.heading, look.rules) = (changes.heading, changes.rules ?? look.rules)
+        look.watched = changes.watched.applied(to: look.watched, id: \.id)
+        newcomers = formerWatched.map { newcomers(in: look.watched, after: $0, at: now) }
+        var hasOtherGroups = changes.groups.removed.contains { look.place(of: $0) != nil }
+        for group in changes.groups.changed {
+            guard let place = look.place(of: group.partition) else {
+                hasOtherGroups = true
+                continue
             }
-            var entry = entries[place]
-            if former[place] != group { entry.isStale = true }
-            return entry
+            if look.groups[place] != group { (look.groups[place], entries[place].isStale) = (group, true) }
         }
+        if hasOtherGroups {
+            let groups = changes.groups.applied(to: look.groups, id: \.partition)
+            renumber(from: look.groups, to: groups, known: formerWatched == nil ? nil : table)
+            look.groups = groups
+        }
+        let mayRequire = !requirements.isEmpty || changes.groups.changed.contains { !$0.requires.isEmpty }
+        if mayRequire, !changes.groups.isEmpty { requirements = look.groups.compactMap(TagRequirement.init) }
+        self.look = look
+        return look
+    }
+
+    /// Gives each of other groups its entry.
+    ///
+    /// - Parameter table: nil at the first look, for which no group is new.
+    /// - Complexity: O(groups)
+    private mutating func renumber(from former: [Look.Group], to groups: [Look.Group], known table: ReplicaTable?) {
+        var (place, saved) = (0, restored.configurations[...])
+        var renumbered: [Entry] = []
+        renumbered.reserveCapacity(groups.count)
+        func drop(while isGone: (PartitionID) -> Bool) {
+            while place < former.count, isGone(former[place].partition) {
+                if entries[place].$report || entries[place].isUntold { untold.removed.append(former[place].partition) }
+                place += 1
+            }
+        }
+        for index in groups.indices {
+            let partition = groups[index].partition
+            drop { $0 < partition }
+            while let first = saved.first, first.partition < partition { saved.removeFirst() }
+            if place < former.count, former[place].partition == partition {
+                renumbered.append(entries[place])
+                place += 1
+            } else {
+                var entry = Entry(configuration: saved.first?.partition == partition ? saved.first : nil)
+                if let table, table.numbers[partition] == nil { entry.isNew = true }
+                renumbered.append(entry)
+            }
+        }
+        drop { _ in true }
+        entries = renumbered
     }
 
     /// Makes the report on one group.
@@ -271,14 +312,16 @@ struct ForeignBroker: Codable {
         let (group, former) = (look.groups[place], entries[place])
         var entry = former
         defer {
+            entry.isUntold = former.isUntold || entry.report != former.report
             entries[place] = entry
             if entry.configuration != former.configuration { isUnsaved = true }
         }
         (entry.hasStranger, entry.isStale) = (stranger(in: group) != nil, false)
         let own = group.member(look.heading.node)
         // A leader that has left its group speaks for it until the agent of the next leader has looked, too.
-        let isChangingLeader =
-            own == nil ? former.configuration != nil : group.leader == nil && former.report?.group.leader != nil
+        // A new member may get the lead before its agent has first seen it in the group.
+        let hadLeader = former.report.map { $0.group.leader != nil } ?? hasReported
+        let isChangingLeader = own == nil ? former.configuration != nil : group.leader == nil && hadLeader
         let isChanging = isChangingLeader && !Mutant.alarmsAtHandOvers.isActive
         // A group that an application has just created first elects a leader, and takes in its members.
         let isForming = entry.isNew == true && own != nil && !look.showsWhole(group) && !Mutant.alarmsAtBirths.isActive

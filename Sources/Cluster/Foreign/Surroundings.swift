@@ -14,11 +14,9 @@ extension ForeignBroker {
         /// The members that are in maintenance, or are being emptied.
         var relieved: [MemberID] = []
 
-        /// The same with what brokers say of each other. O(replicas).
-        var withContacts: Surroundings {
-            var cluster = self
-            cluster.evidence = evidence.withContacts(of: members.map(\.member.id), in: table)
-            return cluster
+        /// Adds what brokers say of each other.
+        mutating func note(_ contacts: [MemberID: NodeStanding.Contact]) {
+            evidence = evidence.noting(contacts, of: members.map(\.member.id))
         }
 
         /// A partition's group as the cluster knows it.

@@ -41,6 +41,8 @@ extension ForeignBroker {
     var isPaced: Bool {
         guard isAnswering, let look, look.heading.throttles != nil else { return false }
         let node = look.heading.node
-        return look.groups.contains { $0.becomes != nil && ($0.leader == node || $0.member(node)?.lag ?? 0 > 0) }
+        return look.groups.indices.lazy.filter { look.groups[$0].becomes != nil }.contains { place in
+            look.groups[place].leader == node || look.groups[place].member(node)?.lag ?? 0 > 0
+        }
     }
 }

@@ -38,6 +38,17 @@ struct TrafficMeter: Codable {
         return true
     }
 
+    /// A report with the average so far in the place of its counter. Nothing is measured.
+    func labelled(_ report: ReplicaReport, in table: ReplicaTable) -> ReplicaReport {
+        guard !items.isEmpty || report.written != nil else { return report }
+        let place = items.partitioningIndex { $0.partition >= report.partition }
+        let own = place < items.count && items[place].partition == report.partition ? items[place].average.rate : nil
+        var labelled = report
+        labelled.written = nil
+        labelled.traffic = own ?? (Mutant.forgetsTraffic.isActive ? nil : table.row(of: report.partition)?.traffic)
+        return labelled
+    }
+
     /// The reports with averages in the place of their counters.
     ///
     /// - Complexity: O(reports) if they are in order and about the same partitions as before.

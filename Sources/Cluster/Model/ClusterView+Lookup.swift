@@ -43,9 +43,9 @@ extension ClusterView {
     /// - Returns: nil if that is not known, because this view was not made from that one.
     /// - Complexity: O(*c* log *c*) for *c* changed partitions.
     package func changedPlaces(since earlier: ClusterView) -> [Int]? {
-        guard let (since, changed) = places.update, since == earlier.places.revision,
-            places.presence == earlier.places.presence
-        else { return nil }
+        guard places.revision > 0, places.presence == earlier.places.presence else { return nil }
+        guard places.revision != earlier.places.revision else { return [] }
+        guard let (since, changed) = places.update, since == earlier.places.revision else { return nil }
         return changed.map { Int(places.places[$0]) }.filter { $0 >= 0 }.sorted()
     }
 

@@ -231,6 +231,10 @@ public struct PlanView: Hashable, Sendable {
     public var refused: [Refusal]
     /// The fewest replicas that any plan would have had to copy.
     public var lowerBound: Int
+    /// How many moves will follow that ``moves`` does not list yet.
+    package var unlisted = 0
+    /// How long all open moves take apart from their bytes.
+    package var overhead: Nanoseconds = 0
 }
 
 extension PlanView {

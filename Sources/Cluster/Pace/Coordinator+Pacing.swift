@@ -35,7 +35,9 @@ extension Coordinator {
     /// The node that sends the copies of a goal, and whether the goal repairs a group that cannot bear another failure.
     struct Source {
         var id: MemberID
-        var isUrgent: Bool
+        var isUrgent = false
+        /// Whether the broker keeps the copy to a rate.
+        var isThrottled: Bool
     }
 
     /// Nil if the goal copies nothing, or if its group has no leader.
@@ -43,14 +45,18 @@ extension Coordinator {
         guard !goal.receivers.isEmpty, !goal.change.isCreation, let row = table.row(of: goal.partition),
             let group = situation.group(of: row), let leader = group.leader
         else { return nil }
-        guard goal.lane == .recovery, !Mutant.repairsGently.isActive else { return Source(id: leader, isUrgent: false) }
-        return Source(id: leader, isUrgent: GroupStanding(group, row, situation.roster).isAtRisk)
+        let isLarge = row.bytes > MoveTime.smallCopy || Mutant.throttlesSmallCopies.isActive
+        var source = Source(id: leader, isThrottled: isLarge && throttles(leader))
+        if goal.lane == .recovery, !Mutant.repairsGently.isActive {
+            source.isUrgent = GroupStanding(group, row, situation.roster).isAtRisk
+        }
+        return source
     }
 
     /// Why a copy has to wait for its sender; nil if it need not.
     func paceWait(of goal: Goal, from source: Source) -> MoveWait? {
         let permits = rates[source.id]?.permitsStart(
-            in: goal.lane, isUrgent: source.isUrgent, isThrottled: throttles(source.id))
+            in: goal.lane, isUrgent: source.isUrgent, isThrottled: source.isThrottled)
         return permits ?? true ? nil : .pace(source.id)
     }
 
@@ -96,7 +102,7 @@ extension Coordinator {
             }
             if transfer.flow.isUnderWay, transfer.flow.bytesPerSecond == nil { unmeasured.insert(source.id) }
             if begun > 0 || transfer.step != nil || lacking == 0 { sending.insert(source.id) }
-            if begun > 0, let gainedAt = transfer.flow.gainedAt, throttles(source.id) {
+            if begun > 0, let gainedAt = transfer.flow.gainedAt, source.isThrottled {
                 sample.gainedAt = max(sample.gainedAt ?? gainedAt, gainedAt)
             }
             samples[source.id] = sample
@@ -120,7 +126,8 @@ extension Coordinator {
     private func laggards(in table: ReplicaTable) -> [MemberID: Int] {
         let active = target.active
         var counts: [MemberID: Int] = [:]
-        for row in table.rows where row.holders.contains(where: { $0.report.peers?.isEmpty == false }) {
+        for row in table.rows
+        where row.holders.indices.contains(where: { row.holders[$0].report.peers?.isEmpty == false }) {
             guard let group = situation.group(of: row), let leader = group.leader else { continue }
             let receivers = active[row.id].map { target.goals[$0].receivers } ?? []
             // Kafka throttles the followers together with the copy, so a lower rate would keep them behind.
@@ -140,7 +147,7 @@ extension Coordinator {
     mutating func throttleCopies(in table: ReplicaTable) {
         let copies = target.goals.indices.compactMap { index -> (index: Int, sender: MemberID)? in
             guard target.goals[index].isActive, let source = source(of: target.goals[index], in: table),
-                throttles(source.id)
+                source.isThrottled
             else { return nil }
             return (index, source.id)
         }
@@ -179,8 +186,7 @@ extension Coordinator {
             seconds = max(seconds, sent[name, default: 0] / rate)
         }
         if byteBudget.rate > 0 { seconds = max(seconds, total / byteBudget.rate) }
-        // Each wave of moves also waits for a few looks at the brokers.
-        let waves = UInt64((moves.count - 1) / max(1, configuration.maximumMoves) + 1)
-        return (seconds + 5 * waves).multipliedSaturating(by: .seconds(1))
+        let overhead = MoveTime.overhead(of: moves, voting: situation.voting, configuration)
+        return (seconds + overhead / .seconds(1)).multipliedSaturating(by: .seconds(1))
     }
 }

@@ -36,6 +36,8 @@ struct SendingRate: Codable {
 
     /// The rate that is being tried; nil while the capacity is taken as known.
     private var trial: UInt64? = SendingRate.first
+    /// The rate that the copies did not reach in the last search.
+    private var missed = UInt64.max
     /// The most that the copies have achieved. Each search forgets an eighth of it.
     private var capacity: UInt64 = 0
     /// When the search takes its next step, or begins again.
@@ -74,7 +76,9 @@ struct SendingRate: Codable {
     /// The limit for a broker that can slow its copies down. A slow link is measured too coarsely to stay just below
     /// its capacity, so there the adapter's pauses leave room for the applications.
     var throttle: UInt64 {
-        max(usual, isReduced ? 0 : Self.first, sample.isUrgent ? trial ?? capacity : 0)
+        // An urgent copy does not wait for the next search: it may always take more than it has achieved.
+        let urgent = Mutant.repairsAtKnownRate.isActive ? capacity : max(trial ?? 0, 2 * capacity)
+        return max(usual, isReduced ? 0 : Self.first, sample.isUrgent ? urgent : 0)
     }
 
     // MARK: - Starts
@@ -118,6 +122,8 @@ struct SendingRate: Codable {
         defer { budget.rate = trial == nil || isReduced ? usual : 0 }
         guard sample.lacking > 0 else {
             if now - busyAt >= Self.lagInterval { floor = Self.least }
+            // A rate that was measured during a stall would hold the next copy up for minutes.
+            if !budget.hasRoom(in: .other), !Mutant.waitsOutDebts.isActive { searchAgain(at: now) }
             return
         }
         busyAt = now
@@ -126,14 +132,12 @@ struct SendingRate: Codable {
         {
             (floor, flooredAt) = (min(2 * usual, Self.most), now)
         }
-        let maySearch = !isReduced || sample.isUrgent && !Mutant.repairsAtKnownRate.isActive
-        if trial == nil, searchAt <= now, maySearch, !Mutant.staysSlow.isActive {
-            // The link may have become slower. The next measurement has to be about the higher rate.
-            (trial, capacity) = (min(2 * max(usual, capacity), Self.most), capacity - capacity / 8)
-            searchAt = now + Self.searchInterval
-        }
+        searchAgain(at: now)
         guard let achieved = sample.achieved.map({ min($0, Self.most) }) else { return }
         capacity = max(capacity, achieved)
+        if trial == nil, !isReduced, capacity >= missed / 4 * 3, !Mutant.trustsFirstMeasurements.isActive {
+            (trial, searchAt) = (missed, now)
+        }
         guard let tried = trial, searchAt <= now else { return }
         if capacity < tried / 4 * 3 {
             // The first measurements may be from before the broker had this rate.
@@ -141,12 +145,21 @@ struct SendingRate: Codable {
             searchPause = min(2 * searchPause, .seconds(600))
             // Links as slow as that are rarer than a broker that has stalled for a moment.
             (trial, searchAt) = (nil, now + (capacity < Self.margin ? searchPause / 8 : searchPause))
+            missed = tried
             // What has been charged before is part of this.
             budget = ByteBudget(rate: usual, at: now)
             budget.take(sample.lacking, lane: .other)
         } else if !Mutant.staysSlow.isActive {
             (trial, searchAt) = (min(2 * max(tried, capacity), Self.most), now + Self.searchInterval)
         }
+    }
+
+    /// Begins the next search, if that is due.
+    private mutating func searchAgain(at now: Instant) {
+        guard trial == nil, searchAt <= now, !isReduced, !Mutant.staysSlow.isActive else { return }
+        // The link may have become slower. The next measurement has to be about the higher rate.
+        (trial, capacity) = (min(2 * max(usual, capacity), Self.most), capacity - capacity / 8)
+        searchAt = now + Self.searchInterval
     }
 
     /// Only a lower rate shows whether the copies are the cause: they may have begun under another leader or coordinator.

@@ -44,6 +44,7 @@ extension ClusterNode {
         try replication.exchange(with: &parts)
         try election.exchangePromise(with: &parts)
         try parts.exchange(&coordinator)
+        try parts.exchange(&defersTicks)
         try parts.exchange(&inbox)
         try orders.exchange(with: &parts)
         try witness.exchange(with: &parts)

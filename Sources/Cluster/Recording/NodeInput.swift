@@ -17,20 +17,12 @@ package enum NodeInput: Codable, Sendable {
     /// ``ClusterNode/peersToRemember(at:)``, which draws random numbers.
     case peersToRemember
     case foreign(ForeignInput)
-    /// A look that has succeeded, as its difference from the one before.
-    case look(LookChanges, beganAt: Instant, clock: UInt64)
+    /// ``ClusterNode/endTick(_:at:into:)``
+    case tickEnded
     /// ``ClusterNode/noteSaved(at:into:)``
     case saved
     case announceRules(BrokerRules)
     case approve(proposal: UInt32)
-
-    init(_ input: ForeignInput, after former: Look?) {
-        if case .look(let look?, let beganAt, let clock) = input {
-            self = .look(LookChanges(from: former, to: look), beganAt: beganAt, clock: clock)
-        } else {
-            self = .foreign(input)
-        }
-    }
 }
 
 extension NodeInput {
@@ -58,7 +50,9 @@ extension NodeInput {
         case .foreign(.throttle): "the request for the throttle"
         case .foreign(.ready): "the request for changes"
         case .foreign(.answers): "the adapter's answers"
-        case .look: "a look at the broker"
+        case .foreign(.changes): "a look at the broker"
+        case .foreign(.focus): "the request for the groups that move"
+        case .tickEnded: "the end of the coordinator's work"
         case .saved: "the end of a write"
         case .announceRules: "the broker's rules"
         case .approve: "the approval of a proposal"
@@ -84,9 +78,7 @@ extension ClusterNode {
         case .withdraw(let topic): _ = withdraw(topic: topic, at: now, into: &effects)
         case .peersToRemember: _ = peersToRemember(at: now)
         case .foreign(let input): take(input, at: now, into: &effects)
-        case .look(let changes, let beganAt, let clock):
-            let look = changes.applied(to: foreign?.look)
-            take(ForeignInput.look(look, beganAt: beganAt, clock: clock), at: now, into: &effects)
+        case .tickEnded: endTick(at: now, into: &effects)
         case .saved: noteSaved(at: now, into: &effects)
         case .announceRules(let rules): announce(rules, at: now, into: &effects)
         case .approve(let proposal): _ = approve(proposal, at: now, into: &effects)

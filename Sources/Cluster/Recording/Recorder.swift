@@ -12,6 +12,9 @@ package struct Recorder: Sendable {
     /// How long recording pauses after a checkpoint or an input that was too large.
     private static let pause: Nanoseconds = .seconds(600)
 
+    /// The fewest bytes of a partition in a checkpoint, and of a group in a look.
+    static let (leastPartitionSize, leastGroupSize) = (100, 20)
+
     /// The byte before each input.
     enum Tag: UInt8 {
         case datagram = 0
@@ -57,6 +60,13 @@ package struct Recorder: Sendable {
     }
 
     // MARK: - Segments
+
+    /// Whether a checkpoint of at least this size may fit. If not, recording pauses.
+    mutating func makesRoom(for size: Int, at now: Instant) -> Bool {
+        guard size > segmentSize / Recorder.largestShare else { return true }
+        (oversize, resumesAt) = (size, now + Recorder.pause)
+        return false
+    }
 
     mutating func begin(_ checkpoint: ClusterNode.Checkpoint, at now: Instant) {
         var buffer: [UInt8] = []
@@ -131,6 +141,10 @@ package struct Recorder: Sendable {
             segments[last].reports = reports
             append(encoding: changes, to: last)
         } else if let last = begin(.other, at: now) {
+            if case .foreign(.changes(let changes, _, _)) = input {
+                let least = changes.groups.changed.count * Recorder.leastGroupSize
+                guard least <= segmentSize else { return giveUp(least, from: segments[last].number) }
+            }
             append(encoding: input, to: last)
         }
     }

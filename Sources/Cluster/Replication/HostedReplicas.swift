@@ -1,3 +1,4 @@
+import Placement
 import SWIM
 
 /// The local broker's replicas, and when each page of them is published.
@@ -9,16 +10,34 @@ import SWIM
 struct HostedReplicas: Codable {
     /// The shortest time between two publications of a page if only byte counters change.
     static let progressInterval: Nanoseconds = .seconds(1)
-    /// The time between two pages whose replicas have only grown. It is shorter if a round would take over twenty
-    /// minutes.
-    private var growthInterval: Nanoseconds { min(.seconds(40), .seconds(1_200) / UInt64(max(1, states.count))) }
+    /// How long each member adds to the time between two pages of growth. So the whole cluster publishes two a second.
+    private static let growthShare: Nanoseconds = .milliseconds(500)
+    /// With more pages, a higher number of them is announced only after ``pagesPatience``.
+    private static let fewPages = 16
+    /// A member that has the announcement and lacks the last page takes the broker for absent. So the page goes ahead.
+    private static let pagesPatience: Nanoseconds = .seconds(20)
+
+    /// An entry that has been published.
+    struct Page {
+        var entry: StateEntry
+        /// False if only counters differ from its last version.
+        var isNews = true
+    }
 
     private struct PageState: Codable {
         /// When it was published last, and the bytes of its replicas then.
         var publishedAt = Instant(nanoseconds: 0)
+        var publishedBytes: UInt64 = 0
+        /// The bytes of its replicas now.
         var bytes: UInt64 = 0
         /// Nil if it has no unpublished changes.
         var urgency: Urgency?
+    }
+
+    /// What the inventory has to say.
+    private struct Extent: Equatable, Codable {
+        var pages: Int
+        var isBrokerAbsent: Bool
     }
 
     private(set) var pager = Pager<ReplicaPage>(empty: ReplicaPage())
@@ -33,7 +52,11 @@ struct HostedReplicas: Codable {
     private(set) var rejected: UInt64 = 0
     /// When the next page is due; nil if none waits.
     private(set) var deadline: Instant?
-    private var publishedCount: Int?
+    /// The last complete report, while nothing has changed since.
+    private var last: [ReplicaReport]?
+    /// The extent at the last publication, and when the inventory is to announce it; nil: it has.
+    private var extent: Extent?
+    private var announceAt: Instant?
     /// The version below which pages are of an earlier run; nil before the first report.
     private var floor: UInt64?
 
@@ -41,6 +64,30 @@ struct HostedReplicas: Codable {
     mutating func update(_ reports: [ReplicaReport], at now: Instant) {
         isBrokerAbsent = false
         take(reports, at: now)
+    }
+
+    /// Handles what has changed since the last report.
+    ///
+    /// - Complexity: O(pages + changes)
+    mutating func update(changed: [ReplicaReport], removed: [PartitionID], at now: Instant) {
+        last = nil
+        var (accepted, gone): ([ReplicaReport], [PartitionID]) = ([], removed)
+        for report in changed {
+            if report.isWellFormed, pager.accepts(report) {
+                accepted.append(report)
+            } else {
+                rejected += 1
+                gone.append(report.partition)
+            }
+        }
+        let changes = pager.update(changed: accepted, removed: gone)
+        states.removeLast(max(0, states.count - pager.pages.count))
+        while states.count < pager.pages.count { states.append(PageState()) }
+        for change in changes {
+            states[change.page].urgency = max(states[change.page].urgency ?? .growth, change.urgency)
+            states[change.page].bytes = pager.pages[change.page].bytes
+        }
+        deadline = nextDue(after: now)
     }
 
     /// The broker is gone, and what it holds is not known any more.
@@ -63,73 +110,74 @@ struct HostedReplicas: Codable {
     private mutating func take(_ reports: [ReplicaReport], at now: Instant) {
         hasReported = true
         // Most reports are equal to the last one.
-        guard !pager.holds(reports) else { return deadline = nextDue(after: now) }
-        var sorted = reports
-        if !zip(sorted, sorted.dropFirst()).allSatisfy({ $0.partition < $1.partition }) {
-            sorted.sort { $0.partition < $1.partition }
+        guard reports != last else { return deadline = nextDue(after: now) }
+        var distinct = reports
+        if !reports.indices.dropFirst().allSatisfy({ reports[$0 - 1].partition < reports[$0].partition }) {
+            let sorted = reports.sorted { $0.partition < $1.partition }
+            distinct = sorted.indices.filter { $0 == 0 || sorted[$0 - 1].partition != sorted[$0].partition }
+                .map { sorted[$0] }
         }
-        var accepted: [ReplicaReport] = []
-        accepted.reserveCapacity(sorted.count)
-        for report in sorted {
-            guard report.isWellFormed, accepted.last?.partition != report.partition, pager.accepts(report) else {
-                rejected += 1
-                continue
-            }
-            accepted.append(report)
-        }
-        let changes = pager.update(accepted)
-        states.removeLast(max(0, states.count - pager.pages.count))
-        while states.count < pager.pages.count { states.append(PageState()) }
-        for change in changes {
-            states[change.page].urgency = max(states[change.page].urgency ?? .growth, change.urgency)
-        }
-        deadline = nextDue(after: now)
+        let (before, (changed, removed)) = (rejected, pager.difference(to: distinct))
+        rejected += UInt64(reports.count - distinct.count)
+        update(changed: changed, removed: removed, at: now)
+        if rejected == before { last = reports }
     }
 
-    /// The bytes of the replicas, at most 2^62. Growth counts only once other members can know of it. O(replicas).
+    /// The bytes of the replicas, at most 2^62. Growth counts only once other members can know of it. O(pages).
     var bytes: UInt64 {
-        zip(pager.pages, states).reduce(0) { sum, page in
-            min(sum + min(page.0.bytes, page.1.urgency == .growth ? page.1.bytes : .max), 1 << 62)
-        }
+        states.reduce(0) { min($0 + min($1.bytes, $1.urgency == .growth ? $1.publishedBytes : .max), 1 << 62) }
     }
 
     /// Publishes what is due.
     ///
-    /// - Parameter force: publish everything again, because other members hold higher versions than this process has
-    ///   made.
-    mutating func publish(into state: inout ReplicatedState, at now: Instant, force: Bool = false) -> [StateEntry] {
+    /// - Parameters:
+    ///   - members: how many members share the budget for growth.
+    ///   - force: publish everything again, because other members hold higher versions than this process has made.
+    mutating func publish(
+        into state: inout ReplicatedState, among members: Int = 1, at now: Instant, force: Bool = false
+    ) -> [Page] {
         guard hasReported else { return [] }
-        var entries: [StateEntry] = []
-        let count = pager.pages.count + (isBrokerAbsent ? 1 : 0)
-        if publishedCount != count || force {
-            publishedCount = count
-            // Pages of earlier runs of the process are void.
-            let floor = force ? state.lastVersion : self.floor ?? state.lastVersion
-            self.floor = floor
-            let inventory = StatePayload.Inventory(pages: count, floor: floor)
-            entries.append(
-                state.publish(StateKey(.inventory), .inventory(inventory), value: inventory.encoded()))
-        }
+        var pages = announce(into: &state, at: now, force: force).map { [Page(entry: $0)] } ?? []
         let grown = states.indices.lazy.filter { [states] in states[$0].urgency == .growth }
             .min { states[$0].publishedAt < states[$1].publishedAt }
         for page in pager.pages.indices {
             guard force || dueTime(of: page).map({ $0 <= now }) ?? false else { continue }
             if states[page].urgency == .growth, !force {
                 guard page == grown else { continue }
-                growthAt = now + growthInterval
+                // A round takes at most twenty minutes, if the budget allows that.
+                let own = min(.seconds(40), .seconds(1_200) / UInt64(states.count))
+                growthAt = now + max(own, Self.growthShare * UInt64(members))
             }
-            states[page] = PageState(publishedAt: now, bytes: pager.pages[page].bytes)
-            entries.append(
-                state.publish(
-                    StateKey(.replicas, page: UInt16(page)), .replicas(pager.pages[page].elements),
-                    value: pager.pages[page].encoded()))
+            let isNews = force || states[page].urgency == .news
+            states[page] = PageState(publishedAt: now, publishedBytes: states[page].bytes, bytes: states[page].bytes)
+            let entry = state.publish(
+                StateKey(.replicas, page: UInt16(page)), .replicas(pager.pages[page].elements),
+                value: pager.pages[page].encoded())
+            pages.append(Page(entry: entry, isNews: isNews))
         }
         deadline = nextDue(after: now)
-        return entries
+        return pages
+    }
+
+    /// Publishes the inventory, if that is due.
+    private mutating func announce(into state: inout ReplicatedState, at now: Instant, force: Bool) -> StateEntry? {
+        let present = Extent(pages: pager.pages.count, isBrokerAbsent: isBrokerAbsent)
+        if present != extent {
+            let hasOnlyGrown = extent.map { !$0.isBrokerAbsent && !isBrokerAbsent && $0.pages < present.pages }
+            let waits = hasOnlyGrown == true && present.pages > Self.fewPages && !Mutant.announcesPagesAtOnce.isActive
+            (extent, announceAt) = (present, waits ? now + Self.pagesPatience : now)
+        }
+        guard force || announceAt.map({ $0 <= now }) ?? false else { return nil }
+        announceAt = nil
+        // Pages of earlier runs of the process are void.
+        let floor = force ? state.lastVersion : self.floor ?? state.lastVersion
+        self.floor = floor
+        let inventory = StatePayload.Inventory(pages: present.pages + (isBrokerAbsent ? 1 : 0), floor: floor)
+        return state.publish(StateKey(.inventory), .inventory(inventory), value: inventory.encoded())
     }
 
     private func nextDue(after now: Instant) -> Instant? {
-        states.indices.lazy.compactMap(dueTime).min().map { max(now, $0) }
+        Instant.earlier(states.indices.lazy.compactMap(dueTime).min(), announceAt).map { max(now, $0) }
     }
 
     /// Nil if the page has no unpublished changes.

@@ -1,4 +1,5 @@
 import CPrefetch
+import Placement
 import SWIM
 
 /// This node's copy of the replicated state, and everything that keeps it equal to the other members' copies: updates
@@ -23,6 +24,7 @@ struct Replication: ~Copyable {
     private var gossipInterval: Nanoseconds
     private var hosted = HostedReplicas()
     private var updates = UpdateQueue()
+    private var broadcast = Broadcast()
     private(set) var joiners = Joiners()
     private var republication = Republication()
     private(set) var state: ReplicatedState
@@ -40,6 +42,7 @@ struct Replication: ~Copyable {
     var deadline: Instant? {
         var earliest = Instant.earlier(hosted.deadline, updates.deadline)
         earliest = Instant.earlier(earliest, comparison.deadline)
+        earliest = Instant.earlier(earliest, broadcast.deadline)
         earliest = Instant.earlier(earliest, joiners.deadline)
         return Instant.earlier(earliest, republication.deadline)
     }
@@ -52,12 +55,13 @@ struct Replication: ~Copyable {
         if parts.isRestoring { try state.reindex() }
     }
 
-    /// Reads or writes the rest, in the order of 0.1.0 (protocol 3).
+    /// Reads or writes the rest.
     mutating func exchange(with parts: inout CheckpointParts) throws {
         try parts.exchange(&isIntroduced)
         try parts.exchange(&comparison)
         try parts.exchange(&hosted)
         try parts.exchange(&updates)
+        try parts.exchange(&broadcast)
         try parts.exchange(&joiners)
         try parts.exchange(&republication)
     }
@@ -82,6 +86,7 @@ struct Replication: ~Copyable {
 
     /// A member came, went, or was dropped from the list.
     mutating func note(_ event: MembershipEvent, _ membership: borrowing Membership) {
+        broadcast.listeners = max(0, membership.presentCount - 1)
         if let standing = membership.standing(of: event.member.id) {
             state.setPresence(of: event.member.id, standing.state.isPresent)
         } else if event.kind == .forgotten {
@@ -102,7 +107,19 @@ struct Replication: ~Copyable {
 
     /// Publishes new versions of this node's entries and sends them to the others.
     mutating func publish(_ publications: [Publication], at now: Instant) {
-        for entry in state.publish(publications) { tell(entry, at: now) }
+        guard !publications.isEmpty else { return }
+        tell(own: state.publish(publications), at: now)
+    }
+
+    /// Sends new versions of this node's entries: as rumours, unless they are many.
+    private mutating func tell(own entries: [StateEntry], at now: Instant) {
+        let areMany = !entries.isEmpty && broadcast.takesOver(backlog: updates.count + entries.count, at: now)
+        for entry in entries {
+            let isBroadcast = areMany && broadcast.add(entry.key, at: now)
+            // These must not get lost, and the broker's absence must not wait for the pages.
+            let isVital = entry.key.kind == .tenure || (entry.key.kind == .inventory && hosted.isBrokerAbsent)
+            if !isBroadcast || isVital { tell(entry, at: now) }
+        }
     }
 
     private mutating func tell(_ entry: StateEntry, at now: Instant) {
@@ -113,21 +130,21 @@ struct Replication: ~Copyable {
     mutating func introduce(at now: Instant) {
         guard !isIntroduced else { return }
         isIntroduced = true
-        for entry in state.owner(local)?.entries ?? OwnerEntries(of: local) {
-            switch entry.key.kind {
-            case .attributes, .inventory, .replicas:
-                // A little later, because members ignore this node until they have heard of it.
-                tell(entry, at: now + gossipInterval)
-            case .tenure, .steps, .moves, .refusals, .directives, .directivePages, .observations, .observationPages,
-                .holds, .existence, .existencePages, .agentless, .agentlessPages, .proposal:
-                break
-            }
-        }
+        let kinds: [StateKey.Kind] = [.attributes, .inventory, .replicas]
+        let entries = state.owner(local)?.entries.filter { kinds.contains($0.key.kind) } ?? []
+        // A little later, because members ignore this node until they have heard of it.
+        tell(own: entries, at: now + gossipInterval)
     }
 
     /// Handles a complete report of the local broker.
     mutating func report(_ reports: [ReplicaReport], at now: Instant) {
         hosted.update(reports, at: now)
+        publishHosted(at: now)
+    }
+
+    /// Handles what has changed since the last report.
+    mutating func report(changed: [ReplicaReport], removed: [PartitionID], at now: Instant) {
+        hosted.update(changed: changed, removed: removed, at: now)
         publishHosted(at: now)
     }
 
@@ -144,7 +161,13 @@ struct Replication: ~Copyable {
     var rejectedReports: UInt64 { hosted.rejected }
 
     private mutating func publishHosted(at now: Instant, force: Bool = false) {
-        for entry in hosted.publish(into: &state, at: now, force: force) { tell(entry, at: now) }
+        var news: [StateEntry] = []
+        for page in hosted.publish(into: &state, among: broadcast.listeners + 1, at: now, force: force) {
+            // The next counters make up for a lost page.
+            let isBroadcast = !page.isNews && broadcast.isPossible && !Mutant.gossipsCounters.isActive
+            if !isBroadcast || !broadcast.add(page.entry.key, at: now) { news.append(page.entry) }
+        }
+        tell(own: news, at: now)
     }
 
     /// Other members hold entries of this node that are newer than its own, or that it does not have. They are usually
@@ -184,6 +207,12 @@ struct Replication: ~Copyable {
         if let deadline = hosted.deadline, deadline <= now { publishHosted(at: now) }
         if let deadline = updates.deadline, deadline <= now {
             tellUpdates(&membership, at: now, into: &effects, counting: &statistics)
+        }
+        if let deadline = broadcast.deadline, deadline <= now {
+            for packet in broadcast.takeRound(from: state, at: now) {
+                // Members do not pass such a packet on.
+                tellEveryMember(.entries, packet, membership, into: &effects, counting: &statistics)
+            }
         }
         if let deadline = joiners.deadline, deadline <= now {
             askForJoiners(membership, at: now, into: &effects, counting: &statistics)
@@ -226,9 +255,16 @@ struct Replication: ~Copyable {
         counting statistics: inout ClusterStatistics
     ) {
         guard let entry = state.entry(StateEntry.Reference(owner: local, key: key)) else { return }
+        tellEveryMember(.news, [entry], membership, into: &effects, counting: &statistics)
+    }
+
+    private func tellEveryMember(
+        _ kind: ClusterMessageKind, _ entries: [StateEntry], _ membership: borrowing Membership,
+        into effects: inout ClusterEffects, counting statistics: inout ClusterStatistics
+    ) {
         for slot in 0..<membership.slotCount {
             guard let member = membership.member(at: slot), member.state.isPresent, member.id != local else { continue }
-            effects.send(.news, to: member, counting: &statistics) { EntriesMessage.write(.news, [entry], to: &$0) }
+            effects.send(kind, to: member, counting: &statistics) { EntriesMessage.write(kind, entries, to: &$0) }
         }
     }
 
@@ -276,7 +312,7 @@ struct Replication: ~Copyable {
 
     /// Handles entries that a member has sent.
     ///
-    /// - Parameter areUpdates: whether they are passed on. If not, this node has requested them.
+    /// - Parameter areUpdates: whether they are passed on. If not, this node has requested them, or all members get them.
     mutating func receive(
         _ content: EntriesMessage.Content, from sender: Member, areUpdates: Bool, _ membership: borrowing Membership,
         at now: Instant, counting statistics: inout ClusterStatistics
@@ -301,7 +337,7 @@ struct Replication: ~Copyable {
             case .accepted:
                 statistics.acceptedEntries &+= 1
                 reception.accepted.append(entry)
-                if !areUpdates { comparison.recordAcceptance(of: entry.key, at: now) }
+                if !areUpdates, comparison.peer == sender.id { comparison.recordAcceptance(of: entry.key, at: now) }
                 if isToldOn { tell(entry, at: now) }
             case .known:
                 break

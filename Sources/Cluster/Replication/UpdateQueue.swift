@@ -24,6 +24,8 @@ struct UpdateQueue: Codable {
     /// When the next round is due; nil if there are no updates.
     private(set) var deadline: Instant?
 
+    var count: Int { items.count }
+
     /// Adds an entry that has not been sent yet.
     mutating func add(_ entry: StateEntry, interval: Nanoseconds, at now: Instant) {
         if items.count >= UpdateQueue.largestCount { items.removeFirst(items.count / 4) }

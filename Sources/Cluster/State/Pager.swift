@@ -16,9 +16,8 @@ struct Pager<Page: StatePage>: Codable {
     /// The pages. Some may be empty, but not the last one.
     private(set) var pages: [Page] = []
     private let empty: Page
-    private var elements: [Page.Element] = []
-    /// The page of each of `elements`.
-    private var places: [Int32] = []
+    /// The page of each element. Never iterated.
+    private var places: [PartitionID: Int32] = [:]
 
     /// Creates a pager without elements.
     init(empty: Page) {
@@ -30,67 +29,96 @@ struct Pager<Page: StatePage>: Codable {
         empty.size + empty.cost(of: element) <= StateEntry.largestValue
     }
 
-    /// Whether these are the current elements, in their order.
-    func holds(_ new: [Page.Element]) -> Bool { elements == new }
+    /// What would have to change for these to be the elements.
+    ///
+    /// - Parameter new: at most one for each partition.
+    /// - Complexity: O(*n*)
+    func difference(to new: [Page.Element]) -> (changed: [Page.Element], removed: [PartitionID]) {
+        var (changed, kept): ([Page.Element], Int) = ([], 0)
+        for index in new.indices {
+            guard let page = places[new[index].partition].map({ Int($0) }) else {
+                changed.append(new[index])
+                continue
+            }
+            kept += 1
+            let place = Self.place(of: new[index].partition, in: pages[page].elements)
+            if pages[page].elements[place] != new[index] { changed.append(new[index]) }
+        }
+        guard kept < places.count else { return (changed, []) }
+        let wanted = Set(new.indices.lazy.map { new[$0].partition })
+        let all = pages.flatMap { page in page.elements.indices.map { page.elements[$0].partition } }
+        return (changed, all.filter { !wanted.contains($0) })
+    }
 
     /// Replaces all elements. Returns the pages that changed, in order.
     ///
-    /// - Parameter new: in the order of their partitions, at most one each, all of them acceptable.
-    /// - Complexity: O(*n*), and the work of encoding for the pages that changed.
+    /// - Parameter new: at most one for each partition, all of them acceptable.
     mutating func update(_ new: [Page.Element]) -> [Change] {
-        var touched = [Urgency?](repeating: nil, count: pages.count)
-        var newPlaces = [Int32](repeating: -1, count: new.count)
-        compare(with: new, places: &newPlaces, touched: &touched)
-
-        if touched.contains(where: { $0 != nil }) {
-            var rebuilt = pages
-            for page in pages.indices where touched[page] != nil { rebuilt[page] = empty }
-            for index in new.indices {
-                let page = Int(newPlaces[index])
-                guard page >= 0, touched[page] != nil else { continue }
-                if rebuilt[page].size + rebuilt[page].cost(of: new[index]) <= StateEntry.largestValue {
-                    rebuilt[page].append(new[index])
-                } else {
-                    newPlaces[index] = -1
-                    touched[page] = .news
-                }
-            }
-            pages = rebuilt
-        }
-        var firstOpen = 0
-        for index in new.indices where newPlaces[index] < 0 {
-            guard let page = place(new[index], from: &firstOpen) else { continue }
-            newPlaces[index] = Int32(page)
-            if page == touched.count { touched.append(.news) } else { touched[page] = .news }
-        }
-        elements = new
-        places = newPlaces
-        while let last = pages.last, last.elements.isEmpty { pages.removeLast() }
-        return pages.indices.compactMap { page in
-            touched[page].map { Change(page: page, urgency: $0) }
-        }
+        let (changed, removed) = difference(to: new)
+        return update(changed: changed, removed: removed)
     }
 
-    /// Finds the pages of the elements that stay, and which pages have changed.
-    private func compare(with new: [Page.Element], places newPlaces: inout [Int32], touched: inout [Urgency?]) {
-        var old = 0
-        for (index, element) in new.enumerated() {
-            while old < elements.count, elements[old].partition < element.partition {
-                if places[old] >= 0 { touched[Int(places[old])] = .news }
-                old += 1
-            }
-            guard old < elements.count, elements[old].partition == element.partition else { continue }
-            let place = places[old]
-            newPlaces[index] = place
-            if place >= 0, elements[old] != element {
-                touched[Int(place)] = max(touched[Int(place)] ?? .growth, element.urgency(since: elements[old]))
-            }
-            old += 1
+    /// Replaces, adds and removes some elements. Returns the pages that changed, in order.
+    ///
+    /// - Complexity: O(pages), and the work of encoding for those that changed.
+    mutating func update(changed: [Page.Element], removed: [PartitionID]) -> [Change] {
+        var touched = [Urgency?](repeating: nil, count: pages.count)
+        var contents = pages.indices.map { pages[$0].elements }
+        var homeless: [Page.Element] = []
+        for partition in removed {
+            guard let page = places.removeValue(forKey: partition).map({ Int($0) }) else { continue }
+            contents[page].remove(at: Self.place(of: partition, in: contents[page]))
+            touched[page] = .news
         }
-        while old < elements.count {
-            if places[old] >= 0 { touched[Int(places[old])] = .news }
-            old += 1
+        for element in changed {
+            guard let page = places[element.partition].map({ Int($0) }) else {
+                homeless.append(element)
+                continue
+            }
+            let place = Self.place(of: element.partition, in: contents[page])
+            guard contents[page][place] != element else { continue }
+            touched[page] = max(touched[page] ?? .growth, element.urgency(since: contents[page][place]))
+            contents[page][place] = element
         }
+        for page in pages.indices where touched[page] != nil {
+            let outgrown = refill(page, with: contents[page])
+            if !outgrown.isEmpty { touched[page] = .news }
+            homeless += outgrown
+        }
+        contents = []
+        // Partitions that move together are neighbours in this order.
+        var firstOpen = 0
+        for index in homeless.indices.sorted(by: { homeless[$0].partition < homeless[$1].partition }) {
+            let page = place(homeless[index], from: &firstOpen)
+            places[homeless[index].partition] = page.map { Int32($0) }
+            guard let page else { continue }
+            if page == touched.count { touched.append(.news) } else { touched[page] = .news }
+        }
+        while let last = pages.last, last.elements.isEmpty { pages.removeLast() }
+        return pages.indices.compactMap { page in touched[page].map { Change(page: page, urgency: $0) } }
+    }
+
+    /// The place of a partition in a page that has it.
+    private static func place(of partition: PartitionID, in elements: [Page.Element]) -> Int {
+        let place = elements.indices.first {
+            elements[$0].partition.index == partition.index && elements[$0].partition.topic == partition.topic
+        }
+        guard let place else { preconditionFailure("an element is in the page that is noted for it") }
+        return place
+    }
+
+    /// Fills a page again. Returns the elements that no longer fit.
+    private mutating func refill(_ page: Int, with elements: [Page.Element]) -> [Page.Element] {
+        var outgrown: [Page.Element] = []
+        pages[page] = empty
+        for element in elements {
+            if pages[page].size + pages[page].cost(of: element) <= StateEntry.largestValue {
+                pages[page].append(element)
+            } else {
+                outgrown.append(element)
+            }
+        }
+        return outgrown
     }
 
     /// Puts a new element into one of the first pages that have room, into the last page, or into a new one. Searching

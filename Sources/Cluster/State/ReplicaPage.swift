@@ -28,10 +28,7 @@ struct ReplicaPage: StatePage, Codable {
     static let longestRefusal = 120
 
     func cost(of report: ReplicaReport) -> Int {
-        var joiners: [MemberID] = []
-        for id in report.identities {
-            if !members.contains(id), !joiners.contains(id) { joiners.append(id) }
-        }
+        let joiners = joiners(in: report)
         let topic = report.partition.topic
         // References take a byte each: a page has room for fewer than 128 identities and topics.
         let references = 1 + 1 + report.group.voters.count + 1 + report.group.learners.count + 1
@@ -44,17 +41,30 @@ struct ReplicaPage: StatePage, Codable {
                 ValueWriter.size(of: ValueWriter.prefix(of: $0, bytes: ReplicaPage.longestRefusal))
             } ?? 0) + (report.preferredLeader == nil ? 0 : 1)
             + (report.upcomingVoters.isEmpty ? 0 : 1 + report.upcomingVoters.count)
-        let peers = report.peers?.lists.reduce(0) { $0 + ($1.isEmpty ? 0 : 1 + $1.count) } ?? 0
+        let peers = report.peers?.filledLists.reduce(0) { $0 + 1 + $1.count } ?? 0
         let rest = (report.moreFlags == 0 ? 0 : 1) + peers + (report.traffic.map { ValueWriter.size(of: $0) } ?? 0)
-        return joiners.count * 16 + (topics.contains(topic) ? 0 : ValueWriter.size(of: topic)) + references + numbers
+        return joiners.count * 16 + (topics.last == topic || topics.contains(topic) ? 0 : ValueWriter.size(of: topic))
+            + references + numbers
             + rest + (report.minInSync == nil ? 0 : 1) + 1
     }
 
     mutating func append(_ report: ReplicaReport) {
         size += cost(of: report)
-        for id in report.identities where !members.contains(id) { members.append(id) }
+        members += joiners(in: report)
         if !topics.contains(report.partition.topic) { topics.append(report.partition.topic) }
         elements.append(report)
+    }
+
+    /// The members that a report names, and the page does not yet.
+    private func joiners(in report: ReplicaReport) -> [MemberID] {
+        var joiners: [MemberID] = []
+        func note(_ id: MemberID) { if !members.contains(id), !joiners.contains(id) { joiners.append(id) } }
+        report.group.voters.forEach(note)
+        report.group.learners.forEach(note)
+        if let leader = report.group.leader { note(leader) }
+        if let leader = report.preferredLeader { note(leader) }
+        report.upcomingVoters.forEach(note)
+        return joiners
     }
 
     func encoded() -> [UInt8] {
@@ -79,7 +89,7 @@ struct ReplicaPage: StatePage, Codable {
             if !report.upcomingVoters.isEmpty { write(report.upcomingVoters, to: &writer) }
             guard report.moreFlags != 0 else { continue }
             writer.write(report.moreFlags)
-            for list in report.peers?.lists ?? [] where !list.isEmpty { write(list, to: &writer) }
+            for list in report.peers?.filledLists ?? [] { write(list, to: &writer) }
             if let traffic = report.traffic { writer.write(number: traffic) }
             if let minimum = report.minInSync { writer.write(number: minimum) }
         }
@@ -126,7 +136,10 @@ struct ReplicaPage: StatePage, Codable {
             if more & 16 != 0 { report.traffic = UInt64(try reader.readNumber(upTo: Int(WriteAverage.largestRate))) }
             if more & 32 != 0 { report.minInSync = try reader.readNumber(upTo: largestGroup) }
             guard more == report.moreFlags, (more == 0) == (flags & 128 == 0) else { throw .badValue }
-            guard report.isWellFormed, !reports.contains(where: { $0.partition == partition }) else { throw .badValue }
+            let isRepeated = reports.indices.contains {
+                reports[$0].partition.index == partition.index && reports[$0].partition.topic == partition.topic
+            }
+            guard report.isWellFormed, !isRepeated else { throw .badValue }
             reports.append(report)
         }
         return reports
@@ -188,11 +201,6 @@ extension ReplicaReport: PageElement {
             | (preferredLeader == nil ? 0 : 32) | (upcomingVoters.isEmpty ? 0 : 64) | (moreFlags == 0 ? 0 : 128)
     }
 
-    /// All members that it names.
-    fileprivate var identities: [MemberID] {
-        group.voters + group.learners + [group.leader, preferredLeader].compactMap(\.self) + upcomingVoters
-    }
-
     /// The same report, without what members with this protocol version cannot read. In place of the members that the
     /// broker sees, a leader's report has the voters that it does not name.
     func readable(inVersion version: Int, of local: MemberID) -> ReplicaReport {
@@ -219,10 +227,10 @@ extension ReplicaReport: PageElement {
 
     /// Whether the report is valid and can be replicated: no member has two roles, and the numbers are in range.
     var isWellFormed: Bool {
-        let all = group.voters + group.learners
-        for (index, id) in all.enumerated() where all[..<index].contains(id) { return false }
-        for (index, id) in upcomingVoters.enumerated() where upcomingVoters[..<index].contains(id) { return false }
-        if let peers, !peers.lists.allSatisfy({ $0.allSatisfy(group.voters.contains) }) { return false }
+        guard group.voters.areDistinct, group.learners.areDistinct, upcomingVoters.areDistinct,
+            !group.learners.contains(where: group.voters.contains)
+        else { return false }
+        if let peers, !peers.filledLists.allSatisfy({ $0.allSatisfy(group.voters.contains) }) { return false }
         return partition.isReplicable && upcomingVoters.count <= ReplicaPage.largestGroup
             && group.epoch <= EpochVoter.largestEpoch
             && (0...ReplicaPage.largestGroup).contains(wantedReplicas ?? 0)
@@ -232,6 +240,10 @@ extension ReplicaReport: PageElement {
 }
 
 extension ReplicaReport.Peers {
-    /// The lists, in the order in which they are published.
-    fileprivate var lists: [[MemberID]] { [behind, unreached, omitted] }
+    /// The lists that are not empty, in the order in which they are published.
+    fileprivate var filledLists: [[MemberID]] { isEmpty ? [] : [behind, unreached, omitted].filter { !$0.isEmpty } }
+}
+
+extension [MemberID] {
+    fileprivate var areDistinct: Bool { indices.allSatisfy { firstIndex(of: self[$0]) == $0 } }
 }

@@ -29,14 +29,22 @@ struct ReplicaTable: Codable {
         /// The table's revision at which any other field last changed.
         fileprivate(set) var revision: UInt64 = 0
 
-        func holder(_ id: MemberID) -> Holder? {
-            holders.first { $0.owner == id }
-        }
+        func holder(_ id: MemberID) -> Holder? { place(of: id).map { holders[$0] } }
+
+        /// A node's place in ``holders``. Reports are large, so what runs for every row reads their fields by place.
+        func place(of id: MemberID) -> Int? { holders.indices.first { holders[$0].owner == id } }
+    }
+
+    private struct PageID: Hashable, Codable {
+        var owner: MemberID
+        var page: UInt16
     }
 
     private(set) var rows: [Row] = []
     /// The row of each partition.
     private(set) var numbers: [PartitionID: Int32] = [:]
+    /// The rows that each page of reports names. Never iterated.
+    private var listed: [PageID: [Int32]] = [:]
     private var free: [Int32] = []
     /// The rows in the order of their partitions.
     private(set) var order: [Int32] = []
@@ -88,6 +96,7 @@ struct ReplicaTable: Codable {
         order.sort { rows[Int($0)].id < rows[Int($1)].id }
         revision += 1
         orderRevision = revision
+        for row in rows.indices { rows[row].revision = revision }
     }
 
     private mutating func drop(_ removed: Set<MemberID>, from row: Int) {
@@ -118,64 +127,75 @@ struct ReplicaTable: Codable {
         return number
     }
 
+    /// How the groups decide. All brokers of a cluster are of one kind.
+    var voting: ReplicaReport.Voting { order.first.map { rows[Int($0)].voting } ?? .promoted }
+
     /// The row of a partition.
     func row(of id: PartitionID) -> Row? {
         numbers[id].map { rows[Int($0)] }
     }
 
     /// Replaces a page of a node by a newer version. Returns what has changed.
+    ///
+    /// - Complexity: O(reports)
     mutating func replace(
-        _ old: [ReplicaReport], with new: [ReplicaReport], of owner: MemberID, page: UInt16, version: UInt64
+        page: UInt16, of owner: MemberID, with reports: [ReplicaReport], version: UInt64
     ) -> StateChanges {
         revision += 1
         var changes: StateChanges = []
-        for report in old where !new.contains(where: { $0.partition == report.partition }) {
-            changes.formUnion(remove(report.partition, of: owner, page: page))
+        var named: [Int32] = []
+        named.reserveCapacity(reports.count)
+        for report in reports {
+            let row = number(of: report.partition)
+            named.append(Int32(row))
+            changes.formUnion(insert(Holder(owner: owner, page: page, version: version, report: report), into: row))
         }
-        for report in new {
-            changes.formUnion(insert(Holder(owner: owner, page: page, version: version, report: report)))
-        }
+        let id = PageID(owner: owner, page: page)
+        for row in listed[id] ?? [] where !named.contains(row) { changes.formUnion(remove(id, from: Int(row))) }
+        listed[id] = named.isEmpty ? nil : named
         return changes
     }
 
-    private mutating func insert(_ holder: Holder) -> StateChanges {
-        let row = number(of: holder.report.partition)
+    private mutating func insert(_ holder: Holder, into row: Int) -> StateChanges {
         let hasDemandChanged = noteDemand(of: holder.report, in: row)
         if hasDemandChanged { rows[row].revision = revision }
         if !holder.report.group.voters.isEmpty { noteExistence(of: row) }
-        let position = rows[row].holders.firstIndex { !($0.owner < holder.owner) } ?? rows[row].holders.count
-        guard position < rows[row].holders.count, rows[row].holders[position].owner == holder.owner else {
+        guard let position = rows[row].place(of: holder.owner) else {
+            let (holder, count) = (rows[row].sharingMemory(holder), rows[row].holders.count)
+            let position = (0..<count).first { holder.owner < rows[row].holders[$0].owner } ?? count
             rows[row].revision = revision
+            rows[row].holders.reserveCapacity(max(count + 1, min(holder.report.group.voters.count, 5)))
             rows[row].holders.insert(holder, at: position)
             held[holder.owner, default: 0] += 1
             return .groups
         }
-        let before = rows[row].holders[position]
+        let (page, version) = (rows[row].holders[position].page, rows[row].holders[position].version)
         // A replica that moves from one page to another may be in both for a while.
-        guard holder.page == before.page || holder.version > before.version else { return [] }
-        rows[row].holders[position] = holder
+        guard holder.page == page || holder.version > version else { return [] }
+        (rows[row].holders[position].page, rows[row].holders[position].version) = (holder.page, holder.version)
         // The same report counts again once a restarted agent has repeated it.
-        let isRenewed =
-            Incarnation(rawValue: before.version).bootEpoch != Incarnation(rawValue: holder.version).bootEpoch
-        if before.report != holder.report || isRenewed { rows[row].revision = revision }
-        let hasReachChanged = before.report.peers?.unreached != holder.report.peers?.unreached
-        if before.report.group != holder.report.group || hasDemandChanged || hasReachChanged { return .groups }
-        if isRenewed { return .progress }
-        return before.report == holder.report ? [] : .progress
+        let isRenewed = Incarnation(rawValue: version).bootEpoch != Incarnation(rawValue: holder.version).bootEpoch
+        guard isRenewed || rows[row].holders[position].report != holder.report else {
+            return hasDemandChanged ? .groups : []
+        }
+        let (before, shared) = (rows[row].holders[position].report, rows[row].sharingMemory(holder))
+        rows[row].holders[position] = shared
+        rows[row].revision = revision
+        let hasReachChanged = before.peers?.unreached != holder.report.peers?.unreached
+        return before.group != holder.report.group || hasDemandChanged || hasReachChanged ? .groups : .progress
     }
 
-    private mutating func remove(_ id: PartitionID, of owner: MemberID, page: UInt16) -> StateChanges {
-        guard let number = numbers[id].map({ Int($0) }),
-            let position = rows[number].holders.firstIndex(where: { $0.owner == owner }),
-            rows[number].holders[position].page == page
-        else { return [] }
+    private mutating func remove(_ page: PageID, from number: Int) -> StateChanges {
+        guard let position = rows[number].place(of: page.owner), rows[number].holders[position].page == page.page else {
+            return []
+        }
         rows[number].revision = revision
         rows[number].holders.remove(at: position)
-        held[owner] = held[owner].flatMap { $0 > 1 ? $0 - 1 : nil }
+        held[page.owner] = held[page.owner].flatMap { $0 > 1 ? $0 - 1 : nil }
         if rows[number].holders.isEmpty, !rows[number].isDeclared {
-            numbers[id] = nil
+            numbers[rows[number].id] = nil
             free.append(Int32(number))
-            order.remove(at: place(of: id))
+            order.remove(at: place(of: rows[number].id))
             orderRevision = revision
         }
         return .groups
@@ -193,8 +213,10 @@ struct ReplicaTable: Codable {
     /// Notes how many replicas an undeclared partition should have: as many as its broker says, otherwise as many as it
     /// had in its first report. Returns whether that number has changed.
     private mutating func noteDemand(of report: ReplicaReport, in row: Int) -> Bool {
-        guard !rows[row].isDeclared, TopicPatterns(patterns).select(report.partition.topic) else { return false }
         let former = rows[row].replicationFactor
+        guard !rows[row].isDeclared, former == 0 || report.wantedReplicas != former,
+            TopicPatterns(patterns).select(report.partition.topic)
+        else { return false }
         let wanted = report.wantedReplicas ?? (former > 0 ? former : report.group.voters.count)
         rows[row].replicationFactor = min(max(1, wanted), ReplicaPage.largestGroup)
         return rows[row].replicationFactor != former
@@ -254,34 +276,43 @@ extension ReplicaTable.Row {
     /// The group's membership, by the report with the highest index. Reports of present members override the last
     /// reports of absent ones, because no node can act on those.
     func newestGroup(isPresent: (MemberID) -> Bool) -> GroupConfiguration? {
-        var best: GroupConfiguration?
-        var bestIsPresent = false
-        for holder in holders {
-            let isPresent = isPresent(holder.owner)
-            let group = holder.report.group
-            if let current = best {
-                guard isPresent || !bestIsPresent else { continue }
-                guard isPresent != bestIsPresent || group.index > current.index else { continue }
+        var best: (place: Int, isPresent: Bool)?
+        for place in holders.indices {
+            let isPresent = isPresent(holders[place].owner)
+            if let best {
+                guard isPresent || !best.isPresent else { continue }
+                let isNewer = holders[place].report.group.index > holders[best.place].report.group.index
+                guard isPresent != best.isPresent || isNewer else { continue }
             }
-            best = group
-            bestIsPresent = isPresent
+            best = (place, isPresent)
         }
-        return best
+        return best.map { holders[$0.place].report.group }
     }
 
     /// The first report with this configuration of the group.
     func report(on group: GroupConfiguration) -> ReplicaReport? {
-        holders.first { $0.report.group == group }?.report
+        holders.indices.first { holders[$0].report.group == group }.map { holders[$0].report }
     }
 
     /// How the group decides on its members.
     var voting: ReplicaReport.Voting {
-        holders.lazy.map(\.report.voting).first { $0 != .promoted } ?? .promoted
+        holders.indices.lazy.map { holders[$0].report.voting }.first { $0 != .promoted } ?? .promoted
     }
 
     /// How many replicas must be in sync for writes, by the broker; nil if it does not tell.
     func minInSync(of group: GroupConfiguration) -> Int? {
-        holders.first { $0.report.minInSync != nil && $0.report.group == group }?.report.minInSync
+        let place = holders.indices.first { holders[$0].report.minInSync != nil && holders[$0].report.group == group }
+        return place.flatMap { holders[$0].report.minInSync }
+    }
+
+    /// The same holder, with this row's copy of the topic's name and of the voters.
+    fileprivate func sharingMemory(_ holder: ReplicaTable.Holder) -> ReplicaTable.Holder {
+        var shared = holder
+        shared.report.partition = id
+        if let twin = holders.indices.first(where: { holders[$0].report.group.voters == holder.report.group.voters }) {
+            shared.report.group.voters = holders[twin].report.group.voters
+        }
+        return shared
     }
 
     /// Replicas count as no larger than this, whatever is reported: 256 TiB.
@@ -290,13 +321,13 @@ extension ReplicaTable.Row {
     /// The bytes that are written to it per second: the median of what its nodes report, so that the old figure of a
     /// dead one does not count. Nil if none reports it.
     var traffic: UInt64? {
-        guard holders.contains(where: { $0.report.traffic != nil }) else { return nil }
-        let figures = holders.compactMap(\.report.traffic).sorted()
-        return figures[figures.count / 2]
+        let figures = holders.indices.compactMap { holders[$0].report.traffic }.sorted()
+        return figures.isEmpty ? nil : figures[figures.count / 2]
     }
 
     /// The size of one replica: the largest that any node reports.
     var bytes: UInt64 {
-        min(holders.reduce(0) { max($0, $1.report.totalBytes, $1.report.bytes) }, Self.largestSize)
+        let largest = holders.indices.reduce(0) { max($0, holders[$1].report.totalBytes, holders[$1].report.bytes) }
+        return min(largest, Self.largestSize)
     }
 }

@@ -298,7 +298,10 @@ struct ReplicatedState: Codable {
     }
 
     private mutating func store(_ entry: StateEntry, of number: Int) {
-        let old = owners[number].entries.update(entry)
+        var stored = entry
+        // The table has the reports.
+        if entry.key.kind == .replicas { stored.payload = .replicas([]) }
+        let old = owners[number].entries.update(stored)
         if old == nil { count += 1 }
         index.insert(item(for: entry, of: number), isCounted: owners[number].isPresent)
         apply(entry, old: old)
@@ -318,12 +321,12 @@ struct ReplicatedState: Codable {
             // The inventory tells which pages make up the full report.
             if old?.payload != entry.payload { changes.insert(.attributes) }
         case .replicas(let new):
-            var before: [ReplicaReport] = []
-            if case .replicas(let reports)? = old?.payload { before = reports }
-            if old == nil { changes.insert(.attributes) }
+            if old == nil, Int(entry.key.page) < inventory(of: entry.owner)?.pages ?? .max {
+                changes.insert(.attributes)
+            }
             for report in new { noteEpoch(of: report) }
             changes.formUnion(
-                partitions.replace(before, with: new, of: entry.owner, page: entry.key.page, version: entry.version))
+                partitions.replace(page: entry.key.page, of: entry.owner, with: new, version: entry.version))
         case .tenure:
             if old == nil {
                 tenured.insert(entry.owner, at: tenured.firstIndex { entry.owner < $0 } ?? tenured.count)
@@ -406,9 +409,8 @@ struct ReplicatedState: Codable {
         count -= 1
         index.remove(item(for: entry, of: number), isCounted: owners[number].isPresent)
         switch entry.payload {
-        case .replicas(let reports):
-            changes.formUnion(
-                partitions.replace(reports, with: [], of: entry.owner, page: key.page, version: entry.version))
+        case .replicas:
+            changes.formUnion(partitions.replace(page: key.page, of: entry.owner, with: [], version: entry.version))
         case .attributes, .inventory:
             changes.insert(.attributes)
         case .tenure:

@@ -21,7 +21,8 @@ extension ClusterNode {
     /// - Complexity: O(replicas)
     package func stopAnswer(for id: MemberID, askedAt: Instant? = nil, at now: Instant) -> StopAnswer {
         let request = id == local ? stopRequest : nil
-        let evidence = nodeStandings.withContacts(of: [id], in: replication.state.partitions)
+        let evidence = nodeStandings.noting(
+            nodeStandings.contacts(of: [id], in: replication.state.partitions), of: [id])
         let stop = Stop(
             node: id, earlier: members(stoppingBefore: request.map { StopTurn($0.stage, of: id) }, besides: id),
             evidence: evidence,
@@ -53,11 +54,12 @@ extension ClusterNode {
     /// Returns the partitions that it has judged.
     private func judgePartitions(_ stop: Stop, into answer: inout StopAnswer) -> Set<PartitionID> {
         let nodes = nodesForReplicas
+        let survey = PartitionSurvey(table: replication.state.partitions, evidence: stop.evidence, nodes: nodes)
         var judged: Set<PartitionID> = []
         for row in replication.state.partitions.rows {
             guard let group = stop.evidence.group(of: row), group.voters.contains(stop.node) else { continue }
             judged.insert(row.id)
-            var standing = partitionView(row, nodes: nodes, stop.evidence).standing
+            var standing = survey.view(of: row).standing
             // No group can have more replicas than there are nodes, known or not.
             let unheard = group.voters.count { stop.evidence.standing(of: $0).agent == nil }
             standing.replicationFactor = min(standing.replicationFactor, nodes + unheard)

@@ -27,6 +27,8 @@ struct CoordinationLog {
 
     /// Holds that end sooner than this are not logged.
     static let patience: Nanoseconds = .seconds(5)
+    /// Further lines of one kind at a time are only counted, or the log would drop other lines.
+    static let mostLines = 100
 
     /// This node's epoch while it coordinates.
     private var epoch: UInt64?
@@ -99,10 +101,24 @@ struct CoordinationLog {
                         ]))
             }
         }
-        for move in plan.moves where move.state != .waiting && !move.state.isOver {
-            if running.insert(move.move.partition).inserted { entries.append(Self.begun(move.move)) }
+        let begun = plan.moves.indices.filter { index in
+            let state = plan.moves[index].state
+            return state != .waiting && !state.isOver && running.insert(plan.moves[index].move.partition).inserted
         }
-        return entries
+        return entries + begun.prefix(Self.mostLines).map { Self.begun(plan.moves[$0].move) }
+            + Self.rest(of: begun.count, "moves-begun", "more moves begin")
+    }
+
+    /// Logs that moves have ended, first those that were given up.
+    mutating func note(_ ended: [EndedMove]) -> [Entry] {
+        let ordered = ended.filter { $0.state != .done } + ended.filter { $0.state == .done }
+        for move in ordered.dropFirst(Self.mostLines) { running.remove(move.move.partition) }
+        return ordered.prefix(Self.mostLines).flatMap { note($0) }
+            + Self.rest(of: ended.count, "moves-ended", "more moves have ended")
+    }
+
+    private static func rest(of count: Int, _ event: String, _ message: String) -> [Entry] {
+        count > mostLines ? [Entry(event: event, message: message, details: ["moves": "\(count - mostLines)"])] : []
     }
 
     /// Logs that a move has ended.

@@ -29,10 +29,9 @@ extension NodeEngine {
             (publishing.isViewStale, publishing.areStatisticsStale) = (true, true)
         }
         if let roundTrip = effects.network.roundTrip { metrics.record(roundTrip: roundTrip) }
-        for move in effects.endedMoves {
-            metrics.record(move)
-            log(coordinationLog.note(move))
-        }
+        for move in effects.endedMoves { metrics.record(move) }
+        if !effects.endedMoves.isEmpty { log(coordinationLog.note(effects.endedMoves)) }
+        if let tick = effects.tick { run(tick) }
         for accusation in effects.network.accusations { detector.observe(accusation, at: now) }
         for event in effects.network.events { detector.observe(event, at: now) }
         if let winner = effects.network.nameWinner {
@@ -45,6 +44,18 @@ extension NodeEngine {
         effects.removeAll()
         encodeCheckpoint()
         if let conflict { finish(at: now, failure: conflict) }
+    }
+
+    /// Does the coordinator's work on another thread.
+    private func run(_ tick: CoordinatorTick) {
+        setup.plans.run {
+            tick.run()
+        } then: { engine, result in
+            let now = Instant.now()
+            engine.node.endTick(result, at: now, into: &engine.effects)
+            engine.perform(at: now)
+            engine.completeRound()
+        }
     }
 
     /// The error of a node that ends because another process has its identity.

@@ -37,6 +37,9 @@ final class NodeEngine {
         var brokerEndsWithNode: Bool
         /// The thread that looks names up, which may take long.
         var names: Workplace
+        /// The threads for the coordinator's work and for the views of a large cluster, so that no ping waits for them.
+        var plans: Workplace
+        var views: Workplace
         /// Looks up the seeds, and finds out what is wrong with the addresses. Waits for name servers.
         var resolve: @Sendable ([Seed]) -> (SeedResolver.Answer, AddressFaults)
         /// Encodes a checkpoint on another thread, and later calls ``NodeEngine/keep(_:of:)`` on the loop.
@@ -102,6 +105,8 @@ final class NodeEngine {
     private var leaveLimit: Instant?
 
     var publishing = PublishingPace()
+    /// The newest views of the partitions.
+    private var partitions = PartitionViews()
 
     init(_ setup: Setup) {
         self.setup = setup
@@ -115,6 +120,7 @@ final class NodeEngine {
         var cluster = setup.configuration.cluster
         cluster.confirmsSaves = true
         node = ClusterNode(local: local, configuration: cluster, seed: random.next(), restored: setup.directory.resumed)
+        node.defersTicks = true
         if setup.configuration.recordingMemory > 0 {
             node.startRecording(memory: setup.configuration.recordingMemory)
         }
@@ -147,6 +153,7 @@ final class NodeEngine {
         note(setup.addressFaults)
         // From now on the node answers clients. The answers have to say that it knows little of the cluster yet.
         publishStatistics(at: now)
+        partitions = node.partitionSurvey.views(after: partitions)
         publishView(at: now)
         setup.hub.start(MemberList(node.membership.members), revision: listRevision)
         setup.wakeUps.wakeAll()
@@ -320,9 +327,9 @@ final class NodeEngine {
     /// Whether the node started so recently that other members know more of the cluster.
     var isCatchingUp: Bool { node.isCatchingUp }
 
-    /// Why a directive cannot empty its node completely. Costs as much as a plan.
-    func obstacle(to directive: Directive) -> DirectiveObjection? {
-        isFinished || isLeaving ? nil : node.obstacle(to: directive, at: .now())
+    /// The question whether a directive can empty its node completely.
+    func trial(of directive: Directive) -> EmptyingTrial? {
+        isFinished || isLeaving ? nil : node.trial(of: directive, at: .now())
     }
 
     /// Passes an operator's order to the logic. Returns why not, if it was not accepted.
@@ -421,7 +428,7 @@ extension NodeEngine {
 
 extension NodeEngine {
     private func publishIfDue(at now: Instant) {
-        if publishing.isViewDue(at: now) { publishView(at: now) }
+        if publishing.isViewDue(at: now) { renewView(at: now) }
         // A disk that does not answer has to be reported soon.
         if !durability.isComplete { publishing.areStatisticsStale = true }
         if publishing.areStatisticsDue(at: now) {
@@ -435,13 +442,33 @@ extension NodeEngine {
     /// The revision of the member list: 1 at the start, and one more with each event.
     private var listRevision: UInt64 { eventCounts.reduce(1, &+) }
 
-    private func publishView(at now: Instant) {
-        var view = node.view(at: now, after: setup.published.view(at: now))
+    /// Publishes a view, after making those of many partitions on another thread.
+    private func renewView(at now: Instant) {
+        let survey = node.partitionSurvey
+        guard survey.isLarge, !survey.isShown(by: partitions) else { return publishView(at: now) }
+        publishing.isSurveying = true
+        setup.views.run { [partitions] in
+            let start = Instant.now()
+            return (survey.views(after: partitions), Instant.now() - start)
+        } then: { engine, result in
+            (engine.partitions, engine.publishing.isSurveying) = (result.0, false)
+            engine.publishView(at: .now(), after: result.1)
+        }
+    }
+
+    /// Publishes a view at once. Among many partitions it shows them as the last ``renewView(at:)`` has found them.
+    ///
+    /// - Parameter work: how long that has taken.
+    private func publishView(at now: Instant, after work: Nanoseconds = 0) {
+        let survey = node.partitionSurvey
+        if !survey.isLarge { partitions = survey.views(after: partitions) }
+        var view = node.view(at: now, showing: partitions)
         // Before it joins, the logic does not know when it started.
         view.limitOwnAges(to: now - min(now, startTime))
         log(coordinationLog.note(view, at: now))
         setup.published.publish(view, revision: listRevision, at: now)
-        publishing.noteView(from: now, to: .now())
+        publishing.noteView(from: Instant(nanoseconds: now.nanoseconds - work), to: .now())
+        publishing.isViewStale = !survey.isShown(by: partitions)
         setup.wakeUps.wakeForView()
         noteDifferences(setup.published.view(at: now).warnings, at: now)
     }

@@ -15,6 +15,8 @@ struct PublishingPace {
 
     /// Whether the state has changed since the last view.
     var isViewStale = false
+    /// Whether another thread is making a part of the next view.
+    var isSurveying = false
     /// Whether anything but the counters of ordinary packets has changed since they were published.
     var areStatisticsStale = false
     /// Whether ordinary packets were counted since then.
@@ -29,12 +31,12 @@ struct PublishingPace {
         // Counters are published together with other work. Only an idle node wakes up for them.
         let areStale = areStatisticsStale || isTrafficStale
         let statistics = areStale ? trafficTime + 2 * PublishingPace.statisticsInterval : nil
-        guard isViewStale else { return statistics }
+        guard isViewStale, !isSurveying else { return statistics }
         let view = viewTime + viewInterval
         return statistics.map { min($0, view) } ?? view
     }
 
-    func isViewDue(at now: Instant) -> Bool { isViewStale && now - viewTime >= viewInterval }
+    func isViewDue(at now: Instant) -> Bool { isViewStale && !isSurveying && now - viewTime >= viewInterval }
 
     func areStatisticsDue(at now: Instant) -> Bool {
         let age = now - statisticsTime

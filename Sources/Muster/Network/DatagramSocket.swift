@@ -32,7 +32,7 @@ final class DatagramSocket: Sendable {
 
     /// How many bytes of datagrams may wait to be read, for example after a burst of pages or while the process was
     /// paused. The system may grant less.
-    private static let receiveBuffer: Int32 = 1 << 20
+    private static let receiveBuffer: Int32 = 4 << 20
 
     private init(descriptor: Int32, isIPv6: Bool, endpoint: Endpoint) {
         self.descriptor = descriptor

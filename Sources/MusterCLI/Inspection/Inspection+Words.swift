@@ -80,10 +80,12 @@ extension Inspection {
             }
         }
         if let most = traffic.values.map({ max($0.sent, $0.received) }).max(), most > 0, bytes > 0 {
-            let seconds = max(1, Double(most) / Double(Self.copyRate))
+            let seconds = Double(most) / Double(Self.copyRate) + overhead
             lines.append(
                 "that is \(Units.decimal(100 * Double(plan.bytes) / Double(bytes), 1)) % of the data; the busiest node copies "
                     + "\(Units.bytes(most)), which takes \(Units.duration(seconds)) at \(Units.bytes(Self.copyRate))/s")
+        } else {
+            lines.append("that takes about \(Units.duration(overhead))")
         }
         return lines
     }

@@ -46,6 +46,8 @@ struct Inspection {
     let kept: [PartitionID]
     /// Why agents would wait for an operator before they move anything.
     let holds: [Reason]
+    /// The seconds that the moves take apart from their bytes.
+    let overhead: Double
 
     /// - Parameter configuration: the settings of the agents whose moves it shows, unless options ask for another plan.
     init(_ cluster: InspectedCluster, choice: PlanChoice, configuration: ClusterConfiguration) throws {
@@ -67,6 +69,8 @@ struct Inspection {
             plan = try PlanResult(file, adopting: preview.plan, policy: choice.policy, limits: choice.limits)
             holds = preview.holds
         }
+        let voting = cluster.look.groups.first?.voting ?? .atOnce
+        overhead = Double(MoveTime.overhead(of: plan.plan.moves, voting: voting, configuration)) / 1e9
         let moved = Set(plan.moves.map(\.partition))
         self.kept = kept.filter { !moved.contains($0) }
 

@@ -38,6 +38,7 @@ enum DirectiveText {
     static func watched(_ record: DirectiveRecord) -> WatchedLine {
         WatchedLine(
             "directive: " + line(record),
-            key: "directive \(name(record.request)) \(record.state.rawValue) \(record.left)")
+            key: "directive \(name(record.request)) \(record.state.rawValue) \(record.left)",
+            counting: "directive \(name(record.request)) \(record.state.rawValue)")
     }
 }

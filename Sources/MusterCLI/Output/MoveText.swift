@@ -15,9 +15,9 @@ enum MoveText {
         var text = parts.joined(separator: ", ")
         if moves.running + moves.waiting > 0, moves.bytesTotal > 0 {
             text += "; \(Units.bytes(moves.bytesDone)) of \(Units.bytes(moves.bytesTotal)) copied"
-            let left = moves.bytesTotal - min(moves.bytesDone, moves.bytesTotal)
-            text += pace(moves.bytesPerSecond, left: isHeld ? nil : left)
+            if moves.bytesPerSecond > 0 { text += ", \(Units.bytes(moves.bytesPerSecond))/s" }
         }
+        if !isHeld, let seconds = secondsLeft(moves) { text += ", \(Units.duration(seconds)) to go" }
         return .init(text, moves.running + moves.waiting > 0 ? .yellow : moves.failed > 0 ? .red : .green)
     }
 
@@ -32,11 +32,11 @@ enum MoveText {
         [watched(moves, holds: holds)] + (moves.refused ?? []).map { WatchedLine("refused: " + RefusalText.line($0)) }
     }
 
-    /// `, 12.0 MiB/s, 15s to go`; empty if the rate is not known.
-    private static func pace(_ bytesPerSecond: UInt64, left: UInt64?) -> String {
-        guard bytesPerSecond > 0 else { return "" }
-        let time = left.map { ", \(Units.duration(Double($0) / Double(bytesPerSecond))) to go" } ?? ""
-        return ", \(Units.bytes(bytesPerSecond))/s" + time
+    /// Agents before 0.4.0 tell only bytes.
+    private static func secondsLeft(_ moves: Status.Moves) -> Double? {
+        guard moves.remainingSeconds == nil else { return moves.remainingSeconds }
+        guard moves.bytesPerSecond > 0, moves.running + moves.waiting > 0, moves.bytesTotal > 0 else { return nil }
+        return Double(moves.bytesTotal - min(moves.bytesDone, moves.bytesTotal)) / Double(moves.bytesPerSecond)
     }
 
     /// The moves for output that is no terminal: a new line after every move, and after every tenth of the copying.
@@ -44,7 +44,7 @@ enum MoveText {
         let tenth = moves.bytesTotal == 0 ? 0 : Int(Double(moves.bytesDone) / Double(moves.bytesTotal) * 10)
         return WatchedLine(
             "moves: \(summary(moves, holds: holds).text)",
-            key: "moves \(moves.waiting) \(moves.running) \(moves.done) \(moves.failed) \(tenth)")
+            key: "moves \(moves.waiting) \(moves.running) \(moves.done) \(moves.failed) \(tenth)", counting: "moves")
     }
 
     /// The nodes that lose and get a replica: `n3 > n5`, `+ n5`, `- n3`, `leader n1 > n2`.

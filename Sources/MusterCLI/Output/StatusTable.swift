@@ -133,7 +133,7 @@ enum StatusTable {
     static func coordinationLines(_ status: Status) -> [WatchedLine] {
         let holds = status.coordination.holds
         var lines = [
-            WatchedLine("partitions: " + counts(status)),
+            WatchedLine("partitions: " + counts(status), counting: "partitions"),
             WatchedLine(
                 "coordinator: \(coordinator(status.coordination).text)",
                 key: "coordinator \(status.coordination.coordinator ?? "") \(status.coordination.epoch)"),

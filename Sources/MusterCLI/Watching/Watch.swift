@@ -9,6 +9,7 @@ struct Watch {
     private var record = ""
     private let descriptor: Int32
     private let isTerminal: Bool
+    private let began = ContinuousClock.now
 
     /// - Parameter descriptor: standard output for answers, standard error for the progress of a command.
     init(_ descriptor: Int32 = STDOUT_FILENO) {
@@ -26,7 +27,9 @@ struct Watch {
             let (columns, rows) = Terminal.size(descriptor)
             write(screen.frame(frame(), columns: columns, rows: rows))
         } else {
-            for line in changes.update(lines()) { write(line + "\n") }
+            let isProgress = descriptor == STDERR_FILENO
+            let new = isProgress ? changes.update(lines(), after: began.duration(to: .now)) : changes.update(lines())
+            for line in new { write(line + "\n") }
         }
     }
 

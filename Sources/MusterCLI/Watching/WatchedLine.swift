@@ -6,8 +6,11 @@ struct WatchedLine: Hashable {
     var key: String
     /// The line.
     var text: String
+    /// What it counts, if it shows progress: its key without the numbers.
+    var counting: String?
 
-    init(_ text: String, key: String? = nil) {
+    init(_ text: String, key: String? = nil, counting: String? = nil) {
+        self.counting = counting
         self.text = text
         self.key = key ?? text
     }

@@ -60,7 +60,8 @@ struct AgentQueries: Sendable {
                 total: partitions.total, underReplicated: partitions.underReplicated, leaderless: partitions.leaderless,
                 withoutMajority: partitions.withoutMajority, withoutReplica: partitions.withoutReplica),
             coordination: coordination,
-            moves: plan.map { Status.Moves($0) }, refused: (plan?.refusedByReason ?? []) + (broker?.unmanaged ?? []),
+            moves: plan.map { Status.Moves($0, view.plan) },
+            refused: (plan?.refusedByReason ?? []) + (broker?.unmanaged ?? []),
             directives: view.directives.map { DirectiveRecord($0, name: name) },
             stateDigest: String(view.stateDigest, radix: 16),
             traffic: .init(

@@ -50,13 +50,14 @@ extension HoldRecord {
 }
 
 extension Status.Moves {
-    init(_ plan: PlanRecord) {
+    init(_ plan: PlanRecord, _ view: PlanView? = nil) {
         let moves = plan.moves
         let open = moves.filter { !$0.state.isOver }
         let going = open.filter { $0.wait?.rule != PlanView.MoveView.refusedRule }
         let running = going.count { $0.state != .waiting }
         self.init(
-            waiting: open.count - running, running: running, done: moves.count { $0.state == .done },
+            waiting: open.count - running + (view?.unlisted ?? 0), running: running,
+            done: moves.count { $0.state == .done },
             failed: moves.count { $0.state.isOver && $0.state != .done && !$0.isNeedless },
             bytesDone: Status.Moves.sum(moves.map(\.bytesDone)), bytesTotal: Status.Moves.sum(moves.map(\.bytesTotal)),
             bytesPerSecond: Status.Moves.sum(moves.filter { !$0.state.isOver }.map(\.bytesPerSecond)))
@@ -66,6 +67,13 @@ extension Status.Moves {
             }
         }
         repairs = going.count { $0.class == .recover }
+        let left = bytesTotal - min(bytesDone, bytesTotal)
+        if let view, !open.isEmpty, bytesPerSecond > 0 || open.allSatisfy({ $0.bytesTotal <= MoveTime.smallCopy }) {
+            // Small copies are over before their speed is measured.
+            let isLarge = open.contains { $0.bytesTotal > MoveTime.smallCopy }
+            let rate = isLarge ? bytesPerSecond : max(bytesPerSecond, MoveTime.firstRate)
+            remainingSeconds = Double(left) / Double(rate) + Double(view.overhead) / 1e9
+        }
         if !refusals.isEmpty { refused = RefusalRecord.byReason(refusals) }
     }
 

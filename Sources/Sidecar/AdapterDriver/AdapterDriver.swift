@@ -2,6 +2,7 @@ import Cluster
 import Logging
 import Muster
 import MusterAPI
+import Synchronization
 import SystemCalls
 
 /// Manages the groups of a broker that does not know Muster, through a small program that answers line by line.
@@ -14,6 +15,9 @@ struct AdapterDriver: BrokerDriver {
 
     /// The least time between two looks while the rate of a copy follows its progress.
     static let pacedPause = Duration.milliseconds(500)
+
+    /// How often a look that rests asks whether a whole one is due.
+    private static let restStep = Duration.milliseconds(50)
 
     /// The largest answer to a change in bytes.
     static let longestRefusal = 64 << 10
@@ -39,13 +43,17 @@ struct AdapterDriver: BrokerDriver {
         let (lookWishes, look) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
         let (changeWishes, change) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
         let (pauses, pause) = AsyncStream.makeStream(of: Duration.self, bufferingPolicy: .bufferingNewest(1))
-        exchange.freshLooks.open { look.yield() }
+        let lookAtAll = { @Sendable in
+            session.isWholeLookDue.store(true, ordering: .relaxed)
+            look.yield()
+        }
+        exchange.freshLooks.open(lookAtAll)
         defer { exchange.freshLooks.close() }
         await withTaskGroup { group in
             group.addTask { await exchange.keepTime() }
             group.addTask {
                 while !Task.isCancelled {
-                    look.yield()
+                    lookAtAll()
                     try? await Task.sleep(for: interval)
                 }
             }
@@ -61,13 +69,12 @@ struct AdapterDriver: BrokerDriver {
                     let questions = exchange.freshLooks.take()
                     let began = ContinuousClock.now
                     let result = await session.look(isFresh: !questions.isEmpty)
-                    // Looks at a large broker take long, and must leave it alone most of the time.
-                    if (try? result.output.get())?.isPaced == true {
-                        pause.yield(min(interval, max(Self.pacedPause, began.duration(to: .now) * 3)))
-                    }
+                    let cost = began.duration(to: .now)
+                    if (try? result.output.get())?.isPaced == true { pause.yield(min(interval, Self.pacedPause)) }
                     for question in questions { question.resume() }
                     // Changes are based on a successful reading of the present groups.
                     if !Task.isCancelled, log.take(result) { change.yield() }
+                    if case .success = result.output { await rest(after: cost, in: session) }
                 }
             }
             group.addTask {
@@ -89,6 +96,19 @@ struct AdapterDriver: BrokerDriver {
             group.cancelAll()
         }
         await session.stop()
+    }
+
+    /// Leaves the broker alone after a look, unless an operator asks. So looks that only follow moves take at most a third
+    /// of the time, and those that the interval asks for at most half.
+    private func rest(after cost: Duration, in session: AdapterSession) async {
+        let began = ContinuousClock.now
+        // Two looks and a rest have to fit into the time for which a look is valid.
+        let least = min(cost, looks.timeout / 2)
+        while !Task.isCancelled, !exchange.freshLooks.isAsked {
+            let end = began + (session.isWholeLookDue.load(ordering: .relaxed) ? least : cost * 2)
+            guard .now < end else { return }
+            try? await Task.sleep(until: min(end, .now + Self.restStep))
+        }
     }
 
     private func readMemory() -> AdapterMemory {

@@ -11,6 +11,8 @@ struct AdapterLog {
     private var failures = FailureLog()
     /// The members whose identities were unknown at the last reading.
     private var strangers: Set<String> = []
+    /// The replicas of the broker when they were all looked at last.
+    private var reports: [ReplicaReport]?
 
     init(exchange: BrokerExchange, logger: Logger) {
         self.exchange = exchange
@@ -24,11 +26,13 @@ struct AdapterLog {
             if failures.end() { logger.info("the adapter works again") }
             // After a start, it takes a moment until the agents know each other.
             let unreported = Dictionary(uniqueKeysWithValues: output.unreported.map { ($0.partition, $0.stranger) })
-            if output.reports != nil { note(unreported) }
-            exchange.accept(output.reports, unreported: unreported, hidden: look.hidden)
+            reports = output.reports ?? reports
+            if reports != nil { note(unreported) }
+            exchange.accept(reports, unreported: unreported, hidden: look.hidden)
             return true
         case .failure(let failure):
-            exchange.noteFailure("look_" + failure.word, failure.description(with: look.errors))
+            let advice = failure == .tooMuchOutput ? "; raise \"driver.adapter.output_limit\", up to 64MiB" : ""
+            exchange.noteFailure("look_" + failure.word, failure.description(with: look.errors) + advice)
             note(failure, look.errors, asked: "look")
             return false
         }

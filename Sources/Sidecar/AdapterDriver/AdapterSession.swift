@@ -44,12 +44,14 @@ final class AdapterSession: Sendable {
         var errors: [UInt8] = []
     }
 
-    /// The program that looks at the broker, and the readers of its answers.
+    /// The program that looks at the broker, and the reader of its answers.
     private struct Looker: ~Copyable {
         var program: AdapterProgram
         var reader = LookReader()
-        var translator = LookTranslator()
     }
+
+    /// After a longer answer, the memory that reading it has taken goes back to the system.
+    private static let longAnswer = 1 << 20
 
     private let node: @Sendable (ForeignInput) async -> ForeignOutput?
     /// The expected name of the broker; nil if `node.broker` is not set.
@@ -61,6 +63,10 @@ final class AdapterSession: Sendable {
     private let takesBatches = Atomic(false)
     /// Whether the broker could slow its copies down.
     private let throttles = Atomic(false)
+    /// Whether the program remembers its last look, so that it can be asked about some groups.
+    private let remembers = Atomic(false)
+    /// Whether the next look has to be about all groups, and soon.
+    let isWholeLookDue = Atomic(true)
     private let lookQueue = DispatchQueue(label: "muster.adapter.looks")
     private let changeQueue = DispatchQueue(label: "muster.adapter.changes")
 
@@ -93,20 +99,28 @@ final class AdapterSession: Sendable {
 
     // MARK: - Looking
 
-    /// Looks at the broker, and tells the node.
+    /// Looks at the broker, and tells the node. Unless ``isWholeLookDue``, it asks only about the groups that move.
     ///
     /// - Parameter isFresh: whether a question waits for this look, so that the adapter must use nothing that it has
     ///   kept.
     func look(isFresh: Bool) async -> Sight {
+        let isWhole = isWholeLookDue.exchange(false, ordering: .relaxed) || isFresh
+        let focus = isWhole || !remembers.load(ordering: .relaxed) ? nil : await tell(.focus).focus
         let pace = throttles.load(ordering: .relaxed) ? await tell(.throttle) : ForeignOutput()
         let beganAt = Instant.now()
-        let request = (isFresh ? AdapterRequest.freshLook : .look).line(
-            throttle: pace.throttle.map(BrokerThrottle.init), unthrottles: pace.removesThrottles)
-        let (result, errors) = await lookQueue.waiting { self.read(request, $0) }
+        let (result, errors) = await lookQueue.waiting {
+            self.read(isFresh ? .freshLook : .look, pace, about: focus, $0)
+        }
         // The agent is stopping, and has ended the program. The broker has not failed.
         guard !Task.isCancelled else { return Sight(output: result.map { _ in ForeignOutput() }, errors: errors) }
         let clock = UInt64(max(1, Date().timeIntervalSince1970 * 1000))
-        let output = await tell(.look(try? result.get(), beganAt: beganAt, clock: clock))
+        let reading = try? result.get()
+        let output = await tell(
+            reading?.input(beganAt: beganAt, clock: clock) ?? .look(nil, beganAt: beganAt, clock: clock))
+        if !output.isLookTaken {
+            remembers.store(false, ordering: .relaxed)
+            await lookQueue.waiting { _ in self.looker.withLock { $0.reader = LookReader() } }
+        }
         // If the numbers are not saved, they are created again after a restart. That is harmless.
         if memory.isDue { await lookQueue.waiting { _ in try? self.memory.save() } }
         let checked = result.flatMap { look -> Result<ForeignOutput, BrokerCommandFailure> in
@@ -115,36 +129,49 @@ final class AdapterSession: Sendable {
                 "\(look.heading.node) is already the broker of \(rival.name); every agent needs its own \"node.broker\""
             return .failure(.badOutput(ContractViolation("node", problem).description))
         }
-        return Sight(output: checked, hidden: (try? result.get())?.heading.hidden ?? 0, errors: errors)
+        return Sight(output: checked, hidden: reading?.heading.hidden ?? 0, errors: errors)
     }
 
-    private func read(_ request: [UInt8], _ isCancelled: () -> Bool) -> (Result<Look, BrokerCommandFailure>, [UInt8]) {
-        looker.withLock { looker in
-            let run = looker.program.ask(request, isCancelled: isCancelled)
+    private func read(
+        _ request: AdapterRequest, _ pace: ForeignOutput, about focus: [Look.Group]?, _ isCancelled: () -> Bool
+    ) -> (Result<LookReader.Reading, BrokerCommandFailure>, [UInt8]) {
+        var size = 0
+        defer { if size > Self.longAnswer { Heap.trim() } }
+        return looker.withLock { looker in
+            let line = request.line(
+                throttle: pace.throttle.map(BrokerThrottle.init), unthrottles: pace.removesThrottles,
+                since: looker.reader.mark, about: focus?.map(\.name))
+            let run = looker.program.ask(line, isCancelled: isCancelled)
             do throws(BrokerCommandFailure) {
                 let text = try run.output.get()
                 do throws(ContractViolation) {
-                    let changed = try looker.reader.read(text)
-                    let answer = looker.reader.look
-                    if let reason = answer.failure { return (.failure(.reported(reason)), run.errors) }
-                    if let expectedName, answer.node != expectedName {
-                        throw ContractViolation(
-                            "node",
-                            "the broker's name is \"\(answer.node)\", but \"node.broker\" is \"\(expectedName)\"")
+                    let reading: LookReader.Reading
+                    switch try looker.reader.read(text, isNarrow: focus != nil) {
+                    case .failure(let reason): return (.failure(.reported(reason.text)), run.errors)
+                    case .success(let read): reading = read
                     }
-                    takesBatches.store(answer.batch > 1, ordering: .relaxed)
-                    throttles.store(answer.throttles != nil, ordering: .relaxed)
-                    return (.success(try looker.translator.translate(answer, changed: changed)), run.errors)
+                    try note(reading.heading)
+                    remembers.store(looker.reader.mark != nil, ordering: .relaxed)
+                    if case .whole = reading { size = text.count }
+                    return (.success(reading), run.errors)
                 } catch {
                     // The program's next output might belong to this request.
                     looker.program.stop()
-                    looker.reader = LookReader()
                     throw .badOutput(error.description)
                 }
             } catch {
                 return (.failure(error), run.errors)
             }
         }
+    }
+
+    private func note(_ heading: Look.Heading) throws(ContractViolation) {
+        if let expectedName, heading.node != expectedName {
+            throw ContractViolation(
+                "node", "the broker's name is \"\(heading.node)\", but \"node.broker\" is \"\(expectedName)\"")
+        }
+        takesBatches.store(heading.batch > 1, ordering: .relaxed)
+        throttles.store(heading.throttles != nil, ordering: .relaxed)
     }
 
     // MARK: - Changing

@@ -15,6 +15,9 @@ final class FreshLooks: Sendable {
     /// Whether an adapter looks at the broker.
     var isOpen: Bool { state.withLock { $0.trigger != nil } }
 
+    /// Whether a question waits for a look.
+    var isAsked: Bool { state.withLock { !$0.waiters.isEmpty } }
+
     /// Returns once a look that began after this call has ended, or at once if no driver looks.
     func wait() async {
         await withCheckedContinuation { waiter in

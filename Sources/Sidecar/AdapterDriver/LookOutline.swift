@@ -1,30 +1,16 @@
-import Glibc
-
-/// Where the groups stand in the text of a look, and which of them differ from the look before. Nothing is decoded.
+/// Where the groups stand in the text of a look. Nothing is decoded.
 struct LookOutline {
-    /// One of the two long lists.
-    struct List {
-        var places: [Range<Int>] = []
-        /// The indices of the elements whose text differs from that at the same index before.
-        var changed: [Int] = []
-    }
-
-    private(set) var groups = List()
-    private(set) var watched = List()
+    private(set) var groups: [Range<Int>] = []
+    private(set) var watched: [Range<Int>] = []
     /// The look with both lists emptied.
     private(set) var rest: [UInt8] = []
 
     /// Nil if the text is not plainly an object with at most one list of each kind.
-    init?(_ answer: [UInt8], after formerAnswer: [UInt8], _ former: LookOutline?) {
-        let isPlain = answer.withUnsafeBytes { answer in
-            formerAnswer.withUnsafeBytes { read(JSONText(bytes: answer), after: $0, former) }
-        }
-        guard isPlain else { return nil }
+    init?(_ answer: [UInt8]) {
+        guard answer.withUnsafeBytes({ read(JSONText(bytes: $0)) }) else { return nil }
     }
 
-    private mutating func read(_ text: JSONText, after formerText: UnsafeRawBufferPointer, _ former: LookOutline?)
-        -> Bool
-    {
+    private mutating func read(_ text: JSONText) -> Bool {
         var (place, copied) = (text.skipSpace(from: 0), 0)
         guard text.has("{", at: place) else { return false }
         var keys: Set<[UInt8]> = []
@@ -40,8 +26,7 @@ struct LookOutline {
             place = text.skipSpace(from: place + 1)
             let isGroups = key.elementsEqual(#""groups""#.utf8)
             if isGroups || key.elementsEqual(#""watched""#.utf8), text.has("[", at: place) {
-                let before = (isGroups ? former?.groups : former?.watched)?.places ?? []
-                guard let (list, end) = text.list(at: place, after: before, in: formerText) else { return false }
+                guard let (list, end) = text.list(at: place) else { return false }
                 if isGroups { groups = list } else { watched = list }
                 rest += text.bytes[copied...place]
                 (copied, place) = (end - 1, end)
@@ -71,27 +56,14 @@ private struct JSONText {
     }
 
     /// The list of objects that begins at `start`, and its end.
-    func list(
-        at start: Int, after former: [Range<Int>], in formerText: UnsafeRawBufferPointer
-    ) -> (LookOutline.List, end: Int)? {
-        var list = LookOutline.List()
-        list.places.reserveCapacity(former.count)
+    func list(at start: Int) -> ([Range<Int>], end: Int)? {
+        var list: [Range<Int>] = []
         var place = skipSpace(from: start + 1)
         if has("]", at: place) { return (list, place + 1) }
         while has("{", at: place) {
-            let index = list.places.count
-            if index < former.count, former[index].count <= bytes.count - place,
-                memcmp(
-                    bytes.baseAddress! + place, formerText.baseAddress! + former[index].lowerBound, former[index].count)
-                    == 0
-            {
-                list.places.append(place..<place + former[index].count)
-            } else {
-                guard let end = endOfValue(at: place) else { return nil }
-                list.places.append(place..<end)
-                list.changed.append(index)
-            }
-            place = skipSpace(from: list.places[index].upperBound)
+            guard let end = endOfValue(at: place) else { return nil }
+            list.append(place..<end)
+            place = skipSpace(from: end)
             guard has(",", at: place) else { return has("]", at: place) ? (list, place + 1) : nil }
             place = skipSpace(from: place + 1)
         }

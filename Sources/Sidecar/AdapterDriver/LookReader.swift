@@ -1,75 +1,93 @@
+import Cluster
 import Foundation
+import Placement
+import SWIM
 import SidecarConfiguration
 
 /// Reads an adapter's answers about the broker's state. Usually an answer is nearly the same as the one before.
 ///
-/// A broker may have a hundred thousand groups, and decoding them takes seconds. So only the groups whose text has
-/// changed are decoded.
+/// A broker may have a hundred thousand groups, and decoding them takes seconds. So an adapter that remembers its last
+/// answer sends only what differs. Of other adapters, only the groups whose text has changed are decoded.
 struct LookReader {
-    /// The indices in ``look`` of what has changed since the last answer. Nil: the list may contain other groups.
-    struct Changes: Equatable {
-        var groups: [Int]?
-        var watched: [Int]?
+    /// What an answer says.
+    enum Reading {
+        case whole(Look)
+        /// The difference from the last answer.
+        case changes(LookChanges)
+
+        var heading: Look.Heading {
+            switch self {
+            case .whole(let look): look.heading
+            case .changes(let changes): changes.heading
+            }
+        }
+
+        /// The same for the node.
+        func input(beganAt: Instant, clock: UInt64) -> ForeignInput {
+            switch self {
+            case .whole(let look): .look(look, beganAt: beganAt, clock: clock)
+            case .changes(let changes): .changes(changes, beganAt: beganAt, clock: clock)
+            }
+        }
     }
 
-    /// The content of the last answer.
-    private(set) var look = BrokerLook(node: "", groups: [])
-    private var answer: [UInt8] = []
-    /// The parts of the last answer; nil if they are uncertain.
-    private var outline: LookOutline?
+    /// Why the adapter could not read the broker's state.
+    struct Failure: Error {
+        var text: String
+    }
+
+    /// What the next request can give as `since`.
+    private(set) var mark: UInt64?
+    /// Nil unless the last answer was a whole one from an adapter without marks.
+    private var groups: Fingerprints<PartitionID>?
+    private var watched = Fingerprints<WatchedGroup.ID>()
+    private var rules: BrokerRules?
+    private var translator = LookTranslator()
 
     /// Reads an answer.
-    mutating func read(_ answer: [UInt8]) throws(ContractViolation) -> Changes {
-        let outline = LookOutline(answer, after: self.answer, outline)
-        let changes = outline.flatMap { follow(answer, $0) }
+    ///
+    /// - Parameter isNarrow: whether the request has named the groups to ask about.
+    mutating func read(_ text: [UInt8], isNarrow: Bool = false) throws(ContractViolation) -> Result<Reading, Failure> {
+        let asked = mark
+        if let reading = LookOutline(text).flatMap({ follow(text, $0, isNarrow: isNarrow) }) {
+            return .success(reading)
+        }
+        self = LookReader()
         // Only the whole answer tells where a mistake is.
-        if changes == nil { look = try ContractMessage.read(BrokerLook.self, from: Data(answer)) }
-        (self.answer, self.outline) = (answer, look.failure == nil ? outline : nil)
-        return changes ?? Changes()
+        let answer = try ContractMessage.read(BrokerLook.self, from: Data(text))
+        if let reason = answer.failure { return .failure(Failure(text: reason)) }
+        let look = try Look(answer)
+        guard answer.since == nil else {
+            let wanted =
+                answer.since == asked ? "each key once, and groups named like the earlier ones" : "that of the request"
+            throw ContractViolation("since", "expected \(wanted)")
+        }
+        return .success(.whole(look))
     }
 
     /// Reads the parts of an answer that have changed; nil if that is not possible.
-    private mutating func follow(_ answer: [UInt8], _ outline: LookOutline) -> Changes? {
-        guard let former = self.outline,
-            let groups: [BrokerLook.Group] = Self.changed(in: outline.groups, of: answer),
-            let watched: [BrokerLook.Watched] = Self.changed(in: outline.watched, of: answer)
+    private mutating func follow(_ text: [UInt8], _ outline: LookOutline, isNarrow: Bool) -> Reading? {
+        guard let answer = try? ContractMessage.read(BrokerLook.self, from: Data(outline.rest)), answer.failure == nil,
+            (try? answer.checkHeading()) != nil, answer.since == nil || answer.since == mark,
+            outline.watched.count <= BrokerLook.mostWatched
         else { return nil }
-        if outline.rest != former.rest {
-            guard var rest = try? ContractMessage.read(BrokerLook.self, from: Data(outline.rest)), rest.failure == nil
-            else { return nil }
-            (rest.groups, rest.watched) = (look.groups, look.watched)
-            look = rest
+        let isWhole = answer.since == nil && groups == nil
+        if isWhole { self = LookReader() }
+        var known = groups.take() ?? Fingerprints()
+        guard
+            var changes = known.compare(
+                outline.groups, in: text, id: \.partition, decode: { translator.groups(in: $0) }),
+            let watched = watched.compare(outline.watched, in: text, id: \.id, decode: LookTranslator.watched)
+        else { return nil }
+        if answer.since != nil {
+            let gone = answer.gone.map { GroupName.partition(of: $0.key, number: $0.partition) }
+            changes = LookChanges.Difference(changed: changes.changed, removed: gone.sorted())
         }
-        return Changes(
-            groups: Self.put(groups, outline.groups, into: &look.groups) {
-                $0.key == $1.key && $0.partition == $1.partition
-            },
-            watched: Self.put(watched, outline.watched, into: &look.watched) { $0.key == $1.key && $0.kind == $1.kind })
-    }
-
-    /// The elements of a list whose text has changed; nil if one is invalid.
-    private static func changed<Element: Decodable>(in list: LookOutline.List, of answer: [UInt8]) -> [Element]? {
-        guard !list.changed.isEmpty else { return [] }
-        let texts = list.changed.map { answer[list.places[$0]] }
-        let text = [UInt8(ascii: "[")] + texts.joined(separator: [UInt8(ascii: ",")]) + [UInt8(ascii: "]")]
-        return try? ContractMessage.read([Element].self, from: Data(text))
-    }
-
-    /// Puts the changed elements into their places. Returns these places, or nil if the list is about other groups now.
-    private static func put<Element>(
-        _ changed: [Element], _ list: LookOutline.List, into elements: inout [Element],
-        isSame: (Element, Element) -> Bool
-    ) -> [Int]? {
-        var hasSameGroups = elements.count == list.places.count
-        elements.removeLast(max(0, elements.count - list.places.count))
-        for (place, element) in zip(list.changed, changed) {
-            if place < elements.count {
-                hasSameGroups = hasSameGroups && isSame(elements[place], element)
-                elements[place] = element
-            } else {
-                elements.append(element)
-            }
-        }
-        return hasSameGroups ? list.changed : nil
+        if answer.mark == nil, answer.since == nil { groups = known }
+        var look = LookChanges(
+            Look.Heading(answer), rules: answer.rules == rules ? nil : answer.rules, groups: changes, watched: watched)
+        look.isNarrow = isNarrow && answer.since != nil
+        (mark, rules) = (answer.mark, answer.rules)
+        return isWhole ? .whole(look.applied(to: nil)) : .changes(look)
     }
 }

@@ -1,63 +1,68 @@
 import Cluster
+import Foundation
 import Placement
 import SidecarConfiguration
 
-/// Checks an adapter's answer, and turns it into the look that the node takes.
-///
-/// A broker may have a hundred thousand groups, and usually few of them change. Only those are translated again.
+/// Checks the groups in an adapter's answers, and turns them into those that the node takes.
 struct LookTranslator {
-    /// Groups in Muster's order.
-    private struct Sorted<Element> {
-        private(set) var elements: [Element] = []
-        /// By index in the answer: the place in ``elements``.
-        private var places: [Int] = []
+    /// An earlier group. All others are named in the same way.
+    private var sample: BrokerLook.Group?
 
-        init() {}
-
-        init(_ answered: [Element], of list: String, by id: (Element) -> some Comparable) throws(ContractViolation) {
-            let ids = answered.map(id)
-            let order = ids.indices.sorted { ids[$0] < ids[$1] }
-            for (first, second) in zip(order, order.dropFirst()) where ids[first] == ids[second] {
-                throw ContractViolation("\(list)[\(max(first, second))].key", "the group is named twice")
+    /// The groups in the text of a list; nil if one is invalid. Equal names and members share their memory.
+    mutating func groups(in list: [UInt8]) -> [Look.Group]? {
+        guard let answered = try? ContractMessage.read([BrokerLook.Group].self, from: Data(list)) else { return nil }
+        sample = sample ?? answered.first
+        let all = BrokerLook(node: "", groups: (sample.map { [$0] } ?? []) + answered)
+        guard (try? all.check(all.groups.indices)) != nil else { return nil }
+        var (groups, known): ([Look.Group], Set<[Look.Member]>) = ([], [])
+        for each in answered {
+            var group = Look.Group(each)
+            if let last = groups.last, last.key == group.key {
+                (group.key, group.partition.topic) = (last.key, last.partition.topic)
             }
-            elements = order.map { answered[$0] }
-            places = order
-            for (place, index) in order.enumerated() { places[index] = place }
+            group.members = known.insert(group.members).memberAfterInsert
+            groups.append(group)
         }
-
-        /// The group with this index in the answer.
-        subscript(index: Int) -> Element {
-            get { elements[places[index]] }
-            set { elements[places[index]] = newValue }
-        }
+        return groups
     }
 
-    private var groups = Sorted<Look.Group>()
-    private var watched = Sorted<WatchedGroup>()
+    /// The watched groups in the text of a list; nil if one is invalid.
+    static func watched(in list: [UInt8]) -> [WatchedGroup]? {
+        var all = BrokerLook(node: "", groups: [])
+        guard let answered = try? ContractMessage.read([BrokerLook.Watched].self, from: Data(list)) else { return nil }
+        all.watched = answered
+        return (try? all.check(watched: answered.indices)).map { answered.map { WatchedGroup($0) } }
+    }
+}
 
-    /// - Parameter changed: what differs from the last answer.
-    mutating func translate(_ answer: BrokerLook, changed: LookReader.Changes) throws(ContractViolation) -> Look {
-        try answer.checkHeading()
-        if let changed = changed.groups {
-            try answer.check(changed)
-            for index in changed { groups[index] = Look.Group(answer.groups[index], of: groups[index].partition) }
-        } else {
-            try answer.check(answer.groups.indices)
-            let all = answer.groups.map { Look.Group($0, of: GroupName.partition(of: $0.key, number: $0.partition)) }
-            groups = try Sorted(all, of: "groups", by: \.partition)
+extension Look {
+    /// Checks a whole answer.
+    init(_ answer: BrokerLook) throws(ContractViolation) {
+        try answer.check()
+        self.init(
+            Heading(answer), groups: try Self.sorted(answer.groups.map { Group($0) }, of: "groups", by: \.partition),
+            rules: answer.rules,
+            watched: try Self.sorted(answer.watched.map { WatchedGroup($0) }, of: "watched", by: \.id))
+    }
+
+    private static func sorted<Element>(
+        _ answered: [Element], of list: String, by id: (Element) -> some Comparable
+    ) throws(ContractViolation) -> [Element] {
+        let ids = answered.map(id)
+        let order = ids.indices.sorted { ids[$0] < ids[$1] }
+        for (first, second) in zip(order, order.dropFirst()) where ids[first] == ids[second] {
+            throw ContractViolation("\(list)[\(max(first, second))].key", "the group is named twice")
         }
-        if let changed = changed.watched {
-            try answer.check(watched: changed)
-            for index in changed { watched[index] = WatchedGroup(answer.watched[index]) }
-        } else {
-            try answer.check(watched: answer.watched.indices)
-            watched = try Sorted(answer.watched.map { WatchedGroup($0) }, of: "watched", by: \.id)
-        }
-        var heading = Look.Heading(node: answer.node)
-        (heading.isDrained, heading.hidden, heading.batch) = (answer.isDrained, answer.hidden, answer.batch)
-        (heading.cancels, heading.relays, heading.throttles) = (answer.cancels, answer.relays, answer.throttles)
-        heading.showsAll = answer.showsAll ? true : nil
-        return Look(heading, groups: groups.elements, rules: answer.rules, watched: watched.elements)
+        return order.map { answered[$0] }
+    }
+}
+
+extension Look.Heading {
+    init(_ answer: BrokerLook) {
+        self.init(node: answer.node)
+        (isDrained, hidden, batch) = (answer.isDrained, answer.hidden, answer.batch)
+        (cancels, relays, throttles) = (answer.cancels, answer.relays, answer.throttles)
+        showsAll = answer.showsAll ? true : nil
     }
 }
 
@@ -87,9 +92,10 @@ extension Look.Group {
     var name: AdapterRequest.GroupName { AdapterRequest.GroupName(key: key, partition: number) }
 
     /// - Parameter group: has been checked.
-    fileprivate init(_ group: BrokerLook.Group, of partition: PartitionID) {
+    fileprivate init(_ group: BrokerLook.Group) {
         self.init(
-            partition, wants: Int(group.wants ?? 1), leader: group.leader,
+            GroupName.partition(of: group.key, number: group.partition), wants: Int(group.wants ?? 1),
+            leader: group.leader,
             members: group.members.map {
                 Look.Member(name: $0.name, lag: group.failed.contains($0.name) ? nil : $0.lag)
             })

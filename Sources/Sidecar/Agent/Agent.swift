@@ -71,6 +71,8 @@ public struct Agent: Sendable {
             }
             // By then the node has joined, and its broker has reported.
             watch { if (try? await Task.sleep(for: .seconds(60))) != nil { ProgramText.release() } }
+            // A large plan takes much memory for a short time.
+            watch { while (try? await Task.sleep(for: .seconds(20))) != nil { Heap.trim() } }
             if let stop {
                 watch {
                     await stop()

@@ -14,8 +14,7 @@ package struct ClusterSurvey: Sendable {
 
     /// Checks the answer to a request for an overview.
     package init(_ answer: BrokerLook) throws(ContractViolation) {
-        var translator = LookTranslator()
-        look = try translator.translate(answer, changed: LookReader.Changes())
+        look = try Look(answer)
         try answer.overview?.check()
         overview = answer.overview
         for group in answer.groups where group.order != nil || group.traffic != nil {

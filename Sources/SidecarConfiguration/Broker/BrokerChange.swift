@@ -25,9 +25,9 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
     case check
 
     /// The broker's name for a group.
-    package struct GroupName: Hashable, Encodable, Sendable {
-        var key: [String]
-        var partition: UInt64?
+    package struct GroupName: Hashable, Codable, Sendable {
+        package var key: [String]
+        package var partition: UInt64?
 
         package init(key: [String], partition: UInt64?) { (self.key, self.partition) = (key, partition) }
     }
@@ -86,11 +86,17 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
 
     /// The same with the rate at which the broker may send copies.
     ///
-    /// - Parameter unthrottles: whether the adapter should remove Muster's throttles that serve no copy.
-    package func line(throttle: BrokerThrottle?, unthrottles: Bool = false) -> [UInt8] {
+    /// - Parameters:
+    ///   - unthrottles: whether the adapter should remove Muster's throttles that serve no copy.
+    ///   - since: the mark of the last look, if the answer need only have what differs from that one.
+    ///   - about: the only groups that the adapter has to ask its broker about.
+    package func line(
+        throttle: BrokerThrottle?, unthrottles: Bool = false, since: UInt64? = nil, about: [GroupName]? = nil
+    ) -> [UInt8] {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-        let request = ThrottledRequest(request: self, throttle: throttle, unthrottles: unthrottles)
+        let request = WholeRequest(
+            request: self, throttle: throttle, unthrottles: unthrottles, since: since, about: about)
         guard let bytes = try? encoder.encode(request) else {
             preconditionFailure("a request is always encodable")
         }
@@ -125,13 +131,15 @@ package struct BrokerThrottle: Hashable, Encodable, Sendable {
     }
 }
 
-private struct ThrottledRequest: Encodable {
+private struct WholeRequest: Encodable {
     let request: AdapterRequest
     let throttle: BrokerThrottle?
     let unthrottles: Bool
+    let since: UInt64?
+    let about: [AdapterRequest.GroupName]?
 
     private enum CodingKeys: CodingKey {
-        case throttle, unthrottle
+        case throttle, unthrottle, since, about
     }
 
     func encode(to encoder: any Encoder) throws {
@@ -139,6 +147,8 @@ private struct ThrottledRequest: Encodable {
         var container = encoder.container(keyedBy: CodingKeys.self)
         try container.encodeIfPresent(throttle, forKey: .throttle)
         if unthrottles { try container.encode(true, forKey: .unthrottle) }
+        try container.encodeIfPresent(since, forKey: .since)
+        try container.encodeIfPresent(about, forKey: .about)
     }
 }
 

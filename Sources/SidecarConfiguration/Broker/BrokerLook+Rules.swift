@@ -43,7 +43,7 @@ extension BrokerLook {
     }
 
     /// The most watched groups in a look.
-    private static let mostWatched = 1_000_000
+    package static let mostWatched = 1_000_000
     /// The most members of a watched group. Every node of a broker may belong to its quorum.
     fileprivate static let largestWatched = 4_096
     /// The longest text in a watched group's key, and the longest path, phrase or command, in bytes.
@@ -67,6 +67,10 @@ extension BrokerLook {
             texts: rules.remedies?.map(\.command) ?? [], most: Self.mostLabels, longest: Self.longestText,
             at: "remedies")
         try Self.check(texts: rules.tags ?? [], most: Self.mostLabels, longest: 255, at: "tags")
+        guard since != nil || gone.isEmpty else { throw ContractViolation("gone", "expected only beside since") }
+        guard gone.allSatisfy({ !$0.key.isEmpty && $0.partition ?? 0 <= Self.largestPartition }) else {
+            throw ContractViolation("gone", "expected the key and the partition of each group")
+        }
         try rules.checkTroubles()
         try Self.check(texts: rules.unseen, most: Self.mostUnseen, longest: Self.longestText, at: "unseen")
     }

@@ -117,6 +117,11 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
     package var watched: [Watched] = []
     /// All nodes; nil unless ``AdapterRequest/overview`` has asked for them, and the adapter knows that request.
     package var overview: BrokerOverview?
+    /// The number by which the next request can refer to this look; nil if the adapter remembers none.
+    package var mark: UInt64?
+    /// The mark of an earlier look, if ``groups`` has only those that differ from that one; and the groups that are gone.
+    package var since: UInt64?
+    package var gone: [AdapterRequest.GroupName] = []
     /// Why the adapter could not read the broker's state; nil if it could.
     package var failure: String?
 
@@ -128,7 +133,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
     private enum CodingKeys: String, CodingKey, CaseIterable {
         case node, groups, drained, batch, hidden, cancels, relays, failed
         case checks, watched, cluster, nodes, forget, forgetEach, rack, tags, room, alarms, failedDisks, unseen
-        case overview, throttles, showsAll, remedies, flow
+        case overview, throttles, showsAll, remedies, flow, mark, since, gone
     }
 
     /// Decodes a look; keys that it does not have are refused.
@@ -147,6 +152,9 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         cancels = try container.decodeIfPresent(Bool.self, forKey: .cancels) ?? false
         relays = try container.decodeIfPresent(Bool.self, forKey: .relays) ?? false
         showsAll = try container.decodeIfPresent(Bool.self, forKey: .showsAll) ?? false
+        mark = try container.decodeNumberIfPresent(forKey: .mark)
+        since = try container.decodeNumberIfPresent(forKey: .since)
+        gone = try container.decodeIfPresent([AdapterRequest.GroupName].self, forKey: .gone) ?? []
         throttles = try container.decodeIfPresent(Bool.self, forKey: .throttles)
         checks = try container.decodeIfPresent(Bool.self, forKey: .checks) ?? false
         watched = try container.decodeIfPresent([Watched].self, forKey: .watched) ?? []
@@ -181,7 +189,7 @@ extension BrokerLook {
     /// The most replicas that a group may want.
     package static let largestFactor: UInt64 = 64
     /// The highest number of a partition.
-    fileprivate static let largestPartition = UInt64(Int32.max)
+    static let largestPartition = UInt64(Int32.max)
     /// The most changes in one request.
     private static let largestBatch: UInt64 = 1_000
 

@@ -21,7 +21,7 @@ package enum BrokerKind: String, CaseIterable, Hashable, Sendable {
 private enum Kafka {
     static let profile = BrokerProfile(
         title: "Kafka", group: "partition", interpreter: "java",
-        firstSound: ([3, 3], "with ZooKeeper no broker can start while a copy is throttled"),
+        firstSound: ([3, 3], "with ZooKeeper no broker can start while a copy is throttled"), movesAtOnce: 2_000,
         keys: [
             .init(
                 "driver.kafka.bootstrap", .hosts, "Kafka's bootstrap servers, the broker on this host first",

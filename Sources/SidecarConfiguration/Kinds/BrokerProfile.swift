@@ -33,6 +33,9 @@ package struct BrokerProfile: Sendable {
     /// The first version on which Muster's promises hold, and what goes wrong before it.
     var firstSound: (version: [Int], before: String)?
 
+    /// How many groups the broker can change at once without harm.
+    var movesAtOnce = 200
+
     /// The settings of the section `driver.KIND`.
     var keys: [ConfigurationKey]
     /// The defaults that differ from those of the other brokers, by the paths of their keys.
@@ -98,12 +101,14 @@ extension BrokerKind {
 
     /// The defaults that differ from those of other drivers, by the paths of their keys.
     ///
-    /// These brokers have many groups, and most of them are small. With the limits for a few large groups, a thousand
-    /// moves would take the better part of an hour. The broker itself limits what a copy costs it.
+    /// These brokers have many groups, and most of them are small. The bytes in flight limit large copies, so these counts
+    /// only bound the broker's bookkeeping.
     var defaults: [String: String] {
-        [
-            "placement.maximum_moves": "200", "placement.maximum_moves_in": "20", "placement.maximum_moves_out": "40",
-            "placement.maximum_rack_moves_in": "40", "placement.maximum_rack_moves_out": "80",
+        let moves = profile.movesAtOnce
+        return [
+            "placement.maximum_moves": "\(moves)", "placement.maximum_moves_in": "\(moves / 4)",
+            "placement.maximum_moves_out": "\(moves / 4)", "placement.maximum_rack_moves_in": "\(moves)",
+            "placement.maximum_rack_moves_out": "\(moves)", "driver.adapter.output_limit": "64MiB",
         ].merging(profile.defaults) { _, own in own }
     }
 }

@@ -29,10 +29,12 @@ extension SimulatedBrokers {
         let others = ids.indices.filter { reach(node, $0) }
         for index in groups.indices
         where groups[index].isWanted && !groups[index].exists && others.count >= groups[index].replicationFactor {
-            let voters = others.prefix(groups[index].replicationFactor).map { ids[$0] }
-            if model.voting == .none { groups[index].preferred = ids[node] }
+            let first = model.spreads ? index : 0
+            let members = (first..<first + groups[index].replicationFactor).map { others[$0 % others.count] }
+            let (voters, leader) = (members.map { ids[$0] }, members[0])
+            if model.voting == .none { groups[index].preferred = ids[leader] }
             commit(
-                GroupConfiguration(index: 1, epoch: 0, voters: voters, leader: ids[node]), index, by: nil, at: node,
+                GroupConfiguration(index: 1, epoch: 0, voters: voters, leader: ids[leader]), index, by: nil, at: leader,
                 reach)
         }
     }

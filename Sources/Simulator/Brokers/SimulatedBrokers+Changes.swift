@@ -25,7 +25,7 @@ extension SimulatedBrokers {
         guard reach(node, node), processes[node].lie == nil, !processes[node].faults.contains(.adapterFails) else {
             return .begun
         }
-        copy(to: time, reach)
+        if time > copiedUntil { copy(to: time, reach) }
         do throws(Declined) {
             guard let index = group(of: change.group.partition), groups[index].exists else {
                 throw Declined(.configuration, "there is no such group")

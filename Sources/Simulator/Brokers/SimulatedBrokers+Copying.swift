@@ -145,10 +145,15 @@ extension SimulatedBrokers {
     private mutating func findCopies() {
         areCopiesStale = false
         var found: [Copy] = []
-        for (index, group) in groups.enumerated() where group.exists {
-            for replica in group.replicas where replica.bytes < group.size && !replica.isUnknown {
-                let rest = copies.first { $0.group == index && $0.node == replica.node }?.rest ?? 0
-                found.append(Copy(group: index, node: replica.node, rest: rest))
+        // Both lists are in the order of the groups and their nodes.
+        var former = copies[...]
+        for index in groups.indices where groups[index].exists {
+            for place in groups[index].replicas.indices where groups[index].replicas[place].bytes < groups[index].size {
+                guard !groups[index].replicas[place].isUnknown else { continue }
+                let node = groups[index].replicas[place].node
+                while let first = former.first, (first.group, first.node) < (index, node) { former.removeFirst() }
+                let rest = former.first.flatMap { ($0.group, $0.node) == (index, node) ? $0.rest : nil }
+                found.append(Copy(group: index, node: node, rest: rest ?? 0))
             }
         }
         copies = found

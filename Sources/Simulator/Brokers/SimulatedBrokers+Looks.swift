@@ -50,15 +50,18 @@ extension SimulatedBrokers {
     }
 
     /// What the adapter beside a running broker reads now; nil if that fails.
-    func look(from node: Int, at time: UInt64, _ reach: Reach) -> Look? {
+    ///
+    /// - Parameter focus: the only partitions to ask about, in order; nil: all.
+    func look(from node: Int, about focus: [PartitionID]? = nil, at time: UInt64, _ reach: Reach) -> Look? {
         guard !processes[node].faults.contains(.adapterFails) else { return nil }
         var heading = Look.Heading(node: names[node])
         heading.isDrained = processes[node].drainedSince != nil
-        heading.batch = model.kind == .kafka ? 1_000 : 1
+        // An adapter that cannot cancel is an earlier one, which takes one change at a time.
+        heading.batch = model.kind == .kafka ? 1_000 : model.cancels ? 16 : 1
         heading.cancels = model.cancels && model.kind != .rabbitmq
-        (heading.relays, heading.throttles, heading.showsAll) = (true, model.throttles, model.showsAll)
-        heading.hidden = groups.count { $0.isHidden && $0.replica(at: node) != nil }
-        let shown = order.filter { index in
+        (heading.relays, heading.throttles, heading.showsAll) = (model.relays, model.throttles, model.showsAll)
+        if !model.hiddenTopics.isEmpty { heading.hidden = groups.count { $0.isHidden && $0.replica(at: node) != nil } }
+        let shown = (focus?.compactMap(group(of:)) ?? order).filter { index in
             guard groups[index].exists, !groups[index].isHidden, processes[node].lie != .empty else { return false }
             return model.showsAll || groups[index].configuration.voters.contains(ids[node])
         }

@@ -3,11 +3,22 @@ import Placement
 import SWIM
 
 extension SimulatedBrokers {
+    /// Among so many groups a broker looks for lost leaders and missed commits only once a second.
+    private static let manyGroups = 1_000
+
     /// Lets a node copy, stand for election in groups without a leader, and learn what its groups have committed.
     ///
     /// - Returns: Whether it is copying.
     mutating func advance(_ node: Int, to time: UInt64, reach: Reach) -> Bool {
         copy(to: time, reach)
+        guard groups.count < Self.manyGroups || processes[node].surveyAt <= time else {
+            // A commit reaches the members at once, so only changes under way need more.
+            for index in groups.indices where !groups[index].upcoming.isEmpty && self.node(leading: index) == node {
+                if reach(node, node) { finishChange(of: index, reach) }
+            }
+            return isCopying(node)
+        }
+        processes[node].surveyAt = time + 1_000_000_000
         elect(node, at: time, reach)
         if model.areForeign { createGroups(through: node, reach) }
         if model.areForeign { finishChanges(of: node, at: time, reach) }

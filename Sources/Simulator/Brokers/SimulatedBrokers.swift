@@ -37,6 +37,8 @@ struct SimulatedBrokers {
         var hasJoined = true
         /// The groups that have removed its replica while it was away. RabbitMQ keeps such files.
         var leftovers: [Int] = []
+        /// When it next goes through all groups, if they are many.
+        var surveyAt: UInt64 = 0
 
         /// Whether it reaches no other broker.
         var isAlone: Bool { faults.contains(.cutOff) || faults.contains(.otherCluster) }

@@ -79,6 +79,11 @@ extension Engine {
         observer.evidence.nodeNanoseconds = observer.nodeNanoseconds
         observer.evidence.add(.moves, brokers.moves - baseline.moves)
         observer.evidence.add(.changes, brokers.changes - baseline.changes)
+        if case let shares = (brokers.moves - baseline.moves) * UInt64(hosts.count), shares > 0 {
+            let messages = observer.traffic.reduce(0) { $0 + $1.sent }
+            observer.evidence.raise(.messagesPerMove, to: (messages + shares - 1) / shares)
+            observer.evidence.raise(.bytesPerMove, to: observer.traffic.reduce(0) { $0 + $1.sentBytes } / shares)
+        }
         observer.evidence.add(.unlawfulSteps, brokers.unlawfulSteps - baseline.unlawfulSteps)
         observer.evidence.add(.refusedSteps, brokers.refusedSteps - baseline.refusedSteps)
         observer.evidence.raise(.learnersInPeak, to: brokers.learnersInPeak)

@@ -332,11 +332,12 @@ struct PlacementWatch {
         guard view.coordination.holds.allSatisfy({ !$0.rule.isEmpty && !$0.text.isEmpty }) else {
             return "a hold has no reason"
         }
-        var open: [Silence] = []
+        var (open, former): ([Silence], ArraySlice<Silence>) = ([], silences[...])
         let causes = NamedCauses(view, isLasting: false)
         for partition in view.partitions where partition.isLackingReplicas {
             guard !causes.explain(partition.id, on: members(partition.id)) else { continue }
-            let since = silences.first { $0.partition == partition.id }?.since ?? time
+            while let first = former.first, first.partition < partition.id { former.removeFirst() }
+            let since = former.first.flatMap { $0.partition == partition.id ? $0.since : nil } ?? time
             open.append(Silence(partition: partition.id, since: since))
         }
         silences = open

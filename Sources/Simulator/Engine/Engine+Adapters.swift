@@ -1,5 +1,6 @@
 import BasicContainers
 import Cluster
+import Placement
 import SWIM
 
 /// Agents beside foreign brokers. Like the real driver, this only carries looks to the node and changes to the broker.
@@ -24,7 +25,10 @@ extension Engine {
     }
 
     /// Makes an agent look at its broker soon, or after the look that is under way.
-    mutating func wantLook(_ node: Int, after pause: UInt64 = 0) {
+    ///
+    /// - Parameter isWhole: whether it has to ask about all groups, also those that do not move.
+    mutating func wantLook(_ node: Int, after pause: UInt64 = 0, isWhole: Bool = true) {
+        if isWhole { adapters[node].wholeLookAt = min(adapters[node].wholeLookAt, now + pause) }
         guard now + pause < adapters[node].lookAt else { return }
         adapters[node].lookAt = now + pause
         scheduleAdapter(node)
@@ -46,7 +50,11 @@ extension Engine {
             guard looking.endsAt <= now else { return }
             adapters[node].looking = nil
             // A look that a pause of the whole host has interrupted has timed out.
-            if hosts[node].pausedUntil > looking.beganAt { adapters[node].lookAt = now } else { end(looking, at: node) }
+            if hosts[node].pausedUntil > looking.beganAt {
+                (adapters[node].lookAt, adapters[node].wholeLookAt) = (now, now)
+            } else {
+                end(looking, at: node)
+            }
         } else if adapters[node].lookAt <= now {
             beginLook(at: node)
         }
@@ -61,27 +69,48 @@ extension Engine {
         settleBrokers()
         if brokers.model.throttles == true, hosts[node].isBrokerUp {
             let throttle = tell(.throttle, node).throttle
+            if throttle != nil { observer.evidence.add(.throttles) }
             if let throttle, throttle.isPaused { watchPause(throttle, at: node) }
             brokers.set(throttle, at: node)
         }
+        // Like the real one, only Kafka's adapter can be asked about some groups.
+        let isNarrow = brokers.model.kind == .kafka && now < adapters[node].wholeLookAt && adapters[node].isLookTaken
+        let focus = isNarrow ? tell(.focus, node).focus?.map(\.partition) : nil
         let isHung = hosts[node].isBrokerUp && brokers.processes[node].faults.contains(.hung)
         adapters[node].looking = SimulatedAdapter.Looking(
-            look: hosts[node].isBrokerUp && !isHung ? brokers.look(from: node, at: now, brokerReach) : nil,
-            beganAt: now,
-            endsAt: now + (isHung ? Engine.lookTimeout : adapterDelay(of: node)))
-        adapters[node].lookAt = now + scenario.brokers.reportInterval
+            look: hosts[node].isBrokerUp && !isHung
+                ? brokers.look(from: node, about: focus, at: now, brokerReach) : nil,
+            focus: focus, beganAt: now, endsAt: now + (isHung ? Engine.lookTimeout : adapterDelay(of: node)))
+        if focus == nil { adapters[node].wholeLookAt = now + scenario.brokers.reportInterval }
+        adapters[node].lookAt = adapters[node].wholeLookAt
+    }
+
+    /// What the driver tells its node of a look.
+    private func input(after looking: SimulatedAdapter.Looking, at node: Int) -> ForeignInput {
+        let clock = UInt64(max(1, (1_700_000_000 + hosts[node].wallOffset) * 1_000 + Int(now / 1_000_000)))
+        let beganAt = hosts[node].clock(at: looking.beganAt)
+        guard let look = looking.look, let focus = looking.focus else {
+            return .look(looking.look, beganAt: beganAt, clock: clock)
+        }
+        let shown = Set(look.groups.map(\.partition))
+        var changes = LookChanges(
+            look.heading, rules: look.rules,
+            groups: .init(changed: look.groups, removed: focus.filter { !shown.contains($0) }),
+            watched: .init(changed: look.watched))
+        changes.isNarrow = true
+        return .changes(changes, beganAt: beganAt, clock: clock)
     }
 
     private mutating func end(_ looking: SimulatedAdapter.Looking, at node: Int) {
-        let clock = UInt64(max(1, (1_700_000_000 + hosts[node].wallOffset) * 1_000 + Int(now / 1_000_000)))
-        let output = tell(.look(looking.look, beganAt: hosts[node].clock(at: looking.beganAt), clock: clock), node)
-        if output.isPaced { wantLook(node, after: Engine.pacedPause) }
+        let output = tell(input(after: looking, at: node), node)
+        adapters[node].isLookTaken = output.isLookTaken
+        if output.isPaced { wantLook(node, after: Engine.pacedPause, isWhole: false) }
         adapters[node].unseen.removeAll { $0.at <= looking.beganAt }
-        if let look = looking.look {
+        if let look = looking.look, looking.focus == nil {
             watchStopAnswers(after: look, askedAt: looking.beganAt, at: node)
             if scenario.brokers.getsStraySteps { watchStraySteps(after: look, at: node) }
         }
-        if let question = adapters[node].question, question.askedAt <= looking.beganAt {
+        if let question = adapters[node].question, question.askedAt <= looking.beganAt, looking.focus == nil {
             adapters[node].question = nil
             answerStop(node, of: question.fault, askedAt: question.askedAt, objection: question.objection)
         }
@@ -97,6 +126,7 @@ extension Engine {
         let turns = output.turns.filter { if case .change = $0.outcome { true } else { false } }
         guard !turns.isEmpty else { return }
         for turn in turns { watch(turn, at: node) }
+        if output.throttle != nil { observer.evidence.add(.throttles) }
         brokers.set(output.throttle, at: node)
         adapters[node].changing = (turns, now + adapterDelay(of: node))
     }
@@ -124,7 +154,7 @@ extension Engine {
         }
         afterBrokers()
         tell(.answers(turns.map(\.step), answers), node)
-        if answers.contains(.begun) { wantLook(node, after: Engine.lookPause) }
+        if answers.contains(.begun) { wantLook(node, after: Engine.lookPause, isWhole: false) }
         takeTurns(at: node)
     }
 

@@ -74,6 +74,19 @@ extension Engine {
         }
     }
 
+    /// How long a coordinator's tick takes on its own thread, in nanoseconds.
+    private static let tickTime: UInt64 = 50_000_000
+
+    /// Gives a node the result of its coordinator's tick.
+    mutating func endTick(_ node: Int) {
+        guard hosts[node].isUp else { return }
+        guard hosts[node].pausedUntil <= now else {
+            return queue.push(at: hosts[node].pausedUntil, .tick, node: node, payload: 0)
+        }
+        nodes[node].endTick(at: hosts[node].clock(at: now), into: &effects)
+        drain(node)
+    }
+
     /// Gives a command to a node, as its host process does.
     mutating func command(_ command: Command, node: Int) {
         nodes[node].command(command, at: hosts[node].clock(at: now), into: &effects)
@@ -108,10 +121,11 @@ extension Engine {
             logHolds(of: node)
         }
         if !adapters.isEmpty {
-            if effects.desiredChanged { wantLook(node) }
+            if effects.desiredChanged { wantLook(node, isWhole: false) }
         } else if !effects.steps.isEmpty {
             for step in effects.steps { perform(step, at: node) }
         }
+        if effects.tick != nil { queue.push(at: now + Engine.tickTime, .tick, node: node, payload: 0) }
         let hasLeft = effects.leaveCompleted
         effects.removeAll()
         if hasLeft {

@@ -177,6 +177,7 @@ struct Engine: ~Copyable {
             case .timer: fire(node)
             case .broker: tickBroker(node, number: event.payload)
             case .adapter: tickAdapter(node, number: event.payload)
+            case .tick: endTick(node)
             case .action:
                 logAction(actions[Int(event.payload)])
                 perform(actions[Int(event.payload)])
@@ -228,7 +229,9 @@ struct Engine: ~Copyable {
         let local = LocalMember(
             id: host.id, name: processName(of: index), endpoint: host.endpoint, bootEpoch: host.bootEpoch)
         let stream = RandomStream.key(seed: seed, .node, UInt64(index), host.boots + 1)
-        return ClusterNode(local: local, configuration: configuration, seed: stream, restored: restored)
+        var node = ClusterNode(local: local, configuration: configuration, seed: stream, restored: restored)
+        node.defersTicks = true
+        return node
     }
 
     /// The name that a node uses: its own, or that of the node that it replaces or imitates.

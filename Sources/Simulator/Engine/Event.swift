@@ -20,6 +20,8 @@ struct Event: Hashable {
         case check = 5
         /// A look or a change of a node's adapter begins or ends. The payload is a running number.
         case adapter = 6
+        /// The work that a node's coordinator does on another thread ends.
+        case tick = 7
     }
 
     /// Nanoseconds of virtual time.

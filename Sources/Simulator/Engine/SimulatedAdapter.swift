@@ -1,4 +1,5 @@
 import Cluster
+import Placement
 import SWIM
 
 /// The adapter driver of one agent: its look and its changes under way, and what it has saved.
@@ -6,12 +7,18 @@ struct SimulatedAdapter {
     /// A look that has begun. It shows the broker as it was then.
     struct Looking {
         var look: Look?
+        /// The partitions that it has asked about; nil: all.
+        var focus: [PartitionID]?
         var beganAt: UInt64
         var endsAt: UInt64
     }
 
     /// When the next look begins.
     var lookAt: UInt64 = 0
+    /// When the next look at all groups is due.
+    var wholeLookAt: UInt64 = 0
+    /// Whether the node has taken the last look as it was.
+    var isLookTaken = false
     var looking: Looking?
     /// The changes that the adapter has been given, and when the broker gets them.
     var changing: (turns: [Turn], at: UInt64)?

@@ -26,6 +26,11 @@ enum Metric: String, CaseIterable, Sendable {
     case swamped
     /// Times that a node let its copies rest for one look.
     case pauses
+    /// Requests to an adapter that had a throttle.
+    case throttles
+    /// The datagrams, and their bytes, that the average node has sent for each copied replica.
+    case messagesPerMove = "messages_per_move"
+    case bytesPerMove = "bytes_per_move"
     /// Times that a node said "not healthy". Each node is asked every tenth of a second.
     case unhealthy
     /// Times that the coordinator avoided a healthy node because of a failed copy, counted each second.

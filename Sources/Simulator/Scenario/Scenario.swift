@@ -180,6 +180,10 @@ public struct Scenario: Sendable {
         var journal: [Int] = []
         /// Whether each adapter shows all groups, or only those of its own node.
         var showsAll = true
+        /// Whether each adapter shows a group as its leader sees it.
+        var relays = true
+        /// Whether applications spread new groups over all brokers. Otherwise the first ones get them.
+        var spreads = false
         /// The size of each broker's disk in bytes; nil: the brokers do not tell their room.
         var disk: UInt64?
         /// Whether the brokers tell their racks, and the agents' settings have none.

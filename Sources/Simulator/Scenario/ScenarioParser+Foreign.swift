@@ -4,7 +4,7 @@ import Cluster
 extension ScenarioParser {
     static let foreignKeys = [
         "like", "cancels", "agentless", "hidden", "stray_steps", "needs", "quorum", "disk", "tell_racks", "tag",
-        "throttles", "spare", "journal", "shows_all",
+        "throttles", "spare", "journal", "shows_all", "relays", "spread",
     ]
 
     /// Reads `like`, which also sets the times of that broker and of its adapter.
@@ -44,6 +44,8 @@ extension ScenarioParser {
             scenario.brokers.journal = try selector(node, name: "journal", allowing: .fixed).fixedNodes ?? []
         }
         scenario.brokers.showsAll = try reader.flag("shows_all") ?? true
+        scenario.brokers.relays = try reader.flag("relays") ?? true
+        scenario.brokers.spreads = try reader.flag("spread") ?? false
         scenario.brokers.disk = try reader.size("disk")
         scenario.brokers.tellsRacks = try reader.flag("tell_racks") ?? false
         if let node = reader["tag"] {

@@ -3,6 +3,12 @@ import Glibc
 
 /// Control over the growth of the process's memory.
 package enum Heap {
+    /// Gives the memory that is free now back to the system. The C library keeps it otherwise.
+    package static func trim() { _ = muster_malloc_trim(0) }
+
+    /// Lets threads that start from now on use the heaps that there are. What one has freed is then of use to the others.
+    package static func share() { _ = muster_mallopt(MUSTER_M_ARENA_MAX, 1) }
+
     /// Enlarges the first thread's heap by this size at once. Before the new memory is used, it is passed to `prepare`.
     ///
     /// This is for a program that builds up hundreds of megabytes from small pieces. Call it from the first thread: the

@@ -70,7 +70,7 @@ struct LedgerBench {
         let report = ReplicaReport(
             partition: Self.orders, group: .fixture([1, 2], leader: 2, index: index), bytes: 1, totalBytes: 1,
             isCaughtUp: true)
-        _ = table.replace([], with: [report], of: .fixture(2), page: 0, version: 1)
+        _ = table.replace(page: 0, of: .fixture(2), with: [report], version: 1)
     }
 
     static func step(

@@ -55,8 +55,12 @@ import Testing
                 ledger = ForeignBroker(local: Self.ids[0], memory: memory, changeTimeout: timeout)
             case .look(let look?, let beganAt, let clock):
                 _ = ledger?.take(look, beganAt: beganAt, clock: clock, in: cluster, at: .now())
-                output.reports = ledger?.reports
+                (output.reports, output.isLookTaken) = (ledger?.reports, true)
+            case .changes(let changes, let beganAt, let clock):
+                _ = ledger?.take(changes, beganAt: beganAt, clock: clock, in: cluster, at: .now())
+                (output.reports, output.isLookTaken) = (ledger?.reports, true)
             case .look: failures.add(1, ordering: .relaxed)
+            case .focus: output.focus = ledger?.focus(on: steps.map(\.partition))
             case .throttle: break
             case .ready: output.turns = ledger?.turns(for: steps, in: cluster, at: .now()) ?? []
             case .answers(let steps, let answers):

@@ -85,6 +85,8 @@ import Testing
         #expect(String(decoding: urgent, as: UTF8.self).contains(#""urgent":true"#))
         let deletion = AdapterRequest.deleteLeftovers([.init(key: ["/", "orders"], partition: nil)])
         #expect(try PageExamples.line(APIRouter.encode(deletion)) == examples.remove(at: 2))
+        let narrow = AdapterRequest.look.line(throttle: nil, since: 41, about: [.init(key: ["orders"], partition: 3)])
+        #expect(try PageExamples.line(Data(narrow)) == examples.remove(at: 2))
         #expect(examples.count == 12)
         var change = BrokerChange(
             key: ["/", "orders"], now: ["r1@localhost", "r2@localhost", "r3@localhost"],

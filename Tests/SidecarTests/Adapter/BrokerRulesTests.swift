@@ -7,17 +7,6 @@ import Testing
 
 /// The keys of contract 3, from the adapter's text to the node's look.
 @Suite(.realTime) struct BrokerRulesTests {
-    private struct Reading {
-        var reader = LookReader()
-        var translator = LookTranslator()
-        var changes = LookReader.Changes()
-
-        mutating func look(_ text: String) throws(ContractViolation) -> Look {
-            changes = try reader.read(Array(text.utf8))
-            return try translator.translate(reader.look, changed: changes)
-        }
-    }
-
     private static func answer(_ keys: String, group: String = "") -> String {
         #"{"node":"1",\#(keys),"groups":[{"key":["a"],"wants":2,"members":{"1":0,"2":0}\#(group)}]}"#
     }
@@ -33,13 +22,13 @@ import Testing
             "watched":[{"kind":"quorum","key":["meta group"],"leader":"9","members":{"9":0,"1":null},"relayed":true,"needs":2},
             {"kind":"classic queue","key":["/","a\nb"],"members":{"1":0},"handsOver":true}]
             """#
-        var reading = Reading()
+        var reading = FollowedLooks()
         let look = try reading.look(Self.answer(keys, group: #","needs":70,"requires":["ssd"],"failed":["2"]"#))
         var rules = BrokerRules()
         (rules.cluster, rules.nodes, rules.forget, rules.rack) = ("c1", ["1", "2"], "forget {node}", "r")
         (rules.tags, rules.room) = (["eu", "ssd"], .init(capacity: 100, free: 40, reserve: 5))
         (rules.alarms, rules.failedDisks, rules.unseen) = (["disk"], ["/b"], ["account B"])
-        #expect(look.rules == rules && reading.reader.look.checks)
+        #expect(look.rules == rules)
         var queue = WatchedGroup(
             .init(kind: "classic queue", key: ["/", "a\nb"], name: "a~0Ab"), leader: nil,
             members: [.init(name: "1", lag: 0)])
@@ -55,7 +44,7 @@ import Testing
     }
 
     @Test func hugeRoomIsCutDown() throws {
-        var reading = Reading()
+        var reading = FollowedLooks()
         let look = try reading.look(
             Self.answer(#""room":{"capacity":9223372036854775807,"free":18446744073709551615}"#))
         #expect(look.rules.room == .init(capacity: 1 << 53 - 1, free: 1 << 53 - 1))
@@ -64,21 +53,21 @@ import Testing
     /// The free space differs in nearly every look, and consumers come and go.
     @Test func onlyWhatHasChangedIsDecoded() throws {
         let (a, b, c) = (Self.watched("a"), Self.watched("b"), Self.watched("c"))
-        let steps: [(free: Int, watched: [String]?, changed: [Int]?)] = [
-            (8, [b, a], []), (7, [b, Self.watched("a", lag: 3)], [1]), (7, [b, a, c], nil), (6, [a, c], nil),
-            (6, [c, a], nil), (6, nil, nil), (5, [], []), (5, [c], nil),
+        let steps: [(free: Int, watched: [String]?, decoded: Int)] = [
+            (8, [b, a], 0), (7, [b, Self.watched("a", lag: 3)], 1), (7, [b, a, c], 2), (6, [a, c], 0),
+            (6, [c, a], 0), (6, nil, 0), (5, [], 0), (5, [c], 1),
         ]
         func text(_ free: Int, _ watched: [String]?) -> String {
             let list = watched.map { #","watched":[\#($0.joined(separator: ","))]"# } ?? ""
             return Self.answer(#""room":{"capacity":9,"free":\#(free)}"# + list)
         }
-        var reading = Reading()
+        var reading = FollowedLooks()
         let first = try reading.look(text(9, [b, a]))
         for step in steps {
-            var anew = Reading()
+            var anew = FollowedLooks()
             let look = try reading.look(text(step.free, step.watched))
             #expect(try look == anew.look(text(step.free, step.watched)) && look.heading == first.heading)
-            #expect(reading.changes == .init(groups: [], watched: step.changed))
+            #expect(reading.changes?.groups.changed == [] && reading.changes?.watched.changed.count == step.decoded)
         }
     }
 
@@ -106,7 +95,7 @@ import Testing
         for (keys, group, expected) in cases {
             // The same holds for the first look and for a later one.
             for isLater in [false, true] {
-                var reading = Reading()
+                var reading = FollowedLooks()
                 if isLater { _ = try reading.look(Self.answer(#""watched":[\#(a)]"#)) }
                 let error = #expect(throws: ContractViolation.self) {
                     try reading.look(Self.answer(keys, group: group))

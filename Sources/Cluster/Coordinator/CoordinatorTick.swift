@@ -1,0 +1,59 @@
+import Placement
+import SWIM
+
+/// One tick of the coordinator, with everything that it reads.
+///
+/// Among many partitions a plan takes longer than a ping may wait. A tick changes only its own copy of the coordinator,
+/// so it can run on another thread while the node goes on.
+package final class CoordinatorTick: Sendable {
+    /// With fewer partitions the node runs each tick itself.
+    static let leastPartitions = 1_000
+
+    /// What a tick reads.
+    struct Input {
+        var state: ReplicatedState
+        /// The members in the list; nil if nothing has changed that the situation depends on.
+        var members: [Roster.Entry]?
+        var directives: DirectiveRegister
+        var voterObservations: VoterObservations
+        var hasQuorum: Bool
+        /// What has changed since the last tick.
+        var changes: StateChanges
+    }
+
+    /// What every member can read, and where the tenure's versions begin.
+    struct Audience {
+        /// ``Coordinator/takePages(force:tellsGoals:tellsRefusals:floor:at:)``
+        var readsGoals: Bool
+        var readsRefusals: Bool
+        var floor: UInt64
+    }
+
+    /// What a tick leaves to the node.
+    struct Outcome {
+        /// Whether anything has changed that is published.
+        var hasChanged: Bool
+        var pages: [Coordinator.Page]
+    }
+
+    /// The coordinator after a tick.
+    package struct Result: Sendable {
+        let coordinator: Coordinator
+        let outcome: Outcome
+    }
+
+    private let coordinator: Coordinator
+    private let input: Input
+    private let audience: Audience
+
+    init(_ coordinator: Coordinator, _ input: Input, for audience: Audience) {
+        (self.coordinator, self.input, self.audience) = (coordinator, input, audience)
+    }
+
+    /// Does the work. The same tick always has the same result.
+    package func run() -> Result {
+        var coordinator = coordinator
+        let outcome = coordinator.tick(input, for: audience)
+        return Result(coordinator: coordinator, outcome: outcome)
+    }
+}

@@ -1,0 +1,170 @@
+import SWIM
+
+/// Every partition that is declared or exists, in order, as a view shows it.
+package struct PartitionViews: Sendable {
+    var views: [PartitionView] = []
+    var places = PartitionPlaces()
+    /// The nodes as they were when the views were made.
+    fileprivate var evidence: NodeStandings?
+
+    /// Shows none.
+    package init() {}
+
+    init(_ views: [PartitionView], _ places: PartitionPlaces) { (self.views, self.places) = (views, places) }
+
+    /// Whether the views have all that a member has reported.
+    func showsReport(of id: MemberID) -> Bool { evidence?.standing(of: id).hasReportedAll ?? false }
+}
+
+/// What a node knows of its partitions. Among many, their views take longer than a ping may wait, and can be made from
+/// this on another thread.
+package struct PartitionSurvey: Sendable {
+    let table: ReplicaTable
+    let evidence: NodeStandings
+    /// How many nodes may hold replicas.
+    let nodes: Int
+
+    /// Whether the views are worth another thread.
+    package var isLarge: Bool { table.rows.count >= CoordinatorTick.leastPartitions }
+
+    /// Changes whenever a partition's view may change although its row has not.
+    private var presence: UInt64 { evidence.digest &+ UInt64(nodes) }
+
+    /// Whether these views are up to date.
+    package func isShown(by views: PartitionViews) -> Bool {
+        views.places.revision == table.revision && views.places.presence == presence
+    }
+
+    /// The views. Those without changes are taken from earlier ones.
+    ///
+    /// - Complexity: O(partitions), and the changes since then.
+    package func views(after earlier: PartitionViews) -> PartitionViews {
+        let isReusable = earlier.places.presence == presence
+        var later = (isReusable ? views(updating: earlier) : nil) ?? views(listing: earlier, isReusable: isReusable)
+        later.evidence = evidence
+        return later
+    }
+
+    private func views(listing earlier: PartitionViews, isReusable: Bool) -> PartitionViews {
+        var views: [PartitionView] = []
+        views.reserveCapacity(table.order.count)
+        var places = PartitionPlaces(
+            rows: table.numbers, places: .init(repeating: -1, count: table.rows.count), revision: table.revision,
+            presence: presence)
+        for number in table.order.lazy.map({ Int($0) }) {
+            let isSame = isReusable && table.rows[number].revision <= earlier.places.revision
+            let former = isSame ? Int(earlier.places.places[number]) : -1
+            let view = former >= 0 ? earlier.views[former] : view(of: table.rows[number])
+            guard table.rows[number].isDeclared || view.group != nil else { continue }
+            places.places[number] = Int32(views.count)
+            places.count(view, 1)
+            views.append(view)
+        }
+        return PartitionViews(views, places)
+    }
+
+    /// Earlier views with the changes since then; nil if other partitions have to be shown.
+    private func views(updating earlier: PartitionViews) -> PartitionViews? {
+        var (views, places) = (earlier.views, earlier.places)
+        guard table.orderRevision <= places.revision else { return nil }
+        let changed = table.rows.indices.filter { table.rows[$0].revision > places.revision }
+        for number in changed {
+            let place = Int(places.places[number])
+            let view = view(of: table.rows[number])
+            guard (place >= 0) == (table.rows[number].isDeclared || view.group != nil) else { return nil }
+            guard place >= 0 else { continue }
+            places.count(views[place], -1)
+            places.count(view, 1)
+            views[place] = view
+        }
+        places.update = (places.revision, changed)
+        places.revision = table.revision
+        return PartitionViews(views, places)
+    }
+
+    /// What the node knows about a partition.
+    func view(of row: ReplicaTable.Row) -> PartitionView {
+        let group = evidence.group(of: row)
+        func replica(of id: MemberID) -> PartitionView.Replica {
+            let condition = group.map { evidence.condition(of: id, in: $0, row) } ?? .unknown
+            let place = row.place(of: id)
+            return PartitionView.Replica(
+                id, isVoter: group?.voters.contains(id) ?? false, condition,
+                bytes: place.map { row.holders[$0].report.bytes } ?? 0,
+                totalBytes: place.map { row.holders[$0].report.totalBytes } ?? 0)
+        }
+        var replicas: [PartitionView.Replica] = []
+        if let group {
+            var ids = group.voters
+            if let leader = group.leader, let position = ids.firstIndex(of: leader) {
+                ids.remove(at: position)
+                ids.insert(leader, at: 0)
+            }
+            ids += group.learners
+            replicas = ids.map(replica)
+        }
+        var view = PartitionView(
+            id: row.id, replicationFactor: row.replicationFactor(among: nodes), group: group, replicas: replicas)
+        view.brokerDemand = row.holders.indices.lazy.compactMap { row.holders[$0].report.wantedReplicas }.max()
+        (view.voting, view.traffic) = (row.voting, row.traffic)
+        if let group { (view.minInSync, view.phase) = (row.minInSync(of: group), evidence.phase(of: group, row)) }
+        view.noteBeginnings { evidence.standing(of: $0).agent == .alive }
+        for owner in row.holders.indices.lazy.map({ row.holders[$0].owner }) {
+            guard !replicas.contains(where: { $0.member == owner }), evidence.standing(of: owner).isPresent else {
+                continue
+            }
+            view.leftovers.append(replica(of: owner))
+        }
+        return view
+    }
+}
+
+extension ClusterNode {
+    /// - Complexity: O(members)
+    package var partitionSurvey: PartitionSurvey {
+        PartitionSurvey(table: replication.state.partitions, evidence: nodeStandings, nodes: nodesForReplicas)
+    }
+
+    /// How many nodes may hold replicas, including those that are expected to return.
+    var nodesForReplicas: Int {
+        (0..<membership.slotCount).count { slot in
+            guard let member = membership.member(at: slot), !membership.isRemoved(at: slot) else { return false }
+            return member.state != .left || replication.state.hasFullReport(of: member.id)
+        }
+    }
+
+    func isPresent(_ id: MemberID) -> Bool { membership.member(id)?.state.isPresent ?? false }
+}
+
+extension PartitionView.Replica {
+    init(_ id: MemberID, isVoter: Bool, _ condition: ReplicaCondition, bytes: UInt64, totalBytes: UInt64) {
+        let state: PartitionView.ReplicaState =
+            switch condition {
+            case .inSync: isVoter ? .inSync : .catchingUp
+            case .catchingUp: .catchingUp
+            case .unknown, .unreached, .failed: .missing
+            }
+        self.init(
+            member: id, isVoter: isVoter, state: state, bytes: bytes, totalBytes: totalBytes,
+            isUnreached: condition >= .unreached)
+    }
+}
+
+extension ReplicaTable.Row {
+    /// How many replicas the partition should have. A broker may want more of them than there are nodes: then each node
+    /// should have one.
+    func replicationFactor(among nodes: Int) -> Int {
+        isDeclared || Mutant.wantsTheImpossible.isActive ? replicationFactor : min(replicationFactor, max(1, nodes))
+    }
+}
+
+extension PartitionView {
+    /// A broker may make new copies while it keeps all old replicas. So if enough replicas are in sync, one that its
+    /// living node has not reported yet is such a copy, and not missing.
+    mutating func noteBeginnings(isAlive: (MemberID) -> Bool) {
+        guard replicas.contains(where: { $0.state == .missing }), !isUnderReplicated else { return }
+        for index in replicas.indices where replicas[index].state == .missing && isAlive(replicas[index].member) {
+            if !replicas[index].isUnreached { replicas[index].state = .catchingUp }
+        }
+    }
+}
