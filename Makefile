@@ -96,11 +96,12 @@ build-tests: setup
 	$(TESTED) --build-tests
 
 # SECTIONS selects some sections. REFERENCE is a command that plans by load, to compare with. The section `brokers` uses those that are
-# installed, and Kafka if KAFKA_HOME is set.
+# installed, and Kafka if KAFKA_HOME is set. AGAINST is the program of an earlier release, for the section `size`.
 bench: build
 	$(RELEASED) --product muster-nats
 	MUSTER_EXTRAS=bench $(RELEASED) --product MusterBench
-	@.build/release/MusterBench $(if $(JSON),--json) $(if $(REFERENCE),--reference "$$REFERENCE") $(SECTIONS)
+	@.build/release/MusterBench $(if $(JSON),--json) $(if $(REFERENCE),--reference "$$REFERENCE") \
+		$(if $(AGAINST),--against $(abspath $(AGAINST))) $(SECTIONS)
 
 # Checks that the optimised program computes the same results as the tested one.
 check-release: build

@@ -19,7 +19,7 @@ struct MusterBench: AsyncParsableCommand {
 
     /// A part of the report.
     enum Section: String, CaseIterable, ExpressibleByArgument {
-        case core, packets, planner, load, simulator, agent, interface, detection, brokers
+        case core, packets, planner, load, simulator, agent, interface, detection, brokers, size
     }
 
     @Flag(help: "Print one JSON document instead of tables.")
@@ -28,9 +28,12 @@ struct MusterBench: AsyncParsableCommand {
     @Option(help: "A command that plans by load, to compare with. It gets a cluster file, and prints an assignment.")
     var reference: String?
 
+    @Option(help: "The program of an earlier release, to compare with in the section size.")
+    var against: String?
+
     @Argument(
         help: """
-            The sections to run: core, packets, planner, load, simulator, agent, interface, detection, brokers. \
+            The sections to run: core, packets, planner, load, simulator, agent, interface, detection, brokers, size. \
             All of them if none is named.
             """)
     var sections: [Section] = []
@@ -59,6 +62,7 @@ struct MusterBench: AsyncParsableCommand {
                 case .interface: try await InterfaceBenchmark.run()
                 case .detection: try await DetectionBenchmark.run()
                 case .brokers: try BrokerCostBenchmark.run()
+                case .size: try SizeBenchmark.run(against: against)
                 }
             if !json { print(table.text) }
             tables.append(table)

@@ -19,11 +19,21 @@ enum SimulatorBenchmark {
         let quietSeconds = 3_000
         let quiet = try seconds(nodes: 1_000, quietSeconds: quietSeconds) - seconds(nodes: 1_000)
         table.add("1000 quiet nodes", Double(quietSeconds) / quiet, "× real time", "budget 500")
+        let (small, large) = (try seconds(partitions: 1_000), try seconds(partitions: 10_000))
+        table.add("a drain among 1000 partitions", small, "s")
+        table.add("the same among 10000", large / small, "×", "budget 12")
         return table
     }
 
-    /// The median of three runs, which are identical.
-    ///
+    /// The drain of `make soak`, with another number of partitions.
+    private static func seconds(partitions: Int) throws -> Double {
+        let text = try String(contentsOf: OtherProgram.tests.appendingPathComponent("Soak/drain.yaml"), encoding: .utf8)
+        // The limits for each move hold only at the scenario's own size.
+        let lines = text.split(separator: "\n").filter { !$0.contains("_per_move") }
+        return try seconds(
+            lines.joined(separator: "\n").replacing("partitions: 10000", with: "partitions: \(partitions)"))
+    }
+
     /// - Parameter quietSeconds: for how long the nodes run on after the first 30 s.
     private static func seconds(nodes: Int, quietSeconds: Int = 0) throws -> Double {
         let text = """
@@ -39,9 +49,14 @@ enum SimulatorBenchmark {
               eventually:
                 - {views: agree, within: 15s, after: 15s}
             """
+        return try seconds(text)
+    }
+
+    /// The median of three runs of a scenario, which are identical.
+    private static func seconds(_ text: String) throws -> Double {
         let directory = try LocalDirectory(prefix: "muster-bench")
         defer { directory.remove() }
-        let file = directory.path + "/quiet.yaml"
+        let file = directory.path + "/scenario.yaml"
         try text.write(toFile: file, atomically: true, encoding: .utf8)
         let command = BoundedCommand(
             path: try MusterBench.program(), arguments: ["sim", "run", file, "--seed", "1", "--json"],

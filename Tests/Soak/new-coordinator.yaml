@@ -1,0 +1,28 @@
+# The coordinator's agent crashes amid a drain among 10,000 small partitions.
+format: 1
+name: new-coordinator
+about: The next coordinator finishes a large drain.
+seeds: {count: 1, first: 1}
+run: {warmup: 60s, until: 180s}
+nodes:
+  count: 12
+  racks: 3
+  config: {act: on-events, recover_after: 20s, moves: 2000, moves_in: 500, moves_out: 500, rack_moves_in: 2000, rack_moves_out: 2000}
+voters: [n1, n2, n3]
+topics:
+  - {name: orders, partitions: 10000, replicas: 3, size: 100kB}
+brokers: {like: kafka, spread: true}
+links:
+  default: {latency: {uniform: {min: 1ms, max: 10ms}}}
+timeline:
+  - {at: 5s, create: orders}
+  - {at: 70s, direct: {drain: n4}}
+  - {at: 74s, for: 40s, agent-crash: coordinator}
+expect:
+  eventually:
+    - {replicas: 0, at: n4, within: 100s, after: 70s}
+  measure:
+    false_deaths: "== 0"
+    throttles: "== 0"
+    messages_per_move: "<= 1"
+    bytes_per_move: "<= 1"
