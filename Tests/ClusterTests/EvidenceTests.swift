@@ -68,7 +68,9 @@ import Testing
     /// A follower's report of the next leader has overtaken that leader's own, and n3 has left the group since.
     @Test func aLeaderThatHasNotReportedYetIsNoFault() {
         func phase(_ change: (inout Group) -> Void) -> GroupPhase {
-            var group = group { ($0.reports[1]?.group.leader, $0.reports[3]) = (.fixture(3), nil) }
+            var group = Group()
+            group.reports[1]?.group.leader = .fixture(3)
+            group.reports[3] = nil
             change(&group)
             return group.evidence.phase(of: .fixture([1, 2, 3]), group.table.rows[0])
         }
