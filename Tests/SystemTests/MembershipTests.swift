@@ -61,7 +61,9 @@ extension SystemTests {
             var deaths = 0
             for _ in 0..<30 {
                 try await Task.sleep(for: .seconds(2))
-                for count in await cluster.counts(at: names) { deaths += try #require(count, "an agent does not answer").dead }
+                for count in await cluster.counts(at: names) {
+                    deaths += try #require(count, "an agent does not answer").dead
+                }
             }
             #expect(deaths == 0)
             let dropped = try await namespace.droppedPackets()
