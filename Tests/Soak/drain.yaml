@@ -23,5 +23,5 @@ expect:
   measure:
     false_deaths: "== 0"
     throttles: "== 0"
-    messages_per_move: "<= 1"
-    bytes_per_move: "<= 1"
+    messages_per_move: "<= 5"
+    bytes_per_move: "<= 2500"

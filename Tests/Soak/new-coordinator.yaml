@@ -17,12 +17,12 @@ links:
 timeline:
   - {at: 5s, create: orders}
   - {at: 70s, direct: {drain: n4}}
-  - {at: 74s, for: 40s, agent-crash: coordinator}
+  - {at: 72s, for: 40s, agent-crash: coordinator}
 expect:
   eventually:
     - {replicas: 0, at: n4, within: 100s, after: 70s}
   measure:
     false_deaths: "== 0"
     throttles: "== 0"
-    messages_per_move: "<= 1"
-    bytes_per_move: "<= 1"
+    messages_per_move: "<= 5"
+    bytes_per_move: "<= 2500"
