@@ -1,4 +1,4 @@
-# An agent's looks fail for a minute beside a healthy broker. Each adapter shows only what its own broker knows.
+# An agent's looks fail for a minute beside a healthy leader. Each adapter shows only what its own broker knows.
 #
 # Why this exists: on a busy host one late look made the broker lose all its leaders.
 format: 1
@@ -11,13 +11,13 @@ nodes:
   config: {act: on-events}
 voters: [n1, n2, n3]
 topics:
-  - {name: orders, partitions: 12, replicas: 3, size: 1MB}
+  - {name: orders, partitions: 1, replicas: 3, size: 1MB}
 brokers: {like: kafka, spread: true, relays: false}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:
   - {at: 5s, create: orders}
-  - {at: 70s, for: 60s, broker-fault: {nodes: n4, how: adapter-fails}}
+  - {at: 70s, for: 60s, broker-fault: {nodes: n1, how: adapter-fails}}
 expect:
   measure:
     leader_changes: "== 0"
