@@ -121,10 +121,10 @@ extension Engine {
         let (group, reach) = (brokers.groups[index], brokerReach)
         switch step.action {
         case .create(let voters) where voters.first == hosts[node].id && reach(node, node):
-            // A broker that reaches no replica cannot know that the partition exists.
+            // A broker that reaches no replica cannot know that the partition exists. But it needs a majority to create it.
             let holders = group.replicas.filter { !$0.isBlank }.map(\.node)
             guard holders.count > group.configuration.voters.count / 2, !holders.contains(where: { reach(node, $0) }),
-                !promises.hasVoterForgotten
+                brokers.reachesQuorum(of: voters, from: node, reach), !promises.hasVoterForgotten
             else { return }
             observer.violate(.nothingLost, "\(hosts[node].name) creates \(step.partition) a second time", at: now)
         case .addLearner(let id) where id == hosts[node].id && brokers.processes[node].lie == .rival:
