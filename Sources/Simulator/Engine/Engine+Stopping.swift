@@ -96,7 +96,7 @@ extension Engine {
     func loss(without node: Int) -> String? {
         let reach = brokerReach
         // A broker that is down or hangs contributes nothing.
-        guard reach(node, node) || !scenario.brokers.areForeign else { return nil }
+        guard reach(node, node) else { return nil }
         for group in brokers.groups where group.exists {
             let voters = brokers.nodes(of: group.configuration.voters)
             guard voters.contains(node),
