@@ -76,8 +76,11 @@ struct GroupRules {
         if let hasty = hastyRemoval(before, after, added: added, removed: removed) {
             result.append((.replacementFirst, "\(change): \(hasty)"))
         }
-        let settled = old.voters.count > before.replicationFactor && !after.isRestoring ? new.voters : added
-        if !isOperators, let clash = rackClash(after, added: settled, isUrgent: removed.contains { !isUp($0) }) {
+        let isUrgent = removed.contains { !isUp($0) }
+        // A dead member goes first, whatever its rack. Then only the members that have joined for it are a choice.
+        let chosen = isUrgent ? old.voters.dropFirst(before.replicationFactor).filter(new.voters.contains) : new.voters
+        let settled = old.voters.count > before.replicationFactor && !after.isRestoring ? chosen : added
+        if !isOperators, let clash = rackClash(after, added: settled, isUrgent: isUrgent) {
             result.append(
                 (.replicasInDistinctRacks, "\(change): \(clash), voters \(list(old.voters)) become \(list(new.voters))")
             )
