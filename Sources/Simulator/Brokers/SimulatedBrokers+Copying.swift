@@ -25,20 +25,21 @@ extension SimulatedBrokers {
         var (incoming, outgoing) = (
             [UInt64](repeating: 0, count: names.count), [Int](repeating: -1, count: copies.count)
         )
-        var serving = incoming
+        var (serving, throttled) = (incoming, incoming)
         for (place, copy) in copies.enumerated() {
             guard processes[copy.node].lie == nil, let leader = node(leading: copy.group), leader != copy.node,
                 groups[copy.group].isCaughtUp(leader), reach(copy.node, leader)
             else { continue }
             incoming[copy.node] += 1
             serving[leader] += 1
+            if processes[leader].throttle.groups.contains(copy.group) { throttled[leader] += 1 }
             outgoing[place] = leader
         }
         var isWhole = false
         for (place, copy) in copies.enumerated() where outgoing[place] >= 0 {
             let source = outgoing[place]
             let shares = (bandwidth(of: copy.node) / incoming[copy.node], bandwidth(of: source) / serving[source])
-            let rate = min(shares.0, shares.1, limit(of: copy, from: source, among: serving[source]))
+            let rate = min(shares.0, shares.1, limit(of: copy, from: source, among: throttled[source]))
             sent[source] += rate
             let (high, low) = rate.multipliedFullWidth(by: elapsed)
             let (sum, carry) = low.addingReportingOverflow(copies[place].rest)
