@@ -550,6 +550,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case waitsOutDebts = "waits-out-debts"
     /// A search stays ended although the copies then reach the rate that it has tried.
     case trustsFirstMeasurements = "trusts-first-measurements"
+    /// A copy that outlasts its goal keeps its last rate, and counts as a follower that lags.
+    case forgetsEarlierCopies = "forgets-earlier-copies"
 
     // In the brokers.
 

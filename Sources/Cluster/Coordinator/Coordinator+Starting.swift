@@ -81,7 +81,8 @@ extension Coordinator {
         var transfer = Transfer(
             goal.change.isCreation ? .creating : .adding, from: group?.voters ?? [], startedAt: now, progressAt: now)
         if !goal.change.isCreation {
-            transfer.owed = goal.bytes - min(goal.bytes, goal.copiedBytes(in: table.row(of: goal.partition)))
+            let copied = table.row(of: goal.partition)?.bytes(on: goal.receivers) ?? 0
+            transfer.owed = goal.bytes - min(goal.bytes, copied)
             if !goal.receivers.isEmpty { byteBudget.take(transfer.owed, lane: goal.lane) }
         }
         if let source = source(of: goal, in: table) {

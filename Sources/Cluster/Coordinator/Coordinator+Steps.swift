@@ -68,9 +68,10 @@ extension Coordinator {
     ) -> Transfer {
         var transfer = former
         transfer.copied += goal.receivers.filter { health[$0] == .caughtUp && !former.copied.contains($0) }
-        transfer.notice(Transfer.Seen(group, health, row, receivers: goal.receivers), at: situation.now)
+        let seen = Transfer.Seen(group, health, row, receivers: receivers(of: goal, in: group, row))
+        transfer.notice(seen, at: situation.now)
         guard !goal.receivers.isEmpty else { return transfer }
-        let copied = goal.copiedBytes(in: row)
+        let copied = row.bytes(on: goal.receivers)
         transfer.pace.measure(copied, at: situation.now)
         transfer.owed = min(transfer.owed, goal.bytes - min(goal.bytes, copied))
         return transfer

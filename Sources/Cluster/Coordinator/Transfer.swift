@@ -104,11 +104,11 @@ extension Transfer.Seen {
     }
 }
 
-extension PlacementTarget.Goal {
-    /// How many bytes the receivers have.
-    func copiedBytes(in row: ReplicaTable.Row?) -> UInt64 {
-        receivers.reduce(0) { sum, id in
-            let (total, overflow) = sum.addingReportingOverflow(row?.holder(id)?.report.bytes ?? 0)
+extension ReplicaTable.Row {
+    /// How many bytes some members have together.
+    func bytes(on members: [MemberID]) -> UInt64 {
+        members.reduce(0) { sum, id in
+            let (total, overflow) = sum.addingReportingOverflow(holder(id)?.report.bytes ?? 0)
             return overflow ? .max : total
         }
     }

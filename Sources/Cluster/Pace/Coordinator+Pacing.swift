@@ -38,19 +38,33 @@ extension Coordinator {
         var isUrgent = false
         /// Whether the broker keeps the copy to a rate.
         var isThrottled: Bool
+        /// The members that copy from it.
+        var receivers: [MemberID]
     }
 
     /// Nil if the goal copies nothing, or if its group has no leader.
     func source(of goal: Goal, in table: ReplicaTable) -> Source? {
-        guard !goal.receivers.isEmpty, !goal.change.isCreation, let row = table.row(of: goal.partition),
-            let group = situation.group(of: row), let leader = group.leader
+        guard !goal.change.isCreation, let row = table.row(of: goal.partition), let group = situation.group(of: row),
+            let leader = group.leader
         else { return nil }
+        let receivers = receivers(of: goal, in: group, row)
+        guard !receivers.isEmpty else { return nil }
         let isLarge = row.bytes > MoveTime.smallCopy || Mutant.throttlesSmallCopies.isActive
-        var source = Source(id: leader, isThrottled: isLarge && throttles(leader))
+        var source = Source(id: leader, isThrottled: isLarge && throttles(leader), receivers: receivers)
         if goal.lane == .recovery, !Mutant.repairsGently.isActive {
             source.isUrgent = GroupStanding(group, row, situation.roster).isAtRisk
         }
         return source
+    }
+
+    /// The members whose copies a goal waits for: its own, or those of an earlier change that the broker goes on with.
+    func receivers(of goal: Goal, in group: GroupConfiguration, _ row: ReplicaTable.Row) -> [MemberID] {
+        guard goal.isActive, !goal.receivers.contains(where: group.voters.contains),
+            let upcoming = row.report(on: group)?.upcomingVoters, !upcoming.isEmpty,
+            !Mutant.forgetsEarlierCopies.isActive
+        else { return goal.receivers }
+        let copying = upcoming.filter { situation.roster.condition(of: $0, in: group, row) == .catchingUp }
+        return copying.isEmpty ? goal.receivers : copying
     }
 
     /// Why a copy has to wait for its sender; nil if it need not.
@@ -79,7 +93,7 @@ extension Coordinator {
             var rate = rates[source.id] ?? SendingRate(at: now)
             // A copy that cannot go on takes no bandwidth.
             let isHeld = goal.ending != nil || goal.wait != nil || now - transfer.progressAt >= .seconds(60)
-            let copying = goal.receivers.filter { id in
+            let copying = source.receivers.filter { id in
                 !isHeld && !transfer.copied.contains(id) && row.holder(id)?.report.isCaughtUp != true
                     && situation.roster.standing(of: id).canTake
             }
@@ -91,7 +105,7 @@ extension Coordinator {
             }
             // No rate helps a copy that has not begun. It may wait for a follower, whose gains are progress, too.
             let begun = copying.count { row.holder($0) != nil || Mutant.starvesBeforeItsStart.isActive }
-            transfer.flow.note(copied: goal.copiedBytes(in: row), lacking: lacking, receivers: begun, at: now)
+            transfer.flow.note(copied: row.bytes(on: source.receivers), lacking: lacking, receivers: begun, at: now)
             target.goals[index].transfer = transfer
             rates[source.id] = rate
 
@@ -129,7 +143,7 @@ extension Coordinator {
         for row in table.rows
         where row.holders.indices.contains(where: { row.holders[$0].report.peers?.isEmpty == false }) {
             guard let group = situation.group(of: row), let leader = group.leader else { continue }
-            let receivers = active[row.id].map { target.goals[$0].receivers } ?? []
+            let receivers = active[row.id].map { self.receivers(of: target.goals[$0], in: group, row) } ?? []
             // Kafka throttles the followers together with the copy, so a lower rate would keep them behind.
             if receivers.contains(where: group.voters.contains), !Mutant.yieldsToTheThrottled.isActive { continue }
             counts[leader, default: 0] += group.voters.count { id in
@@ -145,21 +159,21 @@ extension Coordinator {
     ///
     /// - Complexity: O(goals)
     mutating func throttleCopies(in table: ReplicaTable) {
-        let copies = target.goals.indices.compactMap { index -> (index: Int, sender: MemberID)? in
+        let copies = target.goals.indices.compactMap { index -> (index: Int, source: Source)? in
             guard target.goals[index].isActive, let source = source(of: target.goals[index], in: table),
                 source.isThrottled
             else { return nil }
-            return (index, source.id)
+            return (index, source)
         }
-        let limit =
-            byteBudget.rate == 0 ? .max : max(1, byteBudget.rate / UInt64(max(1, Set(copies.map(\.sender)).count)))
-        for (index, sender) in copies {
-            let goal = target.goals[index]
+        let senders = Set(copies.map(\.source.id)).count
+        let limit = byteBudget.rate == 0 ? .max : max(1, byteBudget.rate / UInt64(max(1, senders)))
+        for (index, source) in copies {
+            let (goal, sender) = (target.goals[index], source.id)
             guard let group = situation.group(of: goal.partition, in: table), let rate = rates[sender] else { continue }
             var step = goal.transfer?.step
             // The copy began under another coordinator or leader. A step that is done already carries the rate.
             if step == nil || step?.leader != sender, goal.ending == nil, goal.state == .catchingUp,
-                let receiver = goal.receivers.first(where: group.voters.contains)
+                let receiver = source.receivers.first(where: group.voters.contains)
             {
                 step = makeStep(
                     .addLearner(receiver), of: goal.partition, group: group, leader: sender, to: goal.change)
