@@ -550,7 +550,7 @@ package enum Mutant: String, CaseIterable, Sendable {
     case waitsOutDebts = "waits-out-debts"
     /// A search stays ended although the copies then reach the rate that it has tried.
     case trustsFirstMeasurements = "trusts-first-measurements"
-    /// A copy that outlasts its goal keeps its last rate, and counts as a follower that lags.
+    /// A copy that outlasts its goal keeps its last rate.
     case forgetsEarlierCopies = "forgets-earlier-copies"
 
     // In the brokers.

@@ -143,9 +143,12 @@ extension Coordinator {
         for row in table.rows
         where row.holders.indices.contains(where: { row.holders[$0].report.peers?.isEmpty == false }) {
             guard let group = situation.group(of: row), let leader = group.leader else { continue }
-            let receivers = active[row.id].map { self.receivers(of: target.goals[$0], in: group, row) } ?? []
+            let receivers = active[row.id].map { target.goals[$0].receivers } ?? []
             // Kafka throttles the followers together with the copy, so a lower rate would keep them behind.
-            if receivers.contains(where: group.voters.contains), !Mutant.yieldsToTheThrottled.isActive { continue }
+            let isChanging =
+                receivers.contains(where: group.voters.contains)
+                || row.report(on: group)?.upcomingVoters.isEmpty == false
+            if isChanging, !Mutant.yieldsToTheThrottled.isActive { continue }
             counts[leader, default: 0] += group.voters.count { id in
                 !receivers.contains(id) && situation.roster.condition(of: id, in: group, row) == .catchingUp
                     && situation.roster.standing(of: id).canTake
