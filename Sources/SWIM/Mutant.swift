@@ -552,6 +552,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case trustsFirstMeasurements = "trusts-first-measurements"
     /// A copy that outlasts its goal keeps its last rate.
     case forgetsEarlierCopies = "forgets-earlier-copies"
+    /// A move counts as a repair because a member that had not joined yet is lost.
+    case repairsWholeGroups = "repairs-whole-groups"
 
     // In the brokers.
 

@@ -171,9 +171,18 @@ extension Coordinator {
                 rule: "copy-dropped",
                 text: "\(name) had not finished its copy, and the partition needs another change first")
         }
+        // The planner misses a lost member of the older goal. That is no repair if the group has enough without it.
+        let isWhole = planned.class == .recover && !lacksReplica(group, row) && !Mutant.repairsWholeGroups.isActive
+        let former = old.lane == .recovery ? (Move.Class.balance, Move.Cause.unfinished) : (old.move.class, old.move.cause)
+        let (kind, cause) = isWhole ? former : (planned.class, planned.cause)
         return difference(
-            of: row, from: group, to: GroupChange(target: members, leader: wanted.change.leader), planned.class,
-            for: planned.cause, because: planned.reasons + reasons)
+            of: row, from: group, to: GroupChange(target: members, leader: wanted.change.leader), kind, for: cause,
+            because: planned.reasons + reasons)
+    }
+
+    private func lacksReplica(_ group: GroupConfiguration, _ row: ReplicaTable.Row) -> Bool {
+        GroupStanding(group, row, situation.roster).isUnderReplicated
+            || group.voters.contains { situation.roster[$0].map(situation.isGivenUp) ?? true }
     }
 
     /// The goal that completes a change which an earlier coordinator or plan left unfinished, where the planner sees
