@@ -19,11 +19,11 @@ extension Engine {
                 continue
             }
             let factor = brokers.groups[commit.group].replicationFactor
-            guard let wrong = placement.accepted(commit.step, by: commit.group, replicationFactor: factor, at: now)
-            else {
-                continue
-            }
-            observer.violate(wrong.invariant, wrong.text, at: now)
+            let dropped = commit.step.expectedVoters.filter { commit.step.goal?.voters.contains($0) == false }
+            let wrong = placement.accepted(
+                commit.step, by: commit.group, replicationFactor: factor,
+                replacesLost: brokers.nodes(of: dropped).contains { !hosts[$0].isBrokerUp }, at: now)
+            if let wrong { observer.violate(wrong.invariant, wrong.text, at: now) }
         }
     }
 

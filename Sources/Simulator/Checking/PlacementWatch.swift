@@ -150,8 +150,10 @@ struct PlacementWatch {
     // MARK: - Steps
 
     /// Records a step that a group accepted. Returns what is wrong with it.
+    ///
+    /// - Parameter replacesLost: whether the step's goal drops a member whose broker is down.
     mutating func accepted(
-        _ step: ReplicaStep, by index: Int, replicationFactor: Int, at time: UInt64
+        _ step: ReplicaStep, by index: Int, replicationFactor: Int, replacesLost: Bool = false, at time: UInt64
     ) -> (invariant: Invariant, text: String)? {
         for end in windowEnds where end <= time { disturb(at: max(end, disturbedAt)) }
         windowEnds.removeAll { $0 <= time }
@@ -170,7 +172,7 @@ struct PlacementWatch {
         case .removeLearner(let id): if course.demoted.contains(id) { courses[index].removed.append(id) }
         case .addLearner(let id):
             if !isLate { courses[index].added.append(id) }
-            if course.removed.contains(id) {
+            if course.removed.contains(id), !replacesLost {
                 return (
                     .planSettles,
                     "\(step.partition) goes back to a node that it has just left, though nothing happened in between"
