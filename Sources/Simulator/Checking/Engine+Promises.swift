@@ -91,10 +91,10 @@ extension Engine {
         }
         // An agent that has said that it leaves tells of its broker no more than one that has ended.
         guard nodes[node].membership.standing(of: hosts[node].id)?.state != .left else { return false }
-        return !hosts[node].isBrokerUp
-            || brokers.processes[node].faults.contains {
-                [.alarm, .diskFails, .partlySeen, .otherCluster].contains($0)
-            }
+        let faults = brokers.processes[node].faults
+        // Only other agents can tell one that its broker's cluster is not theirs.
+        if faults.contains(.otherCluster), nodes[node].membership.presentCount > 1 { return true }
+        return !hosts[node].isBrokerUp || faults.contains { [.alarm, .diskFails, .partlySeen].contains($0) }
     }
 
     /// Whether the brokers say that a group lacks its leader or a replica in sync.
