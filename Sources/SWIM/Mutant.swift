@@ -271,8 +271,6 @@ package enum Mutant: String, CaseIterable, Sendable {
     case spreadsBesideTheDead = "spreads-beside-the-dead"
     /// A change is given up at once because a member is gone that stays and holds everything.
     case abandonsTheComplete = "abandons-the-complete"
-    /// No hold names a broker that has not reported since its agent restarted.
-    case hidesLateBrokers = "hides-late-brokers"
     /// A member that is back is replaced because another member of its group is missing.
     case replacesTheReturned = "replaces-the-returned"
     /// A change that waits for a dead broker is replaced by one to all members that hold everything, which the broker refuses.

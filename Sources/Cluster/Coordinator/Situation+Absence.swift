@@ -99,10 +99,7 @@ extension Situation {
 
     /// Brokers that do not report, and replicas that brokers do not name.
     var absences: [Hold] {
-        func isLate(_ entry: Roster.Entry) -> Bool {
-            entry.isReportFormer && now - entry.since >= configuration.stabilize && !Mutant.hidesLateBrokers.isActive
-        }
-        return roster.entries.filter { $0.isPresent && isNamed($0.id) && (absent.hasLostBroker($0.id) || isLate($0)) }
+        roster.entries.filter { $0.isPresent && isNamed($0.id) && absent.hasLostBroker($0.id) }
             .map { .brokerSilent(name: $0.name) }
             + absent.awaited.map { .unreported(name: roster.name(of: $0.member), replicas: $0.count, until: $0.until) }
     }
