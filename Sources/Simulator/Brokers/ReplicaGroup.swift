@@ -55,6 +55,8 @@ struct ReplicaGroup {
     var isRestoring = false
     /// Until when the brokers show no leader, because it has just changed.
     var electedAt: UInt64 = 0
+    /// Until when its leader has not heard from the other members, because it is new.
+    var formedAt: UInt64 = 0
     /// Whether the adapters cannot see it.
     var isHidden = false
     /// The preferred leader, to which the broker returns the lead.

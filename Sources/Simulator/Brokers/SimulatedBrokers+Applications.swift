@@ -13,7 +13,7 @@ extension SimulatedBrokers {
         guard model.likeness == .nats || model.likeness == .rabbitmq else { return }
         for index in groups.indices
         where groups[index].partition.topic == topic && groups[index].configuration.index == 1 {
-            groups[index].electedAt = time + 500_000_000
+            (groups[index].electedAt, groups[index].formedAt) = (time + 500_000_000, time + 1_000_000_000)
         }
     }
 

@@ -32,7 +32,8 @@ extension SimulatedBrokers {
         }
         let members = voters.map { voter in
             let replica = group.replica(at: voter)
-            let isHeard = leader.map { hears($0, voter, at: time, reach) } ?? false
+            let hasJoined = time >= group.formedAt || voter == leader
+            let isHeard = hasJoined && leader.map { hears($0, voter, at: time, reach) } ?? false
             let lag = replica?.isStopped == true ? nil : group.size - min(group.size, replica?.bytes ?? 0)
             // Other brokers like Kafka only see that it has fallen behind.
             let seemsBehind = model.kind == .kafka && voter != node && failed.contains(voter)
