@@ -46,6 +46,7 @@ extension Engine {
         checkConservation()
         watchSilence()
         watchPromises()
+        if observer.wants(.unwritable), now > scenario.warmup { observer.evidence.add(.unwritable, unwritableGroups) }
         if observer.wants(.blamed), let node = actingCoordinator {
             for host in hosts where !host.wasTouched && nodes[node].avoids(host.id) { observer.evidence.add(.blamed) }
         }

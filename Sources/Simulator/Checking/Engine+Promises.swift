@@ -114,6 +114,16 @@ extension Engine {
         return brokers.account(of: index, from: nil, at: now, reach).members.count { $0.lag == 0 } < wanted
     }
 
+    /// How many groups have fewer replicas in sync than their writes need.
+    var unwritableGroups: UInt64 {
+        let count = brokers.groups.count { group in
+            let voters = brokers.nodes(of: group.configuration.voters)
+            let needed = max(scenario.brokers.needs ?? 0, scenario.brokers.voting.votes(among: voters.count))
+            return group.exists && voters.count { hosts[$0].isBrokerUp && group.isServing($0) } < needed
+        }
+        return UInt64(count)
+    }
+
     /// Records which brokers a leader does not reach. Their replicas may be placed elsewhere after `recover_after`.
     private mutating func noteUnreached() {
         let reach = brokerReach

@@ -24,6 +24,8 @@ enum Metric: String, CaseIterable, Sendable {
     case leftovers
     /// The seconds in which a node's followers were behind because it sent copies too fast, over all nodes.
     case swamped
+    /// The seconds in which a group had fewer replicas in sync than its writes need, over all groups.
+    case unwritable
     /// Times that a node let its copies rest for one look.
     case pauses
     /// Requests to an adapter that had a throttle.
