@@ -277,7 +277,9 @@ struct PlacementWatch {
             let isForNobody =
                 move.add.count <= move.remove.count && !move.remove.contains(where: isMissing)
                 && !move.remove.allSatisfy(isRepeated)
-            let early = move.remove.first { !isMissing($0) && isAway($0, processNames) && !isRepeated($0) }
+            let early = move.remove.first { name in
+                !isMissing(name) && isAway(name, processNames, since: time - min(time, newsTime)) && !isRepeated(name)
+            }
             guard let name = early ?? (isForNobody ? move.remove.first : nil) else { continue }
             result.append(
                 (
@@ -293,10 +295,10 @@ struct PlacementWatch {
         return result
     }
 
-    /// Whether a node is down, or its broker is.
-    private func isAway(_ name: String, _ processNames: [String]) -> Bool {
+    /// Whether a node has been down since a time, or its broker has.
+    private func isAway(_ name: String, _ processNames: [String], since time: UInt64) -> Bool {
         let nodes = processNames.indices.filter { processNames[$0] == name }
-        return !nodes.isEmpty && nodes.allSatisfy { downSince[$0] != nil || brokerGoneSince[$0] != nil }
+        return !nodes.isEmpty && nodes.allSatisfy { min(downSince[$0] ?? .max, brokerGoneSince[$0] ?? .max) <= time }
     }
 
     /// Whether a leader has not reached a node's broker for nearly `recover_after`, until no more than `newsTime` ago.
