@@ -22,7 +22,7 @@ extension Engine {
     mutating func watchPromises() {
         guard !brokers.groups.isEmpty else { return }
         if !network.isQuiet || hosts.contains(where: { $0.isHindered(at: now) }) { promises.hinderedAt = now }
-        if scenario.brokers.areForeign { noteUnreached() }
+        if scenario.brokers.areForeign { noteUnreached() } else { noteIsolated() }
         watchGreen()
         watchEnding()
     }
@@ -140,6 +140,13 @@ extension Engine {
             promises.wasBrokerHit[node] = true
         }
         placement.note(unreached: isUnreached, at: now)
+    }
+
+    /// A node that reaches no other one is away, also while agents restart and forget since when they have missed it.
+    private mutating func noteIsolated() {
+        let reach = brokerReach
+        let isAlone = hosts.indices.map { node in !hosts.indices.contains { $0 != node && reach(node, $0) } }
+        placement.note(unreached: isAlone, at: now)
     }
 
     // MARK: - "Can stop" is true
