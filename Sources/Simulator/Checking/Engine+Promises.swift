@@ -91,6 +91,8 @@ extension Engine {
         }
         // An agent that has said that it leaves tells of its broker no more than one that has ended.
         guard nodes[node].membership.standing(of: hosts[node].id)?.state != .left else { return false }
+        // A broker that runs again is asked only after the look at which it hung has timed out.
+        guard adapters[node].looking?.isHung != true || !hosts[node].isBrokerUp else { return false }
         let faults = brokers.processes[node].faults
         // Only other agents can tell one that its broker's cluster is not theirs.
         if faults.contains(.otherCluster), nodes[node].membership.presentCount > 1 { return true }

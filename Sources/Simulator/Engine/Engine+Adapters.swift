@@ -80,7 +80,8 @@ extension Engine {
         adapters[node].looking = SimulatedAdapter.Looking(
             look: hosts[node].isBrokerUp && !isHung
                 ? brokers.look(from: node, about: focus, at: now, brokerReach) : nil,
-            focus: focus, beganAt: now, endsAt: now + (isHung ? Engine.lookTimeout : adapterDelay(of: node)))
+            focus: focus, beganAt: now, endsAt: now + (isHung ? Engine.lookTimeout : adapterDelay(of: node)),
+            isHung: isHung)
         if focus == nil { adapters[node].wholeLookAt = now + scenario.brokers.reportInterval }
         adapters[node].lookAt = adapters[node].wholeLookAt
     }

@@ -11,6 +11,8 @@ struct SimulatedAdapter {
         var focus: [PartitionID]?
         var beganAt: UInt64
         var endsAt: UInt64
+        /// Whether the broker never answers it.
+        var isHung: Bool
     }
 
     /// When the next look begins.
