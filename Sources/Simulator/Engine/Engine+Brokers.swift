@@ -124,6 +124,8 @@ extension Engine {
             for node in picks[index] { hosts[node].isDeaf = true }
         case .append(let topic, let bytes):
             brokers.append(bytes, to: topic, at: now, brokerReach)
+            // For a moment no follower is in sync.
+            noteComplaints()
             afterBrokers()
         case .createGroups(let topic):
             brokers.create(topic, at: now, brokerReach)
