@@ -111,7 +111,7 @@ struct Reasons {
                     if isOverfull(Int(node)) {
                         say(.full, node)
                     } else if !isForPin {
-                        if hasGathered { sayWhyBalanced(partition, on: node) } else { say(.over, node) }
+                        if hasGathered { sayWhyBalanced(.replica, partition, on: node) } else { say(.over, node) }
                     }
                 }
             }
@@ -124,15 +124,23 @@ struct Reasons {
             let before = current[0]
             let isGone = change.isLeaving(0) || !draft.topology.receives[Int(before)]
             let isForbidden = !isGone && draft.leaderRank(partition, before) < 2
-            say(isForbidden ? .leaderExcluded : isGone ? .leaderGone : .leaderOver, before)
+            if hasGathered, !isGone, !isForbidden {
+                sayWhyBalanced(.leader, partition, on: before)
+            } else {
+                say(isForbidden ? .leaderExcluded : isGone ? .leaderGone : .leaderOver, before)
+            }
         }
         return worded()
     }
 
-    /// Says whether a replica leaves for the sake of its topic, or of its node's load.
-    private mutating func sayWhyBalanced(_ partition: Int, on node: Int32) {
-        let gathering = draft.loadReasons?.gathering(partition, on: node, named: draft.topology.nodes[Int(node)].id)
-        if let gathering { say(gathering) } else { say(.over, node) }
+    /// Says whether a replica or a leadership leaves for the sake of its topic, or of its node's load.
+    private mutating func sayWhyBalanced(_ role: Load.Role, _ partition: Int, on node: Int32) {
+        let id = draft.topology.nodes[Int(node)].id
+        if let gathering = draft.loadReasons?.gathering(role, of: partition, on: node, named: id) {
+            say(gathering)
+        } else {
+            say(role == .replica ? .over : .leaderOver, node)
+        }
     }
 
     /// Whether the successor of a node gets the replica that the node gives up.

@@ -156,6 +156,25 @@ struct LoadTests {
         #expect(try cluster.plan().moves.map(\.cause) == [.capacity])
     }
 
+    @Test func leadersSpreadWithinEachTopic() throws {
+        var cluster = single([[], [], []])
+        // All nodes hold everything, and each leads all of one topic.
+        for node in 0..<3 {
+            cluster.partitions += (0..<12).map {
+                Partition(
+                    id: PartitionID(topic: "t\(node)", index: $0), replicationFactor: 3,
+                    replicas: (0..<3).map { "n\((node + $0) % 3)" }, bytes: 100)
+            }
+        }
+        cluster.policy.loadTolerance = 200
+        let plan = try cluster.plan()
+        #expect(plan.replicaMoves == 0 && plan.moves.contains { $0.reasons[0].rule == "topic-gathered" })
+        for node in 0..<3 {
+            #expect(plan.assignment.count { $0.id.topic == "t\(node)" && $0.replicas[0] == "n\(node)" } <= 7)
+        }
+        #expect(try cluster.applying(plan).plan().isEmpty)
+    }
+
     @Test func onlySmallReplicasMoveForTheirTopic() throws {
         var cluster = single([[], [], [], []])
         // Each node has all of one small topic, and all of one large one.

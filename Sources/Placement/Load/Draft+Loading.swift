@@ -32,10 +32,4 @@ extension Draft {
             if leader[partition] < 0, former >= 0, holds(partition, former) { setLeader(of: partition, to: former) }
         }
     }
-
-    /// Records that a replica leaves a node for the sake of its topic.
-    mutating func noteGathering(_ partition: Int, on node: Int32) {
-        let held = heldOfTopic(partition, Int(node))
-        loadReasons?.noteGathering(partition, on: node, held: held)
-    }
 }

@@ -1,6 +1,7 @@
 /// The words of a plan by load, with the figures from before the plan.
 struct LoadReasons {
-    private struct Replica: Hashable {
+    private struct Item: Hashable {
+        var role: Load.Role
         var partition: Int
         var node: Int32
     }
@@ -9,8 +10,8 @@ struct LoadReasons {
     private let replicas: NodeLoads
     private let leaders: NodeLoads
     private let tolerance: UInt32
-    /// The replicas that have left for the sake of their topic, and how many of it their node held then.
-    private var gathered: [Replica: Int32] = [:]
+    /// The replicas and leaders that have left for the sake of their topic, and how many of it their node had then.
+    private var gathered: [Item: Int32] = [:]
 
     /// Sums up a draft in which nothing has moved yet. O(replicas).
     init(_ draft: Draft, _ loads: PartitionLoads, tolerance: UInt32) {
@@ -20,17 +21,18 @@ struct LoadReasons {
         leaders = NodeLoads(draft, loads, .leader)
     }
 
-    mutating func noteGathering(_ partition: Int, on node: Int32, held: Int32) {
-        gathered[Replica(partition: partition, node: node)] = held
+    mutating func noteGathering(_ role: Load.Role, of partition: Int, on node: Int32, count: Int32) {
+        gathered[Item(role: role, partition: partition, node: node)] = count
     }
 
-    /// Whether any replica has left for the sake of its topic.
+    /// Whether anything has left for the sake of its topic.
     var hasGathered: Bool { !gathered.isEmpty }
 
-    /// Why a replica leaves a node, if it does so for the sake of its topic.
-    func gathering(_ partition: Int, on node: Int32, named id: String) -> Reason? {
-        gathered[Replica(partition: partition, node: node)].map {
-            Reason(rule: "topic-gathered", text: "\(id) holds \($0) replicas of the topic, far more than its share")
+    /// Why a replica or a leadership leaves a node, if it does so for the sake of its topic.
+    func gathering(_ role: Load.Role, of partition: Int, on node: Int32, named id: String) -> Reason? {
+        gathered[Item(role: role, partition: partition, node: node)].map { count in
+            let has = role == .replica ? "holds \(count) replicas" : "leads \(count) partitions"
+            return Reason(rule: "topic-gathered", text: "\(id) \(has) of the topic, far more than its share")
         }
     }
 

@@ -79,17 +79,22 @@ extension LoadSearch {
 
     private func bestLeader(of partition: Int, in draft: borrowing Draft, mayStay: Bool, barred: [Int32]) -> Step? {
         let load = loads[partition, .leader]
-        var (best, target): ((harm: Int64, fullness: Int64, mixed: UInt64), Int32) = ((.max, 0, 0), Draft.none)
+        var (best, target): ((harm: Int64, gathers: Int, fullness: Int64, mixed: UInt64), Int32) = (
+            (.max, 0, 0, 0), Draft.none
+        )
         for slot in draft.range(partition) {
             let node = draft.slots[slot]
             guard node >= 0, node != draft.leader[partition] || mayStay, draft.mayLead(partition, Int(node)),
                 !barred.contains(node)
             else { continue }
+            let gathers = gathers(partition, on: node, adding: node == draft.leader[partition] ? 0 : 1, in: draft)
             // A hash decides between equal nodes, because the order of the slots differs in the next plan.
-            let found = (harm(to: node, with: load), fullness(of: node, with: load), mix(partition, Int(node)))
+            let found = (
+                harm(to: node, with: load), gathers ? 1 : 0, fullness(of: node, with: load), mix(partition, Int(node))
+            )
             if found < best { (best, target) = (found, node) }
         }
-        return target < 0 ? nil : Step(target: target, harm: best.harm, gathers: false)
+        return target < 0 ? nil : Step(target: target, harm: best.harm, gathers: best.gathers > 0)
     }
 
     @inline(__always)

@@ -24,9 +24,11 @@ struct LoadSearch {
     let spreadsTopics: Bool
     /// Whether every domain holds as many replicas of each partition as it may, so that none can go to another domain.
     let staysInDomain: Bool
-    /// The sum of the nodes' shares of the count, and the number of replicas of each topic.
+    /// The sum of the nodes' shares of the count, and the number of items of each topic.
     let allCounts: Int64
     let topicSizes: [Int64]
+    /// Like `Draft.heldByTopic`, for the leaders; empty in a search for replicas.
+    private(set) var ledByTopic: [Int32] = []
 
     /// Empty until `balance` begins.
     private(set) var items = NodeItems()
@@ -58,7 +60,7 @@ struct LoadSearch {
         limits = nodes.amounts.indices.map {
             LoadLimits(of: $0, in: nodes, loads, tolerance: tolerance, lifting: lifted)
         }
-        spreadsTopics = role == .replica && refinements.contains(.spreadingTopics) && !draft.heldByTopic.isEmpty
+        spreadsTopics = refinements.contains(.spreadingTopics) && !draft.heldByTopic.isEmpty
         var isHome = [Bool](repeating: false, count: draft.topology.domains)
         for node in nodes.amounts.indices where draft.topology.keeps[node] {
             isHome[Int(draft.topology.home[node])] = true
@@ -69,9 +71,12 @@ struct LoadSearch {
         }
         allCounts = max(1, nodes.shares.reduce(0) { $0 + $1.count })
         var topicSizes = [Int64](repeating: 0, count: draft.catalog.topics)
+        if role == .leader, spreadsTopics { ledByTopic = [Int32](repeating: 0, count: draft.heldByTopic.count) }
         for partition in 0..<(spreadsTopics ? draft.catalog.count : 0) {
-            topicSizes[Int(draft.catalog.topic[partition])] +=
-                Int64(draft.catalog.classes[Int(draft.catalog.class[partition])].factor)
+            let (topic, leader) = (Int(draft.catalog.topic[partition]), Int(draft.leader[partition]))
+            topicSizes[topic] +=
+                role == .leader ? 1 : Int64(draft.catalog.classes[Int(draft.catalog.class[partition])].factor)
+            if role == .leader, leader >= 0 { ledByTopic[topic * draft.topology.count + leader] += 1 }
         }
         self.topicSizes = topicSizes
         heldPartitions = Array(repeating: [], count: nodes.amounts.count)
@@ -234,7 +239,12 @@ struct LoadSearch {
     }
 
     /// Changes the node of an item in the draft, but not the amounts.
-    func assign(_ item: Int, to target: Int32, in draft: inout Draft) {
+    mutating func assign(_ item: Int, to target: Int32, in draft: inout Draft) {
+        if !ledByTopic.isEmpty {
+            let row = Int(draft.catalog.topic[item]) * draft.topology.count
+            ledByTopic[row + Int(draft.leader[item])] -= 1
+            ledByTopic[row + Int(target)] += 1
+        }
         guard role == .replica else { return draft.setLeader(of: item, to: target) }
         // The leader stays for now, because the replica may come back.
         draft.set(item, to: target)
