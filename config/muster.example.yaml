@@ -16,7 +16,7 @@
 
 cluster:
   name: brokers                     # required; packets of another cluster are rejected, so two clusters cannot mix
-  voters: [n1, n2, n3]              # these elect the coordinator: 1, 3 or 5 nodes, the same on every node; change one node at a time
+  voters: [n1, n2, n3]              # these elect the coordinator: 1, 3 or 5 nodes, the same on every node; see 'muster voters set'
   expected_members: 3               # the first plan waits for this many live members (default 1)
   gossip_interval: 200ms            # how often changes of the replicated state are sent to other members
 

@@ -1,4 +1,5 @@
-# Two agents leave for good while their brokers still hold replicas and run on: one amid its drain, one at once.
+# Two agents leave for good while their brokers still hold replicas and run on: one amid its drain, one at once. A
+# third one crashes, and an operator removes it.
 #
 # Why this exists: the replicas of such a broker are in sync. If it counted as dead, each repair would be cancelled because
 # the broker "is back", and planned again, for ever.
@@ -6,7 +7,7 @@ format: 1
 name: agent-leaves-its-broker
 about: A broker that runs on after its agent has left for good is emptied.
 seeds: {count: 5, first: 1}
-run: {warmup: 90s, until: 400s}
+run: {warmup: 90s, until: 560s}
 nodes:
   count: 7
   config: {moves: 2}
@@ -18,8 +19,11 @@ timeline:
   - {at: 100s, direct: {drain: n6}}
   - {at: 106s, agent-leave: n6}
   - {at: 240s, agent-leave: n7}
+  - {at: 370s, agent-crash: n5}
+  - {at: 400s, remove: n5}
 expect:
   eventually:
     - {replicas: 0, at: n6, within: 120s, after: 106s}
     - {replicas: 0, at: n7, within: 120s, after: 240s}
-    - {partitions: replicated, within: 10s, after: 380s}
+    - {replicas: 0, at: n5, within: 140s, after: 400s}
+    - {partitions: replicated, within: 10s, after: 540s}

@@ -11,7 +11,7 @@ nodes:
   config: {recover_after: 30s, moves: 1, mass_failure_percent: 50}
 voters: [n1, n2, n3]
 topics:
-  - {name: orders, partitions: 12, replicas: 3, size: 1MB}
+  - {name: orders, partitions: 12, replicas: 3, size: 100MB}
 brokers: {like: kafka, needs: 2, report: 1s}
 timeline:
   - {at: 210s, crash: [n4, n5]}
@@ -20,3 +20,5 @@ expect:
   eventually:
     - {says: so writes are refused, at: [n1, n9], within: 25s, after: 210s}
     - {partitions: replicated, within: 240s, after: 250s}
+  measure:
+    unwritable: "<= 49"

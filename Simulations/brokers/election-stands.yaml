@@ -31,4 +31,5 @@ expect:
   sometimes: [cut]
   measure:
     leader_changes: "<= 25"
+    refused_steps: "<= 20"
     unlawful_steps: "== 0"

@@ -24,6 +24,7 @@ expect:
     - {replicas: 0, at: n4, within: 10s, after: 36s}
   measure:
     false_deaths: "== 0"
+    unhealthy: "== 0"
     throttles: "== 0"
     messages_per_move: "<= 5"
     bytes_per_move: "<= 3000"

@@ -21,11 +21,11 @@ brokers: {like: nats, report: 1s}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:
-  - {at: 60s, create: t0}
+  - {at: 60300ms, create: t0}
   - {at: 66300ms, delete: t0}
   - {at: 67s, create: t1}
   - {at: 73300ms, delete: t1}
-  - {at: 74s, create: t2}
+  - {at: 74400ms, create: t2}
   - {at: 80300ms, delete: t2}
   - {at: 81s, create: t3}
   - {at: 87300ms, delete: t3}

@@ -5,7 +5,7 @@
 format: 1
 name: half-crashes
 about: Deaths that others confirm do not slow down the search for further ones.
-seeds: {count: 20, first: 1}
+seeds: {count: 40, first: 1}
 run: {warmup: 20s, until: 80s}
 nodes: {count: 20}
 links:
@@ -18,3 +18,6 @@ expect:
   eventually:
     - {member: "n[11-20]", is: dead, at: "n[1-10]", within: 40s, after: 30s}
     - {local_health: "<= 3", at: "n[1-10]", within: 1s, after: 54s}
+  measure:
+    all_know: "< 28s"
+    all_know_p50: "< 16s"

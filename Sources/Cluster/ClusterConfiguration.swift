@@ -27,6 +27,8 @@ public struct ClusterConfiguration: Hashable, Codable, Sendable {
     /// Empty: only declared topics are managed. `["*"]`: everything that brokers report. `["*", "!tmp.*"]`: everything
     /// but the topics that fit `tmp.*`.
     public var managedPatterns: [String] = []
+    /// What only the broker does with topics; nil if it follows Muster's declarations, or if that is not known.
+    package var brokerTopics: BrokerTopics?
     /// The first plan waits until this many members are alive.
     public var expectedMembers = 1
     /// How long a member must be dead before its replicas are placed elsewhere.

@@ -83,9 +83,10 @@ extension ClusterNode {
         for ending in coordinator!.takeEndings() where orders.end(ending.record, because: ending.reason, at: now) {
             haveEnded = true
         }
-        let claims = coordinator!.claimWatch.take().filter { _ in orders.directives.hasRoom(for: 1) }
-        orders.take(claims.map { .claim($0) }, isInformed: replication.comparison.hasAgreed, at: now)
-        if haveEnded || !claims.isEmpty { keepDirectives(isOwn: true, at: now, into: &effects) }
+        var records = coordinator!.claimWatch.take() + (coordinator!.rivalWatch.take().map { [.rivalry($0)] } ?? [])
+        if !records.isEmpty, !orders.directives.hasRoom(for: records.count) { records = [] }
+        orders.take(records, isInformed: replication.comparison.hasAgreed, at: now)
+        if haveEnded || !records.isEmpty { keepDirectives(isOwn: true, at: now, into: &effects) }
         if outcome.hasChanged {
             effects.markViewChanged()
             witness.expect(creators: plannedCreators, at: now)

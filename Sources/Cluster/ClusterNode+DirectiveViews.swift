@@ -103,7 +103,10 @@ extension ClusterNode {
                 view.reason = Reason(rule: "window-over", text: "the maintenance window is over")
             } else {
                 let ids = membership.members.filter { $0.name == name }.map(\.id)
-                view.left = partitions.indices.count { partitions[$0].group?.leader.map(ids.contains) ?? false }
+                // A group's only member has nobody to hand over to.
+                view.left = partitions.indices.count { index in
+                    partitions[index].group.map { $0.voters.count > 1 && $0.leader.map(ids.contains) ?? false } ?? false
+                }
             }
         case .cordon, .uncordon, .pause, .resume, .cancel, .rollback, .confirm: break
         }

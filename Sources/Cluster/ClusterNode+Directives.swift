@@ -7,7 +7,8 @@ extension ClusterNode {
     func persistedState(at now: Instant) -> PersistedState {
         var persisted = election.promise
         persisted.directives = RunningTimes(
-            directives: orders.kept, observations: witness.rememberedObservations(membership, at: now)
+            directives: orders.kept, voters: election.list.isWritten ? election.list : nil,
+            observations: witness.rememberedObservations(membership, at: now)
         ).bytes(at: now)
         persisted.memory = witness.memory.bytes
         return persisted
@@ -57,7 +58,7 @@ extension ClusterNode {
     mutating func publishDirectives(at now: Instant, force: Bool = false) {
         guard !isSilent else { return }
         let needed = Mutant.keepsTopics.isActive ? NodeAttributes.firstProtocolVersion : orders.directives.firstVersion
-        let version = [ClusterNode.evidenceVersion, ClusterNode.topicVersion].first {
+        let version = [ClusterNode.standingVersion, ClusterNode.evidenceVersion, ClusterNode.topicVersion].first {
             $0 <= needed && everybodyReads(version: $0)
         }
         let pages = orders.takePages(

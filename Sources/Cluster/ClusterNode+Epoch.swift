@@ -17,6 +17,7 @@ extension ClusterNode {
     mutating func receive(
         _ request: PromiseRequest, from member: Member, at now: Instant, into effects: inout ClusterEffects
     ) {
+        guard hasPresentVoters(member.id) else { return }
         var outcome = Election.Outcome()
         let reply = election.receive(request, from: member.id, membership, at: now, &outcome)
         follow(outcome, at: now, into: &effects)

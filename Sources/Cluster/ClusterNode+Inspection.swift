@@ -11,6 +11,9 @@ extension ClusterNode {
         return (epoch, generation)
     }
 
+    /// Whether this node coordinates, and has heard from a majority of the voters recently enough to act.
+    package func hasMajority(at now: Instant) -> Bool { election.candidate.hasQuorum(at: now) }
+
     /// What this node knows about a partition; nil if it has not heard of it. This is cheaper than a view, too.
     package func partition(_ id: PartitionID) -> PartitionView? {
         replication.state.partitions.row(of: id).map { partitionSurvey.view(of: $0) }

@@ -21,6 +21,23 @@ extension ClusterNode {
         return objection
     }
 
+    /// Why some directives for nodes would be refused together; nil if they would be accepted.
+    func objection(toAll directives: [Directive]) -> DirectiveObjection? {
+        var drained: [String] = []
+        for directive in directives {
+            switch directive {
+            case .drain(let node, _): drained.append(node)
+            case .cordon, .uncordon: break
+            default: return DirectiveObjection(.badName, "only drains, cordons and their ends can be given together")
+            }
+            if let objection = objection(to: directive) { return objection }
+        }
+        guard orders.directives.hasRoom(for: directives.count) else {
+            return DirectiveObjection(.tooMany, "so many directives cannot apply at once")
+        }
+        return drained.isEmpty ? nil : ClusterNode.objection(toEmptying: drained, membership, orders.directives)
+    }
+
     private func ownObjection(to directive: Directive) -> DirectiveObjection? {
         let (isSilent, hasVoters, directives) = (isSilent, !election.candidate.voters.isEmpty, orders.directives)
         let (missing, published) = (missing, publishedMoves)
@@ -57,7 +74,7 @@ extension ClusterNode {
         case .resume:
             let isHeld = directives.records.contains { record in
                 if case .cancel = record.directive { return record.isActive }
-                return record.isActive && record.subject == .flow
+                return record.isActive && (record.subject == .flow || record.subject == .rivalry)
             }
             return isHeld ? nil : DirectiveObjection(.notPaused, "nothing is paused, cancelled or rolled back")
         case .cancel(let partition):
@@ -81,7 +98,7 @@ extension ClusterNode {
         }
     }
 
-    private func objection(toNaming node: String) -> DirectiveObjection? {
+    func objection(toNaming node: String) -> DirectiveObjection? {
         guard Member.isValidName(node.utf8) else {
             return DirectiveObjection(.badName, "this cannot be the name of a node")
         }
@@ -102,19 +119,19 @@ extension ClusterNode {
 
     /// A drain would never do anything if no other node can take replicas.
     private func objection(toEmptying node: String) -> DirectiveObjection? {
-        ClusterNode.objection(toEmptying: node, membership, orders.directives)
+        ClusterNode.objection(toEmptying: [node], membership, orders.directives)
     }
 
     private static func objection(
-        toEmptying node: String, _ membership: borrowing Membership, _ directives: DirectiveRegister
+        toEmptying nodes: [String], _ membership: borrowing Membership, _ directives: DirectiveRegister
     ) -> DirectiveObjection? {
         for slot in 0..<membership.slotCount {
-            guard let member = membership.member(at: slot), member.state.isPresent, member.name != node else {
+            guard let member = membership.member(at: slot), member.state.isPresent, !nodes.contains(member.name) else {
                 continue
             }
             guard directives.hasOrder(for: member.name) else { return nil }
         }
-        return DirectiveObjection(.nowhereToGo, "no other node can take the replicas of \(node)")
+        return DirectiveObjection(.nowhereToGo, "no other node can take the replicas of \(NameList(nodes).text)")
     }
 
     /// A successor that is emptied too early would hand on at once what it gets from its predecessor.
@@ -180,7 +197,7 @@ extension ClusterNode {
         return nil
     }
 
-    private func members(named name: String) -> [Member] {
+    func members(named name: String) -> [Member] {
         membership.members.filter { $0.name == name }
     }
 

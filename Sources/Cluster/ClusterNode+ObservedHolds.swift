@@ -12,7 +12,7 @@ extension ClusterNode {
         if view.coordination.quorumLost != nil {
             let missing = voters.indices.filter { electorate[$0] == nil }.map { voters[$0] }
             holds.append(Hold.noQuorum(missing: NameList(missing), voters: voters.count).view(at: now))
-        } else if view.coordination.coordinator == nil, !voters.isEmpty {
+        } else if view.coordination.coordinator == nil, !voters.isEmpty, !view.coordination.isHandingOver {
             holds.append(Hold.uncoordinated(voters: voters.count).view(at: now))
         }
         for directive in view.directives where directive.state != .void {

@@ -18,6 +18,7 @@ extension ClusterNode {
         configuration.publishesAttributes = former.publishesAttributes
         configuration.confirmsSaves = former.confirmsSaves
         configuration.voters = former.voters
+        configuration.brokerTopics = former.brokerTopics
         configuration.topics = former.topics
         configuration.managedPatterns = former.managedPatterns
         configuration.renewInterval = former.renewInterval
@@ -45,11 +46,17 @@ extension ClusterNode {
 
     /// Settings that should be equal on all members have changed on this node. Publishes them, and checks again which
     /// members differ.
-    private mutating func compareSettings(at now: Instant) {
+    mutating func compareSettings(at now: Instant) {
+        var own = sharedSettings
+        election.replaceSettings(own, comparingWith: replication.state)
+        // Other members hear only of a list that is on disk.
+        (own.voters, own.statement) = (listKeeper.told?.list.voters ?? listKeeper.filed, listKeeper.told)
+        if !isSilent { describeItself(at: now) { $0.shared = own } }
+    }
+
+    var sharedSettings: SharedSettings {
         var declared = configuration
         declared.topics = orders.declaredTopics
-        let own = SharedSettings(voters: election.candidate.voters, isVoter: election.isVoter, declared)
-        election.replaceSettings(own, comparingWith: replication.state)
-        if !isSilent { describeItself(at: now) { $0.shared = own } }
+        return SharedSettings(election.list, isVoter: orders.isVoter, declared)
     }
 }

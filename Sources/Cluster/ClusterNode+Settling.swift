@@ -22,9 +22,11 @@ extension ClusterNode {
             }
             if changes.contains(.observations) {
                 witness.listen(to: election.electorate.compactMap { $0 }, in: replication.state, at: now)
-                if election.isVoter { witness.expect(creators: plannedCreators, at: now) }
+                if witness.isVoter { witness.expect(creators: plannedCreators, at: now) }
             }
             if changes.contains(.directives) { adoptDirectives(at: now, into: &effects) }
+            if !changes.isDisjoint(with: [.attributes, .directives]) { followVoters(at: now, into: &effects) }
+            if changes.contains(.directives) { followRoll(at: now) }
             if changes.contains(.plan), coordinator == nil {
                 election.noteHolds(in: replication.state, membership, at: now)
                 dropFormerPlan(at: now)
@@ -74,6 +76,7 @@ extension ClusterNode {
         switch entry.payload {
         case .attributes(let attributes):
             election.note(attributes.shared, of: entry.owner)
+            if let list = attributes.shared.statement?.list { listKeeper.hear(list, beside: election.list) }
         case .tenure(let tenure):
             if !mayCoordinate(entry.owner) {
                 statistics.foreignTenures &+= 1

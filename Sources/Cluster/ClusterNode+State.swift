@@ -33,7 +33,7 @@ extension ClusterNode {
     }
 
     /// Whether something is published only after ``noteSaved(at:into:)``.
-    package var awaitsSave: Bool { witness.memory.hasUnsavedCreators }
+    package var awaitsSave: Bool { witness.memory.hasUnsavedCreators || listKeeper.saving != nil }
 
     /// Everything that ``ClusterEffects/persisted`` has asked for is on disk. See
     /// ``ClusterConfiguration/confirmsSaves``.
@@ -43,6 +43,7 @@ extension ClusterNode {
         firstEvent = effects.network.events.count
         witness.noteSaved()
         if !isSilent { publishMemory(at: now) }
+        publishVoters(at: now)
         settle(at: now, into: &effects)
         updateDeadline()
     }

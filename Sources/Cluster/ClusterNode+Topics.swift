@@ -68,6 +68,7 @@ extension ClusterNode {
             guard PartitionID(topic: topic.name, index: 0).isReplicable else {
                 return Reason(rule: "bad-name", text: "this cannot be the name of a topic")
             }
+            if let objection = objection(ofBrokerTo: topic) { return objection }
             var writer = ValueWriter()
             topic.write(to: &writer)
             guard writer.bytes.count <= ClusterNode.longestTopic else {

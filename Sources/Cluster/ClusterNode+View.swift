@@ -38,6 +38,9 @@ extension ClusterNode {
         (view.coordination, view.voters) = (coordinationView(at: now), configuration.voters)
         if !election.settings.entries.isEmpty { view.warnings = settingsWarnings(view.members) }
         view.warnings += ruleWarnings(view.members, parts: view.places.parts) + paceWarnings(view)
+        view.warnings += [VoterStanding(view).warning, rivalryWarning].compactMap(\.self)
+        (view.nextVoters, view.resizes) = (nextVoters, resizeViews(view.partitions, at: now))
+        view.roll = rollView(plan: view.plan, at: now)
         view.directives = directiveViews(partitions: view.partitions, lacking: unshown, at: now)
         if coordinator == nil {
             view.coordination.holds =
@@ -313,6 +316,7 @@ extension ClusterNode {
         let (local, known, highest) = (local, election.knownCoordinator, highestTenure())
         var view = CoordinationView()
         view.promisedEpoch = election.promise.promisedEpoch
+        view.isHandingOver = listKeeper.handsOverUntil.map { now < $0 } ?? false
         view.quorumLost = election.quorumLost(isCoordinator: self.coordinator != nil, membership, at: now)
         if let coordinator {
             view.coordinator = local

@@ -47,6 +47,7 @@ public struct ClusterNode: ~Copyable {
     var configuration: ClusterConfiguration
     var replication: Replication
     var election: Election
+    var listKeeper: ListKeeper
     var coordinator: Coordinator?
     /// Whether the driver does the coordinator's work on a large cluster apart: see ``ClusterEffects/tick``.
     package var defersTicks = false
@@ -56,6 +57,7 @@ public struct ClusterNode: ~Copyable {
     var orders: Orders
     var witness: Witness
     var stopRequest: StopRequest?
+    var rollTurn: RollTurn?
     /// The ledger of the local broker, if that does not know Muster.
     var foreign: ForeignBroker?
     /// The local broker's groups with a member that has no agent.
@@ -78,19 +80,25 @@ public struct ClusterNode: ~Copyable {
     public init(local: LocalMember, configuration: ClusterConfiguration, seed: UInt64, restored: PersistedState) {
         var random = RandomGenerator(seed: seed)
         membership = Membership(local: local, configuration: configuration.membership, seed: random.next())
-        election = Election(local: local, configuration, restored: restored, random: random)
+        let times = RunningTimes(restored: restored.directives)
+        listKeeper = ListKeeper(filed: configuration.voters)
+        let list = listKeeper.list(restoring: times.voters)
+        election = Election(local: local, configuration, list: list, restored: restored, random: random)
+        listKeeper.told = election.settings.own.statement
         orders = Orders(
-            local: local.id, isVoter: election.isVoter, declaredTopics: configuration.topics,
+            local: local.id, isVoter: list.isKeeper(local.name), declaredTopics: configuration.topics,
             restored: restored.directives)
         var agreed = configuration
+        if list.isWritten { agreed.voters = list.voters }
         agreed.topics = orders.topics
         self.configuration = agreed
         self.local = local.id
         var state = ReplicatedState(
             local: local.id, bootEpoch: local.bootEpoch, topics: agreed.topics,
-            managing: configuration.managedPatterns, secret: RandomGenerator.mix(seed ^ 0x7374_6174_6521_2121))
+            managing: configuration.managedPatterns, followsBrokers: configuration.brokerTopics?.ownsReplicas ?? false,
+            secret: RandomGenerator.mix(seed ^ 0x7374_6174_6521_2121))
         witness = Witness(
-            local: local.id, isVoter: election.isVoter, majority: election.candidate.majority, configuration)
+            local: local.id, isVoter: orders.isVoter, majority: election.candidate.majority, configuration)
         state.raiseGroupEpochLimit(to: election.candidate.epochLimit)
         if configuration.publishesAttributes {
             var attributes = configuration.attributes
@@ -106,8 +114,7 @@ public struct ClusterNode: ~Copyable {
         // brings the current time. Topics follow once it is known that every member reads them.
         let oldest = NodeAttributes.firstProtocolVersion
         _ = state.publish(orders.takePages(readableIn: oldest, lastVersion: state.lastVersion, at: nil))
-        witness.restore(
-            restored.memory, observations: RunningTimes(restored: restored.directives).observations, into: &state)
+        witness.restore(restored.memory, observations: times.observations, into: &state)
         _ = state.publish(witness.takeMemoryPages(withCreators: false, lastVersion: state.lastVersion))
         membership.stateDigest = state.digest
         replication = Replication(configuration, state: state)
@@ -186,7 +193,9 @@ public struct ClusterNode: ~Copyable {
         advanceCoordinator(at: now, into: &effects)
         advanceWitness(at: now, into: &effects)
         advanceOrders(at: now, into: &effects)
+        followVoters(at: now, into: &effects)
         advanceStopRequest(at: now)
+        followRoll(at: now)
         advanceReplication(at: now, into: &effects)
         settle(at: now, into: &effects)
     }
@@ -223,6 +232,8 @@ public struct ClusterNode: ~Copyable {
         earliest = Instant.earlier(earliest, orders.deadline)
         earliest = Instant.earlier(earliest, witness.deadline)
         earliest = Instant.earlier(earliest, stopRequest?.until)
+        earliest = Instant.earlier(earliest, rollTurn?.checkAt)
+        earliest = Instant.earlier(earliest, listKeeper.handsOverUntil)
         stateDeadline = earliest
         updateMembershipDeadline()
         // A node that has no member to tell has left at once. The next timer reports it.

@@ -192,13 +192,18 @@ public final class MusterNode: Service {
     ///
     /// - Returns: nil if every replica has another place, or if the directive empties no node.
     public func obstacle(to directive: Directive) async -> DirectiveObjection? {
+        await obstacle(toOrder: .directives([directive]))
+    }
+
+    /// The same for any order.
+    package func obstacle(toOrder order: OperatorOrder) async -> DirectiveObjection? {
         // A node that has just started first hears what the others hold. If it is alone, it never will: hence the
         // limit.
         let end = ContinuousClock.now + .seconds(3)
         while await ask({ $0.isCatchingUp }) ?? false, .now < end, !Task.isCancelled {
             try? await Task.sleep(for: .milliseconds(100))
         }
-        guard let trial = await ask({ $0.trial(of: directive) }) ?? nil else { return nil }
+        guard let trial = await ask({ $0.trial(of: order) }) ?? nil else { return nil }
         // It costs as much as a plan.
         return try? await NIOThreadPool.singleton.runIfActive { trial.obstacle }
     }
@@ -248,6 +253,11 @@ public final class MusterNode: Service {
     /// Makes the members agree on topics. These override the topics in their files. Returns why not, if it fails.
     package func declare(_ topics: [TopicDeclaration]) async -> Reason? {
         await order { $0.declare(topics, at: $1, into: &$2) }
+    }
+
+    /// Gives an operator's order to the cluster. Returns why not, if it fails.
+    package func accept(_ wish: OperatorOrder) async -> Reason? {
+        await order { $0.accept(wish, at: $1, into: &$2) }
     }
 
     /// Lets the coordinator make the moves of its proposal. Returns why not, if it fails.

@@ -28,8 +28,17 @@ public enum APIPath {
     /// Whether the cluster needs more members, as a ``ScaleRecord``.
     public static let scale = "/v1/scale"
     /// `GET`: the operators' directives as an array of ``DirectiveRecord``. `POST`: a ``DirectiveRequest``. The answer has status 202 if
-    /// the request is accepted. Otherwise it is a ``Problem`` with status 409, whose type is the rule that forbids the request.
+    /// the request is accepted. Otherwise it is a ``Problem`` with status 409, whose type is the rule that forbids the request. An
+    /// array of drains, cordons and their ends is accepted or refused as a whole.
     public static let directives = "/v1/directives"
+    /// `GET`: the voters, as a ``VoterRecord``. `POST`: an array with the names of the next voters, answered like a directive.
+    /// With `?force` they take over from a majority that is lost.
+    public static let voters = "/v1/voters"
+    /// `GET`: the last rolling restart, as a ``RollRecord``. `POST`: begin or renew a turn, answered like a directive.
+    /// `DELETE` with `?token=` ends that roll, and `&finished=true` says that it needs no resuming.
+    public static let roll = "/v1/roll"
+    /// `GET`: the orders for other numbers of replicas, as an array of ``ResizeRecord``. `POST`: one, answered like a directive.
+    public static let resizes = "/v1/resizes"
     /// The last part of the path of a partition's ``ExplanationRecord``: `/v1/partitions/{topic}/{index}/explanation`.
     public static let explanation = "explanation"
     /// A stream of ``EventRecord``s, one JSON object per line; server-sent events for clients that accept `text/event-stream`. With

@@ -59,8 +59,10 @@ public struct Status: Hashable, Codable, Sendable {
         public var epoch: UInt64
         /// Whether this agent is the coordinator.
         public var isLocal: Bool
-        /// The names of the voters, as in the agent's file; nil from older agents.
+        /// The names of the voters in force; nil from older agents.
         public var voters: [String]?
+        /// How many more voters may fail; negative if the majority is lost. Nil without voters, and from agents before 0.4.0.
+        public var spareVoters: Int?
         /// For how many seconds there has been no majority of the voters, as the agent sees it; nil if there is one.
         public var quorumLostSeconds: Double?
         /// The coordinator's holds; if no coordinator is known, those that the agent finds by itself.

@@ -8,11 +8,12 @@ public struct StopRecord: Hashable, Codable, Sendable {
     public var leaders: Int
     /// How many partitions would have no majority in sync without the member.
     public var endangered: Int
-    /// How many partitions have so few replicas that they always lose their majority without the member. They do not keep it from stopping.
+    /// How many partitions have their only replica on the member. They do not keep it from stopping.
     public var unprotected: Int
     /// Why the member cannot stop yet, or which partitions are not available while it is stopped.
     public var reason: String?
-    /// True if the member could stop, but for groups that need all their members for writes. Waiting does not help then.
+    /// True if the member could stop, but for groups that need all their members for writes, or that are only in its memory.
+    /// Waiting does not help then.
     public var onlyStalls: Bool?
     /// True if the agent knows that a group would stop working without the member. Nil if it only cannot rule that out.
     public var hurts: Bool?
@@ -20,6 +21,10 @@ public struct StopRecord: Hashable, Codable, Sendable {
     public var handsOver: Bool?
     /// The partitions of which no other member has a replica in sync, in words; nil if there are none.
     public var onlyCopies: String?
+    /// The groups that refuse writes while the member is stopped, however long it waits, in words; nil if there are none.
+    public var unavailable: String?
+    /// The groups that only the member's memory holds, in words; nil if there are none. A stop loses their messages.
+    public var loses: String?
 
     /// Creates a record.
     public init(

@@ -55,10 +55,11 @@ struct MusterCommand: AsyncParsableCommand {
             CommandGroup(
                 name: "Node",
                 subcommands: [
-                    OkToStopCommand.self, MaintenanceCommand.self, CordonCommand.self, UncordonCommand.self,
+                    RollCommand.self, OkToStopCommand.self, MaintenanceCommand.self, CordonCommand.self,
+                    UncordonCommand.self,
                     DrainCommand.self, ReplaceCommand.self, LeaveCommand.self, RemoveCommand.self,
                 ]),
-            CommandGroup(name: "Placement", subcommands: [PlanCommand.self, TopicsCommand.self]),
+            CommandGroup(name: "Placement", subcommands: [PlanCommand.self, TopicsCommand.self, VotersCommand.self]),
             CommandGroup(
                 name: "Troubleshooting", subcommands: [DoctorCommand.self, AdapterCommand.self, DebugCommand.self]),
         ])

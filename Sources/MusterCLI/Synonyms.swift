@@ -25,6 +25,8 @@ enum Synonyms {
             ("init", ["setup", "configure", "config", "install", "wizard", "bootstrap"]),
             ("cordon", ["taint", "freeze", "disable", "deactivate", "quarantine", "suspend", "ineligible"]),
             ("drain", ["empty", "evict", "evacuate", "vacate", "offload"]),
+            ("roll", ["rolling-restart", "rolling", "bounce"]),
+            ("voters", ["voter", "quorum", "raft", "controllers"]),
             ("maintenance", ["maint", "downtime", "upgrade", "disablegossip", "stopdaemon"]),
             ("replace", ["swap", "substitute", "migrate", "move", "rename_cluster_node"]),
             ("leave", ["decommission", "quit", "exit", "reset", "unjoin", "retire"]),

@@ -161,14 +161,17 @@ public final class MusterClient: Sendable {
         try await post(ApprovalRecord(proposal: proposal), to: APIPath.approval)
     }
 
-    private func post(_ request: some Encodable, to path: String) async throws(MusterClientError) {
+    /// - Parameter extra: how much longer than usual the agent may take.
+    func post(_ request: some Encodable, to path: String, waiting extra: TimeAmount = .zero)
+        async throws(MusterClientError)
+    {
         let body: Data
         do {
             body = try JSONEncoder().encode(request)
         } catch {
             throw .unexpectedAnswer(status: 0, detail: "the request cannot be encoded: \(error)")
         }
-        _ = try await send(path, method: .POST, body: body, accepting: [202])
+        _ = try await send(path, method: .POST, body: body, accepting: [202], waiting: extra)
     }
 
     /// The state of the agent's broker; nil if the agent's driver has none.
@@ -318,7 +321,7 @@ public final class MusterClient: Sendable {
 
     // MARK: - HTTP
 
-    private func get<Value: Decodable>(
+    func get<Value: Decodable>(
         _ path: String, accepting statuses: [UInt] = [200]
     ) async throws(MusterClientError) -> Value {
         let (status, body) = try await send(path, method: .GET, accepting: statuses)
@@ -335,7 +338,7 @@ public final class MusterClient: Sendable {
         }
     }
 
-    private func send(
+    func send(
         _ path: String, method: HTTPMethod, body content: Data? = nil, accepting statuses: [UInt],
         waiting extra: TimeAmount = .zero
     ) async throws(MusterClientError) -> (UInt, ByteBuffer) {

@@ -167,8 +167,6 @@ package enum Mutant: String, CaseIterable, Sendable {
     case evensOutAmidReplacement = "evens-out-amid-replacement"
     /// Lost replicas wait for a node that has just died.
     case recoveriesWait = "recoveries-wait"
-    /// If a node restarts while it replaces lost replicas, these go to other nodes at once.
-    case forgetsReceivers = "forgets-receivers"
     /// A lost replica is to be copied although no member of its group is there.
     case copiesFromTheAway = "copies-from-the-away"
     /// A node that failed to copy a replica gets the next copies too.
@@ -552,6 +550,62 @@ package enum Mutant: String, CaseIterable, Sendable {
     case forgetsEarlierCopies = "forgets-earlier-copies"
     /// A move counts as a repair because a member that had not joined yet is lost.
     case repairsWholeGroups = "repairs-whole-groups"
+    /// A new coordinator wants the member that an inherited move removes as the leader, and so calls the move done.
+    case inheritsLeavingLeaders = "inherits-leaving-leaders"
+    /// A leader that has to hand over keeps a group whose other members were voted out.
+    case waitsOutDefeats = "waits-out-defeats"
+    /// A member that was voted out does not get its leaders back after a hand-over.
+    case defeatsTheRelieved = "defeats-the-relieved"
+    /// A new member stays as one too many if its move was replaced by one that is then dropped.
+    case forgetsReplacedMoves = "forgets-replaced-moves"
+    /// A stop is judged by reports of a single replica, although the look shows more.
+    case stopsByOldFactors = "stops-by-old-factors"
+    /// The new voters take over without a list that needs both majorities.
+    case skipsTheJointList = "skips-the-joint-list"
+    /// A voter promises an epoch to a candidate with an earlier voter list.
+    case answersOldVoters = "answers-old-voters"
+    /// A node starts with the voters of its file, although they were changed.
+    case forgetsVoters = "forgets-voters"
+    /// A new voter counts before it has saved the orders.
+    case countsEmptyVoters = "counts-empty-voters"
+    /// A second rolling restart stops a node beside the first one.
+    case rollsTogether = "rolls-together"
+    /// A rolling restart goes on before a look has found the broker back.
+    case rollsBlindly = "rolls-blindly"
+    /// The turn of a rolling restart lasts although its command is gone.
+    case rollsForEver = "rolls-for-ever"
+    /// Leaders are balanced while a node has lent its own.
+    case balancesLentLeaders = "balances-lent-leaders"
+    /// A node gets leaders back that it had only borrowed.
+    case lendsTwice = "lends-twice"
+    /// A node may stop unasked although a group of two then refuses writes.
+    case stopsPairs = "stops-pairs"
+    /// A node may stop unasked although only its memory holds a group.
+    case stopsMemories = "stops-memories"
+    /// A drain drops a member that an operator has added, and puts none in its place.
+    case drainsShrink = "drains-shrink"
+    /// An order for more replicas stays in force after the topic has them.
+    case resizesForEver = "resizes-for-ever"
+    /// The copies for a higher number of replicas count as repairs.
+    case resizesAsRepairs = "resizes-as-repairs"
+    /// A declaration sets the number of replicas where only the broker can.
+    case obeysDeclaredReplicas = "obeys-declared-replicas"
+    /// Balancing goes on although another balancer undoes it.
+    case fightsRivals = "fights-rivals"
+    /// A move that was given up is forgotten before an adapter has added its new member.
+    case forgetsLateJoiners = "forgets-late-joiners"
+    /// A follower's report changes the replication factor before the leader's has the members for it.
+    case takesAnyFactor = "takes-any-factor"
+    /// The moment in which new voters elect their first coordinator counts as a fault.
+    case alarmsAtNewVoters = "alarms-at-new-voters"
+    /// Voters that an operator forces get a list that is no later than the lost one.
+    case forcesNoLaterList = "forces-no-later-list"
+    /// An order for more replicas also deletes those that others have added since.
+    case lowersUnasked = "lowers-unasked"
+    /// A roll waits for the leaders of a node that is in maintenance.
+    case rollsWaitForMaintenance = "rolls-wait-for-maintenance"
+    /// A node never gets its leaders back if all moves are cancelled when it returns.
+    case cancelsLoans = "cancels-loans"
 
     // In the brokers.
 

@@ -110,6 +110,7 @@ extension AgentSettings {
         logsJSON = try settings.text("log.format") == "json"
         recordingMemory = Int(clamping: try settings.number("log.recording"))
         self.cluster.managedPatterns = try AgentSettings.managedPatterns(settings, driver)
+        self.cluster.brokerTopics = broker?.profile.topics
         try check(settings)
         warnings += doubts
     }

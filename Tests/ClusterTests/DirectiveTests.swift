@@ -172,7 +172,7 @@ import Testing
         harness.command(.direct(.pause), 1)
         harness.run(for: .seconds(2))
         harness.restart(0)
-        let objection = { harness.nodes[0].brain.objection(to: $0) }
+        let objection = { (directive: Directive) in harness.nodes[0].brain.objection(to: directive) }
         #expect(objection(.resume)?.rule == .notPaused)
         #expect(objection(.resume)?.text.hasSuffix(", as far as this node has heard since its start") == true)
         #expect(objection(.cordon(node: "a b"))?.text == "this cannot be the name of a node")
@@ -201,7 +201,7 @@ import Testing
             }
         }
         var unknown = DirectiveEntry.fixture(.pause).encoded(at: nil)
-        unknown[0] = 13
+        unknown[0] = 18
         #expect(throws: WireError.badValue) { _ = try StatePayload(.directivePages, from: unknown) }
         let highest = DirectiveEntry.fixture(.pause, stamp: DirectiveRegister.largestStamp + 1).encoded(at: nil)
         #expect(throws: WireError.badValue) { _ = try StatePayload(.directivePages, from: highest) }

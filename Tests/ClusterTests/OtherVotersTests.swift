@@ -124,7 +124,7 @@ import Testing
     {
         var configuration = ClusterConfiguration()
         configuration.topics = topics
-        return SharedSettings(voters: voters, isVoter: isVoter, configuration)
+        return SharedSettings(VoterList(voters), isVoter: isVoter, configuration)
     }
 
     @Test func theOrderInAFileDoesNotMatter() {

@@ -55,6 +55,25 @@ import Testing
         #expect(bench.ledger.complaints.map(\.text) == ["quorum controllers, which misses 9"])
     }
 
+    @Test func aNewLeaderHasAMomentToHearItsFollowers() {
+        var bench = LedgerBench()
+        bench.heading.relays = true
+        bench.look(["r1": 0, "r2": 0, "r3": 0])
+        #expect(bench.look(["r1": 9, "r2": 0, "r3": 9], leader: "r2", second: 1)?.isCaughtUp == true)
+        #expect(bench.look(["r1": 9, "r2": 0, "r3": 9], leader: "r2", second: 3)?.isCaughtUp == false)
+    }
+
+    @Test func anElectionIsNoLackUnlessItLasts() {
+        var bench = LedgerBench()
+        bench.watched = [Self.watched("billing", ["r1": 0, "r2": 0, "r3": 0])]
+        bench.look([])
+        bench.watched = [Self.watched("billing", ["r1": nil, "r2": nil, "r3": nil], leader: nil)]
+        bench.look([], second: 1)
+        #expect(bench.ledger.complaints.isEmpty)
+        bench.look([], second: 3)
+        #expect(bench.ledger.complaints.map(\.kind) == [.watchedGroup])
+    }
+
     @Test func aFollowerDoesNotVouchForOthers() {
         var bench = LedgerBench()
         bench.watched = [Self.watched("followed", ["r1": 0, "r2": 0, "r3": 0])]

@@ -143,6 +143,20 @@ import Testing
         #expect(first.makesKey && !last.makesKey)
     }
 
+    @Test func theVotersAreInAsManyRacksAsPossible() {
+        func voters(_ racks: [String?]) -> [String] {
+            let hosts = racks.indices.map { "k\($0 + 1)" }
+            let known = Dictionary(uniqueKeysWithValues: zip(hosts, racks)).compactMapValues(\.self)
+            let plans = [hosts, hosts.reversed()].map { hosts in InitPlan(hosts: hosts, racks: known) { $0 == hosts[0] }
+            }
+            #expect(plans[0].voters == plans[1].voters)
+            return plans[0].voters.map(\.name)
+        }
+        #expect(voters(["a", "a", "b", "b", "c", "c"]) == ["k1", "k3", "k5"])
+        #expect(voters(["a", "a", "a", "b"]) == ["k1", "k2", "k4"])
+        #expect(voters([nil, nil, nil, nil]) == ["k1", "k2", "k3"])
+    }
+
     @Test func namesAreUnique() {
         #expect(InitPlan(hosts: ["a.eu", "a.us"]) { _ in false }.members.map(\.name) == ["a.eu", "a.us"])
         let addresses = InitPlan(hosts: ["10.0.0.2", "10.0.0.10", "2001:db8::1"]) { _ in false }

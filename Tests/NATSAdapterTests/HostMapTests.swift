@@ -33,12 +33,12 @@ import Testing
         let map = HostMap(
             own: "n1", expected: UInt64(expected), addresses: ["n1": ["10.0.0.1"], "n2": ["10.0.0.2"]],
             routes: Set(routes))
-        #expect(try map.hosts { Self.zone[$0] ?? ["10.0.0.1", "10.0.0.2"] } == hosts)
+        #expect(try map.hosts { Self.zone[$0] ?? ["10.0.0.1", "10.0.0.2"] }.all == hosts)
     }
 
     @Test func aServerIsAloneOnlyWithoutRoutes() throws {
         var map = HostMap(own: "n1", expected: 0, addresses: ["n1": []])
-        #expect(try map.hosts { _ in [] } == ["localhost"])
+        #expect(try map.hosts { _ in [] }.all == ["localhost"])
         map.routes = ["b.example"]
         #expect(throws: Failure.self) { try map.hosts { Self.zone[$0] ?? [] } }
     }

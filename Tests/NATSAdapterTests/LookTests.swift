@@ -102,6 +102,15 @@ import Testing
         for _ in 0..<2 { #expect(lags(absent: [50, 50, 40], retention: "interest") == #"{"n1":0,"n2":0,"n3":0}"#) }
     }
 
+    @Test func aServerThatIsAddedAgainIsNotSilentSinceItLeft() {
+        lead([peer("n2")])
+        _ = host.look()
+        lead([peer("n2"), peer("n3", current: false, active: 60_000_000_000)])
+        #expect(host.stream.json("members") == #"{"n1":0,"n2":0,"n3":7}"#)
+        host.now += .seconds(10)
+        #expect(host.stream.json("members") == #"{"n1":0,"n2":0,"n3":null}"#)
+    }
+
     @Test(arguments: [(7, true, "7"), (0, true, "1"), (7, false, "null")])
     func aNewReplicaIsBehindIfItsServerAnswers(end: Int, answers: Bool, lag: String) {
         let cluster = raft("n1", [peer("n2", current: false, active: 0)])

@@ -1,4 +1,5 @@
 import Foundation
+import SWIM
 import Testing
 
 @testable import Simulator
@@ -48,6 +49,16 @@ enum ScenarioLibrary {
     /// Commands find a scenario by its name, in whichever folder it is.
     @Test func noTwoFilesHaveOneName() {
         #expect(Set(ScenarioLibrary.names).count == ScenarioLibrary.names.count)
+    }
+
+    /// `make mutants` checks that these runs find them.
+    @Test func everySeededBugIsStoredWithAScenario() throws {
+        let file = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../Mutants/findings.txt")
+        let lines = try String(contentsOf: file, encoding: .utf8).split(separator: "\n").map {
+            $0.split(separator: " ")
+        }
+        #expect(Set(lines.map { String($0[0]) }).symmetricDifference(Mutant.allCases.map(\.rawValue)) == [])
+        #expect(Set(lines.map { String($0[1]) }).subtracting(ScenarioLibrary.names) == [])
     }
 
     @Test(arguments: ScenarioLibrary.small)

@@ -23,6 +23,9 @@ class Agents:
         self.broker = broker
         self.settings = settings
         self.voters = broker.names[:3]
+        self.titles: dict[str, str] = {}
+        """The agents that have another name than their node."""
+        self.racks: dict[str, str] = {}
         self.children: dict[str, Child] = {}
         ports = zip(broker.names, free_ports(socket.SOCK_DGRAM, len(broker.names)), strict=True)
         self.addresses = {name: f"{broker.hosts.address(name)}:{port}" for name, port in ports}
@@ -37,10 +40,11 @@ class Agents:
         """Writes an agent's configuration, as the broker's `muster.yaml` describes it."""
         hosts = self.broker.hosts
         sections: Settings = {
-            "cluster": {"name": "demo", "voters": self.voters},
+            "cluster": {"name": "demo", "voters": [self.titles.get(voter, voter) for voter in self.voters]},
             "node": {
-                "name": name, "bind": self.addresses[name], "seeds": [self.addresses[voter] for voter in self.voters if voter != name],
-                "state_directory": str(hosts.state(name))},
+                "name": self.titles.get(name, name), "bind": self.addresses[name], "state_directory": str(hosts.state(name)),
+                "seeds": [self.addresses[voter] for voter in self.voters if voter != name],
+                **({"domain": [self.racks[name]]} if name in self.racks else {})},
             "security": {"keyring": "keyring.json"},
             "api": {"socket": self.path(name)},
             "driver": self.broker.driver(name)}

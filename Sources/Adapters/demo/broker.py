@@ -77,6 +77,8 @@ class Broker(ABC):
     """The free bytes at which a node counts its disk as full."""
     keeps_consumed = True
     """Whether a message that was consumed can be read again."""
+    starters_win = False
+    """Whether a member that starts may win the election of a group that has a leader."""
     names_leaders = True
     """Whether the lead can be given to a named member. Otherwise leaders step down until that member wins."""
     full_disk_blocks_all = False
@@ -92,6 +94,8 @@ class Broker(ABC):
         self.names = names
         self.hosts = hosts or Hosts(directory)
         self.children: dict[str, Child] = {}
+        self.sizes: dict[Key, int] = {}
+        """The queues that are to have another number of replicas than usual."""
         self.adapters = adapters or directory / "adapters"
         self.environment = plain_environment() | {"MUSTER_ADAPTERS": str(self.adapters)}
         self.pool = ThreadPoolExecutor(2 * len(names))
@@ -142,9 +146,13 @@ class Broker(ABC):
     def declare(self, queues: list[Key]) -> None:
         """Declares queues of three replicas, as an application does. Has patience with a cluster that has just started."""
 
+    def many(self, count: int) -> list[Key]:
+        """The keys of further queues."""
+        return [self.spare(f"q{number}") for number in range(count)]
+
     def declare_many(self, count: int) -> list[Key]:
-        """Declares further queues of three replicas, and returns their keys."""
-        queues = [self.spare(f"q{number}") for number in range(count)]
+        """Declares these queues, and returns their keys."""
+        queues = self.many(count)
         for number, queue in enumerate(queues):
             try:
                 self.create_at(self.turn(number), queue)      # RabbitMQ's leaders then need not move
@@ -183,6 +191,10 @@ class Broker(ABC):
     @abstractmethod
     def forget(self, name: str, at: str) -> None:
         """Makes one attempt to take a stopped node out of the broker's cluster, as the manual says."""
+
+    def group_settings(self, node: str) -> dict[str, str]:
+        """The settings that an adapter could change, by what they belong to."""
+        return {}
 
     def empty(self, name: str, at: str) -> None:  # noqa: B027
         """Does what the broker needs before a node returns with an empty disk."""

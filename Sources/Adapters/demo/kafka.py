@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from confluent_kafka import Consumer, KafkaError, KafkaException, Message, Producer, TopicPartition
-from confluent_kafka.admin import AdminClient, NewTopic
+from confluent_kafka.admin import AdminClient, ConfigResource, NewTopic
 
 from broker import ADAPTERS, TIMEOUT, Broker, Key, Publisher, Report, View
 from children import Child, Failure, free_ports, output
@@ -20,6 +20,8 @@ from children import Child, Failure, free_ports, output
 # Requests that the client library lacks, or sends to a broker of its own choice: their keys and versions.
 METADATA, DESCRIBE_QUORUM, UNREGISTER_BROKER = (3, 7), (55, 0), (64, 0)
 NOT_REGISTERED = 102
+# The sources of settings that can change while Kafka runs: those of a topic, of a broker, and of all brokers.
+DYNAMIC = (1, 2, 3)
 JAVA = {"KAFKA_JVM_PERFORMANCE_OPTS": "-XX:+UseSerialGC -XX:TieredStopAtLevel=1", "KAFKA_JMX_OPTS": "-Djava.net.preferIPv4Stack=true"}
 
 
@@ -107,13 +109,17 @@ log.cleaner.enable=false
         """For a client that begins with these brokers."""
         return {"bootstrap.servers": ",".join(map(self.address, names)), "log_level": 0}
 
+    def factor(self, topic: str) -> int:
+        """The replicas with which a topic is created."""
+        return self.sizes.get((topic, "0"), 2 if topic in self.two_replicas else 3)
+
     def needs(self, topic: str) -> int:
-        """A topic's `min.insync.replicas`. It has one replica more."""
-        return 1 if topic in self.two_replicas else 2
+        """A topic's `min.insync.replicas`."""
+        return max(1, self.factor(topic) - 1)
 
     def create(self, names: list[str], queues: list[Key], seconds: float) -> None:
         wishes = [
-            NewTopic(topic, count, self.needs(topic) + 1, config={"min.insync.replicas": str(self.needs(topic))})
+            NewTopic(topic, count, self.factor(topic), config={"min.insync.replicas": str(self.needs(topic))})
             for topic, count in Counter(topic for topic, _ in queues).items()]
         admin = AdminClient(self.settings(*names))      # if it is closed, Kafka forgets what it was asked for
         for wish in admin.create_topics(wishes, request_timeout=seconds).values():
@@ -122,8 +128,11 @@ log.cleaner.enable=false
     def declare(self, queues: list[Key]) -> None:
         self.create(list(self.children), queues, 60)
 
+    def many(self, count: int) -> list[Key]:
+        return [(f"q{number // 10}", str(number % 10)) for number in range(count)]
+
     def declare_many(self, count: int) -> list[Key]:
-        self.declare(queues := [(f"q{number // 10}", str(number % 10)) for number in range(count)])
+        self.declare(queues := self.many(count))
         return queues
 
     def spare(self, name: str) -> Key:
@@ -145,6 +154,19 @@ log.cleaner.enable=false
         if (error := answer.take("x4xh")[0]) not in (0, NOT_REGISTERED):
             raise OSError(f"Kafka answers with error {error}")
 
+    def group_settings(self, node: str) -> dict[str, str]:
+        admin = AdminClient(self.settings(node))
+        cluster = admin.list_topics(timeout=30)
+        requests = [[ConfigResource("topic", topic) for topic in cluster.topics]]
+        requests += [[ConfigResource("broker", str(number))] for number in cluster.brokers]
+        settings = {}
+        for request in requests:
+            for resource, answer in admin.describe_configs(request).items():
+                with contextlib.suppress(KafkaException):       # a topic may just have been deleted
+                    entries = answer.result(30).items()
+                    settings[resource.name] = str(sorted((key, entry.value) for key, entry in entries if entry.source in DYNAMIC))
+        return settings
+
     def report(self, name: str) -> Report:
         answer = ask(self.hosts.address(name), self.ports[name], METADATA, struct.pack(">i?", -1, False), self.report_seconds)
         views = {}
@@ -159,7 +181,7 @@ log.cleaner.enable=false
                 members, in_sync, _offline = ([self.node(each) for each in answer.take(f"{answer.take('i')[0]}i")] for _ in range(3))
                 if name in members:
                     views[topic, str(index)] = View(
-                        self.node(leader) if leader > 0 else None, sorted(members), sorted(in_sync), self.needs(topic) + 1,
+                        self.node(leader) if leader > 0 else None, sorted(members), sorted(in_sync), self.factor(topic),
                         self.needs(topic), epoch)
         return Report(views, name in self.controllers and self.leads_quorum(name))
 

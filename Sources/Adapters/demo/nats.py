@@ -158,7 +158,8 @@ system_account: SYS
 
     def create_at(self, node: str, queue: Key) -> None:
         account, name = queue
-        self.request_at(node, account, f"STREAM.CREATE.{name}", {"name": name, "subjects": [name], "num_replicas": 3, "storage": "file"})
+        wish = {"name": name, "subjects": [name], "num_replicas": self.sizes.get(queue, 3), "storage": "file"}
+        self.request_at(node, account, f"STREAM.CREATE.{name}", wish)
 
     def delete_at(self, node: str, queue: Key) -> None:
         self.request_at(node, queue[0], f"STREAM.DELETE.{queue[1]}", {}, NO_SUCH_STREAM)
@@ -174,6 +175,13 @@ system_account: SYS
             monitor.request("GET", "/jsz?accounts=true&streams=true&config=true")
             data: Message = json.load(monitor.getresponse())
         return data
+
+    def group_settings(self, node: str) -> dict[str, str]:
+        """NATS keeps notes of its own in `metadata`."""
+        return {
+            f"{account['name']}/{stream['name']}": str(sorted(each for each in stream["config"].items() if each[0] != "metadata"))
+            for name, child in self.children.items() if child.process.poll() is None
+            for account in self.monitor(name).get("account_details") or [] for stream in account.get("stream_detail") or []}
 
     def report(self, name: str) -> Report:
         data = self.monitor(name)

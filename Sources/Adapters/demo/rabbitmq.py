@@ -71,7 +71,7 @@ class RabbitMQ(Broker):
         ("shop/eu", "注文")]
     later = [("/", "refunds"), ("shop/eu", "returns")]
     two_looks, failover = 9, 25
-    reserve, keeps_consumed, full_disk_blocks_all = 50_000_000, False, True
+    reserve, keeps_consumed, full_disk_blocks_all, starters_win = 50_000_000, False, True, True
 
     def set_up(self) -> None:
         directory = self.directory
@@ -170,10 +170,14 @@ cluster_formation.classic_config.nodes.1 = {self.full_name(self.names[0])}
                 time.sleep(0.1)
         raise Failure("no RabbitMQ node takes connections")
 
+    def arguments(self, queue: Key) -> dict[str, object]:
+        size: dict[str, object] = {"x-quorum-initial-group-size": self.sizes[queue]} if queue in self.sizes else {}
+        return {"x-queue-type": "quorum", **size}
+
     def declare(self, queues: list[Key]) -> None:
         for host, name in queues:       # all over the first node, which leads them therefore
             channel = self.connect(host)
-            channel.queue_declare(name, durable=True, arguments={"x-queue-type": "quorum"})
+            channel.queue_declare(name, durable=True, arguments=self.arguments((host, name)))
             channel.connection.close()
 
     def spare(self, name: str) -> Key:
@@ -181,7 +185,7 @@ cluster_formation.classic_config.nodes.1 = {self.full_name(self.names[0])}
 
     def create_at(self, node: str, queue: Key) -> None:
         with contextlib.closing(Channel(self.channel(node, queue[0]), queue[1])) as link, within(link.connection, 2 * TIMEOUT):
-            link.channel.queue_declare(queue[1], durable=True, arguments={"x-queue-type": "quorum"})
+            link.channel.queue_declare(queue[1], durable=True, arguments=self.arguments(queue))
 
     def delete_at(self, node: str, queue: Key) -> None:
         with contextlib.closing(Channel(self.channel(node, queue[0]), queue[1])) as link, within(link.connection, 2 * TIMEOUT):
@@ -225,7 +229,8 @@ cluster_formation.classic_config.nodes.1 = {self.full_name(self.names[0])}
         due, self.commits[name, key] = min(self.commits.get((name, key), 0), raft["commit"]), raft["commit"]
         peers = {peer.partition("@")[0]: index for peer, index in raft["peers"].items()}
         in_sync = sorted(peer for peer in peers if peer == name or peers[peer] >= due)
-        return key, View(raft["leader"] and raft["leader"].partition("@")[0], sorted(peers), in_sync, 3, 2, raft["term"])
+        wants = self.sizes.get(key, 3)
+        return key, View(raft["leader"] and raft["leader"].partition("@")[0], sorted(peers), in_sync, wants, wants // 2 + 1, raft["term"])
 
     def publisher(self, node: str, queue: Key) -> Publisher:
         return Channel(self.channel(node, queue[0]), queue[1])

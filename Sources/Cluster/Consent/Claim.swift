@@ -7,7 +7,7 @@ struct Claim: Hashable, Codable {
     var node: String
     /// Whether it gets its share of the replicas. In any case it gets leaders.
     var isForReplicas: Bool
-    /// It gets no more leaders than this, and no more than its share.
+    /// It gets no more leaders than this, and no more than its share. Only 0.3.0 sets a limit here.
     var leaders: Int
 
     static let anyLeaders = Int(Int32.max)

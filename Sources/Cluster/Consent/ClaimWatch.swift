@@ -1,7 +1,8 @@
 import Placement
 import SWIM
 
-/// Finds the events that give a node a ``Claim``: it joins empty, is drained or given up, or its broker stops.
+/// Finds the events that give a node a ``Claim`` or a ``Loan``: it joins empty, is drained or given up, hands over, or its
+/// broker stops.
 ///
 /// The start of an agent is no event. Its broker may have been there for years, and may be empty on purpose.
 struct ClaimWatch: Codable {
@@ -10,9 +11,9 @@ struct ClaimWatch: Codable {
     private var formerBrokers: [String]?
     /// The members that were asked whether they are new.
     private var met: Set<MemberID> = []
-    /// By name: how many groups each node led when the cluster was calm last; nil before that. Never iterated.
-    private var leads: [String: Int]?
-    private var found: [Claim] = []
+    /// By name: what each node led when the cluster was calm last; nil before that. Never iterated.
+    private var leads: [String: [Loan.Mark]]?
+    private var found: [DirectiveEntry.Content] = []
 
     /// - Parameter brokers: the nodes that a foreign broker counts now, sorted; nil beside another broker.
     mutating func note(brokers: [String]?) {
@@ -21,30 +22,56 @@ struct ClaimWatch: Codable {
 
     /// - Complexity: O(partitions)
     mutating func noteCalm(_ partitions: [Partition]) {
-        leads = partitions.reduce(into: [:]) { counts, partition in
-            if let leader = partition.replicas.first { counts[leader, default: 0] += 1 }
+        leads = partitions.reduce(into: [:]) { leads, partition in
+            if let leader = partition.replicas.first { leads[leader, default: []].append(Loan.mark(of: partition.id)) }
         }
     }
 
-    /// - Complexity: O(members × log directives)
-    mutating func look(at situation: Situation, _ table: ReplicaTable, hasPlanned: Bool) {
+    /// - Parameter balancesFreely: whether every plan is carried out, so that no node needs a claim.
+    /// - Complexity: O(members × log directives), and O(partitions) while a node hands over without a loan.
+    mutating func look(at situation: Situation, _ table: ReplicaTable, hasPlanned: Bool, balancesFreely: Bool) {
         let isForeign = formerBrokers != nil || table.voting != .promoted
         for entry in situation.roster.entries where Member.isValidName(entry.name.utf8) {
             let isMet = (!entry.hasSaidAll && (isForeign || hasPlanned)) || !met.insert(entry.id).inserted
             guard situation.act != .never else { continue }
             let isNew = !isMet && (isForeign ? isNewBroker(entry) : hasPlanned) && !situation.isNamed(entry.id)
             let isEmptied = situation.isGivenUp(entry) || situation.directives.emptying(of: entry.name) != nil
-            let isForReplicas = isNew || isEmptied && situation.isNamed(entry.id)
-            let isOut = situation.isOut(entry, isForeign: isForeign) && situation.isNamed(entry.id)
-            guard isForReplicas && !Mutant.leavesJoinersEmpty.isActive || isOut && !Mutant.keepsLeadersAway.isActive
-            else { continue }
-            if let held = situation.directives.active(.claim(entry.name))?.claim, held.isForReplicas || !isForReplicas {
-                continue
+            let held = situation.directives.active(.claim(entry.name))?.claim
+            if isNew || isEmptied && situation.isNamed(entry.id) {
+                guard !balancesFreely, held?.isForReplicas != true, !Mutant.leavesJoinersEmpty.isActive else {
+                    continue
+                }
+                found.append(.claim(Claim(node: entry.name, isForReplicas: true)))
+            } else if situation.isOut(entry, isForeign: isForeign), situation.isNamed(entry.id), held == nil,
+                situation.directives.active(.loan(entry.name, page: 0)) == nil, !Mutant.keepsLeadersAway.isActive
+            {
+                lend(entry, situation, table, balancesFreely: balancesFreely)
             }
-            let isCapped = !isForReplicas && leads != nil && !Mutant.returnsMoreLeaders.isActive
-            let leaders = isCapped ? leads?[entry.name] ?? 0 : Claim.anyLeaders
-            found.append(Claim(node: entry.name, isForReplicas: isForReplicas, leaders: leaders))
         }
+    }
+
+    /// Notes what a node gets back that loses its leaders now.
+    private mutating func lend(
+        _ entry: Roster.Entry, _ situation: Situation, _ table: ReplicaTable, balancesFreely: Bool
+    ) {
+        let marks: [Loan.Mark]
+        if entry.stopTurn != nil || situation.directives.window(of: entry.name, at: situation.now) != nil,
+            entry.standing.isSpeaking, !entry.isBrokerDrained
+        {
+            // Muster moves these leaders itself, and has not begun.
+            marks = table.order.lazy.map { table.rows[Int($0)] }.filter { row in
+                situation.group(of: row).flatMap { situation.leader(of: $0, row) } == entry.id
+            }.map { Loan.mark(of: $0.id) }
+        } else if balancesFreely {
+            return
+        } else if let leads, !Mutant.returnsMoreLeaders.isActive {
+            marks = leads[entry.name] ?? []
+        } else {
+            return found.append(.claim(Claim(node: entry.name, isForReplicas: false)))
+        }
+        let borrowed = Set(
+            Mutant.lendsTwice.isActive ? [] : situation.directives.loans.flatMap { $0.loan?.marks ?? [] })
+        found += Loan.pages(of: entry.name, marks.filter { !borrowed.contains($0) }).map { .loan($0) }
     }
 
     private func isNewBroker(_ entry: Roster.Entry) -> Bool {
@@ -53,8 +80,8 @@ struct ClaimWatch: Codable {
         return !formerBrokers.contains(name) && entry.attributes?.troubles.unreported == 0
     }
 
-    /// Returns the new claims, each once.
-    mutating func take() -> [Claim] {
+    /// Returns the new claims and loans, each once.
+    mutating func take() -> [DirectiveEntry.Content] {
         defer { found = [] }
         return found
     }

@@ -24,7 +24,8 @@ extension ClusterNode {
     /// How much the coordinator may do, by the most careful voter that is present.
     package var act: ClusterConfiguration.Act {
         let voters = election.ownElectorate.compactMap { $0.flatMap(replication.state.attributes(of:)) }
-        return voters.map { $0.shared.act ?? .always }.min() ?? configuration.act
+        let act = voters.map { $0.shared.act ?? .always }.min() ?? configuration.act
+        return orders.directives.active(.rivalry) == nil ? act : min(act, .onEvents)
     }
 
     /// Why an order that would change something is refused; nil if it is not.

@@ -10,14 +10,16 @@ extension Coordinator {
 
     /// ``Licence/isCalm``; always false if nothing is ever proposed.
     var isCalm: Bool {
-        !balancesFreely && target.isReached && !isMissingReplicas
+        !balancesFreely && target.isReached && !isMissingReplicas && situation.directives.loans.isEmpty
             && situation.roster.entries.allSatisfy { entry in
                 !situation.isNamed(entry.id) || entry.standing.isSpeaking && !entry.isSteppingAside
             }
     }
 
     mutating func licence(for basis: PlanBasis) -> Licence {
+        let lenders = lenders()
         var licence = Licence(act: situation.act, balancing: configuration.balancing, isCalm: isCalm)
+        (licence.loans, licence.lenders) = (situation.directives.loans.count, lenders)
         licence.approval = situation.directives.active(.approval)?.approval
         for record in situation.directives.records where record.isActive {
             guard let claim = record.claim else { continue }
@@ -26,7 +28,9 @@ extension Coordinator {
                 if hasPlanned { end(record, "void", "the node is gone, or is balanced like any other") }
                 continue
             }
-            if entry.isPresent, situation.node(for: entry)?.state == .up { licence.claims.append(claim) }
+            if entry.isPresent, situation.node(for: entry)?.state == .up, !situation.isContested {
+                licence.claims.append(claim)
+            }
         }
         let isFrozen =
             Mutant.keepsOldLeaderCounts.isActive

@@ -21,8 +21,11 @@ extension Coordinator {
         }
         let wanted = basis.isByLoad && !basis.hasSurplus ? basis.licence.wanted : max(.copies, basis.licence.wanted)
         let plan = try plan(wanted == .relief ? basis.relievingFullDisks : basis, for: wanted.purposes)
+        // What lowers a number of replicas is listed first, so that the operator sees it.
+        let moves = plan.moves.filter(isAdoptable)
         consent.proposal = Proposal(
-            Array(plan.moves.lazy.filter(isAdoptable).prefix(Coordinator.largestPlan)), on: basis,
+            Array((moves.filter(\.isShrinking) + moves.filter { !$0.isShrinking }).prefix(Coordinator.largestPlan)),
+            on: basis,
             circumstances: circumstances, duration: likelyDuration)
     }
 
@@ -40,8 +43,8 @@ extension Coordinator {
 
     // MARK: - Approvals
 
-    /// A later order to take plans back ends an approval, even while no plan is made.
-    mutating func followApproval(_ record: DirectiveEntry) {
+    /// A later order to take plans back ends an approval or a resize, even while no plan is made.
+    mutating func endIfTakenBack(_ record: DirectiveEntry) {
         let later = [situation.directives.active(.cancellation(nil)), situation.directives.active(.flow)].compactMap(
             \.self)
         guard later.contains(where: { $0.directive != .pause && $0.isNewer(than: record) }) else { return }

@@ -8,6 +8,9 @@ struct Licence: Equatable, Codable {
     var balancing: [String] = []
     /// The claims of nodes that can take what they claim, in the order of the nodes.
     var claims: [Claim] = []
+    /// How many records of loans there are, and the nodes that can take their leaders back.
+    var loans = 0
+    var lenders: [String] = []
     var approval: Approval?
     /// The balancing that the load calls for, and that which it has called for long enough.
     var wanted = LoadTrigger.Need.none

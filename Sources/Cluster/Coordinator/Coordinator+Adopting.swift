@@ -9,11 +9,13 @@ extension Coordinator {
         var group: GroupConfiguration?
         /// The members that count as placed.
         var placed: [MemberID]
+        /// How many replicas an operator has ordered; nil if none has.
+        var ordered: Int?
 
         /// Whether these members are too few for a broker that takes their number for the replication factor.
         func areTooFew(_ members: [MemberID]) -> Bool {
             guard let row, let group, row.voting == .none, !Mutant.shrinksForGood.isActive else { return false }
-            return members.count < min(row.replicationFactor, group.voters.count)
+            return members.count < min(ordered ?? row.replicationFactor, group.voters.count)
         }
     }
 
@@ -38,6 +40,7 @@ extension Coordinator {
             if stuck.first?.partition == partition.id { continue }
             var subject = Subject(
                 row: table.row(of: partition.id), group: input.groups[number], placed: input.placed[number])
+            subject.ordered = subject.row.flatMap(input.resizes.replicas(of:))
             if let index = active[partition.id] {
                 target.goals[index].isOutdated = false
                 guard let move else { continue }
@@ -88,7 +91,11 @@ extension Coordinator {
             target.goals = inherited.goals(in: table, situation).filter { $0.outcome == .done && !$0.isRollback }
         }
         // The goals that they replace return what is left of their budgets.
-        for goal in adopted { if let index = active[goal.partition] { settle(target.goals[index], as: .cancelled) } }
+        for old in adopted.compactMap({ active[$0.partition] }).map({ target.goals[$0] }) {
+            settle(old, as: .cancelled)
+            // The next goal may be dropped before it begins.
+            if old.transfer?.added != nil, !Mutant.forgetsReplacedMoves.isActive { noteHalf(old.move) }
+        }
         target.adopt(adopted, limit: Coordinator.largestPlan)
         target.refused = refused
         // The planner's bound includes the moves that are left out.
@@ -120,6 +127,17 @@ extension Coordinator {
     private func goal(of planned: Move, _ subject: Subject) -> Goal? {
         let roster = situation.roster
         var move = planned
+        if let ordered = subject.ordered, move.class == .recover, let row = subject.row, let group = subject.group,
+            !lacksReplica(group, row), !Mutant.resizesAsRepairs.isActive
+        {
+            // A further replica is copied at the usual pace, and leaves the capacity for repairs free.
+            (move.class, move.cause) = (.spread, .rule)
+            move.reasons =
+                [Self.reason(forResizingTo: ordered)]
+                + move.reasons.dropFirst().filter { !$0.rule.hasPrefix("leader-") }
+            // The order is about replicas, so the leader stays.
+            if let leader = move.leaderBefore, !move.remove.contains(leader) { move.leaderAfter = leader }
+        }
         let added = move.add.compactMap { roster.id(named: $0) }
         let removed = move.remove.compactMap { roster.id(named: $0) }
         guard added.count == move.add.count, removed.count == move.remove.count else { return nil }
@@ -173,7 +191,8 @@ extension Coordinator {
         }
         // The planner misses a lost member of the older goal. That is no repair if the group has enough without it.
         let isWhole = planned.class == .recover && !lacksReplica(group, row) && !Mutant.repairsWholeGroups.isActive
-        let former = old.lane == .recovery ? (Move.Class.balance, Move.Cause.unfinished) : (old.move.class, old.move.cause)
+        let former =
+            old.lane == .recovery ? (Move.Class.balance, Move.Cause.unfinished) : (old.move.class, old.move.cause)
         let (kind, cause) = isWhole ? former : (planned.class, planned.cause)
         return difference(
             of: row, from: group, to: GroupChange(target: members, leader: wanted.change.leader), kind, for: cause,
@@ -200,6 +219,12 @@ extension Coordinator {
             if !names.contains(name) { names.append(name) }
         }
         guard !names.isEmpty else { return nil }
+        if let ordered = subject.ordered, placed.count == ordered, ordered < row.replicationFactor {
+            let leader = situation.leader(of: group, row).flatMap { placed.contains($0) ? $0 : nil }
+            return difference(
+                of: row, from: group, to: GroupChange(target: placed, leader: leader), .balance, for: .surplus,
+                because: [Self.reason(forResizingTo: ordered)])
+        }
         let isCopying = placed.contains { !group.voters.contains($0) }
         let text = "an earlier change was left unfinished at \(names.joined(separator: ", "))"
         return difference(

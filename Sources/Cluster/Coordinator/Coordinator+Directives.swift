@@ -40,8 +40,10 @@ extension Coordinator {
             case .flow: followFlow(record, in: table)
             case .cancellation(let partition): followCancellation(record, of: partition)
             case .loss(let id): followConfirmation(record, of: id)
-            case .approval: followApproval(record)
-            case .topic, .claim: break
+            case .approval, .resize: endIfTakenBack(record)
+            case .roll: if record.isLapsed(at: situation.now) { end(record, "void", "its command has not renewed it") }
+            case .rivalry: if isResumed(since: record) { end(record, "resumed", "plans were resumed") }
+            case .topic, .claim, .voters, .loan: break
             }
         }
         directiveProgress.cancelled.removeAll { item in
@@ -106,10 +108,12 @@ extension Coordinator {
         goBack(in: table)
     }
 
+    private func isResumed(since record: DirectiveEntry) -> Bool {
+        situation.directives[.flow].map { $0.directive == .resume && $0.stamp > record.stamp } ?? false
+    }
+
     private mutating func followCancellation(_ record: DirectiveEntry, of partition: PartitionID?) {
-        if let flow = situation.directives[.flow], flow.directive == .resume, flow.stamp > record.stamp {
-            return end(record, "resumed", "plans were resumed")
-        }
+        if isResumed(since: record) { return end(record, "resumed", "plans were resumed") }
         guard let index = directiveProgress.cancelled.firstIndex(where: { $0.record.isCopy(of: record) }) else {
             directiveProgress.cancelled.append(
                 DirectiveProgress.Cancellation(record: record, members: membersThere))

@@ -15,6 +15,7 @@ extension Coordinator {
         var basis = PlanBasis()
         /// How many nodes there are: no partition can have more replicas.
         let nodeCount: Int
+        let resizes: Resizes
         /// By partition: the members that count as placed.
         var placed: [[MemberID]] = []
         /// By partition: the group.
@@ -23,15 +24,21 @@ extension Coordinator {
         var uncertain = 0
         /// When time alone changes the input.
         var expires: Instant?
+
+        /// How many replicas a partition is to have.
+        func factor(of row: ReplicaTable.Row) -> Int {
+            resizes.replicas(of: row) ?? row.replicationFactor(among: nodeCount)
+        }
     }
 
     /// Makes another plan if the planner's input has changed since the newest one.
     mutating func review(in table: ReplicaTable) {
         let now = situation.now
-        for planned in inherited.moves where planned.state != .waiting && planned.state != .done {
-            noteHalf(planned.move)
+        for planned in inherited.moves where planned.state != .done {
+            if planned.state != .waiting || planned.move.cause == .unfinished { noteHalf(planned.move) }
         }
         halfMoves?.forgetSettled(in: table, situation)
+        endResizes(in: table)
         var input = input(from: table)
         let hasCapacities = input.basis.nodes.contains { $0.capacity != nil }
         reviewAt = input.expires ?? Instant(nanoseconds: .max)
@@ -46,10 +53,11 @@ extension Coordinator {
         input.basis.licence = licence(for: input.basis)
         guard input.basis != basis else { return }
         if !hasPlanned { inheritApproval() }
+        rivalWatch.compare(input.basis.partitions, with: basis, target.goals, at: now)
         basis = input.basis
         do {
             let isPartial = isReplacing
-            let plan = try permittedPlan()
+            let plan = returningLeaders(try permittedPlan(), in: table)
             refusal = nil
             adopt(plan, input: input, in: table, isPartial: isPartial)
         } catch {
@@ -65,7 +73,7 @@ extension Coordinator {
     /// Notes a move that may have left a member too many.
     mutating func noteHalf(_ move: Move) {
         halfMoves = halfMoves ?? HalfMoves()
-        halfMoves?.note(move)
+        halfMoves?.note(move, mayJoinUntil: situation.now + configuration.stallAfter)
     }
 
     // MARK: - Input
@@ -77,7 +85,8 @@ extension Coordinator {
     }
 
     func input(from table: ReplicaTable) -> Input {
-        var input = Input(nodeCount: situation.nodeCount)
+        var input = Input(nodeCount: situation.nodeCount, resizes: Resizes(situation.directives))
+        var dropped: [MemberID: Int] = [:]
         input.basis.constraints = situation.constraints
         for case .cancellation(let partition) in situation.directives.records.lazy.filter(\.isActive).map(\.subject) {
             input.basis.cancelled.append(partition)
@@ -87,11 +96,6 @@ extension Coordinator {
         input.basis.areRacksInDoubt = situation.areRacksInDoubt
         input.basis.isByLoad = configuration.balance == .load
         var lost: [MemberID] = []
-        // A restarting member that was copying a lost replica goes on with the copy when it is back.
-        let isPromising = { (goal: Goal) in
-            !goal.isOver && goal.lane == .recovery && !Mutant.forgetsReceivers.isActive
-        }
-        let promised = Set(target.goals.lazy.filter(isPromising).flatMap(\.receivers))
         for (entry, node) in zip(situation.roster.entries, nodes) {
             guard let node else { continue }
             input.basis.nodes.append(node)
@@ -99,7 +103,7 @@ extension Coordinator {
             if node.state == .up, situation.hasFailed(entry), !Mutant.insistsOnFailed.isActive {
                 input.basis.avoided.append(node.id)
             }
-            if node.state == .up, !entry.isPresent, !promised.contains(entry.id) { input.basis.away.append(node.id) }
+            if node.state == .up, !entry.isPresent { input.basis.away.append(node.id) }
             if let until = situation.expiry(of: entry) { input.expires = input.expires.map { min($0, until) } ?? until }
         }
         let (active, absentCreators) = (target.active, situation.absentCreators)
@@ -138,13 +142,19 @@ extension Coordinator {
                 if isFutile { input.basis.unfinished.append(row.id) }
                 continue
             }
-            let factor = row.replicationFactor(among: input.nodeCount)
+            let factor = input.factor(of: row)
             var placed = place(group, health, lost: lost, wanting: factor)
             // If a member is lost, the planner drops that one.
             if let halfMoves, !placed.contains(where: lost.contains) {
                 placed = halfMoves.kept(of: placed, in: row.id, factor: factor, health, situation.roster)
             }
+            if placed.count > factor, input.resizes.record(for: row) != nil {
+                placed = kept(factor, of: placed, row, group, in: table, dropped: &dropped)
+            }
             append(row, placed: placed, group: group, to: &input)
+            if keepsSurplus(placed, of: row, lost: lost) {
+                input.basis.partitions[input.basis.partitions.count - 1].replicationFactor = placed.count
+            }
             if !(group.voters + group.learners).allSatisfy(placed.contains) || placed.count > group.voters.count {
                 input.basis.unfinished.append(row.id)
             }
@@ -156,6 +166,14 @@ extension Coordinator {
         input.basis.unbalancedTopics = situation.unbalancedTopics(among: input.basis.partitions)
         input.basis.refusedTargets = situation.refusedRules(among: input.basis.partitions)
         return input
+    }
+
+    /// Whether a group has members that an operator has added, and one of its nodes is emptied. A drain keeps their number,
+    /// because to lower it takes an approval.
+    private func keepsSurplus(_ members: [MemberID], of row: ReplicaTable.Row, lost: [MemberID]) -> Bool {
+        members.count > row.replicationFactor && row.voting == .atOnce && situation.act != .always
+            && !members.contains(where: lost.contains) && !Mutant.drainsShrink.isActive
+            && members.contains { situation.directives.emptying(of: situation.roster.name(of: $0)) != nil }
     }
 
     /// - Parameter members: the members that count as holding the partition.
@@ -171,7 +189,7 @@ extension Coordinator {
         }
         input.basis.partitions.append(
             Partition(
-                id: row.id, replicationFactor: row.replicationFactor(among: input.nodeCount),
+                id: row.id, replicationFactor: input.factor(of: row),
                 replicas: members.map(situation.roster.name),
                 bytes: row.bytes, load: input.basis.isByLoad ? row.traffic : nil))
         input.placed.append(members)

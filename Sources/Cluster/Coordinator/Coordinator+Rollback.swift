@@ -19,6 +19,10 @@ extension Coordinator {
                 continue
             }
             guard let row = table.row(of: goal.partition), let group = situation.group(of: row) else { continue }
+            if row.voting == .none, goal.outcome == .done, former.target.count != row.replicationFactor {
+                refused.append(.resized(row.id))
+                continue
+            }
             if let absent = former.target.first(where: { !group.voters.contains($0) && !isExpected($0) }) {
                 refused.append(.withoutReceiver(row.id, name: situation.roster.name(of: absent)))
                 continue
@@ -87,6 +91,10 @@ extension Coordinator {
 extension Refusal {
     fileprivate static func withoutOrigin(_ partition: PartitionID) -> Refusal {
         Refusal(partition, "rollback-impossible", "\(partition) did not exist before: a rollback deletes nothing")
+    }
+
+    fileprivate static func resized(_ partition: PartitionID) -> Refusal {
+        Refusal(partition, "rollback-impossible", "only 'muster topics set' changes the number of replicas again")
     }
 
     fileprivate static func withoutReceiver(_ partition: PartitionID, name: String) -> Refusal {

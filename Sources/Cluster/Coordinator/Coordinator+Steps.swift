@@ -236,6 +236,7 @@ extension Coordinator {
     /// Ends a goal. If it was given up or is not enough, the planner is asked for another one.
     mutating func end(_ goal: inout Goal, as outcome: PlanView.MoveState) {
         settle(goal, as: outcome)
+        if outcome == .done { rivalWatch.note(done: goal.move) }
         if survey.isDue { survey.changed.append(goal.partition) }
         // A transfer that an earlier coordinator began does not know what was added.
         if let transfer = goal.transfer, outcome != .done, transfer.added != nil || transfer.startedAt == nil {

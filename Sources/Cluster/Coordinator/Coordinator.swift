@@ -84,6 +84,7 @@ struct Coordinator: Codable {
     /// What waits for an operator, and what one has approved.
     var consent = Consent()
     var claimWatch = ClaimWatch()
+    var rivalWatch = RivalWatch()
     var loadTrigger = LoadTrigger()
     /// The members that a majority of the voters remembers as creators of partitions, sorted; nil if some members
     /// cannot tell that yet.
@@ -257,8 +258,8 @@ struct Coordinator: Codable {
         }
         // An operator may just have confirmed a member's loss, or drained a node.
         if changes.contains(.directives) { hasLooked = true }
-        if hasLooked, hasQuorum, !balancesFreely {
-            claimWatch.look(at: situation, state.partitions, hasPlanned: hasPlanned)
+        if hasLooked, hasQuorum {
+            claimWatch.look(at: situation, state.partitions, hasPlanned: hasPlanned, balancesFreely: balancesFreely)
         }
         if hasLooked || strandedExpire.map({ $0 <= now }) ?? false { noteStranded(in: state.partitions) }
         return hasLooked

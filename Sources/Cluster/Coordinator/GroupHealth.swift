@@ -113,6 +113,11 @@ struct GroupHealth {
         return heirs.first { !lastToLead.contains($0) } ?? heirs.first
     }
 
+    /// Whether some voter is in sync, and is not among the last to lead.
+    func hasHeir(in group: GroupConfiguration) -> Bool {
+        group.voters.contains { self[$0] == .caughtUp && !lastToLead.contains($0) }
+    }
+
     /// How many failure domains, from the outermost inwards, a member shares with the nearest of some others.
     func closeness(of id: MemberID, to others: [MemberID]) -> Int {
         guard !Mutant.crowdsAmidChanges.isActive else { return 0 }

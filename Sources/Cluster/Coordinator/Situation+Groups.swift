@@ -49,6 +49,7 @@ extension Situation {
                 return isRelieved(entry)
                     || exclusions.contains { !RackAliases(of: [entry.attributes]).resolved($0).permitsLeader(node) }
             }
+            spareTheDefeated(of: group, row, &health)
             spareLaterStops(of: group, &health)
         }
         return health
@@ -56,10 +57,19 @@ extension Situation {
 
     private func isSteppingAside(_ id: MemberID) -> Bool { roster[id]?.isSteppingAside ?? false }
 
+    /// If no other voter can take over from a leader that has to hand over, one that was voted out may lead again.
+    private func spareTheDefeated(of group: GroupConfiguration, _ row: ReplicaTable.Row, _ health: inout GroupHealth) {
+        guard let leader = group.leader.flatMap({ roster[$0] }), isRelieved(leader), !health.hasHeir(in: group),
+            !Mutant.waitsOutDefeats.isActive
+        else { return }
+        // The defeats come first in the list. A member that is named again has another reason not to lead.
+        health.lastToLead.removeFirst(elections.defeated(of: row.id, at: now).count)
+    }
+
     /// If every voter in sync is about to stop, those that stop after the leader may lead until then.
     private func spareLaterStops(of group: GroupConfiguration, _ health: inout GroupHealth) {
         guard let leader = group.leader, let turn = roster[leader]?.stopTurn, !Mutant.leadsToTheEnd.isActive,
-            !group.voters.contains(where: { health[$0] == .caughtUp && !health.lastToLead.contains($0) })
+            !health.hasHeir(in: group)
         else { return }
         health.lastToLead.removeAll { id in roster[id]?.stopTurn.map { turn < $0 } ?? false }
     }
@@ -86,9 +96,13 @@ extension Situation {
     /// - Parameter asked: the partitions that are being changed.
     mutating func noteElections(in table: ReplicaTable, asked: Set<PartitionID>) {
         let (roster, absent) = (roster, absent)
+        let relieved = Set(roster.entries.lazy.filter(isRelieved).map(\.id))
         elections.update(
             from: table, asked: asked, group: roster.group(of:),
-            isWell: { roster.isPresent($0) && !absent.hasLostBroker($0) }, pause: configuration.flapQuiet, at: now)
+            wantsToLead: { id in
+                roster.isPresent(id) && !absent.hasLostBroker(id)
+                    && (!relieved.contains(id) || Mutant.defeatsTheRelieved.isActive)
+            }, pause: configuration.flapQuiet, at: now)
     }
 
     /// Which nodes may hold or lead which partitions, by the topics' constraints and the groups' own elections.

@@ -70,7 +70,7 @@ struct Situation: Codable {
         lookedAt = now
         let haveRefusalsEnded = refusedTargets.advance(to: now)
         let hasChanged = absent.advance(to: now) || isMissed || haveRefusalsEnded
-        if act < configuration.act { updateAct() }
+        if act < configuration.act || isContested { updateAct() }
         guard !isComplete else { return hasChanged }
         // A dead member counts, too, if it has reported what it holds.
         let heard = roster.entries.count { $0.isPresent || $0.hasReported }
@@ -196,7 +196,7 @@ struct Situation: Codable {
                 && (entry.isPresent || !entry.isRemoved && now - entry.since < configuration.recoverAfter)
         }
         let others = Mutant.actsByItsOwnSetting.isActive ? [] : voters.compactMap { $0.attributes?.shared.act }
-        act = others.reduce(configuration.act, min)
+        act = others.reduce(isContested ? min(configuration.act, .onEvents) : configuration.act, min)
     }
 
     /// A member's own attributes, else those known before, else those that the voters remember. The voters' first

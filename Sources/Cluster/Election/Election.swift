@@ -27,7 +27,9 @@ struct Election: ~Copyable {
     private let inPlace = InPlace()
     private let local: MemberID
     /// Whether this node has a voter's name.
-    let isVoter: Bool
+    private(set) var isVoter: Bool
+    /// The voters in force.
+    private(set) var list: VoterList
     /// Whether the other members' voter lists have to be checked again, see ``updateOtherLists(_:at:)``.
     private(set) var areOtherListsStale = false
     /// After how long without a renewal a promise may go to another node, although its holder is present.
@@ -42,20 +44,25 @@ struct Election: ~Copyable {
     private var heardHolds = HeardHolds()
     private var random: RandomGenerator
 
-    init(local: LocalMember, _ configuration: ClusterConfiguration, restored: PersistedState, random: RandomGenerator) {
-        self.local = local.id
+    /// - Parameter list: nil: the voters of the configuration.
+    init(
+        local: LocalMember, _ configuration: ClusterConfiguration, list: VoterList? = nil, restored: PersistedState,
+        random: RandomGenerator
+    ) {
+        let list = list ?? VoterList(configuration.voters)
+        (self.local, self.list) = (local.id, list)
         self.random = random
         patience = configuration.renewInterval.multipliedSaturating(by: 2)
         voter = EpochVoter(
             restored: PersistedState(promisedEpoch: restored.promisedEpoch, promisedTo: restored.promisedTo))
-        let candidate = EpochCandidate(
-            voters: configuration.voters, local: local.name, renewInterval: configuration.renewInterval,
-            promised: restored.promisedEpoch)
+        var candidate = EpochCandidate(
+            voters: list.voters, local: local.name, renewInterval: configuration.renewInterval,
+            promised: max(restored.promisedEpoch, list.stamp.epoch))
+        candidate.elect(by: list)
         self.candidate = candidate
         isVoter = candidate.own != nil
         electorate = candidate.names.map { $0 == local.name ? local.id : nil }
-        settings = DifferingSettings(
-            own: SharedSettings(voters: candidate.voters, isVoter: candidate.own != nil, configuration))
+        settings = DifferingSettings(own: SharedSettings(list, isVoter: list.isKeeper(local.name), configuration))
     }
 
     /// When this node next has to stand for election, ask or renew; nil if it has not.
@@ -81,6 +88,8 @@ struct Election: ~Copyable {
         try parts.exchange(&settings)
         try parts.exchange(&areOtherListsStale)
         try parts.exchange(&knownCoordinator)
+        try parts.exchange(&list)
+        try parts.exchange(&isVoter)
     }
 
     // MARK: - Members
@@ -111,6 +120,26 @@ struct Election: ~Copyable {
         areOtherListsStale = true
     }
 
+    /// The voters change. This ends the tenure of a coordinator that is not one of them.
+    mutating func adopt(_ list: VoterList, _ membership: borrowing Membership) -> Outcome {
+        var outcome = Outcome()
+        notice(list.stamp.epoch, &outcome)
+        let epoch = candidate.epoch
+        self.list = list
+        candidate.elect(by: list)
+        if let epoch, candidate.epoch == nil { outcome.endedTenure = epoch }
+        (isVoter, areOtherListsStale) = (candidate.own != nil, true)
+        // No coordinator asks this node again, so a candidate that it has heard last would stay its coordinator.
+        if !candidate.isAsked { knownCoordinator = nil }
+        findElectorate(membership)
+        return outcome
+    }
+
+    private mutating func findElectorate(_ membership: borrowing Membership) {
+        electorate = []
+        for name in candidate.names { electorate.append(membership.presentMember(named: name)) }
+    }
+
     /// The most lists of other members that are considered.
     private static let mostLists = 8
 
@@ -119,11 +148,10 @@ struct Election: ~Copyable {
     mutating func updateOtherLists(_ membership: borrowing Membership, at now: Instant) {
         guard areOtherListsStale else { return }
         areOtherListsStale = false
-        let lists = Mutant.ignoresOtherVoters.isActive ? [] : otherLists(membership)
-        guard lists != candidate.otherLists else { return }
-        candidate.requireMajorities(of: lists, at: now)
-        electorate = []
-        for name in candidate.names { electorate.append(membership.presentMember(named: name)) }
+        let lists = list.electorates.dropFirst() + (Mutant.ignoresOtherVoters.isActive ? [] : otherLists(membership))
+        guard !lists.elementsEqual(candidate.otherLists) else { return }
+        candidate.requireMajorities(of: Array(lists), at: now)
+        findElectorate(membership)
     }
 
     /// The lists by which other nodes may be elected: a present member that has the list is named in it, and a majority
@@ -151,7 +179,13 @@ struct Election: ~Copyable {
     func mayCoordinate(_ id: MemberID, _ membership: borrowing Membership) -> Bool {
         guard !candidate.voters.isEmpty else { return true }
         guard let member = membership.member(id) else { return false }
-        return candidate.names.contains(member.name)
+        return candidate.names.contains(member.name) || list.others.contains(member.name)
+    }
+
+    /// Whether a node that has had an epoch is present, and has not ceased to be a voter.
+    private func mayRenew(_ id: MemberID, _ membership: borrowing Membership) -> Bool {
+        guard let member = membership.member(id), member.state.isPresent else { return false }
+        return !list.isWritten || candidate.names.contains(member.name)
     }
 
     // MARK: - Promises
@@ -166,7 +200,7 @@ struct Election: ~Copyable {
         }
         var isCoordinatorPresent: Bool?
         if let knownCoordinator, knownCoordinator.epoch == candidate.highestEpoch {
-            isCoordinatorPresent = membership.member(knownCoordinator.id)?.state.isPresent ?? false
+            isCoordinatorPresent = mayRenew(knownCoordinator.id, membership)
         }
         let epoch = candidate.epoch
         let action = candidate.advance(
@@ -240,10 +274,11 @@ struct Election: ~Copyable {
     ) -> Bool {
         let isRenewal = request.epoch == voter.promise.promisedEpoch && id == voter.promise.promisedTo
         guard isRenewal || !candidate.isClaimed(request.epoch, except: id) else { return false }
-        let holder = voter.promise.promisedTo.flatMap { membership.member($0) }
+        var isHolderPresent = false
+        if let holder = voter.promise.promisedTo { isHolderPresent = mayRenew(holder, membership) }
         let decision = voter.decide(
             epoch: request.epoch, candidate: id, highestEpoch: candidate.highestEpoch,
-            isHolderPresent: holder?.state.isPresent ?? false, patience: patience, at: now)
+            isHolderPresent: isHolderPresent, patience: patience, at: now)
         if decision.mustPersist { outcome.isPromiseNew = true }
         return decision.isGranted
     }

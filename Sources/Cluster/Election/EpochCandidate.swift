@@ -35,9 +35,9 @@ struct EpochCandidate: Codable {
     }
 
     /// The voters' names, sorted.
-    let voters: [String]
+    private(set) var voters: [String]
     /// This node's place among them; nil if it is not a voter.
-    let own: Int?
+    private(set) var own: Int?
     private let local: String
     /// The lists by which other nodes may be elected.
     private(set) var otherLists: [[String]] = []
@@ -69,10 +69,7 @@ struct EpochCandidate: Codable {
     private var isEpochDivided = false
 
     init(voters: [String], local: String, renewInterval: Nanoseconds, promised: UInt64) {
-        var names = voters.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
-        for index in names.indices.dropFirst().reversed() where names[index] == names[index - 1] {
-            names.remove(at: index)
-        }
+        let names = VoterList(voters).voters
         self.voters = names
         self.names = names
         self.local = local
@@ -88,14 +85,25 @@ struct EpochCandidate: Codable {
     /// Whether this node is a voter, by its own list or by another one.
     var isAsked: Bool { own != nil || names.contains(local) }
 
-    /// From now on an epoch also needs a majority of each of these lists, because other nodes are elected by them.
-    mutating func requireMajorities(of lists: [[String]], at now: Instant) {
+    /// Takes other voters. The last majority still counts, because each list shares its majority with the one before.
+    mutating func elect(by list: VoterList) {
+        (voters, own) = (list.voters, list.voters.firstIndex(of: local))
+        rename(otherLists: Array(list.electorates.dropFirst()))
+        if own == nil { becomeFollower() }
+    }
+
+    private mutating func rename(otherLists lists: [[String]]) {
         let (former, promises) = (names, granted)
-        let areMore = lists.contains { !otherLists.contains($0) }
         otherLists = lists
         names = voters
         for name in lists.joined() where !names.contains(name) { names.append(name) }
         granted = names.map { name in former.firstIndex(of: name).map { promises[$0] } ?? false }
+    }
+
+    /// From now on an epoch also needs a majority of each of these lists, because other nodes are elected by them.
+    mutating func requireMajorities(of lists: [[String]], at now: Instant) {
+        let areMore = lists.contains { !otherLists.contains($0) }
+        rename(otherLists: lists)
         guard areMore, epoch != nil, !isMajority(granted) else { return }
         // Another node may have the same epoch by those lists.
         majorityAt = nil

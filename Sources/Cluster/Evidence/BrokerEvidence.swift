@@ -84,8 +84,11 @@ extension BrokerEvidence {
         guard isVoter || group.learners.contains(id) else { return .catchingUp }
         if verdict == .catchingUp || verdict == .unknown { return .catchingUp }
         // Looks are taken at different times. One that shows other members says nothing about the group as it is now.
+        // Nor does one from before the group had its present replication factor.
         guard !row.holders[own].report.isCaughtUp else { return .inSync }
-        let isOutdated = row.voting != .promoted && row.holders[own].report.group.voters != group.voters
+        let isBeforeRaise = row.holders[own].report.wantedReplicas ?? .max < row.replicationFactor && !row.isDeclared
+        let isOutdated =
+            row.voting != .promoted && (row.holders[own].report.group.voters != group.voters || isBeforeRaise)
         return verdict == .inSync && isOutdated ? .inSync : .catchingUp
     }
 

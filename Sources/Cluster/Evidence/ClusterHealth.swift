@@ -132,7 +132,7 @@ package struct ClusterHealth {
         for hold in view.coordination.holds where hold.isTrouble {
             faults.append(ClusterFault(.plan, hold.rule, hold.text))
         }
-        if view.coordination.coordinator == nil, !view.voters.isEmpty {
+        if view.coordination.coordinator == nil, !view.voters.isEmpty, !view.coordination.isHandingOver {
             faults.append(ClusterFault(.plan, "uncoordinated", "there is no coordinator"))
         }
         if let refusal = view.plan?.refused.first {

@@ -79,6 +79,9 @@ struct ChangeCheck {
         seen.limited { node($0).state == .unasked ? .inSync : node($0).bestCondition }
     }
 
+    /// How many replicas an operator has ordered for the group; nil if none has.
+    private var orderedReplicas: Int? { cluster.table.row(of: group.partition).flatMap(cluster.resizes.replicas(of:)) }
+
     private func holdsEverything(_ name: String) -> Bool { seen[name] == .inSync }
 
     // MARK: - Rules
@@ -138,7 +141,8 @@ struct ChangeCheck {
         guard rest.canDecide || Mutant.dropsTheMajority.isActive else {
             throw Objection("no-quorum", "too few of the other members have caught up")
         }
-        let wanted = cluster.table.row(of: group.partition)?.replicationFactor(among: cluster.nodeCount) ?? 0
+        let wanted =
+            orderedReplicas ?? cluster.table.row(of: group.partition)?.replicationFactor(among: cluster.nodeCount) ?? 0
         guard !holdsEverything(name) || rest.inSync >= wanted || Mutant.dropsTheComplete.isActive else {
             throw Objection("not-caught-up", "\(name) holds everything, and no other member has replaced it yet")
         }
@@ -185,6 +189,7 @@ struct ChangeCheck {
             replicas.insert(replicas.remove(at: index), at: 0)
         }
         var change = ForeignChange(group, next: next, replicas: replicas)
+        if replicas.count == orderedReplicas { change.resizes = true }
         let (leaving, coming) = (now.filter { !replicas.contains($0) }, replicas.first { !now.contains($0) })
         let isDead = { (name: String) in seen[name]?.isReached != true }
         switch (next, coming) {

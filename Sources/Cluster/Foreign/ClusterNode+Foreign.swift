@@ -44,6 +44,8 @@ package struct ForeignOutput: Sendable {
     package var removesThrottles = false
     /// After a look: whether the next one should follow soon.
     package var isPaced = false
+    /// After a look: whether the next one should follow at once, and keep nothing from earlier ones.
+    package var needsFreshLook = false
     /// After a look: the member that has this broker's name already.
     package var rival: Member?
 
@@ -145,6 +147,8 @@ extension ClusterNode {
         let steps = inbox.steps
         foreign?.paceCopies(for: steps, at: now)
         describe(look, unreported: output.unreported.count + look.heading.hidden, at: now)
+        followRoll(hasLooked: true, at: now)
+        output.needsFreshLook = needsFreshLook
     }
 
     private mutating func takeThrottle() -> Throttle? {
@@ -241,7 +245,8 @@ extension ClusterNode {
         return ForeignBroker.Surroundings(
             members: members,
             agentless: observations.agentless.named.map { BrokerIdentity(name: $0.name, member: $0.member) },
-            evidence: nodeStandings, table: state.partitions, nodeCount: nodesForReplicas, relieved: relieved)
+            evidence: nodeStandings, table: state.partitions, nodeCount: nodesForReplicas, relieved: relieved,
+            resizes: Resizes(orders.directives))
     }
 }
 

@@ -3,7 +3,7 @@ import SWIM
 
 /// What the last look says is wrong with the node, and with the groups that Muster only watches.
 extension ForeignBroker {
-    /// A watched group that has just appeared, and is not whole yet.
+    /// A watched group that has just appeared or lost its leader, and is not whole yet.
     struct Newcomer: Codable {
         var id: WatchedGroup.ID
         var since: Instant
@@ -31,7 +31,7 @@ extension ForeignBroker {
         return look.rules.complaints + watched + [other].compactMap(\.self)
     }
 
-    /// The watched groups of a new look that applications are still creating, in order.
+    /// The watched groups of a new look that applications are still creating, or that elect a leader, in order.
     ///
     /// - Complexity: O(watched groups)
     func newcomers(in watched: [WatchedGroup], after former: [WatchedGroup], at now: Instant) -> [Newcomer] {
@@ -41,6 +41,9 @@ extension ForeignBroker {
             guard !group.isPlainlyWhole else { return nil }
             let place = former.partitioningIndex { $0.id >= group.id }
             guard place < former.count, former[place].id == group.id else {
+                return Newcomer(id: group.id, since: now)
+            }
+            if former[place].isPlainlyWhole, group.leader == nil, !Mutant.alarmsAtHandOvers.isActive {
                 return Newcomer(id: group.id, since: now)
             }
             return earlier.first(withID: group.id).flatMap { now - $0.since < Self.electionPatience ? $0 : nil }

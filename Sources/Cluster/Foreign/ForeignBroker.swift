@@ -81,7 +81,7 @@ struct ForeignBroker: Codable {
     /// True if this run has asked for a throttle.
     var hasThrottled: Bool?
     var pauses: CopyPauses?
-    /// The watched groups that applications are still creating, in order.
+    /// The watched groups that applications are still creating, or that elect a leader, in order.
     private(set) var newcomers: [Newcomer]?
 
     /// What was saved by an earlier run, until the first look.
@@ -322,7 +322,11 @@ struct ForeignBroker: Codable {
         // A new member may get the lead before its agent has first seen it in the group.
         let hadLeader = former.report.map { $0.group.leader != nil } ?? hasReported
         let isChangingLeader = own == nil ? former.configuration != nil : group.leader == nil && hadLeader
-        let isChanging = isChangingLeader && !Mutant.alarmsAtHandOvers.isActive
+        // A leader that has just been elected does not know yet how far its followers are.
+        let isLeaderNew =
+            former.report.map { $0.isCaughtUp && $0.group.leader != group.leader.flatMap { names[$0] } } ?? false
+            && hadLeader && own != nil && group.members.allSatisfy { $0.lag != nil } && !look.showsWhole(group)
+        let isChanging = (isChangingLeader || isLeaderNew) && !Mutant.alarmsAtHandOvers.isActive
         // A group that an application has just created first elects a leader, and takes in its members.
         let isForming = entry.isNew == true && own != nil && !look.showsWhole(group) && !Mutant.alarmsAtBirths.isActive
         if (entry.hasStranger && own != nil) || isChanging || isForming {

@@ -31,6 +31,8 @@ package struct ForeignChange: Hashable, Codable, Sendable {
     package var replaces: String?
     /// Whether the replaced member is dead.
     package var isReplacedDead = false
+    /// True if an operator has ordered that the group gets another number of replicas.
+    package var resizes: Bool?
 
     package init(_ group: Look.Group, next: Next, replicas: [String]) {
         self.group = group

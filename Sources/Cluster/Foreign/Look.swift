@@ -33,6 +33,8 @@ package struct Look: Hashable, Codable, Sendable {
         package var written: UInt64?
         /// True if this node still has the files of a replica that the group has removed.
         package var hasLeftover: Bool?
+        /// True if its replicas keep their messages only in memory.
+        package var isVolatile: Bool?
 
         package init(_ partition: PartitionID, wants: Int, leader: String?, members: [Member]) {
             self.partition = partition

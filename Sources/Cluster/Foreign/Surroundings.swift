@@ -13,6 +13,7 @@ extension ForeignBroker {
         var nodeCount: Int
         /// The members that are in maintenance, or are being emptied.
         var relieved: [MemberID] = []
+        var resizes = Resizes()
 
         /// Adds what brokers say of each other.
         mutating func note(_ contacts: [MemberID: NodeStanding.Contact]) {

@@ -43,6 +43,12 @@ public struct ClusterView: Sendable {
     package var approval: ApprovalView?
     /// The names of the voters.
     package var voters: [String] = []
+    /// The voters that the cluster is changing to; nil if it is not.
+    package var nextVoters: [String]?
+    /// The last rolling restart; nil if there was none.
+    package var roll: RollView?
+    /// The orders for other numbers of replicas that apply, or have just ended.
+    package var resizes: [ResizeView] = []
     /// Where each partition stands in ``partitions``.
     var places = PartitionPlaces()
 
@@ -275,6 +281,8 @@ public struct CoordinationView: Hashable, Sendable {
     public var quorumLost: Nanoseconds?
     /// The highest epoch this node promised as a voter.
     public var promisedEpoch: UInt64 = 0
+    /// Whether the voters have changed a moment ago, so that the new ones may still be electing.
+    var isHandingOver = false
 
     /// Creates an empty view.
     public init() {}

@@ -41,9 +41,10 @@ struct DifferingSettings: Codable {
     }
 
     /// Whether a member has another voter list. A member without a list, or one that does not publish it, does not
-    /// differ.
+    /// differ. Nor does one with an earlier or a later list: the later one is adopted.
     func haveOtherVoters(_ settings: SharedSettings) -> Bool {
         !settings.voters.isEmpty && settings.voters != own.voters
+            && settings.statement?.list.stamp == own.statement?.list.stamp
     }
 
     private func haveOtherTopics(_ settings: SharedSettings) -> Bool {

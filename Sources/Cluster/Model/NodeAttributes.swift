@@ -23,6 +23,8 @@ public struct NodeAttributes: Hashable, Codable, Sendable {
     package var isBrokerDrained = false
     /// How far the node is if it is about to stop; nil if it is not.
     package var stopping: StopStage?
+    /// How far the node is in its turn of a rolling restart; nil if it has nothing to say of one.
+    var rolling: RollProgress?
     /// The release that the node runs, and the fingerprints of its keys: first that of the key with which it seals
     /// packets. Ignored in comparisons.
     package var release: String?
@@ -100,7 +102,7 @@ public struct NodeAttributes: Hashable, Codable, Sendable {
     public static func == (lhs: NodeAttributes, rhs: NodeAttributes) -> Bool {
         lhs.domain == rhs.domain && lhs.weight == rhs.weight && lhs.capacity == rhs.capacity && lhs.tags == rhs.tags
             && lhs.brokerName == rhs.brokerName && lhs.isBrokerDrained == rhs.isBrokerDrained
-            && lhs.stopping == rhs.stopping
+            && lhs.stopping == rhs.stopping && lhs.rolling == rhs.rolling
     }
 
     /// Hashes what ``==(_:_:)`` compares.
@@ -112,5 +114,6 @@ public struct NodeAttributes: Hashable, Codable, Sendable {
         hasher.combine(brokerName)
         hasher.combine(isBrokerDrained)
         hasher.combine(stopping)
+        hasher.combine(rolling)
     }
 }

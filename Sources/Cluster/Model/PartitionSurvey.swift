@@ -105,7 +105,11 @@ package struct PartitionSurvey: Sendable {
         }
         var view = PartitionView(
             id: row.id, replicationFactor: row.replicationFactor(among: nodes), group: group, replicas: replicas)
-        view.brokerDemand = row.holders.indices.lazy.compactMap { row.holders[$0].report.wantedReplicas }.max()
+        // Reports differ for a moment while the number changes, and the row has the one that counts.
+        view.brokerDemand =
+            row.isDeclared || row.replicationFactor == 0
+            ? row.holders.indices.lazy.compactMap { row.holders[$0].report.wantedReplicas }.max()
+            : row.replicationFactor
         (view.voting, view.traffic) = (row.voting, row.traffic)
         if let group { (view.minInSync, view.phase) = (row.minInSync(of: group), evidence.phase(of: group, row)) }
         view.noteBeginnings { evidence.standing(of: $0).agent == .alive }

@@ -7,6 +7,8 @@ struct SharedSettings: Hashable, Codable {
 
     /// The names of the voters, sorted; empty if the node has none, or does not publish them.
     var voters: [String] = []
+    /// Nil while the voters are those of its file.
+    var statement: VoterStatement?
     /// A hash of the topics and of the managed patterns; nil if the node has none, or does not publish it.
     var topics: UInt64?
     /// Nil: the default.
@@ -15,9 +17,9 @@ struct SharedSettings: Hashable, Codable {
 
     init() {}
 
-    /// - Parameter voters: sorted.
-    init(voters: [String], isVoter: Bool, _ configuration: ClusterConfiguration) {
-        self.voters = voters
+    init(_ list: VoterList, isVoter: Bool, _ configuration: ClusterConfiguration) {
+        voters = list.voters
+        statement = list.isWritten ? VoterStatement(list) : nil
         act = configuration.act == .always ? nil : configuration.act
         balance = configuration.balance == .counts ? nil : configuration.balance
         // A voter publishes even that it has no topics, because it may coordinate. On other nodes topics matter little.

@@ -19,6 +19,12 @@ extension DirectiveEntry {
         /// Only for members that speak version 5.
         case claim = 11
         case approval = 12
+        /// Only for members that speak version 6.
+        case voters = 13
+        case roll = 14
+        case loan = 15
+        case resize = 16
+        case rivalry = 17
     }
 
     /// The longest rule and text of an ending, in bytes.
@@ -44,6 +50,11 @@ extension DirectiveEntry {
         case .topic(let topic): topic.write(to: &writer)
         case .claim(let claim): claim.write(to: &writer)
         case .approval(let approval): approval.write(to: &writer)
+        case .voters(let names): VoterList.write(names, to: &writer)
+        case .roll(let roll): roll.write(to: &writer)
+        case .loan(let loan): loan.write(to: &writer, isOver: !isActive)
+        case .resize(let resize): resize.write(to: &writer)
+        case .rivalry(let partition): writer.write(partition)
         }
         return writer.bytes
     }
@@ -73,18 +84,25 @@ extension DirectiveEntry {
     }
 
     private var kind: Kind {
-        switch directive {
-        case .drain: .drain
-        case .cordon: .cordon
-        case .uncordon: .uncordon
-        case .maintenance: .maintenance
-        case .replace: .replace
-        case .pause: .pause
-        case .resume: .resume
-        case .cancel: .cancel
-        case .rollback: .rollback
-        case .confirm: .confirm
-        case nil: claim != nil ? .claim : approval != nil ? .approval : .topic
+        switch content {
+        case .directive(.drain): .drain
+        case .directive(.cordon): .cordon
+        case .directive(.uncordon): .uncordon
+        case .directive(.maintenance): .maintenance
+        case .directive(.replace): .replace
+        case .directive(.pause): .pause
+        case .directive(.resume): .resume
+        case .directive(.cancel): .cancel
+        case .directive(.rollback): .rollback
+        case .directive(.confirm), .loss: .confirm
+        case .topic: .topic
+        case .claim: .claim
+        case .approval: .approval
+        case .voters: .voters
+        case .roll: .roll
+        case .loan: .loan
+        case .resize: .resize
+        case .rivalry: .rivalry
         }
     }
 
@@ -134,6 +152,18 @@ extension DirectiveEntry {
             return .claim(try Claim(from: &reader))
         case .approval:
             return .approval(try Approval(from: &reader))
+        case .voters:
+            let names = try VoterList.readNames(from: &reader)
+            guard !names.isEmpty else { throw .badValue }
+            return .voters(names)
+        case .roll:
+            return .roll(try Roll(from: &reader))
+        case .loan:
+            return .loan(try Loan(from: &reader))
+        case .resize:
+            return .resize(try Resize(from: &reader))
+        case .rivalry:
+            return .rivalry(try reader.readPartition())
         }
     }
 

@@ -4,7 +4,7 @@ import SWIM
 /// An order as it is kept: which node took it, after which others, how long ago, and whether it is over.
 struct DirectiveEntry: Hashable {
     /// What it says.
-    enum Content: Hashable {
+    enum Content: Hashable, Codable {
         case directive(Directive)
         /// A member is lost. A confirmation is kept as one such record for each member.
         case loss(of: MemberID)
@@ -14,6 +14,16 @@ struct DirectiveEntry: Hashable {
         case claim(Claim)
         /// An operator has approved a proposal.
         case approval(Approval)
+        /// The voters that an operator wants, sorted. The record ends once they are the voters.
+        case voters([String])
+        /// Whose turn it is in a rolling restart.
+        case roll(Roll)
+        /// Leaders that a node gets back. The coordinator makes and ends such records.
+        case loan(Loan)
+        /// Topics get another number of replicas. The record ends once they have it.
+        case resize(Resize)
+        /// Another balancer undoes Muster's moves, such as that of this partition.
+        case rivalry(PartitionID)
     }
 
     let content: Content
@@ -43,7 +53,7 @@ struct DirectiveEntry: Hashable {
         switch content {
         case .directive(let directive): directive
         case .loss: .confirm
-        case .topic, .claim, .approval: nil
+        case .topic, .claim, .approval, .voters, .roll, .loan, .resize, .rivalry: nil
         }
     }
 
@@ -53,6 +63,7 @@ struct DirectiveEntry: Hashable {
         case .directive, .loss: NodeAttributes.firstProtocolVersion
         case .topic: ClusterNode.topicVersion
         case .claim, .approval: ClusterNode.evidenceVersion
+        case .voters, .roll, .loan, .resize, .rivalry: ClusterNode.standingVersion
         }
     }
 
@@ -62,6 +73,22 @@ struct DirectiveEntry: Hashable {
 
     var approval: Approval? {
         if case .approval(let approval) = content { approval } else { nil }
+    }
+
+    var voters: [String]? {
+        if case .voters(let names) = content { names } else { nil }
+    }
+
+    var roll: Roll? {
+        if case .roll(let roll) = content { roll } else { nil }
+    }
+
+    var loan: Loan? {
+        if case .loan(let loan) = content { loan } else { nil }
+    }
+
+    var resize: Resize? {
+        if case .resize(let resize) = content { resize } else { nil }
     }
 
     /// The lost member, if it is about one.
@@ -82,6 +109,11 @@ struct DirectiveEntry: Hashable {
         case .topic(let topic): .topic(topic.name)
         case .claim(let claim): .claim(claim.node)
         case .approval: .approval
+        case .voters: .voters
+        case .roll: .roll
+        case .loan(let loan): .loan(loan.node, page: loan.page)
+        case .resize(let resize): .resize(resize.pattern)
+        case .rivalry: .rivalry
         }
     }
 
@@ -111,7 +143,7 @@ struct DirectiveEntry: Hashable {
 /// In the format of the checkpoints of 0.1.0 (protocol 3), where a record of a topic or a loss had a directive, too.
 extension DirectiveEntry: Codable {
     private enum CodingKeys: CodingKey {
-        case directive, lost, topic, stamp, author, elapsed, asOf, ending, endedAt, claim, approval
+        case directive, lost, topic, stamp, author, elapsed, asOf, ending, endedAt, claim, approval, content
     }
 
     init(from decoder: any Decoder) throws {
@@ -129,6 +161,7 @@ extension DirectiveEntry: Codable {
             topic.map { .topic($0) }, lost.map { .loss(of: $0) },
             try container.decodeIfPresent(Claim.self, forKey: .claim).map { .claim($0) },
             try container.decodeIfPresent(Approval.self, forKey: .approval).map { .approval($0) },
+            try container.decodeIfPresent(Content.self, forKey: .content),
         ]
         content = others.compactMap(\.self).first ?? .directive(directive)
     }
@@ -146,5 +179,6 @@ extension DirectiveEntry: Codable {
         try container.encodeIfPresent(endedAt, forKey: .endedAt)
         try container.encodeIfPresent(claim, forKey: .claim)
         try container.encodeIfPresent(approval, forKey: .approval)
+        try container.encodeIfPresent(firstVersion >= ClusterNode.standingVersion ? content : nil, forKey: .content)
     }
 }

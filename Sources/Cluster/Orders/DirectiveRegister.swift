@@ -90,6 +90,21 @@ struct DirectiveRegister: Codable {
     /// The topics that the members agree on.
     var topics: [TopicDeclaration] { records.compactMap { $0.isActive ? $0.topic : nil } }
 
+    /// The loans that have not ended.
+    var loans: [DirectiveEntry] {
+        records[position(of: .loan("", page: 0))..<position(of: .resize(""))].filter(\.isActive)
+    }
+
+    /// The orders for other numbers of replicas that have not ended, the newest first.
+    var resizes: [DirectiveEntry] {
+        records[position(of: .resize(""))..<position(of: .rivalry)].filter(\.isActive).sorted { $0.isNewer(than: $1) }
+    }
+
+    /// Equal for registers with the same records.
+    var digest: UInt64 {
+        records.reduce(0) { RandomGenerator.mix($0 ^ $1.author.low &+ 2 &* $1.stamp &+ ($1.isActive ? 1 : 0)) }
+    }
+
     private func position(of subject: DirectiveSubject) -> Int {
         records.partitioningIndex { $0.subject >= subject }
     }
@@ -148,7 +163,7 @@ struct DirectiveRegister: Codable {
         let node: String
         switch record.subject {
         case .node(let name), .window(let name): node = name
-        case .flow, .cancellation, .loss, .topic, .claim, .approval: return
+        case .flow, .cancellation, .loss, .topic, .claim, .approval, .voters, .roll, .loan, .resize, .rivalry: return
         }
         guard let order = self[.node(node)], let window = self[.window(node)], order.isNewer(than: window) else {
             return

@@ -20,6 +20,16 @@ enum DirectiveSubject: Hashable {
     case claim(String)
     /// The proposal that an operator has approved.
     case approval
+    /// Who the voters are to be.
+    case voters
+    /// The rolling restart.
+    case roll
+    /// A part of the leaders that a node gets back.
+    case loan(String, page: Int)
+    /// The number of replicas of the topics that fit a pattern.
+    case resize(String)
+    /// Whether another balancer is at work.
+    case rivalry
 
     /// Subjects that only later releases read come last.
     private var rank: Int {
@@ -32,6 +42,11 @@ enum DirectiveSubject: Hashable {
         case .topic: 5
         case .claim: 6
         case .approval: 7
+        case .voters: 8
+        case .roll: 9
+        case .loan: 10
+        case .resize: 11
+        case .rivalry: 12
         }
     }
 }
@@ -40,8 +55,11 @@ extension DirectiveSubject: Comparable {
     static func < (lhs: DirectiveSubject, rhs: DirectiveSubject) -> Bool {
         switch (lhs, rhs) {
         case (.node(let first), .node(let second)), (.window(let first), .window(let second)),
-            (.topic(let first), .topic(let second)), (.claim(let first), .claim(let second)):
+            (.topic(let first), .topic(let second)), (.claim(let first), .claim(let second)),
+            (.resize(let first), .resize(let second)):
             first.utf8.lexicographicallyPrecedes(second.utf8)
+        case (.loan(let first, let page), .loan(let second, let otherPage)):
+            first == second ? page < otherPage : first.utf8.lexicographicallyPrecedes(second.utf8)
         case (.cancellation(let first), .cancellation(let second)):
             // All moves come before a partition's.
             second.map { second in first.map { $0 < second } ?? true } ?? false

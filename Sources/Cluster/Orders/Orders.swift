@@ -8,7 +8,7 @@ import SWIM
 struct Orders: ~Copyable {
     private let inPlace = InPlace()
     private let local: MemberID
-    private let isVoter: Bool
+    var isVoter: Bool
 
     /// The last directive for each subject.
     private(set) var directives: DirectiveRegister
@@ -46,6 +46,7 @@ struct Orders: ~Copyable {
         try parts.exchange(&declaredTopics)
         try parts.exchange(&readersAt)
         try parts.exchange(&saveAt)
+        try parts.exchange(&isVoter)
     }
 
     // MARK: - What happens

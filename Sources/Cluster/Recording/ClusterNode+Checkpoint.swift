@@ -57,6 +57,8 @@ extension ClusterNode {
         try parts.exchange(&shownStrangers)
         try parts.exchange(&roomWatch)
         try parts.exchange(&trafficMeter)
+        try parts.exchange(&listKeeper)
+        try parts.exchange(&rollTurn)
         guard foreign?.entries.count ?? 0 == foreign?.look?.groups.count ?? 0 else {
             throw CheckpointError("the broker's ledger contradicts itself")
         }

@@ -23,6 +23,7 @@ package enum NodeInput: Codable, Sendable {
     case saved
     case announceRules(BrokerRules)
     case approve(proposal: UInt32)
+    case order(OperatorOrder)
 }
 
 extension NodeInput {
@@ -56,6 +57,7 @@ extension NodeInput {
         case .saved: "the end of a write"
         case .announceRules: "the broker's rules"
         case .approve: "the approval of a proposal"
+        case .order: "an operator's order"
         }
     }
 }
@@ -82,6 +84,7 @@ extension ClusterNode {
         case .saved: noteSaved(at: now, into: &effects)
         case .announceRules(let rules): announce(rules, at: now, into: &effects)
         case .approve(let proposal): _ = approve(proposal, at: now, into: &effects)
+        case .order(let order): _ = accept(order, at: now, into: &effects)
         }
     }
 }

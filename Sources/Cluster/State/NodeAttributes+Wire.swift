@@ -29,6 +29,8 @@ extension NodeAttributes {
 
     init(from reader: inout PacketReader) throws(WireError) {
         try self.init(placementFrom: &reader)
+        var statement: [Tag] = []
+        defer { if !statement.isEmpty { shared.statement = VoterStatement(voters: shared.voters, labels: statement) } }
         while reader.remaining > 0 {
             let tag = Tag(key: try reader.readText(), value: try reader.readText())
             if tag.key == NodeAttributes.protocolVersionKey, let version = Int(tag.value), version > 0 {
@@ -56,6 +58,10 @@ extension NodeAttributes {
                     kind, text: troubles.complaints[place].text, remedy: tag.value)
             } else if tag.key == NodeAttributes.votersKey {
                 shared.voters = SharedSettings.voters(in: tag.value)
+            } else if VoterStatement.isLabel(tag) {
+                statement.append(tag)
+            } else if tag.key == RollProgress.key {
+                rolling = RollProgress(tag.value)
             } else if tag.key == NodeAttributes.topicsKey {
                 shared.topics = UInt64(tag.value, radix: 16)
             } else if tag.key == NodeAttributes.actKey {
@@ -116,6 +122,10 @@ extension NodeAttributes {
             writer.write(stopping.rawValue)
         }
         var labels = shared.act.map { [Tag(key: NodeAttributes.actKey, value: $0.rawValue)] } ?? []
+        let voters = shared.voters.isEmpty ? [] : [Tag(key: NodeAttributes.votersKey, value: shared.votersText)]
+        // No node is elected without its statement, so that comes before what may not fit.
+        if let statement = shared.statement { labels += voters + statement.labels }
+        if let rolling { labels.append(Tag(key: RollProgress.key, value: rolling.text)) }
         if isBrokerless { labels.append(Tag(key: NodeAttributes.brokerlessKey, value: "1")) }
         if troubles.unreported > 0 {
             labels.append(Tag(key: NodeAttributes.unreportedKey, value: "\(troubles.unreported)"))
@@ -123,7 +133,7 @@ extension NodeAttributes {
         if troubles.isDeaf { labels.append(Tag(key: NodeAttributes.deafKey, value: "1")) }
         if troubles.missesLeaders { labels.append(Tag(key: NodeAttributes.leaderlessKey, value: "1")) }
         labels += troubles.complaints.map { Tag(key: $0.kind.key, value: $0.text) } + facts.labels
-        if !shared.voters.isEmpty { labels.append(Tag(key: NodeAttributes.votersKey, value: shared.votersText)) }
+        if shared.statement == nil { labels += voters }
         if let topics = shared.topics {
             labels.append(Tag(key: NodeAttributes.topicsKey, value: String(topics, radix: 16)))
         }

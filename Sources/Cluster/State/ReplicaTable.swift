@@ -58,12 +58,17 @@ struct ReplicaTable: Codable {
     private(set) var existedCount = 0
     /// Patterns for the names of topics that are managed without a declaration.
     private let patterns: [String]
+    /// The declared topics, if only their brokers say which partitions they have, and how many replicas. Never iterated.
+    private var brokersTopics: Set<String>?
 
     /// Creates a table with the partitions that should exist. A topic that is declared twice counts once.
     ///
-    /// - Parameter patterns: see ``ClusterConfiguration/managedPatterns``.
-    init(topics: [TopicDeclaration], managing patterns: [String] = []) {
+    /// - Parameters:
+    ///   - patterns: see ``ClusterConfiguration/managedPatterns``.
+    ///   - followsBrokers: see ``BrokerTopics/ownsReplicas``.
+    init(topics: [TopicDeclaration], managing patterns: [String] = [], followsBrokers: Bool = false) {
         self.patterns = patterns
+        if followsBrokers, !Mutant.obeysDeclaredReplicas.isActive { brokersTopics = [] }
         declare(topics)
     }
 
@@ -74,7 +79,11 @@ struct ReplicaTable: Codable {
     /// - Complexity: O(*n* log *n*) in the partitions
     mutating func declare(_ topics: [TopicDeclaration], without removed: Set<MemberID> = []) {
         var isWanted = [Bool](repeating: false, count: rows.count)
-        for topic in topics {
+        if brokersTopics != nil {
+            brokersTopics = Set(topics.lazy.filter { !$0.isPattern }.map(\.name))
+            for row in rows.indices where !rows[row].holders.isEmpty { withdraw(row) }
+        }
+        for topic in topics where brokersTopics == nil {
             for index in 0..<max(0, topic.partitions) {
                 let id = PartitionID(topic: topic.name, index: index)
                 guard id.isReplicable else { continue }
@@ -112,7 +121,7 @@ struct ReplicaTable: Codable {
         if rows[row].hasExisted { existedCount -= 1 }
         let holders = rows[row].holders
         rows[row] = Row(id: rows[row].id, replicationFactor: 0, isDeclared: false, holders: holders)
-        for holder in holders { _ = noteDemand(of: holder.report, in: row) }
+        for holder in holders { _ = noteDemand(of: holder, in: row) }
         guard holders.isEmpty else { return }
         numbers[rows[row].id] = nil
         free.append(Int32(row))
@@ -157,7 +166,7 @@ struct ReplicaTable: Codable {
     }
 
     private mutating func insert(_ holder: Holder, into row: Int) -> StateChanges {
-        let hasDemandChanged = noteDemand(of: holder.report, in: row)
+        let hasDemandChanged = noteDemand(of: holder, in: row)
         if hasDemandChanged { rows[row].revision = revision }
         if !holder.report.group.voters.isEmpty { noteExistence(of: row) }
         guard let position = rows[row].place(of: holder.owner) else {
@@ -212,11 +221,18 @@ struct ReplicaTable: Codable {
 
     /// Notes how many replicas an undeclared partition should have: as many as its broker says, otherwise as many as it
     /// had in its first report. Returns whether that number has changed.
-    private mutating func noteDemand(of report: ReplicaReport, in row: Int) -> Bool {
-        let former = rows[row].replicationFactor
+    private mutating func noteDemand(of holder: Holder, in row: Int) -> Bool {
+        let (former, report) = (rows[row].replicationFactor, holder.report)
         guard !rows[row].isDeclared, former == 0 || report.wantedReplicas != former,
             TopicPatterns(patterns).select(report.partition.topic)
+                || brokersTopics?.contains(report.partition.topic) == true
         else { return false }
+        // The number changes with the members, so it is taken from the report that they are taken from.
+        let isOutranked = rows[row].holders.contains { other in
+            other.owner != holder.owner && other.report.group.index > report.group.index
+                && other.report.wantedReplicas != nil
+        }
+        guard former == 0 || !isOutranked || Mutant.takesAnyFactor.isActive else { return false }
         let wanted = report.wantedReplicas ?? (former > 0 ? former : report.group.voters.count)
         rows[row].replicationFactor = min(max(1, wanted), ReplicaPage.largestGroup)
         return rows[row].replicationFactor != former

@@ -78,12 +78,12 @@ struct ReplicatedState: Codable {
     /// Creates the state of a node that knows nothing yet.
     init(
         local: MemberID, bootEpoch: UInt64, topics: [TopicDeclaration], managing patterns: [String] = [],
-        secret: UInt64 = 1
+        followsBrokers: Bool = false, secret: UInt64 = 1
     ) {
         self.local = local
         self.secret = secret | 1
         lastVersion = ReplicatedState.firstVersion(bootEpoch: bootEpoch)
-        partitions = ReplicaTable(topics: topics, managing: patterns)
+        partitions = ReplicaTable(topics: topics, managing: patterns, followsBrokers: followsBrokers)
         setPresence(of: local, true)
     }
 

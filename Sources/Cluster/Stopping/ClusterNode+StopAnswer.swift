@@ -30,7 +30,7 @@ extension ClusterNode {
             isBrokerDown: evidence.standing(of: id).state == .down && (foreign?.allowsAbsence(of: id) ?? true), now: now
         )
         var answer = StopAnswer()
-        answer.keepsLeaders = act == .never
+        (answer.keepsLeaders, answer.isFirst) = (act == .never, stop.earlier.isEmpty)
         answer.isCoordinated = coordinationView(at: now).coordinator != nil
         answer.seesOthers = membership.presentCount > 1 || foreign != nil
         let judged = judgePartitions(stop, into: &answer)
@@ -63,7 +63,7 @@ extension ClusterNode {
             // No group can have more replicas than there are nodes, known or not.
             let unheard = group.voters.count { stop.evidence.standing(of: $0).agent == nil }
             standing.replicationFactor = min(standing.replicationFactor, nodes + unheard)
-            var leads = group.leader == stop.node
+            var (leads, isVolatile) = (group.leader == stop.node, false)
             if let foreign, foreign.isAnswering, let look = foreign.look {
                 guard let seen = look.place(of: row.id).map({ look.groups[$0] }) else {
                     // The group was deleted, or only other agents see it.
@@ -72,7 +72,11 @@ extension ClusterNode {
                     continue
                 }
                 let fresh = look.standing(of: seen)
-                standing.minInSync = fresh.minInSync
+                (standing.minInSync, isVolatile) = (fresh.minInSync, seen.isVolatile ?? false)
+                // The reports may be from before a single replica got others.
+                if !Mutant.stopsByOldFactors.isActive {
+                    standing.replicationFactor = max(standing.replicationFactor, min(seen.wants, seen.members.count))
+                }
                 if look.knowsMembers(of: seen) {
                     standing = standing.limited { id in foreign.names.name(of: id).flatMap { fresh[$0] } ?? .unknown }
                     leads = leads || seen.leader.flatMap { foreign.names[$0] } == stop.node
@@ -80,7 +84,12 @@ extension ClusterNode {
             }
             standing = standing.limited { isCountedOn($0, stop) ? .inSync : .unknown }
             if standing.without([stop.node]).inSync == 0 { answer.onlyCopies.append(row.id) }
-            let harm = standing.without(stop.earlier).harm(ofStopping: stop.node, isDown: stop.isBrokerDown)
+            let harm = standing.without(stop.earlier).harm(
+                ofStopping: stop.node, isDown: stop.isBrokerDown, isVolatile: isVolatile)
+            // A group that stalls anyway is not waited for if its lead has nowhere to go.
+            if harm == .stalls(isEndangered: false), standing.without(stop.earlier + [stop.node]).inSync == 0 {
+                leads = false
+            }
             answer.note(harm, leads: leads, of: row.id)
             guard harm.isEndangered else { continue }
             if answer.endangered.count == 1 {

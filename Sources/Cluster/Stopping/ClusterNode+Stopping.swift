@@ -21,16 +21,19 @@ extension ClusterNode {
         firstEvent = effects.network.events.count
         anchorDirectives(at: now)
         guard !isSilent else { return nil }
-        var request = stopRequest ?? StopRequest(at: now)
-        request.until = now + StopRequest.lifetime
-        stopRequest = request
+        requestStop(at: now)
         let answer = stopAnswer(for: local, askedAt: askedAt, at: now)
-        if answer.isYesIfStallsAreAccepted { request.stage = .agreed }
-        stopRequest = request
-        describeItself(at: now) { $0.stopping = request.stage }
+        if answer.isYesIfStallsAreAccepted { stopRequest?.stage = .agreed }
+        describeItself(at: now) { [stopRequest] in $0.stopping = stopRequest?.stage }
         settle(at: now, into: &effects)
         updateDeadline()
         return answer
+    }
+
+    /// Begins or renews this node's request to stop.
+    mutating func requestStop(at now: Instant) {
+        stopRequest = stopRequest ?? StopRequest(at: now)
+        stopRequest?.until = now + StopRequest.lifetime
     }
 
     /// Announces that this node stops now, whatever the answer was. Other nodes count it as gone.
@@ -87,7 +90,7 @@ extension ClusterNode {
         if let until = stopRequest?.until, until <= now { endStopRequest(at: now) }
     }
 
-    private mutating func endStopRequest(at now: Instant) {
+    mutating func endStopRequest(at now: Instant) {
         guard stopRequest != nil else { return }
         stopRequest = nil
         describeItself(at: now) { $0.stopping = nil }

@@ -13,6 +13,8 @@ package struct StopAnswer: Hashable, Sendable {
     package var unprotected: [PartitionID] = []
     /// Partitions whose broker needs all replicas for writes, so that no stop can ever be safe.
     package var stalled: [PartitionID] = []
+    /// Partitions that only the memory of the node holds.
+    package var lost: [PartitionID] = []
     /// The partitions of which no other node has a replica in sync.
     package var onlyCopies: [PartitionID] = []
     /// The same as ``led``, ``endangered``, ``unprotected`` and ``stalled`` for the groups that Muster only watches.
@@ -26,6 +28,8 @@ package struct StopAnswer: Hashable, Sendable {
     package var keepsLeaders = false
     /// Members that stop earlier and hold replicas of the same partitions.
     package var earlier: [MemberID] = []
+    /// Whether no other member stops earlier, whatever it holds.
+    package var isFirst = true
     /// Whether the node has not had enough time to hear what others hold, and which of them are about to stop.
     package var isEarly = false
     /// How many groups on the node Muster does not see, or does not report.
@@ -51,14 +55,17 @@ package struct StopAnswer: Hashable, Sendable {
     /// Whether the node can stop now.
     package var isYes: Bool {
         guard !isShutdown else { return true }
-        return isYesIfStallsAreAccepted && stalled.isEmpty && stalledWatched.isEmpty && !isLeading
+        return isYesIfStallsAreAccepted && !needsConsent && !isLeading
     }
+
+    /// Whether groups stall or lose their messages, however long the node waits.
+    package var needsConsent: Bool { !stalled.isEmpty || !stalledWatched.isEmpty || !lost.isEmpty }
 
     /// Whether it leads a group that another member could lead.
     package var isLeading: Bool { !led.isEmpty || isHandingOver }
 
-    /// Whether the node can stop now, if the operator accepts what no waiting would end: that the groups in ``stalled``
-    /// and ``stalledWatched`` stop working, and with ``keepsLeaders`` that the broker has to choose other leaders.
+    /// Whether the node can stop now, if the operator accepts what no waiting would end: that groups stall or lose
+    /// their messages, and with ``keepsLeaders`` that the broker has to choose other leaders.
     package var isYesIfStallsAreAccepted: Bool { isShutdown || (isClear && !needsLook) }
 
     /// Whether nothing is known against it, and nothing is unknown.
@@ -86,7 +93,8 @@ package struct StopAnswer: Hashable, Sendable {
         if harm.isEndangered { endangered.append(partition) }
         if case .stalls = harm { stalled.append(partition) }
         if harm == .interrupts { unprotected.append(partition) }
-        if leads, harm != .interrupts, harm != .isDone { led.append(partition) }
+        if harm == .loses { lost.append(partition) }
+        if leads, ![.interrupts, .loses, .isDone].contains(harm) { led.append(partition) }
     }
 
     mutating func note(_ harm: StopHarm, leads: Bool, of group: WatchedGroup.ID) {

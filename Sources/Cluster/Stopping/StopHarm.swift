@@ -6,8 +6,10 @@ enum StopHarm: Equatable {
     case none
     /// Too few others are in sync now. Waiting may end that.
     case endangers
-    /// The group has so few members that it was never meant to outlast a stop.
+    /// The group has no other member, so it was never meant to outlast a stop.
     case interrupts
+    /// The same, and it is only in memory, so its messages are lost.
+    case loses
     /// The group needs all its members for writes.
     ///
     /// - Parameter isEndangered: whether another member is missing, too.
@@ -26,7 +28,8 @@ extension GroupStanding {
     /// - Parameters:
     ///   - isDown: whether the member's broker is known to be down.
     ///   - isVital: whether other groups stop working with this one.
-    func harm(ofStopping node: Node, isDown: Bool, isVital: Bool = false) -> StopHarm {
+    ///   - isVolatile: whether its messages are only in memory.
+    func harm(ofStopping node: Node, isDown: Bool, isVital: Bool = false, isVolatile: Bool = false) -> StopHarm {
         // A group that is being repaired has fewer voters than it should have.
         let size = max(Mutant.overlooksAbsentVoters.isActive ? 0 : voters.count, replicationFactor)
         let margin = voting == .none ? min(size - 1, size.majority) : size.majority
@@ -34,7 +37,12 @@ extension GroupStanding {
         let wasMeantToLast = isVital || (size > 1 && (minInSync ?? 0) >= size)
         let needed = max(margin, minInSync ?? 0, 1)
         guard needed < size else {
-            guard wasMeantToLast, !Mutant.stopsTheLastQuorum.isActive else { return .interrupts }
+            guard wasMeantToLast, !Mutant.stopsTheLastQuorum.isActive else {
+                if isDown { return .interrupts }
+                // A group of two needs both. No waiting makes that better.
+                if size > 1, !wasMeantToLast, !Mutant.stopsPairs.isActive { return .stalls(isEndangered: false) }
+                return isVolatile && !Mutant.stopsMemories.isActive ? .loses : .interrupts
+            }
             guard !isDown else { return staying < size - 1 ? .isDone : .none }
             // It still keeps all its other replicas.
             return .stalls(isEndangered: staying < size - 1)

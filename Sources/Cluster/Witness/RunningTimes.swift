@@ -4,24 +4,32 @@ package import SWIM
 /// has on probation.
 ///
 /// The encoding is the directives one after the other, then a byte with which no directive begins, then the
-/// observations. Agents of 0.1.0 read the directives and stop there.
+/// observations. Agents of 0.1.0 read the directives and stop there. A voter list that a coordinator has written stands
+/// before that byte, after a mark of its own.
 struct RunningTimes {
     private static let separator: UInt8 = 0xFF
+    private static let votersMark: UInt8 = 0xFE
 
     var directives: [DirectiveEntry] = []
+    var voters: VoterList?
     var observations: [Observation] = []
 
-    init(directives: [DirectiveEntry], observations: [Observation]) {
-        self.directives = directives
+    init(directives: [DirectiveEntry], voters: VoterList? = nil, observations: [Observation]) {
+        (self.directives, self.voters) = (directives, voters)
         self.observations = observations
     }
 
     /// Reads what was saved. What cannot be read is left out, because the other members know it too.
     init(restored bytes: [UInt8]) {
         var reader = PacketReader(bytes.span.bytes)
-        while reader.remaining > 0, bytes[reader.offset] != RunningTimes.separator {
+        while reader.remaining > 0, bytes[reader.offset] < RunningTimes.votersMark {
             guard let record = try? DirectiveEntry(from: &reader) else { return }
             directives.append(record)
+        }
+        if reader.remaining > 0, bytes[reader.offset] == RunningTimes.votersMark, (try? reader.read(UInt8.self)) != nil
+        {
+            guard let list = try? VoterList(from: &reader) else { return }
+            voters = list
         }
         guard (try? reader.read()) == RunningTimes.separator else { return }
         while reader.remaining > 0, observations.count < Witness.mostObservations,
@@ -33,7 +41,12 @@ struct RunningTimes {
 
     /// What is saved at the given time.
     func bytes(at now: Instant) -> [UInt8] {
-        let bytes = DirectivePages.persisted(directives, at: now)
+        var writer = ValueWriter()
+        if let voters {
+            writer.write(RunningTimes.votersMark)
+            voters.write(to: &writer)
+        }
+        let bytes = DirectivePages.persisted(directives, at: now) + writer.bytes
         guard !observations.isEmpty else { return bytes }
         return observations.reduce(into: bytes + [RunningTimes.separator]) { $0 += $1.bytes }
     }

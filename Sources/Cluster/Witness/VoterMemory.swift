@@ -45,7 +45,7 @@ struct VoterMemory: Codable {
     private(set) var lookAt: Instant?
     private var existence: [PartitionRange] = []
     /// How many partitions ``existence`` has.
-    private var existedCount = 0
+    private(set) var existedCount = 0
     private var pages = IndexedPages(.existencePages)
     /// Whether the partitions are not published yet, and whether anything is not saved yet.
     private var isUntold = false

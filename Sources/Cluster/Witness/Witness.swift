@@ -23,7 +23,7 @@ struct Witness: ~Copyable {
 
     private let inPlace = InPlace()
     private let local: MemberID
-    let isVoter: Bool
+    private(set) var isVoter: Bool
     private var recoverAfter: Nanoseconds
     /// For how long a broker still counts as seen if reports do not name it any more.
     private(set) var sightingPatience: Nanoseconds
@@ -81,9 +81,18 @@ struct Witness: ~Copyable {
         try parts.exchange(&voterObservations)
         try parts.exchange(&sightings)
         try parts.exchange(&heardStatements)
+        try parts.exchange(&isVoter)
     }
 
     // MARK: - Events
+
+    /// This node becomes a voter, or ceases to be one.
+    mutating func become(voter: Bool, at now: Instant) {
+        defer { isVoter = voter }
+        guard voter, !isVoter else { return }
+        memory.lookNow(at: now)
+        observeSoon(at: now)
+    }
 
     /// A member came or went.
     mutating func note(_ event: MembershipEvent, at now: Instant) {

@@ -327,9 +327,9 @@ final class NodeEngine {
     /// Whether the node started so recently that other members know more of the cluster.
     var isCatchingUp: Bool { node.isCatchingUp }
 
-    /// The question whether a directive can empty its node completely.
-    func trial(of directive: Directive) -> EmptyingTrial? {
-        isFinished || isLeaving ? nil : node.trial(of: directive, at: .now())
+    /// The question whether all replicas that an order moves have a place.
+    func trial(of order: OperatorOrder) -> OrderTrial? {
+        isFinished || isLeaving ? nil : node.trial(of: order, at: .now())
     }
 
     /// Passes an operator's order to the logic. Returns why not, if it was not accepted.

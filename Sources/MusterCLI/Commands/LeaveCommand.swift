@@ -22,7 +22,7 @@ struct LeaveCommand: AsyncParsableCommand {
             EXIT STATUS
               0 the node has left
               4 the agent still runs: the node has an only copy, or groups that Muster cannot see
-              7 replicas have no other place: the node stays
+              7 replicas have no other place, or the voters need the node: it stays
             """)
 
     @OptionGroup
@@ -38,6 +38,9 @@ struct LeaveCommand: AsyncParsableCommand {
     @Flag(help: "Leave at once, without moving the replicas first.")
     var now = false
 
+    @Flag(help: "Leave even if the voters have no majority without this node.")
+    var force = false
+
     @Option(
         help: ArgumentHelp(
             "How long the agent may then take to stop, in seconds: more than 'membership.leave_duration'. (default: 15)",
@@ -49,8 +52,11 @@ struct LeaveCommand: AsyncParsableCommand {
         guard wait >= 0, wait <= 3600 else { throw ValidationError("--wait must be from 0 to 3600") }
         try await agent.withClient { client in
             let status = try await client.status()
+            try await client.checkVoters(without: status.name, isForced: force)
             let aftermath = await Aftermath(of: status.name, client, namesArrivals: !now)
             let isEmpty = now ? false : try await empty(status, client)
+            // Another voter may have gone meanwhile.
+            try await client.checkVoters(without: status.name, isForced: force, advises: false)
             await aftermath?.tell(client)
             let deadline = ContinuousClock().now + .milliseconds(Int64(wait * 1000))
             try await client.leave()

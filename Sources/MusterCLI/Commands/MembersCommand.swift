@@ -53,8 +53,7 @@ struct MembersCommand: AsyncParsableCommand {
             let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
             return member.tags[String(parts[0])].map { parts.count == 1 || $0 == parts[1] } ?? false
         }
-        // `eu-a/r1` is how the table shows a rack within a zone.
-        let isInRack = rack.contains { "/\(member.domain.joined(separator: "/"))/".contains("/\($0)/") }
+        let isInRack = rack.contains(where: member.isIn)
         return hasTags && (rack.isEmpty || isInRack) && (state.isEmpty || state.contains(member.state))
     }
 

@@ -8,8 +8,9 @@ struct OkToStopCommand: AsyncParsableCommand {
         commandName: "ok-to-stop",
         abstract: "Say whether a node can stop without a partition losing its leader or its majority.",
         discussion: """
-            A node can stop once it leads nothing, and every partition that it holds has a majority in sync without it. Partitions that \
-            have too few replicas for this are named, but the command does not wait for them.
+            A node can stop once it leads nothing, and every partition that it holds has a majority in sync without it. A partition with \
+            one replica on disk is named, but the command does not wait for it. A group that needs all its members, or that is only in \
+            this node's memory, needs --accept-stalls.
 
             With an adapter, a yes rests on a look at the broker that began after the question. The answer is no while the \
             node has groups that Muster cannot see, or while no agent can ask a broker. The broker's own quorum and its \
@@ -39,7 +40,7 @@ struct OkToStopCommand: AsyncParsableCommand {
     @Flag(help: "Let the node lead again: it has restarted, or does not stop after all. Needs --self.")
     var cancel = false
 
-    @Flag(help: "Say yes although groups that need all their members will refuse writes.")
+    @Flag(help: "Say yes although groups will refuse writes, or lose messages that are only in memory.")
     var acceptStalls = false
 
     @Option(

@@ -18,23 +18,22 @@ struct RemoveCommand: AsyncParsableCommand {
             EXIT STATUS
               0 the node is forgotten
               3 there is no such node
-              7 the node is alive
+              7 the node is alive, or the voters need it
             """)
 
     @Argument(help: "The node's name.")
     var node: String
 
-    @Flag(help: "Remove the node even if it is alive.")
+    @Flag(help: "Remove the node even if it is alive, or if the voters have no majority without it.")
     var force = false
 
     @OptionGroup
     var agent: SocketOptions
 
     func run() async throws {
-        do {
-            try await agent.withClient { try await $0.remove(node, force: force) }
-        } catch MusterClientError.refused(let problem) where problem.status == 409 {
-            throw CommandFailure("\(problem) (\(problem.type))", status: Exit.refused)
+        try await agent.withClient { client in
+            try await client.checkVoters(without: node, isForced: force)
+            try await MusterClient.ordering { try await client.remove(node, force: force) }
         }
         Terminal.say("\(node) is forgotten; other nodes get its replicas")
     }

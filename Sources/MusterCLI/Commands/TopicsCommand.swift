@@ -47,7 +47,12 @@ struct TopicsCommand: AsyncParsableCommand {
                 A new topic is created. An existing topic gets more partitions, or more or fewer replicas. The file has the same format as \
                 the file that 'topics' names in a configuration, constraints included.
 
+                With --replicas alone, existing topics get that many replicas: across racks, within room, at the usual pace. '*' in the \
+                name stands for any text. Beside Kafka this changes the replication factor. What a broker cannot do is refused, with the \
+                broker's own command.
+
                 EXAMPLES
+                  muster topics set 'orders.*' --replicas 3 --wait
                   muster topics set orders --partitions 24 --replicas 3
                   muster topics set --file topics.yaml && muster plan wait
 
@@ -72,24 +77,42 @@ struct TopicsCommand: AsyncParsableCommand {
             help: "The file with topics, in place of a name.", completion: .file(extensions: ["yaml", "yml", "json"]))
         var file: String?
 
+        @Flag(help: "With --replicas alone: confirm that replicas are deleted.")
+        var yes = false
+
+        @Flag(help: "With --replicas alone: wait until it is done, and show the progress.")
+        var wait = false
+
+        @Flag(help: "With --replicas alone: print the order as JSON.")
+        var json = false
+
         @OptionGroup
         var agent: SocketOptions
 
         func validate() throws {
-            let isWhole = name != nil && partitions != nil && replicas != nil
-            guard file == nil ? isWhole : name == nil && partitions == nil && replicas == nil else {
-                throw ValidationError("give a name with --partitions and --replicas, or --file")
+            guard file == nil ? name != nil && replicas != nil : name == nil && partitions == nil && replicas == nil
+            else {
+                throw ValidationError("give a name with --partitions and --replicas, a name with --replicas, or --file")
+            }
+            if yes || wait || json, file != nil || partitions != nil {
+                throw ValidationError("--yes, --wait and --json need a name with --replicas alone")
             }
         }
 
         func run() async throws {
+            if let name, let replicas, partitions == nil {
+                let order = ResizeRecord(topics: name, replicas: replicas, lower: yes ? true : nil)
+                return try await agent.withClient {
+                    try await Resizing(client: $0, order: order).run(waits: wait, isJSON: json)
+                }
+            }
             let text = try document()
             // Parsed here first, so that an error names the file and the line.
             let count = try AgentSettings.topics(parsing: text, file: file ?? "topics").count
             if let note = AgentSettings.quotedNumber(inTopics: text, file: file ?? "topics") {
                 Terminal.say("warning: \(note)")
             }
-            try await TopicsCommand.changing { try await agent.withClient { try await $0.declareTopics(text) } }
+            try await MusterClient.ordering { try await agent.withClient { try await $0.declareTopics(text) } }
             Terminal.say("the members agree on \(name ?? Units.count(count, "topic"))")
         }
 
@@ -140,17 +163,8 @@ struct TopicsCommand: AsyncParsableCommand {
         var agent: SocketOptions
 
         func run() async throws {
-            try await TopicsCommand.changing { try await agent.withClient { try await $0.deleteTopic(name) } }
+            try await MusterClient.ordering { try await agent.withClient { try await $0.deleteTopic(name) } }
             Terminal.say("the agreement on \(name) has ended")
-        }
-    }
-
-    /// Ends with the status for refusals if the agent refuses a change.
-    private static func changing(_ body: () async throws -> Void) async throws {
-        do {
-            try await body()
-        } catch MusterClientError.refused(let problem) where problem.status == 409 {
-            throw CommandFailure("\(problem) (\(problem.type))", status: Exit.refused)
         }
     }
 }

@@ -83,6 +83,9 @@ enum MoveText {
         if let word = move.brokerWord, word.result == .refused {
             parts.append("the broker refuses \(word.op.rawValue): \(word.reason?.text ?? "no reason given")")
         }
+        if case let fewer = move.remove.count - move.add.count, fewer > 0 {
+            parts.append("lowers its replicas by \(fewer)")
+        }
         if move.leaderBefore == nil, move.remove.isEmpty, move.leaderAfter != nil {
             parts.append("new partition")
         } else if let reason = move.reasons.first {

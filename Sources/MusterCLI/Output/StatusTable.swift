@@ -44,6 +44,9 @@ enum StatusTable {
                 isWhole ? .green : .yellow),
         ])
         for row in coordination(status) + consent(status) { table.add(row) }
+        if let names = status.coordination.voters, let spare = status.coordination.spareVoters {
+            table.add(["voters", .init("\(names.joined(separator: " ")); \(VoterTable.margin(spare))")])
+        }
         if let broker = status.broker { for row in BrokerRows.rows(broker) { table.add(row) } }
         let traffic = status.traffic
         table.add(["sent", "\(Units.count(traffic.packetsSent, "packet")), \(Units.bytes(traffic.bytesSent))"])

@@ -68,6 +68,9 @@ extension Move {
             cause: Cause(`class`, isShrinking: add.isEmpty && !remove.isEmpty))
     }
 
+    /// Whether the partition has fewer replicas afterwards.
+    package var isShrinking: Bool { remove.count > add.count }
+
     /// Whether both make the same change for the same reasons.
     public static func == (lhs: Move, rhs: Move) -> Bool {
         lhs.partition == rhs.partition && lhs.kind == rhs.kind && lhs.add == rhs.add && lhs.remove == rhs.remove

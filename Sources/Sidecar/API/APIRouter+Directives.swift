@@ -12,10 +12,17 @@ extension APIRouter {
         router.get(RouterPath(APIPath.directives)) { _, _ in try Self.answer(queries.directives()) }
         router.post(RouterPath(APIPath.directives)) { request, _ in
             let body = try await request.body.collect(upTo: Self.bodyLimit)
+            if body.readableBytesView.first(where: { $0 > UInt8(ascii: " ") }) == UInt8(ascii: "[") {
+                let all = try Self.directives([DirectiveRequest].self, in: Data(body.readableBytesView))
+                guard !all.isEmpty else { throw Problem.badDirective("the list is empty") }
+                try await give(.directives(try all.map(Directive.init)), isForced: all.allSatisfy { $0.force == true })
+                return try Self.answer(all, status: .accepted)
+            }
             let wanted = try Self.directiveRequest(Data(body.readableBytesView))
             let directive = try Directive(wanted)
             // An impossible order is refused before the first move.
-            var objection = wanted.force ?? false ? nil : await queries.source.obstacle(to: directive)
+            var objection =
+                wanted.force ?? false ? nil : await queries.source.obstacle(toOrder: .directives([directive]))
             if objection == nil { objection = await queries.source.direct(directive) }
             if let objection {
                 logger.notice(
@@ -48,8 +55,12 @@ extension APIRouter {
 
     /// Reads a request's body.
     static func directiveRequest(_ body: Data) throws(Problem) -> DirectiveRequest {
+        try directives(DirectiveRequest.self, in: body)
+    }
+
+    private static func directives<Body: Decodable>(_ type: Body.Type, in body: Data) throws(Problem) -> Body {
         do {
-            return try JSONDecoder().decode(DirectiveRequest.self, from: body)
+            return try JSONDecoder().decode(type, from: body)
         } catch DecodingError.dataCorrupted(let context) where context.underlyingError == nil {
             throw .badDirective(context.debugDescription)
         } catch {

@@ -56,6 +56,7 @@ struct APIRouter: Sendable {
         router.get(route(APIPath.scale)) { _, _ in try Self.answer(queries.scale()) }
         addStreams(to: router)
         addDirectives(to: router)
+        addOrders(to: router)
         let (reload, leave, logger) = (reload, leave, logger)
         router.post(route(APIPath.reload)) { request, _ in
             _ = try await request.body.collect(upTo: Self.bodyLimit)

@@ -78,6 +78,7 @@ extension AgentQueries {
     func coordination(_ view: ClusterView) -> Status.Coordination {
         var coordination = Status.Coordination(view, name: AgentQueries.names(view))
         coordination.voters = voters
+        if !view.voters.isEmpty { coordination.spareVoters = VoterStanding(view).spare }
         if let index = coordination.holds.firstIndex(where: { $0.rule == "no-quorum" }),
             let strangers = AgentQueries.strangers(in: view)
         {
@@ -118,9 +119,10 @@ extension AgentQueries {
                     && candidate.filter { !$0.isNumber } != stranger.filter { !$0.isNumber }
             }
         }
+        let remedy = VoterStanding(view).command().map { "; if it is gone for good, run '\($0)'" } ?? ""
         let hint =
             meant.isEmpty
-            ? ": not started yet, or misspelt" : "; did you mean \(meant.joined(separator: ", "))?"
+            ? ": not started yet, or misspelt" + remedy : "; did you mean \(meant.joined(separator: ", "))?"
         return
             "\"cluster.voters\" names \(strangers.joined(separator: ", ")), but no such member has been seen\(hint)"
     }

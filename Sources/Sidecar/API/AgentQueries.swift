@@ -13,8 +13,8 @@ struct AgentQueries: Sendable {
     let cluster: String
     /// Whether the node was given members to join through.
     let hasSeeds: Bool
-    /// The names of the configured voters.
-    let voters: [String]
+    /// The names of the voters in the agent's file.
+    private let filedVoters: [String]
     /// The connection with the broker; nil if the driver does not use one.
     let broker: BrokerExchange?
     /// Whether the agent has a broker. An agent without a driver only knows members.
@@ -27,11 +27,17 @@ struct AgentQueries: Sendable {
         hasBroker: Bool = true
     ) {
         self.hasBroker = hasBroker
-        self.voters = voters
+        filedVoters = voters
         self.broker = broker
         self.source = source
         self.cluster = cluster
         self.hasSeeds = hasSeeds
+    }
+
+    /// The names of the voters in force. The first view has none yet.
+    var voters: [String] {
+        let known = source.view.voters
+        return known.isEmpty || Set(known) == Set(filedVoters) ? filedVoters : known
     }
 
     /// The agent's complete status.

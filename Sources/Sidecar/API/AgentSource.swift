@@ -19,8 +19,10 @@ protocol AgentSource: Sendable {
     func changeRecords() -> any AsyncSequence<ChangeRecord, Never> & Sendable
     /// Every member in the state that a plan would use now.
     func plannerNodes() async -> [PlannerNode]
-    /// Why a directive cannot empty a node; nil if nothing prevents it.
-    func obstacle(to directive: Directive) async -> DirectiveObjection?
+    /// Why some replicas that an order moves have no place; nil if all have one.
+    func obstacle(toOrder order: OperatorOrder) async -> DirectiveObjection?
+    /// Gives an operator's order to the cluster. Returns why it was refused; nil if it was accepted.
+    func accept(_ order: OperatorOrder) async -> Reason?
     /// Gives an operator's directive to the cluster. Returns why it was refused; nil if it was accepted.
     func direct(_ directive: Directive) async -> DirectiveObjection?
     /// Approves a proposal. Returns why that was refused; nil if it was accepted.
@@ -58,7 +60,8 @@ protocol AgentSource: Sendable {
 }
 
 extension AgentSource {
-    func obstacle(to directive: Directive) async -> DirectiveObjection? { nil }
+    func obstacle(toOrder order: OperatorOrder) async -> DirectiveObjection? { nil }
+    func accept(_ order: OperatorOrder) async -> Reason? { nil }
     func remove(_ name: String, isForced: Bool) async -> Reason? { nil }
     func stopAnswer(for id: MemberID?, askedAt: Instant) async -> StopAnswer? { nil }
     func stopAnyway() async {}

@@ -11,6 +11,8 @@ extension StopRecord {
             unprotected: answer.unprotected.count)
         let text = StopWords(answer: answer, words: words)
         onlyCopies = text.list(answer.onlyCopies)
+        unavailable = text.list(answer.unprotected + answer.stalled, answer.unprotectedWatched + answer.stalledWatched)
+        loses = text.list(answer.lost)
         switch answer.outlook {
         case .mayStop: if !answer.isYes { onlyStalls = true }
         case .hurts: (hurts, handsOver) = (true, answer.isMovingLeaders ? true : nil)
@@ -30,7 +32,7 @@ private struct StopWords {
     var remarks: [String] {
         var remarks: [String?] = []
         if !answer.isYes {
-            remarks.append(stalls)
+            remarks += [stalls, losses]
             if answer.isLeading {
                 remarks.append(
                     "it leads \(list(answer.led) ?? "groups"), and placement.act is never, so writes wait until the broker has "
@@ -72,13 +74,17 @@ private struct StopWords {
         if answer.isHandingOver { reasons.append(list([], answer.ledWatched).map { "it leads \($0)" }) }
         if reasons.allSatisfy({ $0 == nil }) { reasons.append("the other members must be informed first") }
         // Waiting does not end this, so the operator learns it before any leader has moved.
-        return (reasons + [stalls]).compactMap(\.self)
+        return (reasons + [stalls, losses]).compactMap(\.self)
     }
 
     private var stalls: String? {
         list(answer.stalled, answer.stalledWatched).map {
             "\($0) will refuse writes without it, because the broker needs all members in sync"
         }
+    }
+
+    private var losses: String? {
+        list(answer.lost).map { "the messages of \($0) will be lost, because only its memory holds them" }
     }
 
     /// `orders/3 and 4 other partitions, consumer orders/billing`; nil if there are none.

@@ -65,12 +65,16 @@ struct AdapterDriver: BrokerDriver {
             }
             group.addTask {
                 var log = AdapterLog(exchange: exchange, logger: logger)
+                var needsFreshLook = false
                 for await _ in lookWishes where !Task.isCancelled {
                     let questions = exchange.freshLooks.take()
                     let began = ContinuousClock.now
-                    let result = await session.look(isFresh: !questions.isEmpty)
+                    let result = await session.look(isFresh: !questions.isEmpty || needsFreshLook)
                     let cost = began.duration(to: .now)
-                    if (try? result.output.get())?.isPaced == true { pause.yield(min(interval, Self.pacedPause)) }
+                    let output = try? result.output.get()
+                    needsFreshLook = output?.needsFreshLook ?? false
+                    if needsFreshLook { look.yield() }
+                    if output?.isPaced == true { pause.yield(min(interval, Self.pacedPause)) }
                     for question in questions { question.resume() }
                     // Changes are based on a successful reading of the present groups.
                     if !Task.isCancelled, log.take(result) { change.yield() }

@@ -105,7 +105,7 @@ extension Look.Group {
         // A broker may ask for more replicas in sync than any group has.
         needs = group.needs.map { Int(min($0, BrokerLook.largestFactor)) }
         (requires, failed, written) = (group.requires, group.failed, group.written)
-        hasLeftover = group.hasLeftover
+        (hasLeftover, isVolatile) = (group.hasLeftover, group.isVolatile)
     }
 }
 
@@ -124,6 +124,6 @@ extension BrokerChange {
             key: group.key, now: group.members.map(\.name), replicas: change.replicas, leader: change.replicas.first,
             next: next, replaces: change.replaces, replacedIsDead: change.replaces.map { _ in change.isReplacedDead })
         partition = group.number
-        (becomes, wants) = (group.becomes, UInt64(group.wants))
+        (becomes, wants, resizes) = (group.becomes, UInt64(group.wants), change.resizes)
     }
 }

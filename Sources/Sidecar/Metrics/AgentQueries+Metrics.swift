@@ -92,7 +92,10 @@ extension AgentQueries {
     private func coordinationFamilies(_ view: ClusterView) -> [MetricFamily] {
         let coordination = view.coordination
         let state = BalancerState(view, hasVoters: !voters.isEmpty)
-        return [
+        let spare = MetricFamily(
+            "muster_spare_voters", "How many more voters may fail; negative if the majority is lost.",
+            VoterStanding(view).spare)
+        return (view.voters.isEmpty ? [] : [spare]) + [
             MetricFamily(
                 "muster_coordinator", "Whether this member coordinates: 1 or 0.",
                 coordination.isLocal && coordination.quorumLost == nil ? 1 : 0),

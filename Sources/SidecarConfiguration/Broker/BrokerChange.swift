@@ -188,6 +188,8 @@ package struct BrokerChange: Hashable, Encodable, Sendable {
     package var replaces: String?
     /// Whether the node of the replaced member is dead.
     package var replacedIsDead: Bool?
+    /// True if an operator has ordered that the group gets as many replicas as ``replicas`` has.
+    package var resizes: Bool?
 
     package init(
         key: [String], now: [String], replicas: [String], leader: String?, next: Next, replaces: String? = nil,

@@ -15,12 +15,15 @@ package struct BrokerDescription: Hashable, Sendable {
     package var hosts: [String]
     /// The broker's rack in its own configuration.
     package var rack: String?
+    /// The racks of the hosts that have one.
+    package var racks: [String: String]
 
-    package init(broker: String, node: String, hosts: [String], rack: String? = nil) {
+    package init(broker: String, node: String, hosts: [String], rack: String? = nil, racks: [String: String] = [:]) {
         self.broker = broker
         self.node = node
         self.hosts = hosts
         self.rack = rack
+        self.racks = racks
     }
 
     /// Refuses impossible values.
@@ -47,7 +50,7 @@ package enum BrokerDescriptionAnswer: Hashable, Decodable, Sendable {
     case failed(String)
 
     private enum CodingKeys: String, CodingKey, CaseIterable {
-        case broker, node, hosts, rack, failed
+        case broker, node, hosts, rack, racks, failed
     }
 
     /// Decodes an answer; keys that it does not have are refused.
@@ -63,6 +66,7 @@ package enum BrokerDescriptionAnswer: Hashable, Decodable, Sendable {
                 broker: try container.decode(String.self, forKey: .broker),
                 node: try container.decode(String.self, forKey: .node),
                 hosts: try container.decode([String].self, forKey: .hosts),
-                rack: try container.decodeIfPresent(String.self, forKey: .rack)))
+                rack: try container.decodeIfPresent(String.self, forKey: .rack),
+                racks: try container.decodeIfPresent([String: String].self, forKey: .racks) ?? [:]))
     }
 }

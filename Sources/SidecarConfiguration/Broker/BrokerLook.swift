@@ -38,6 +38,8 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         package var traffic: UInt64?
         /// True if this node still has the files of a replica that the group has removed.
         package var hasLeftover: Bool?
+        /// True if its replicas keep their messages only in memory.
+        package var isVolatile: Bool?
 
         /// How a group decides on its members.
         package enum Votes: String, Decodable, Hashable, Sendable, CaseIterable {
@@ -68,7 +70,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
 
         private enum CodingKeys: String, CodingKey, CaseIterable {
             case key, partition, wants, leader, prefers, bytes, becomes, votes, members, needs, requires, failed, order
-            case written, traffic, leftover
+            case written, traffic, leftover, volatile
         }
 
         /// Decodes a group; keys that it does not have are refused.
@@ -91,6 +93,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
             written = try container.decodeNumberIfPresent(forKey: .written)
             traffic = try container.decodeNumberIfPresent(forKey: .traffic)
             hasLeftover = try container.decodeIfPresent(Bool.self, forKey: .leftover)
+            isVolatile = try container.decodeIfPresent(Bool.self, forKey: .volatile)
         }
     }
 

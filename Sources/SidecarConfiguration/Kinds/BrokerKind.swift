@@ -1,3 +1,5 @@
+import Cluster
+
 /// A broker whose adapter comes with Muster. The raw value is the word for `driver.kind`, and the name of the installed adapter.
 ///
 /// To add a kind, give it a case and a ``BrokerProfile`` in this file. Settings, help, messages and `muster init` follow from the
@@ -22,6 +24,11 @@ private enum Kafka {
     static let profile = BrokerProfile(
         title: "Kafka", group: "partition", interpreter: "java",
         firstSound: ([3, 3], "with ZooKeeper no broker can start while a copy is throttled"), movesAtOnce: 2_000,
+        topics: BrokerTopics(
+            ownsReplicas: true,
+            create:
+                "kafka-topics.sh --create --topic {topic} --partitions {partitions} --replication-factor {replicas}",
+            extend: "kafka-topics.sh --alter --topic {topic} --partitions {partitions}"),
         keys: [
             .init(
                 "driver.kafka.bootstrap", .hosts, "Kafka's bootstrap servers, the broker on this host first",
@@ -54,6 +61,9 @@ private enum Kafka {
 private enum RabbitMQ {
     static let profile = BrokerProfile(
         title: "RabbitMQ", group: "quorum queue", interpreter: "Erlang's 'escript'",
+        topics: BrokerTopics(
+            ownsReplicas: false, create: "rabbitmqadmin declare queue name={topic} queue_type=quorum",
+            resize: "rabbitmq-queues add_member {topic} NODE, or delete_member"),
         keys: [
             .init(
                 "driver.rabbitmq.node", .brokerName,
@@ -86,6 +96,9 @@ private enum NATS {
     static let profile = BrokerProfile(
         title: "NATS", group: "stream",
         firstSound: ([2, 11], "it can lose acknowledged messages while replicas move"),
+        topics: BrokerTopics(
+            ownsReplicas: true, create: "nats stream add {topic} --replicas {replicas}",
+            resize: "nats stream edit {topic} --replicas {replicas}"),
         keys: [.init("driver.nats.users", .path, "the file with the users to log in to NATS as", fallback: users)],
         arguments: { _, path throws(ConfigurationError) in [try path("driver.nats.users") ?? ""] },
         secrets: NATSInstallation.secrets,

@@ -34,7 +34,9 @@ package struct BrokerProfile: Sendable {
     var firstSound: (version: [Int], before: String)?
 
     /// How many groups the broker can change at once without harm.
-    var movesAtOnce = 200
+    var movesAtOnce = 800
+    /// What only the broker does with its groups.
+    var topics: BrokerTopics
 
     /// The settings of the section `driver.KIND`.
     var keys: [ConfigurationKey]

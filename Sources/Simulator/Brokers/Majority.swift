@@ -16,6 +16,6 @@ extension Scenario.BrokerModel {
         guard count > 1 else { return nil }
         if let needs, needs >= count { return needs }
         if voting == .none { return max(needs ?? 0, min(majority, count - 1)) }
-        return majority < count ? max(needs ?? 0, majority) : nil
+        return max(needs ?? 0, majority)
     }
 }

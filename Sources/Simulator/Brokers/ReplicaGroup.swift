@@ -31,7 +31,11 @@ struct ReplicaGroup {
     /// The partition.
     let partition: PartitionID
     /// How many replicas it should have.
-    let replicationFactor: Int
+    var replicationFactor: Int
+    /// The numbers of replicas that operators have ordered.
+    var orderedReplicas: [Int] = []
+    /// The members with which an application has created it.
+    var firstMembers: [MemberID] = []
     /// The bytes of one full replica: the end of the leader's log.
     var size: UInt64
     /// How much of the log is acknowledged. Every leader must have this part.

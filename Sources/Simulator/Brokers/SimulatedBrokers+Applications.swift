@@ -33,6 +33,7 @@ extension SimulatedBrokers {
             let members = (first..<first + groups[index].replicationFactor).map { others[$0 % others.count] }
             let (voters, leader) = (members.map { ids[$0] }, members[0])
             if model.voting == .none { groups[index].preferred = ids[leader] }
+            groups[index].firstMembers = voters
             commit(
                 GroupConfiguration(index: 1, epoch: 0, voters: voters, leader: ids[leader]), index, by: nil, at: leader,
                 reach)

@@ -63,8 +63,11 @@ extension SimulatedBrokers {
             nodes(of: group.upcoming).contains(where: { !hears(leader, $0, at: time, reach) }) || group.upcoming.isEmpty
         else { throw Declined(.configuration, "it is being reassigned already") }
         try compare(change, index)
-        guard list.count == group.replicationFactor else {
-            throw Declined(.senseless, "it would have \(list.count) replicas")
+        if list.count != group.replicationFactor {
+            guard change.resizes == true else { throw Declined(.senseless, "it would have \(list.count) replicas") }
+            if !group.orderedReplicas.contains(list.count) {
+                violations.append((.noHarm, "\(group.partition) gets \(list.count) replicas without an order"))
+            }
         }
         for joiner in nodes(of: list.filter { !group.configuration.voters.contains($0) }) {
             try admit(joiner, to: index, isReached: hears(leader, joiner, at: time, reach))

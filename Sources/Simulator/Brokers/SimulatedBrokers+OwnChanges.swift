@@ -71,6 +71,7 @@ extension SimulatedBrokers {
         let inSync = nodes(of: members).filter { reach(leader, $0) && group.isServing($0) }
         guard inSync.count >= model.voting.votes(among: members.count) else { return }
         (groups[index].upcoming, groups[index].joiners) = ([], [])
+        if model.kind == .kafka, !group.isRestoring { groups[index].replicationFactor = members.count }
         guard members.sorted() != group.configuration.voters.sorted() else { return }
         let heir = inSync.contains(leader) ? leader : inSync[0]
         var next = group.configuration
@@ -99,6 +100,33 @@ extension SimulatedBrokers {
             let members = group.configuration.voters.filter { $0 != leaving } + [ids[joiner]]
             beginChange(of: index, to: members, isMusters: false, reach)
             if group.preferred == leaving { groups[index].preferred = ids[leader] }
+        }
+    }
+
+    /// An operator adds a member to each group of a topic without Muster.
+    mutating func grow(_ topic: String, _ reach: Reach) {
+        for index in groups.indices where groups[index].partition.topic == topic {
+            let voters = groups[index].configuration.voters
+            guard groups[index].exists, groups[index].upcoming.isEmpty,
+                let joiner = ids.indices.first(where: { reach($0, $0) && !voters.contains(ids[$0]) })
+            else { continue }
+            groups[index].orderedReplicas = []
+            beginChange(of: index, to: voters + [ids[joiner]], isMusters: false, reach)
+        }
+    }
+
+    /// Another balancer gives each group of a topic its first members back.
+    mutating func undo(_ topic: String, _ reach: Reach) {
+        for index in groups.indices where groups[index].partition.topic == topic && groups[index].upcoming.isEmpty {
+            beginChange(of: index, to: groups[index].firstMembers, isMusters: false, reach)
+            groups[index].preferred = groups[index].firstMembers.first
+        }
+    }
+
+    /// An operator has ordered a number of replicas from Muster.
+    mutating func permit(_ replicas: Int, of topic: String) {
+        for index in groups.indices where groups[index].partition.topic == topic {
+            groups[index].orderedReplicas.append(replicas)
         }
     }
 

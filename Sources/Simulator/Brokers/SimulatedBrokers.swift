@@ -71,7 +71,7 @@ struct SimulatedBrokers {
     /// The numbers of refused steps, by the index of the reason.
     private(set) var refusals = [UInt64](repeating: 0, count: StepRefusal.allCases.count)
     /// The rules that committed changes broke, until ``takeViolations()``.
-    private var violations: [(invariant: Invariant, text: String)] = []
+    var violations: [(invariant: Invariant, text: String)] = []
     /// The committed steps, until ``takeCommits()``.
     private var commits: [Commit] = []
     /// The latest changes of groups, for a replay; nil if there is none.

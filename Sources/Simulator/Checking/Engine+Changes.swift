@@ -80,9 +80,10 @@ extension Engine {
     private func harm(ofDropping name: String, from seen: Look.Group) -> String? {
         guard name != seen.leader else { return "it drops the leader" }
         let others = seen.members.filter { $0.name != name }
+        let ordered = brokers.group(of: seen.partition).map { brokers.groups[$0].orderedReplicas } ?? []
         switch seen.members.first(where: { $0.name == name })?.lag {
         case nil: return nil
-        case 0 where others.count { $0.lag == 0 } < min(seen.wants, hosts.count { $0.isUp }):
+        case 0 where others.count { $0.lag == 0 } < min(ordered.reduce(seen.wants, min), hosts.count { $0.isUp }):
             return "it drops \(name), which holds everything, before another member has replaced it"
         default:
             let isLeftShort = others.count { $0.lag != nil } < seen.voting.votes(among: others.count)

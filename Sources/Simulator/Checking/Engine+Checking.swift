@@ -19,7 +19,7 @@ extension Engine {
                 counters: counters, moves: brokers.moves, changes: brokers.changes,
                 unlawfulSteps: brokers.unlawfulSteps, refusedSteps: brokers.refusedSteps,
                 leaderChanges: brokers.leaderChanges, swampedTime: brokers.swampedTime,
-                sealing: sealing?.counts)
+                sealing: sealing?.counts, configurations: brokers.groups.map(\.configuration))
             for node in hosts.indices where hosts[node].isUp {
                 observer.sizesSeen.insert(observer.views.presentCount(at: node))
             }
@@ -46,6 +46,7 @@ extension Engine {
         checkConservation()
         watchSilence()
         watchPromises()
+        watchMajorities()
         if observer.wants(.unwritable), now > scenario.warmup { observer.evidence.add(.unwritable, unwritableGroups) }
         if observer.wants(.blamed), let node = actingCoordinator {
             for host in hosts where !host.wasTouched && nodes[node].avoids(host.id) { observer.evidence.add(.blamed) }
@@ -136,8 +137,12 @@ extension Engine {
 
     /// Checks the expectations about local health, and records the worst value if a measure needs it.
     private mutating func lookAtHealth() {
-        if observer.wants(.unhealthy), now >= scenario.warmup {
-            for node in hosts.indices where hosts[node].isUp && !isGreen(at: node) { observer.evidence.add(.unhealthy) }
+        if observer.wants(.unhealthy) || observer.wants(.falseAlarms), now >= scenario.warmup {
+            let hasLack = promises.lackShownAt.map { now - $0 <= newsTime } ?? false
+            for node in hosts.indices where hosts[node].isUp && !isGreen(at: node) {
+                observer.evidence.add(.unhealthy)
+                if !hasLack { observer.evidence.add(.falseAlarms) }
+            }
         }
         if observer.wants(.localHealthPeak), now >= scenario.warmup {
             for node in hosts.indices where hosts[node].isUp {

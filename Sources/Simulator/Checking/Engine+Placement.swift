@@ -65,6 +65,22 @@ extension Engine {
         placement.note(plan, of: node)
     }
 
+    /// Checks that two coordinators overlap only until the former one misses its voters.
+    mutating func watchMajorities() {
+        guard !scenario.configuration.voters.isEmpty else { return }
+        let acting = hosts.indices.filter { hosts[$0].isUp && nodes[$0].hasMajority(at: hosts[$0].clock(at: now)) }
+        guard acting.count > 1, hosts.allSatisfy({ $0.voters == hosts[0].voters }), !promises.hasVoterForgotten else {
+            return promises.rivalsSince = nil
+        }
+        let since = promises.rivalsSince ?? now
+        promises.rivalsSince = since
+        guard now - since > 5 * scenario.configuration.renewInterval else { return }
+        observer.violate(
+            .oneCoordinatorPerEpoch,
+            "\(hosts[acting[0]].name) and \(hosts[acting[1]].name) have both had a majority since \(Quantity.seconds(since))",
+            at: now)
+    }
+
     /// The order of an operator for a host, as far as `node` knows it.
     private func order(for host: Int, of node: Int) -> Directive? {
         nodes[node].order(for: processName(of: host), at: hosts[node].clock(at: now))

@@ -31,7 +31,7 @@ extension Engine {
     func isGreen(at node: Int) -> Bool { ClusterHealth(nodes[node].view(at: hosts[node].clock(at: now))).isGreen }
 
     /// Whether a text is part of a node's faults, warnings, holds, refusals, drains, proposal or approval, or of the
-    /// groups that Muster does not move, or of what it knows of its name.
+    /// groups that Muster does not move, or of what it knows of its name and of the voters.
     func says(_ text: String, at node: Int) -> Bool {
         let view = nodes[node].view(at: hosts[node].clock(at: now))
         let reasons =
@@ -44,9 +44,11 @@ extension Engine {
         let traffic = view.partitions.contains { $0.traffic != nil } ? ["the traffic is known"] : []
         let unmoved = view.members.map { $0.attributes?.facts.unmoved }
         let name: [String?] = [nodes[node].membership.nameWinner == nil ? "its name is its own" : "its name is taken"]
-        return (reasons.map(\.text) + drains + traffic + (consent + unmoved + name).compactMap(\.self)).contains {
-            $0.contains(text)
-        }
+        let voters =
+            view.nextVoters.map { "the voters change to \($0.joined(separator: " "))" }
+            ?? "the voters are \(view.voters.joined(separator: " "))"
+        let said = reasons.map(\.text) + drains + traffic + [voters] + (consent + unmoved + name).compactMap(\.self)
+        return said.contains { $0.contains(text) }
     }
 
     // MARK: - Green is true
@@ -151,6 +153,13 @@ extension Engine {
         placement.note(unreached: isAlone, at: now)
     }
 
+    /// Two elections that one agent meets in a row cannot be told from one that lasts.
+    mutating func watchLacks(in look: Look, at node: Int) {
+        let leaderless = Set(look.groups.lazy.filter { $0.leader == nil }.map(\.partition))
+        if !leaderless.isDisjoint(with: adapters[node].leaderless) { promises.lackShownAt = now }
+        adapters[node].leaderless = leaderless
+    }
+
     // MARK: - "Can stop" is true
 
     /// Asks a node whether the others can stop, as if the question had come just before its look began.
@@ -190,6 +199,7 @@ extension Engine {
         for group in look.groups where group.members.contains(where: { $0.name == name }) {
             // A replica that its leader does not reach contributes nothing.
             if group.leader != nil, group.members.contains(where: { $0.name == name && $0.lag == nil }) { continue }
+            if group.members.count == 1, group.isVolatile == true { return "only it holds \(group.partition)" }
             guard let needed = scenario.brokers.inSyncBesideStop(among: min(group.members.count, group.wants)) else {
                 continue
             }

@@ -1,3 +1,4 @@
+import Cluster
 import SWIM
 
 extension Engine {
@@ -89,6 +90,10 @@ extension Engine {
         observer.evidence.raise(.learnersInPeak, to: brokers.learnersInPeak)
         observer.evidence.raise(.learnersPeak, to: brokers.learnersPeak)
         observer.evidence.add(.leaderChanges, brokers.leaderChanges - baseline.leaderChanges)
+        for (former, group) in zip(baseline.configurations, brokers.groups) where former.index > 0 && group.exists {
+            if former.leader != group.configuration.leader { observer.evidence.add(.displaced) }
+            if former.voters.count != group.configuration.voters.count { observer.evidence.add(.resized) }
+        }
         observer.evidence.add(.swamped, (brokers.swampedTime - baseline.swampedTime) / 1_000_000_000)
         for node in brokers.processes.indices where hosts[node].isBrokerUp {
             observer.evidence.add(.leftovers, UInt64(brokers.processes[node].leftovers.count))

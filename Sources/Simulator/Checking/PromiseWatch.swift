@@ -17,6 +17,14 @@ struct PromiseWatch {
     var wasBrokerHit: [Bool]
     /// Whether a voter has lost its state directory, and with it what it remembered.
     var hasVoterForgotten = false
+    /// When a line of the timeline last began or ended.
+    var lineAt: UInt64 = 0
+    /// The node that a roll has stopped last, and when its broker starts again.
+    var rolled: (node: Int, until: UInt64)?
+    /// When two looks of one agent in a row last showed a group without a leader.
+    var lackShownAt: UInt64?
+    /// Since when two nodes have each had a majority of the voters.
+    var rivalsSince: UInt64?
 
     init(groups: Int, nodes: Int) {
         complaints = [Complaint?](repeating: nil, count: groups == 0 ? 0 : groups + nodes)

@@ -106,9 +106,11 @@ extension Engine {
         let output = tell(input(after: looking, at: node), node)
         adapters[node].isLookTaken = output.isLookTaken
         if output.isPaced { wantLook(node, after: Engine.pacedPause, isWhole: false) }
+        if output.needsFreshLook { wantLook(node) }
         adapters[node].unseen.removeAll { $0.at <= looking.beganAt }
         if let look = looking.look, looking.focus == nil {
             watchStopAnswers(after: look, askedAt: looking.beganAt, at: node)
+            if observer.wants(.falseAlarms) { watchLacks(in: look, at: node) }
             if scenario.brokers.getsStraySteps { watchStraySteps(after: look, at: node) }
         }
         if let question = adapters[node].question, question.askedAt <= looking.beganAt, looking.focus == nil {

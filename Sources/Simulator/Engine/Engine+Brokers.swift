@@ -136,6 +136,12 @@ extension Engine {
         case .reassign(let topic):
             brokers.reassign(topic, brokerReach)
             afterBrokers()
+        case .grow(let topic):
+            brokers.grow(topic, brokerReach)
+            afterBrokers()
+        case .undo(let topic):
+            brokers.undo(topic, brokerReach)
+            afterBrokers()
         case .brokerDrain(let selector):
             picks[index] = touch(selector, &stream, index)
             for node in picks[index] { setDrained(true, node) }

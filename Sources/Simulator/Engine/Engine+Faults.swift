@@ -8,6 +8,7 @@ extension Engine {
         let fault = scenario.timeline[index]
         var stream = RandomStream(seed: seed, .fault, faultKey(index))
         observer.log?.begin(index, at: now)
+        promises.lineAt = now
         settleBrokers()
         switch fault.action {
         case .crash(let selector):
@@ -58,6 +59,10 @@ extension Engine {
             } else {
                 observer.evidence.add(.objections)
             }
+        case .order(let order, let through):
+            if let node = through ?? operatorsAgent, hosts[node].isUp { give(order, through: node) }
+        case .roll(let selector, _, let acceptsStalls, _):
+            beginRoll(of: touch(selector, &stream), acceptsStalls: acceptsStalls, fault: index)
         case .declare(let name, let through):
             guard let node = through ?? operatorsAgent, hosts[node].isUp else { break }
             let topics = scenario.configuration.topics.filter { $0.name == name }
@@ -73,7 +78,7 @@ extension Engine {
         case .remove(let selector):
             for node in pick(selector, &stream) { remove(node) }
         case .brokerCrash, .brokerRestart, .brokerSlow, .brokerLie, .append, .createGroups, .deleteGroups,
-            .reassign, .brokerDrain, .brokerFault, .answersOnly:
+            .reassign, .grow, .undo, .brokerDrain, .brokerFault, .answersOnly:
             beginOnBrokers(fault.action, index, &stream)
         case .restart(let selector, let keepsState):
             for node in pick(selector, &stream, index) { start(node, keepsState: keepsState) }
@@ -138,6 +143,7 @@ extension Engine {
     /// Ends a line of the timeline.
     mutating func end(_ index: Int) {
         observer.log?.end(index, at: now)
+        promises.lineAt = now
         settleBrokers()
         network.end(fault: index)
         releaseJam(of: index)
@@ -149,6 +155,7 @@ extension Engine {
         case .slow: for node in picks[index] { setSlowness(1_000, of: node) }
         case .clock: for node in picks[index] { setClock(0, 0, of: node) }
         case .replay: replays.removeAll { $0.fault == index }
+        case .roll: rolls.removeAll { $0.fault == index }
         default: break
         }
     }
@@ -187,6 +194,8 @@ extension Engine {
             drain(node)
         case .askToStop(let node):
             askToStop(node, of: index)
+        case .roll:
+            conductRoll(of: index)
         case .startAgent(let node) where hosts[node].isUp && nodes[node].isLeaving:
             // A pause has delayed the end of the former process.
             act(.step(fault: index, step), at: now + 1_000_000_000)
@@ -271,7 +280,7 @@ extension Engine {
 
     /// The node that receives orders of operators by default: the first one that is up. Nodes that have just started
     /// and are still catching up are avoided.
-    private var operatorsAgent: Int? {
+    var operatorsAgent: Int? {
         let up = hosts.indices.filter { hosts[$0].isUp }
         return up.first { !nodes[$0].isCatchingUp } ?? up.first
     }
@@ -282,6 +291,21 @@ extension Engine {
         if nodes[node].objection(to: directive) != nil { observer.evidence.add(.objections) }
         placement.ordered(directive, at: now)
         command(.direct(directive), node: node)
+    }
+
+    /// An operator gives an order to a node, unless its trial fails. Returns whether the node has taken it.
+    @discardableResult
+    mutating func give(_ order: OperatorOrder, through node: Int) -> Bool {
+        let time = hosts[node].clock(at: now)
+        guard nodes[node].trial(of: order, at: time)?.obstacle == nil,
+            nodes[node].accept(order, at: time, into: &effects) == nil
+        else {
+            observer.evidence.add(.objections)
+            return false
+        }
+        if case .resize(let resize) = order { brokers.permit(resize.replicas, of: resize.pattern) }
+        drain(node)
+        return true
     }
 
     /// An operator removes a member that is gone for good.

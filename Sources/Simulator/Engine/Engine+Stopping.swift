@@ -1,5 +1,6 @@
 import BasicContainers
 import Cluster
+import Placement
 import SWIM
 
 extension Engine {
@@ -99,6 +100,9 @@ extension Engine {
         guard reach(node, node) else { return nil }
         for group in brokers.groups where group.exists {
             let voters = brokers.nodes(of: group.configuration.voters)
+            if voters == [node], scenario.brokers.volatileTopics.contains(group.partition.topic) {
+                return "\(group.partition) loses its messages"
+            }
             guard voters.contains(node),
                 let needed = scenario.brokers.inSyncBesideStop(among: voters.count) ?? (group.isHidden ? 1 : nil)
             else { continue }

@@ -33,6 +33,8 @@ struct Engine: ~Copyable {
         case rotate(node: Int)
         /// The node asks again whether it can stop.
         case askToStop(node: Int)
+        /// The command of a rolling restart asks its agent again.
+        case roll
         /// The agent of a stopped node starts. Its broker follows some seconds later.
         case startAgent(node: Int)
         /// An operator approves a proposal that they have read.
@@ -61,6 +63,7 @@ struct Engine: ~Copyable {
     /// By node, if the brokers are foreign; else empty.
     var adapters: [SimulatedAdapter]
     var podStops: [PodStop] = []
+    var rolls: [SimulatedRoll] = []
     /// When each deaf node last sent to each other one, as `from * count + to`. Empty while no node has been deaf.
     var askedAt: [UInt64?] = []
     var trace: TraceHash
@@ -101,6 +104,8 @@ struct Engine: ~Copyable {
         var leaderChanges: UInt64 = 0
         var swampedTime: UInt64 = 0
         var sealing: Sealing.Counts?
+        /// By group.
+        var configurations: [GroupConfiguration] = []
     }
 
     /// Prepares a run.
@@ -217,8 +222,10 @@ struct Engine: ~Copyable {
         let agreed = scenario.agreedTopics
         if !agreed.isEmpty { configuration.topics.removeAll { agreed.contains($0.name) } }
         if scenario.brokers.areForeign {
-            configuration.topics = []
+            configuration.topics = scenario.brokers.declaredTopics
             configuration.managedPatterns = ["*"]
+            configuration.brokerTopics = BrokerTopics(
+                ownsReplicas: scenario.brokers.kind != .rabbitmq, create: "create")
         }
         return configuration
     }

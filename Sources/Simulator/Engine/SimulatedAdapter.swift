@@ -22,6 +22,8 @@ struct SimulatedAdapter {
     /// Whether the node has taken the last look as it was.
     var isLookTaken = false
     var looking: Looking?
+    /// The groups that the last look at all groups showed without a leader.
+    var leaderless: Set<PartitionID> = []
     /// The changes that the adapter has been given, and when the broker gets them.
     var changing: (turns: [Turn], at: UInt64)?
     /// The changes that the broker has begun since the last look began.

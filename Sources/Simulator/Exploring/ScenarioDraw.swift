@@ -1,7 +1,7 @@
 /// A whole scenario that a seed draws: the cluster, its kind of broker, its topics, its faults and its orders.
 ///
 /// The scenarios in files hold the faults that somebody has thought of. These hold the others. Every fault ends, except
-/// one death that the cluster can bear, and then every group must become whole.
+/// one death that the cluster can bear, and then every group must become whole. Some seeds draw an ``OrdinaryDay``.
 package struct ScenarioDraw {
     /// Faults begin before this second, and have ended by the next one. Then the cluster has until the last.
     private static let seconds = (faults: 90, quiet: 135, end: 300)
@@ -11,6 +11,8 @@ package struct ScenarioDraw {
     private var modes: RandomStream
     /// Draws how the brokers are set up, for the same reason.
     private var setUp: RandomStream
+    /// Draws the commands that take several steps, for the same reason.
+    private var commands: RandomStream
     private let seed: UInt64
     private var nodeCount = 0
     /// Nil: the brokers were written for Muster.
@@ -24,10 +26,12 @@ package struct ScenarioDraw {
         stream = RandomStream(seed: seed, .scenario)
         modes = RandomStream(seed: seed, .scenario, .max)
         setUp = RandomStream(seed: seed, .scenario, .max - 1)
+        commands = RandomStream(seed: seed, .scenario, .max - 2)
     }
 
     /// The scenario of a seed, as a file.
     package static func text(seed: UInt64) -> String {
+        if var day = OrdinaryDay(seed: seed) { return day.lines().joined(separator: "\n") + "\n" }
         var draw = ScenarioDraw(seed: seed)
         return draw.lines().joined(separator: "\n") + "\n"
     }
@@ -101,12 +105,37 @@ package struct ScenarioDraw {
             let node = "n\(number(1...nodeCount))"
             lines += number(0...2) == 0 ? order(node, at: at, for: length) : [(at, fault(node, for: length))]
         }
+        if commands.below(3) == 0 { lines += command(under: act) }
         // The last node is no voter, and the groups can do without it, unless faults have left one with too few.
         let least = kind == .kafka ? 2 : 3
         if nodeCount > 3, topics.allSatisfy({ (least..<nodeCount).contains($0.replicas) }), number(0...3) == 0 {
             lines.append((number(30_000...ScenarioDraw.seconds.faults * 1_000), "crash: spare(n\(nodeCount))"))
         }
         return lines.enumerated().sorted { ($0.1.at, $0.0) < ($1.1.at, $1.0) }.map(\.1)
+    }
+
+    /// A roll, other voters or another number of replicas, and a fault in the midst of it.
+    private mutating func command(under act: String) -> [Line] {
+        swap(&stream, &commands)
+        defer { swap(&stream, &commands) }
+        let (at, node) = (number(10_000...(ScenarioDraw.seconds.faults - 5) * 1_000), "n\(number(1...nodeCount))")
+        var names = (1...max(3, nodeCount - 1)).map { "n\($0)" }
+        let voters = (0..<pick([1, 3, 3, names.count > 4 ? 5 : 3])).map { _ in
+            names.remove(at: number(0...names.count - 1))
+        }
+        let change = "change-voters: [\(voters.joined(separator: ", "))]"
+        var orders = [change, change, "for: 40s, roll: {nodes: [\(voters.joined(separator: ", "))], down: 5s}"]
+        if kind == .kafka { orders.append("resize: {topic: orders, replicas: \(number(2...3)), lower: true}") }
+        var faults = [
+            "crash: \(node)", "crash: coordinator", "split: majority", "split: minority-third",
+            "cut: \"\(node) <-> *\"",
+        ]
+        // No agent saves the plan. So the extra replica of a move under way becomes a proposal, which nobody approves here.
+        if act == "always" { faults.append("agent-crash: all") }
+        return [
+            (at, pick(orders)),
+            (at + number(0...pick([500, 2_000, 5_000])), "for: \(number(1...40))s, \(pick(faults))"),
+        ]
     }
 
     private mutating func fault(_ node: String, for length: Int) -> String {

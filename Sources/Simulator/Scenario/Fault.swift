@@ -81,6 +81,10 @@ struct Fault: Hashable, Sendable {
         case deleteGroups(topic: String)
         /// An operator moves a replica of each group of a topic with the brokers' own tools.
         case reassign(topic: String)
+        /// An operator adds a member to each group of a topic with the brokers' own tools.
+        case grow(topic: String)
+        /// Another balancer gives each group of a topic the members with which it was created.
+        case undo(topic: String)
         /// The brokers beside these nodes lead nothing and accept no replicas.
         case brokerDrain(Selector)
         /// The agents restart with another weight (their share of the load), in thousandths.
@@ -96,6 +100,11 @@ struct Fault: Hashable, Sendable {
         case direct(Directive, through: Int?)
         /// The same, but the operator does not drain a node if some of its replicas have no other place.
         case directCarefully(Directive, through: Int?)
+        /// An operator gives an order with the command for it, which first tries it out.
+        case order(OperatorOrder, through: Int?)
+        /// An operator runs `muster roll`. Each broker is down for this time. If the line has a duration, the command
+        /// is killed after that.
+        case roll(Selector, down: UInt64, acceptsStalls: Bool, through: Int?)
         /// An operator declares a topic that is in no configuration file, through the node with this index or the first
         /// one that is up.
         case declare(topic: String, through: Int?)

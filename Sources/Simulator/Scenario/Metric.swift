@@ -18,6 +18,11 @@ enum Metric: String, CaseIterable, Sendable {
     case learnersPeak = "learners_peak"
     /// Changes of a partition's leader.
     case leaderChanges = "leader_changes"
+    /// Groups that have another leader at the end than after the warm-up; and those with another number of voters.
+    case displaced
+    case resized
+    /// Brokers that a roll has restarted.
+    case rolled
     /// The most bytes, write traffic or leaders' traffic of a running broker at the end, in percent of the mean.
     case loadPeak = "load_peak"
     /// Removed replicas whose files are still on a running broker at the end.
@@ -35,6 +40,8 @@ enum Metric: String, CaseIterable, Sendable {
     case bytesPerMove = "bytes_per_move"
     /// Times that a node said "not healthy". Each node is asked every tenth of a second.
     case unhealthy
+    /// The same, unless a broker has lately shown one agent a group without a leader twice in a row.
+    case falseAlarms = "false_alarms"
     /// Times that the coordinator avoided a healthy node because of a failed copy, counted each second.
     case blamed
     /// Times that an observer began to suspect a member.

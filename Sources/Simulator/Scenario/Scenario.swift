@@ -172,6 +172,10 @@ public struct Scenario: Sendable {
         var agentless: [Int] = []
         /// The topics that the adapters cannot see.
         var hiddenTopics: [String] = []
+        /// The topics that are only in memory.
+        var volatileTopics: [String] = []
+        /// What the agents' files declare, although applications create the groups.
+        var declaredTopics: [TopicDeclaration] = []
         /// How many replicas of a group must be in sync for writes; nil: the brokers do not tell.
         var needs: Int?
         /// The nodes that form the brokers' own quorum.

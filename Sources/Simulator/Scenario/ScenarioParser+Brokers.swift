@@ -55,14 +55,19 @@ extension ScenarioParser {
             }
             let topic = try topic(value)
             return verb == "create" ? .createGroups(topic: topic) : .deleteGroups(topic: topic)
-        case "reassign":
+        case "grow":
+            guard scenario.brokers.areForeign, scenario.brokers.kind != .nats else {
+                throw error(at: value, "grow needs brokers like kafka or rabbitmq")
+            }
+            return .grow(topic: try topic(value))
+        case "reassign", "undo":
             guard scenario.brokers.voting == .none else {
                 throw error(
                     at: value,
-                    "reassign needs 'brokers: {foreign: true, votes: none}': only such brokers move replicas without Muster"
+                    "\(verb) needs 'brokers: {foreign: true, votes: none}': only such brokers move replicas without Muster"
                 )
             }
-            return .reassign(topic: try topic(value))
+            return verb == "undo" ? .undo(topic: try topic(value)) : .reassign(topic: try topic(value))
         case "broker-drain": return .brokerDrain(try selector(value, name: verb, allowing: [.picked]))
         case "set-voters":
             let inner = try MappingReader(value, name: verb, allowed: ["nodes", "voters"], file: file)

@@ -29,7 +29,12 @@ extension ScenarioParser {
         guard named.count == 1 else {
             throw error(at: value, "direct needs one of \((ScenarioParser.keys + words).joined(separator: ", "))")
         }
-        let through = try reader["through"].map { node throws(ScenarioError) in try single(node, name: "through") }
+        let through = try self.through(reader)
+        if let node = reader["drain"], case .list = node.content {
+            let names = try selector(node, name: "drain", allowing: .fixed).fixedNodes?.map { scenario.nodes[$0].name }
+            let within = try reader.duration("within")
+            return .order(.directives((names ?? []).map { .drain(node: $0, within: within) }), through: through)
+        }
         let isCareful = try reader.value("careful", "true or false") { Bool($0) } ?? false
         let directive = try directive(named[0], reader)
         return isCareful ? .directCarefully(directive, through: through) : .direct(directive, through: through)
@@ -41,13 +46,48 @@ extension ScenarioParser {
         if case .mapping = value.content {
             let reader = try MappingReader(value, name: "declare", allowed: ["topic", "through"], file: file)
             word = try reader.required("topic")
-            through = try reader["through"].map { node throws(ScenarioError) in try single(node, name: "through") }
+            through = try self.through(reader)
         }
         let names = scenario.configuration.topics.map(\.name)
         guard case .scalar(let name) = word.content, names.contains(name) else {
             throw error(at: word, "declare must name a topic of this file")
         }
         return .declare(topic: name, through: through)
+    }
+
+    /// Reads `{nodes: all, down: 5s}`.
+    func roll(_ value: ScenarioNode) throws(ScenarioError) -> Fault.Action {
+        let reader = try MappingReader(
+            value, name: "roll", allowed: ["nodes", "down", "accept_stalls", "through"], file: file)
+        return .roll(
+            try selector(try reader.required("nodes"), name: "roll", allowing: [.picked]),
+            down: try reader.duration("down") ?? 5_000_000_000,
+            acceptsStalls: try reader.flag("accept_stalls") ?? false,
+            through: try through(reader))
+    }
+
+    /// Reads `[n4, n5, n6]`, or `{to: [n4, n5, n6], through: n2}`.
+    func voterChange(_ value: ScenarioNode) throws(ScenarioError) -> Fault.Action {
+        guard case .mapping = value.content else { return .order(.voters(try voters(value)), through: nil) }
+        let reader = try MappingReader(value, name: "change-voters", allowed: ["to", "force", "through"], file: file)
+        let names = try voters(try reader.required("to"))
+        return .order(.voters(names, isForced: try reader.flag("force") ?? false), through: try through(reader))
+    }
+
+    /// Reads `{topic: orders, replicas: 3}`.
+    func resize(_ value: ScenarioNode) throws(ScenarioError) -> Fault.Action {
+        let reader = try MappingReader(
+            value, name: "resize", allowed: ["topic", "replicas", "lower", "through"], file: file)
+        _ = try reader.required("replicas")
+        let resize = Resize(
+            pattern: try topic(try reader.required("topic")), replicas: try reader.integer("replicas", in: 1...99) ?? 1,
+            mayLower: try reader.flag("lower") ?? false)
+        return .order(.resize(resize), through: try through(reader))
+    }
+
+    /// The node whose agent gets an order; nil: the first one that is up.
+    private func through(_ reader: MappingReader) throws(ScenarioError) -> Int? {
+        try reader["through"].map { node throws(ScenarioError) in try single(node, name: "through") }
     }
 
     private func directive(_ key: String, _ reader: MappingReader) throws(ScenarioError) -> Directive {

@@ -4,7 +4,7 @@ import Cluster
 extension ScenarioParser {
     static let foreignKeys = [
         "like", "cancels", "agentless", "hidden", "stray_steps", "needs", "quorum", "disk", "tell_racks", "tag",
-        "throttles", "spare", "journal", "shows_all", "relays", "spread",
+        "throttles", "spare", "journal", "shows_all", "relays", "spread", "in_memory", "declared",
     ]
 
     /// Reads `like`, which also sets the times of that broker and of its adapter.
@@ -58,6 +58,16 @@ extension ScenarioParser {
         }
         for node in try words(reader["hidden"], name: "hidden") {
             scenario.brokers.hiddenTopics.append(try topic(node))
+        }
+        for node in try words(reader["in_memory"], name: "in_memory") {
+            scenario.brokers.volatileTopics.append(try topic(node))
+        }
+        if let node = reader["declared"] {
+            let declared = try MappingReader(node, name: "declared", allowed: ["topic", "replicas"], file: file)
+            let name = try topic(try declared.required("topic"))
+            scenario.brokers.declaredTopics = scenario.configuration.topics.filter { $0.name == name }
+            _ = try declared.required("replicas")
+            scenario.brokers.declaredTopics[0].replicationFactor = try declared.integer("replicas", in: 1...99) ?? 1
         }
         guard let node = reader["agentless"] else { return }
         scenario.brokers.agentless = try selector(node, name: "agentless", allowing: .fixed).fixedNodes ?? []

@@ -10,13 +10,13 @@ extension ScenarioParser {
         "broker-restart",
         "broker-slow", "broker-lie", "append", "set-weight", "set-voters", "flap", "direct", "remove", "declare",
         "withdraw", "create", "delete", "reassign", "broker-drain", "broker-fault", "answers-only", "set-act",
-        "approve",
+        "approve", "roll", "change-voters", "resize", "grow", "undo",
     ]
     /// The verbs that accept `for`.
     private static let lasting = [
         "crash", "pause", "cut", "split", "loss", "latency", "duplicate", "reorder", "corrupt", "bandwidth", "mtu",
         "partial", "slow", "clock", "replay", "agent-crash", "agent-stop", "broker-crash", "broker-slow", "broker-lie",
-        "flap", "broker-drain", "broker-fault", "answers-only",
+        "flap", "broker-drain", "broker-fault", "answers-only", "roll",
     ]
 
     /// Reads one line of the timeline.
@@ -77,9 +77,14 @@ extension ScenarioParser {
         switch verb {
         case "crash": return .crash(try selector(value, name: verb, allowing: [.picked]))
         case "direct": return try directive(value)
+        case "roll": return try roll(value)
+        case "change-voters": return try voterChange(value)
+        case "resize": return try resize(value)
         case "agent-crash", "agent-stop", "agent-leave", "broker-crash", "broker-restart", "broker-slow", "broker-lie",
             "append",
-            "create", "delete", "reassign", "broker-drain", "broker-fault", "answers-only", "set-weight", "set-voters":
+            "create", "delete", "reassign", "grow", "undo", "broker-drain", "broker-fault", "answers-only",
+            "set-weight",
+            "set-voters":
             return try brokerAction(verb, value)
         case "approve":
             let inner = try MappingReader(value, name: verb, allowed: ["after"], file: file)

@@ -110,7 +110,7 @@ struct Workbench {
         let row = try #require(state.partitions.row(of: planned.partition))
         var plan = try Planner(policy: Policy()).plan(nodes: [Node(id: "n1")], partitions: [])
         plan.moves = [planned]
-        var input = Coordinator.Input(nodeCount: 9)
+        var input = Coordinator.Input(nodeCount: 9, resizes: Resizes())
         input.basis.partitions = [
             Partition(
                 id: planned.partition, replicationFactor: placed.count, replicas: placed.map { "n\($0)" }, bytes: 1_000)

@@ -73,7 +73,7 @@ import Testing
         #expect(status(["n1", "n2"]).warnings == [])
         // Nodes are often numbered: n5 is no misspelt n1.
         let early = status(["n2", "n5"]).warnings.map(\.text)
-        #expect(early.first?.hasSuffix(": not started yet, or misspelt") == true)
+        #expect(early.first?.contains(": not started yet, or misspelt; if it is gone for good, run") == true)
         // An agent without other members cannot know which names are right.
         view.members[1].member.state = .dead
         #expect(status(["m1", "n2", "n3"]).warnings == [])

@@ -87,9 +87,20 @@ final class FakeSource: AgentSource {
     let directives = Mutex<[Directive]>([])
 
     /// The replicas of n8 have no other place.
-    func obstacle(to directive: Directive) async -> DirectiveObjection? {
-        guard case .drain("n8", _) = directive else { return nil }
+    func obstacle(toOrder order: OperatorOrder) async -> DirectiveObjection? {
+        guard case .directives(let directives) = order,
+            directives.contains(where: { if case .drain("n8", _) = $0 { true } else { false } })
+        else { return nil }
         return DirectiveObjection(.nowhereToGo, "n8 cannot be emptied")
+    }
+
+    let orders = Mutex<[OperatorOrder]>([])
+
+    /// Accepts all orders except n9 as a voter.
+    func accept(_ order: OperatorOrder) async -> Reason? {
+        if order == .voters(["n9"]) { return Reason(rule: "unknown-node", text: "no member is called n9") }
+        orders.withLock { $0.append(order) }
+        return nil
     }
 
     /// Accepts all directives except those about n9, which is unknown.

@@ -35,7 +35,7 @@ import Testing
             (
                 group(#""key":["a"],"members":{"r1":0},"want":3"#),
                 "groups[0]: unknown key \"want\"; expected only becomes, bytes, failed, key, leader, leftover, members, "
-                    + "needs, order, partition, prefers, requires, traffic, votes, wants, written"
+                    + "needs, order, partition, prefers, requires, traffic, volatile, votes, wants, written"
             ),
         ]
         for (text, expected) in cases { #expect(problem(text) == expected) }

@@ -91,6 +91,10 @@ public final class Adapter {
         Map<String, Object> answer = Json.object("broker", ("Kafka " + Installation.VERSION).trim(), "node", own.idString());
         answer.put("hosts", brokers.stream().map(Node::host).distinct().sorted().collect(Collectors.toList()));
         if (own.rack() != null) answer.put("rack", own.rack());
+        Map<String, Object> racks = Json.object();
+        brokers.stream().filter(broker -> broker.rack() != null).sorted((one, other) -> one.id() - other.id())
+            .forEach(broker -> racks.putIfAbsent(broker.host(), broker.rack()));
+        if (!racks.isEmpty()) answer.put("racks", racks);
         return answer;
     }
 }

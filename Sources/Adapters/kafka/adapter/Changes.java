@@ -35,6 +35,8 @@ final class Changes {
         final boolean cancels;
         /** Whether the first of the goal is to lead now. Otherwise Kafka only prefers it. */
         final boolean elects;
+        /** Whether an operator has ordered the number of replicas that the goal has. */
+        final boolean resizes;
         final List<Integer> goal;
         final List<Integer> now;
         /** What the partition was being changed to when it was looked at; null: nothing. */
@@ -45,6 +47,7 @@ final class Changes {
             Map<?, ?> next = request.get("next") instanceof Map ? (Map<?, ?>) request.get("next") : Map.of();
             cancels = Boolean.TRUE.equals(next.get("cancel"));
             elects = next.get("lead") != null;
+            resizes = Boolean.TRUE.equals(request.get("resizes"));
             goal = cancels ? List.of() : numbers(request.get("replicas"));
             now = numbers(request.get("now"));
             becomes = request.containsKey("becomes") ? numbers(request.get("becomes")) : null;
@@ -187,7 +190,9 @@ final class Changes {
         }
         if (!isSame(replicas, change.now)) return "its replicas are on " + list(replicas) + " now";
         // The replication factor is no more than the length of the list, and would be another one for good.
-        if (change.goal.size() != factor) return "it would have " + change.goal.size() + " replicas instead of " + factor;
+        if (change.goal.size() != factor && !change.resizes) {
+            return "it would have " + change.goal.size() + " replicas instead of " + factor;
+        }
         for (int broker : change.goal) {
             boolean isToLead = broker == change.goal.get(0) && broker != replicas.get(0);
             if (!alive.contains(broker) && (isToLead || !replicas.contains(broker))) return "broker " + broker + " is not there";

@@ -12,12 +12,14 @@ final class Group {
     final TopicPartition partition;
     private final TopicPartitionInfo info;
     private final List<Integer> replicas, goal;
-    private final boolean isMoving;
+    final boolean isMoving;
     /** For each replica; null if it is not reached. */
     final List<Long> lags = new ArrayList<>();
     /** Null if they are not known. */
     Long bytes, written;
     Integer needs;
+    /** How many replicas it should have. */
+    int wants;
     /** Whether the own broker's replica lies in a failed directory. */
     boolean hasFailed;
     private Json.Text text;
@@ -31,9 +33,9 @@ final class Group {
     }
 
     /** The keys that every group has, apart from `members`. */
-    static Map<String, Object> heading(TopicPartition partition, TopicPartitionInfo info, List<Integer> goal) {
+    static Map<String, Object> heading(TopicPartition partition, TopicPartitionInfo info, List<Integer> goal, int wants) {
         return Json.object(
-            "key", List.of(partition.topic()), "partition", partition.partition(), "wants", goal.size(), "votes", "none",
+            "key", List.of(partition.topic()), "partition", partition.partition(), "wants", wants, "votes", "none",
             "leader", Looks.hasLeader(info) ? info.leader().idString() : null, "prefers", goal.get(0).toString());
     }
 
@@ -47,13 +49,14 @@ final class Group {
     boolean isLike(Group other) {
         return other != null && !hasFailed && !other.hasFailed && isMoving == other.isMoving
             && Objects.equals(info.leader(), other.info.leader()) && replicas.equals(other.replicas) && goal.equals(other.goal)
+            && wants == other.wants
             && lags.equals(other.lags) && Objects.equals(bytes, other.bytes) && Objects.equals(written, other.written)
             && Objects.equals(needs, other.needs);
     }
 
     Json.Text text(int own) {
         if (text != null) return text;
-        Map<String, Object> group = heading(partition, info, goal), members = Json.object();
+        Map<String, Object> group = heading(partition, info, goal, wants), members = Json.object();
         if (isMoving || goal.size() < replicas.size()) group.put("becomes", Looks.names(goal));
         if (bytes != null) group.put("bytes", bytes);
         if (written != null) group.put("written", written);

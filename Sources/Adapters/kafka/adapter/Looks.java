@@ -164,7 +164,11 @@ final class Looks {
     private Group group(TopicPartition partition, TopicPartitionInfo info, Group earlier, int own, Set<Integer> alive, long contract) {
         List<Integer> replicas = numbers(info.replicas()), whole = numbers(info.isr());
         PartitionReassignment change = moving.get(partition);
-        Group group = new Group(partition, info, replicas, change != null ? goal(change) : goal(replicas, earlier), change != null);
+        List<Integer> goal = change != null ? goal(change) : goal(replicas, earlier);
+        Group group = new Group(partition, info, replicas, goal, change != null);
+        // The broker that was asked may hear later than the controller that a new replica has caught up.
+        boolean isLate = change == null && earlier != null && earlier.isMoving && !whole.containsAll(goal);
+        group.wants = isLate ? Math.min(earlier.wants, goal.size()) : wants(goal, change);
         group.bytes = disks.size(partition, info);
         if (contract >= 4 && whole.contains(own)) group.written = writes.written(partition);
         if (contract >= 3) group.needs = rules.minimums().needs(partition.topic(), replicas);
@@ -181,6 +185,11 @@ final class Looks {
     /** The broker that was asked may hear later than the controller that a move has ended. Replicas that go are the last ones. */
     private static List<Integer> goal(List<Integer> replicas, Group earlier) {
         return earlier != null && earlier.factor() < replicas.size() ? replicas.subList(0, earlier.factor()) : replicas;
+    }
+
+    /** A partition that is getting more replicas lacks none meanwhile. `change` is null if there is no reassignment. */
+    static int wants(List<Integer> goal, PartitionReassignment change) {
+        return change == null ? goal.size() : Math.min(goal.size(), Math.max(1, change.replicas().size() - change.addingReplicas().size()));
     }
 
     /** The replicas that a partition will have, the preferred leader first. */

@@ -153,7 +153,7 @@ final class Overview {
         List<Integer> whole = Looks.numbers(info.isr());
         PartitionReassignment change = moving.get(partition);
         List<Integer> goal = change == null ? replicas : Looks.goal(change);
-        Map<String, Object> group = Group.heading(partition, info, goal);
+        Map<String, Object> group = Group.heading(partition, info, goal, Looks.wants(goal, change));
         group.put(change == null ? "order" : "becomes", Looks.names(goal));
         long bytes = -1;
         Map<String, Object> members = Json.object();

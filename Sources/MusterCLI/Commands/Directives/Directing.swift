@@ -18,6 +18,24 @@ struct Directing: Sendable {
     var refusedStatus = Exit.refused
     /// The exit status if the directive takes too long.
     var timedOutStatus = Exit.timedOut
+    /// The directives that are sent in one order with this one.
+    var companions: [DirectiveRequest] = []
+    /// When it was sent as the companion of another one.
+    var sentAt: ContinuousClock.Instant?
+
+    /// Sends directives for several nodes as one order, and then does for each what ``run(_:_:next:)`` does.
+    static func run(
+        _ requests: [DirectiveRequest], _ client: MusterClient, _ options: DirectiveOptions,
+        _ waiting: WaitOptions? = nil,
+        next: (_ node: String) -> String
+    ) async throws {
+        let start = ContinuousClock.now
+        for (place, request) in requests.enumerated() {
+            var directing = Directing(client: client, request: request)
+            if place == 0 { directing.companions = Array(requests.dropFirst()) } else { directing.sentAt = start }
+            try await directing.run(options, waiting, next: next(request.node ?? ""))
+        }
+    }
 
     /// Sends the directive, waits if `waiting` says so, and prints the result.
     ///
@@ -28,9 +46,9 @@ struct Directing: Sendable {
         if let node = request.node, [.drain, .replace].contains(request.action) {
             aftermath = await Aftermath(of: node, client, namesArrivals: waiting?.wait ?? false)
         }
-        let start = ContinuousClock.now
+        let start = sentAt ?? .now
         do {
-            try await ask()
+            if sentAt == nil { try await ask() }
         } catch let failure as CommandFailure where failure.message.hasSuffix("(nowhere-to-go)") && request.force == nil
         {
             throw CommandFailure("\(failure.message); --force moves the others", status: failure.status)
@@ -85,7 +103,11 @@ struct Directing: Sendable {
     /// Sends the directive to the agent.
     private func ask() async throws {
         do throws(MusterClientError) {
-            try await client.direct(request)
+            if companions.isEmpty {
+                try await client.direct(request)
+            } else {
+                try await client.direct(together: [request] + companions)
+            }
         } catch {
             throw await refusal(error)
         }
@@ -106,9 +128,9 @@ struct Directing: Sendable {
 
     /// The member with the most similar name; nil if no name is similar.
     private func nearest() async -> String? {
-        guard let node = request.node, let members = try? await client.members() else { return nil }
-        let unknown = [node, request.successor].compactMap { $0 }.first { name in !members.contains { $0.name == name }
-        }
+        guard let members = try? await client.members() else { return nil }
+        let names = [request.node, request.successor] + companions.map(\.node)
+        let unknown = names.compactMap { $0 }.first { name in !members.contains { $0.name == name } }
         return unknown.flatMap { NodeName.meant(by: $0, among: members.map { ($0.name, $0.broker) }) }
     }
 

@@ -5,17 +5,21 @@ import MusterAPI
 struct DrainCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "drain",
-        abstract: "Move all leaders and replicas off a node.",
+        abstract: "Move all leaders and replicas off some nodes.",
         discussion: """
             If some replicas have no other place, or do not fit on the other disks, the command is refused and nothing moves. With \
             --force the others move, and 'muster status' lists those that stay. The command names the groups that Muster does not move.
 
-            The node gets no replicas until 'muster uncordon'. The drain continues if this command or the agent stops.
+            Several nodes are drained by one plan, so no replica is copied twice. Each group keeps its number of replicas.
+
+            A node gets no replicas until 'muster uncordon'. The drain continues if this command or the agent stops.
 
             EXAMPLES
               muster drain n3
               muster drain n3 --wait --timeout 1h
               muster drain --self --wait          this host's node
+              muster drain n4 n5 --wait
+              muster drain --rack eu-c
 
             EXIT STATUS
               0 accepted; with --wait: done
@@ -24,7 +28,7 @@ struct DrainCommand: AsyncParsableCommand {
             """)
 
     @OptionGroup
-    var node: NodeArgument
+    var choice: NodeChoice
 
     @OptionGroup
     var waiting: WaitOptions
@@ -42,15 +46,16 @@ struct DrainCommand: AsyncParsableCommand {
     @OptionGroup
     var options: DirectiveOptions
 
+    func validate() throws { try choice.require() }
+
     func run() async throws {
         try await options.place.withClient { client in
-            let name = try await node.name(client)
-            let request = DirectiveRequest(.drain, node: name, seconds: within?.seconds, force: insistence.word)
-            try await Directing(client: client, request: request).run(
-                options, waiting,
-                next:
-                    "\(name) is being drained; 'muster plan show' shows the progress, 'muster uncordon \(name)' ends it"
-            )
+            let requests = try await choice.names(client).map {
+                DirectiveRequest(.drain, node: $0, seconds: within?.seconds, force: insistence.word)
+            }
+            try await Directing.run(requests, client, options, waiting) { name in
+                "\(name) is being drained; 'muster plan show' shows the progress, 'muster uncordon \(name)' ends it"
+            }
         }
     }
 }

@@ -22,7 +22,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
             EXIT STATUS
               0 accepted; with --wait: the node can stop
               4 with --wait: the node cannot stop in time
-              7 refused, or ended by another command
+              7 refused, or ended by another command; with --wait: a stop would lose messages
             """)
 
     @OptionGroup
@@ -67,6 +67,11 @@ struct MaintenanceCommand: AsyncParsableCommand {
         } catch MusterClientError.refused(let problem) where problem.status == 404 {
             // An older agent does not know this question.
             return
+        }
+        if record.safe, let lost = record.loses {
+            throw CommandFailure(
+                "a stop of \(name) loses the messages of \(lost); to accept that, ask 'muster ok-to-stop \(name) --accept-stalls'",
+                status: Exit.refused)
         }
         if record.onlyStalls == true { Terminal.say(StopText.line(record)) }
         guard record.safe else { throw CommandFailure(StopText.line(record), status: Exit.timedOut) }

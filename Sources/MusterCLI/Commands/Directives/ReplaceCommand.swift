@@ -1,5 +1,6 @@
 import ArgumentParser
 import MusterAPI
+import MusterClient
 
 /// `muster replace`.
 struct ReplaceCommand: AsyncParsableCommand {
@@ -13,7 +14,8 @@ struct ReplaceCommand: AsyncParsableCommand {
             would share a failure domain with another replica although another domain has room. Once the new node has everything, Muster \
             balances the cluster, and replicas beyond the new node's share move on.
 
-            If some replicas have no other place at all, the command is refused and nothing moves. With --force the others move.
+            If some replicas have no other place at all, the command is refused and nothing moves. With --force the others move. It is \
+            also refused, except with --force, if Muster's voters would have no majority without the old node.
 
             EXAMPLES
               muster replace n3 n7
@@ -42,6 +44,7 @@ struct ReplaceCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await options.place.withClient { client in
+            try await client.checkVoters(without: node, isForced: insistence.force)
             let request = DirectiveRequest(
                 .replace, node: node, successor: successor, force: insistence.word)
             try await Directing(client: client, request: request).run(

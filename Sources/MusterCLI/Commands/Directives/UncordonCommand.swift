@@ -1,5 +1,6 @@
 import ArgumentParser
 import MusterAPI
+import MusterClient
 
 /// `muster uncordon`.
 struct UncordonCommand: AsyncParsableCommand {
@@ -11,19 +12,28 @@ struct UncordonCommand: AsyncParsableCommand {
 
             EXAMPLES
               muster uncordon n3
+              muster uncordon --rack eu-c
             """)
 
     @OptionGroup
-    var node: NodeArgument
+    var choice: NodeChoice
 
     @OptionGroup
     var options: DirectiveOptions
 
+    func validate() throws { try choice.require() }
+
     func run() async throws {
         try await options.place.withClient { client in
-            let name = try await node.name(client)
-            try await Directing(client: client, request: DirectiveRequest(.uncordon, node: name)).run(
-                options, next: "\(name) can lead and get replicas again")
+            let ordered =
+                choice.rack.isEmpty ? [] : try await client.directives().filter { $0.state != .void }.map(\.request)
+            let names = try await choice.names(client) { member in
+                ordered.contains { $0.node == member.name && $0.action != .uncordon }
+            }
+            if names.isEmpty { Terminal.say("no order applies to these nodes") }
+            try await Directing.run(names.map { DirectiveRequest(.uncordon, node: $0) }, client, options) { name in
+                "\(name) can lead and get replicas again"
+            }
         }
     }
 }

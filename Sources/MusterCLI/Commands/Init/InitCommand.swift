@@ -73,7 +73,9 @@ struct InitCommand: AsyncParsableCommand {
         let description = try await describe(kind, draft, variables: needs.variables)
         if let caveat = kind?.caveat(about: description?.broker) { Terminal.say("warning: \(caveat)") }
         let ownHost = description.flatMap { kind?.profile.hostOfNode($0.node) }
-        let plan = InitPlan(hosts: description?.hosts ?? [], name: draft.value("node.name")) { host in
+        let plan = InitPlan(
+            hosts: description?.hosts ?? [], racks: description?.racks ?? [:], name: draft.value("node.name")
+        ) { host in
             ownHost.map { $0 == host } ?? InitCommand.isHere(host)
         }
         let files = InitFiles(configuration: isShown ? AgentSockets.configuration : output, isReplacing: force)

@@ -17,11 +17,14 @@ struct InitPlan: Equatable {
     private(set) var members: [Member]
     /// This host; nil if no listed host is known to be this one.
     private(set) var own: Member?
+    /// By host. Never iterated.
+    private let racks: [String: String]
 
     /// - Parameters:
     ///   - name: this agent's name, if an option gives it. If it is that of a listed host, that host is this one.
     ///   - isHere: whether a host's name or address leads to this host.
-    init(hosts: [String], name: String? = nil, isHere: (String) -> Bool) {
+    init(hosts: [String], racks: [String: String] = [:], name: String? = nil, isHere: (String) -> Bool) {
+        self.racks = racks
         let hosts = Set(hosts).sorted { $0.compare($1, options: .numeric) == .orderedAscending }
         let labels = hosts.map(Self.label)
         let areUnique = Set(labels).count == labels.count
@@ -50,7 +53,15 @@ struct InitPlan: Equatable {
     var others: [Member] { members.filter { $0 != own } }
 
     /// The voters: one, or three if there are three hosts or more. Three survive a death, and new hosts seldom change them.
-    var voters: [Member] { Array(members.prefix(members.count < 3 ? 1 : 3)) }
+    ///
+    /// They are the first hosts by name, in as many racks as possible.
+    var voters: [Member] {
+        let candidates = members.map {
+            VoterStanding.Candidate(name: $0.name, domain: racks[$0.host].map { [$0] } ?? [])
+        }
+        let names = VoterStanding.spread(members.count < 3 ? 1 : 3, among: candidates).map(\.name)
+        return members.filter { names.contains($0.name) }
+    }
 
     /// Whether this host makes the cluster's key, unless the command line says otherwise. Only the first host does, so that there is one
     /// key.

@@ -15,6 +15,7 @@ struct Lookout {
     private var leaving: [GroupKey: String] = [:]
     /// Since when a move has only had to remove members that are not reached.
     private var waitingSince: [GroupKey: Duration] = [:]
+    private var arrivals = Arrivals()
     private var gaps = GapWatch()
     private var figures = Figures()
     private var quorums = Quorums()
@@ -81,6 +82,7 @@ struct Lookout {
         var streams = StreamGroup.all(in: census, own: own, names: &names, ends: ends, leaving: leaving)
         ends = streams.mapValues(\.end)
         leaving = leaving.filter { streams[$0.key] != nil }
+        arrivals.mark(&streams, by: census, at: taken)
         gaps.mark(&streams, by: census, at: taken)
         figures.update(&streams, by: census, isFresh: isFresh, at: taken)
         releaseStuckMoves(in: &streams)

@@ -12,6 +12,7 @@ struct ServerReport {
         var bytes: UInt64
         var wants: UInt64
         var isMirror: Bool
+        var isInMemory: Bool
         /// The tags of the stream's placement, in lower case. One that begins with `!` excludes servers.
         var placement: [String]
         /// The cluster that its placement names.
@@ -28,6 +29,7 @@ struct ServerReport {
             bytes = state["bytes"].number ?? 0
             wants = configuration["num_replicas"].number ?? 1
             isMirror = configuration["mirror"].exists
+            isInMemory = configuration["storage"].text == "memory"
             placement = configuration["placement"]["tags"].texts.map { $0.lowercased() }
             self.cluster = configuration["placement"]["cluster"].text.flatMap { $0.isEmpty ? nil : $0 }
             if cluster["desired"]["origin"]["replicas"].number == wants {

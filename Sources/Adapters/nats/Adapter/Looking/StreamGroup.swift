@@ -17,6 +17,7 @@ struct StreamGroup {
     var written: UInt64?
     /// The bytes that are written to it per second, for an overview.
     var traffic: UInt64?
+    var isInMemory = false
 
     /// All streams of which a server has answered.
     ///
@@ -43,6 +44,7 @@ struct StreamGroup {
                 var stream = StreamGroup(
                     group: group, wants: copy.wants, bytes: copy.bytes, end: copy.end,
                     placement: copy.placement + census.tags(ofCluster: copy.cluster ?? report.cluster))
+                stream.isInMemory = copy.isInMemory
                 stream.noteMove(to: copy.destination.map { names.name(of: $0) }, from: leaving[key], in: census)
                 streams[key] = stream
             }
@@ -86,6 +88,7 @@ struct StreamGroup {
                 ("failed", .texts(incomplete).only(if: contract >= 3 && !incomplete.isEmpty)),
                 ("requires", .texts(requires).only(if: contract >= 3 && !requires.isEmpty)),
                 ("written", written.map(JSONValue.number)?.only(if: contract >= 4) ?? .absent),
+                ("volatile", JSONValue.flag(true).only(if: contract >= 5 && isInMemory)),
                 ("traffic", traffic.map(JSONValue.number) ?? .absent),
             ])
     }

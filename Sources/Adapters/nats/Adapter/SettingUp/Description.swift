@@ -3,6 +3,8 @@ struct Description {
     private let greeting: Greeting
     private let rack: String?
     private let hosts: [String]
+    /// The hosts that have a rack, sorted.
+    private let racks: [(String, JSONValue)]
 
     init(_ servers: Servers) throws(Failure) {
         let system = try servers.system()
@@ -26,13 +28,16 @@ struct Description {
         }
         greeting = system.greeting
         rack = census.reports[system.name]?.rack
-        hosts = try map.hosts(resolving: servers.host.addresses)
+        let found = try map.hosts(resolving: servers.host.addresses)
+        let known = found.ofServers.compactMap { name, host in census.reports[name]?.rack.map { (host, $0) } }
+        hosts = found.all
+        racks = Dictionary(known, uniquingKeysWith: min).sorted { $0.key < $1.key }.map { ($0.key, .text($0.value)) }
     }
 
     var value: JSONValue {
         [
             "broker": .text("NATS \(greeting.version)"), "node": .text(greeting.name), "hosts": .texts(hosts),
-            "rack": JSONValue(rack),
+            "rack": JSONValue(rack), "racks": JSONValue.object(racks).only(if: !racks.isEmpty),
         ]
     }
 

@@ -9,9 +9,12 @@ struct HostMap {
     /// The hosts that any server's configuration names as routes.
     var routes: Set<String> = []
 
+    /// All hosts, sorted, and by name the host of each server that answers.
+    ///
     /// - Parameter resolve: the IP addresses of a name.
-    func hosts(resolving resolve: (String) -> [String]) throws(Failure) -> [String] {
-        guard !routes.isEmpty || addresses.count > 1 else { return ["localhost"] }
+    func hosts(resolving resolve: (String) -> [String]) throws(Failure) -> (all: [String], ofServers: [String: String])
+    {
+        guard !routes.isEmpty || addresses.count > 1 else { return (["localhost"], [:]) }
         guard !addresses.isEmpty, !addresses.values.contains([]) else {
             throw Failure("\(own) has no route to another server")
         }
@@ -31,9 +34,9 @@ struct HostMap {
             guard Set(servers.map { addresses[$0] }).count == 1 else { continue }
             for server in servers where titles[server] == nil { titles[server] = route }
         }
-        let present = addresses.compactMap { titles[$0.key] ?? $0.value.min() }
+        let present = addresses.compactMapValues { $0.min() }.merging(titles) { _, title in title }
         // The other routes are those of the servers that are down, unless some are left over from former servers.
         let absent = addresses.count + unmatched.count == expected ? unmatched : []
-        return Set(present + absent).sorted()
+        return (Set(present.values + absent).sorted(), present)
     }
 }

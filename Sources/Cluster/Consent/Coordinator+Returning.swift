@@ -1,0 +1,69 @@
+import Placement
+import SWIM
+
+/// Gives each node the leaders back that it has lent.
+extension Coordinator {
+    /// The nodes that can lead again and have a ``Loan``. Ends the loans of nodes that get no leaders back.
+    mutating func lenders() -> [String] {
+        var names: [String] = []
+        for record in situation.directives.loans {
+            guard let name = record.loan?.node else { continue }
+            guard let entry = situation.roster.id(named: name).flatMap({ situation.roster[$0] }),
+                !situation.isGivenUp(entry), situation.directives.emptying(of: name) == nil
+            else {
+                if hasPlanned { end(record, "void", "the node is gone, or is being emptied") }
+                continue
+            }
+            let isBack =
+                entry.isPresent && entry.hasSaidAll && entry.standing.canTake && !situation.isRelieved(entry)
+                && !situation.isOnProbation(entry)
+            if isBack, names.last != name { names.append(name) }
+        }
+        return names
+    }
+
+    /// A plan with the moves that return leaders, in place of those that balance them. Ends the loans that are paid back.
+    ///
+    /// - Complexity: O(partitions) for each node that is back.
+    mutating func returningLeaders(_ planned: Plan, in table: ReplicaTable) -> Plan {
+        let loans = situation.directives.loans
+        guard !loans.isEmpty, !isOnlyWatching else { return planned }
+        var plan = planned
+        // Leaders are uneven only until they are back.
+        if !Mutant.balancesLentLeaders.isActive { plan.moves.removeAll { $0.class == .leader && $0.isBalance } }
+        // A loan outlasts a cancellation of all moves.
+        guard situation.directives.active(.cancellation(nil)) == nil || Mutant.cancelsLoans.isActive else {
+            return plan
+        }
+        let (moving, active) = (Set(plan.moves.map(\.partition)), target.active)
+        for name in basis.licence.lenders {
+            let own = loans.filter { $0.loan?.node == name }
+            let marks = Set(own.flatMap { $0.loan?.marks ?? [] })
+            let lent = basis.partitions.filter { $0.replicas.contains(name) && marks.contains(Loan.mark(of: $0.id)) }
+            let returns = lent.compactMap { returning($0, to: name, in: table) }
+            let possible = returns.filter { !moving.contains($0.partition) && active[$0.partition] == nil }
+            plan.moves += possible
+            if returns.isEmpty, !lent.contains(where: { active[$0.id] != nil }) {
+                for record in own { end(record, "done", "\(name) has its leaders back") }
+            } else {
+                basis.leavesOut = true
+            }
+        }
+        return plan
+    }
+
+    /// Nil if the node leads the partition, or is not to lead it.
+    private func returning(_ partition: Partition, to name: String, in table: ReplicaTable) -> Move? {
+        guard partition.replicas.first != name, let id = situation.roster.id(named: name),
+            let row = table.row(of: partition.id), let group = situation.group(of: row),
+            !situation.health(of: [id], in: group, row: row).lastToLead.contains(id),
+            !situation.refusedTargets.refusesLead(of: row.id, to: id)
+        else { return nil }
+        var move = Move(
+            partition: row.id, class: .leader, add: [], remove: [], leaderBefore: partition.replicas.first,
+            leaderAfter: name, bytes: partition.bytes,
+            reasons: [Reason(rule: "leader-returns", text: "\(name) has led it before, and is back")])
+        move.cause = .leadership
+        return isAdoptable(move) ? move : nil
+    }
+}

@@ -1,0 +1,67 @@
+import Placement
+import SWIM
+
+/// Notices another balancer: it moves replicas back to where Muster's balancing has taken them from, again and again.
+struct RivalWatch: Codable {
+    /// How often within how long balancing has to be undone. An operator may do that once or twice by hand.
+    private static let (mostRounds, memory): (Int, Nanoseconds) = (3, .seconds(24 * 3_600))
+
+    /// The nodes that balancing has relieved and filled since the last round.
+    private var relieved: Set<String> = []
+    private var filled: Set<String> = []
+    /// When balancing was undone.
+    private var rounds: [Instant] = []
+    private var found: PartitionID?
+
+    /// A move has reached its goal.
+    mutating func note(done move: Move) {
+        guard move.cause == .balance, !move.add.isEmpty else { return }
+        relieved.formUnion(move.remove)
+        filled.formUnion(move.add)
+    }
+
+    /// Compares the partitions with what the last plan has made of them.
+    ///
+    /// - Parameter goals: all since the plan that was made from `former`.
+    /// - Complexity: O(partitions × log partitions) after balancing, else O(1).
+    mutating func compare(
+        _ partitions: [Partition], with former: PlanBasis, _ goals: [PlacementTarget.Goal], at now: Instant
+    ) {
+        guard !relieved.isEmpty, !Mutant.fightsRivals.isActive else { return }
+        var moves: [PartitionID: PlacementTarget.Goal] = [:]
+        for goal in goals { moves[goal.partition] = goal }
+        let undone = partitions.first { partition in
+            guard var expected = former.partition(partition.id)?.replicas else { return false }
+            if let goal = moves[partition.id] {
+                guard goal.outcome == .done else { return false }
+                expected = expected.filter { !goal.move.remove.contains($0) } + goal.move.add
+            }
+            return partition.replicas.contains { !expected.contains($0) && relieved.contains($0) }
+                && expected.contains { !partition.replicas.contains($0) && filled.contains($0) }
+        }
+        guard let undone else { return }
+        (relieved, filled) = ([], [])
+        rounds = rounds.filter { now - $0 < Self.memory } + [now]
+        if rounds.count >= Self.mostRounds { (found, rounds) = (undone.id, []) }
+    }
+
+    /// Returns the partition that has shown a rival, once.
+    mutating func take() -> PartitionID? { found.take() }
+}
+
+extension Situation {
+    /// Whether another balancer is at work. Then Muster only repairs, and obeys orders.
+    var isContested: Bool { directives.active(.rivalry) != nil }
+}
+
+extension ClusterNode {
+    /// Why Muster does not balance, and how to go on; nil if no other balancer was found.
+    var rivalryWarning: Reason? {
+        guard case .rivalry(let partition)? = orders.directives.active(.rivalry)?.content else { return nil }
+        return Reason(
+            rule: "another-balancer",
+            text:
+                "something else has undone Muster's balancing three times, last with \(partition), so Muster only repairs "
+                + "now: switch the other balancer off, and run 'muster plan resume'")
+    }
+}

@@ -1,0 +1,175 @@
+import Placement
+import SWIM
+
+/// Changes the voters while the cluster runs. ``VoterList`` says why that is safe.
+extension ClusterNode {
+    /// How long an order for other voters waits for them.
+    private static let voterPatience: Nanoseconds = .seconds(30)
+
+    /// Adopts a later list, takes the next step of a change as the coordinator, and confirms what is on disk.
+    mutating func followVoters(at now: Instant, into effects: inout ClusterEffects) {
+        if listKeeper.handsOverUntil.map({ $0 <= now }) ?? false {
+            listKeeper.handsOverUntil = nil
+            effects.markViewChanged()
+        }
+        guard !isSilent else { return }
+        if let heard = listKeeper.takeHeard(), heard.stamp > election.list.stamp,
+            heard.stamp.epoch <= election.candidate.epochLimit
+        {
+            adopt(heard, at: now, into: &effects)
+        }
+        if isChangingVoters { advanceChange(at: now, into: &effects) }
+        guard election.list.isWritten else { return }
+        let list = election.list
+        // A list of a former coordinator must not win after this voter has helped to elect the next one.
+        let confirms = isChangingVoters && witness.isVoter && list.stamp.epoch >= election.promise.promisedEpoch
+        let statement = VoterStatement(list, keeps: confirms ? keptDigest : nil)
+        guard statement != listKeeper.saving ?? listKeeper.told else { return }
+        listKeeper.saving = statement
+        effects.persisted = persistedState(at: now)
+        if !configuration.confirmsSaves { publishVoters(at: now) }
+    }
+
+    /// Publishes the list that has reached the disk.
+    mutating func publishVoters(at now: Instant) {
+        guard let statement = listKeeper.saving.take() else { return }
+        listKeeper.told = statement
+        compareSettings(at: now)
+    }
+
+    /// Whether a candidate's list is at least as late as this node's.
+    func hasPresentVoters(_ id: MemberID) -> Bool {
+        guard election.list.isWritten, !Mutant.answersOldVoters.isActive else { return true }
+        return replication.state.attributes(of: id)?.shared.statement.map { $0.list.stamp >= election.list.stamp }
+            ?? false
+    }
+
+    /// The voters that the cluster is changing to; nil if it is not.
+    var nextVoters: [String]? {
+        orders.directives.active(.voters)?.voters ?? (election.list.isJoint ? election.list.others : nil)
+    }
+
+    private var isChangingVoters: Bool { nextVoters != nil }
+
+    /// Equal on voters that have saved the same orders, and know of the same partitions.
+    private var keptDigest: UInt64 {
+        Mutant.countsEmptyVoters.isActive ? 0 : orders.directives.digest &+ UInt64(witness.memory.existedCount)
+    }
+
+    private mutating func adopt(_ list: VoterList, at now: Instant, into effects: inout ClusterEffects) {
+        if list.isJoint || list.voters != election.list.voters, !Mutant.alarmsAtNewVoters.isActive {
+            listKeeper.handsOverUntil = now + configuration.renewInterval.multipliedSaturating(by: 3)
+        }
+        let outcome = election.adopt(list, membership)
+        configuration.voters = list.voters
+        orders.isVoter = list.isKeeper(membership.localMember.name)
+        witness.become(voter: orders.isVoter, at: now)
+        witness.reconfigure(configuration, majority: election.candidate.majority)
+        witness.listen(to: election.electorate.compactMap { $0 }, in: replication.state, at: now)
+        election.replaceSettings(sharedSettings, comparingWith: replication.state)
+        follow(outcome, at: now, into: &effects)
+        coordinator?.reconfigure(configuration, at: now)
+        publishDirectives(at: now)
+        effects.markViewChanged()
+    }
+
+    // MARK: - The way back
+
+    /// Whether so many voters are away that no coordinator can be elected. A node that has just started cannot tell.
+    var isMajorityLost: Bool {
+        !isCatchingUp && election.list.electorates.contains { !isMajorityPresent($0) }
+    }
+
+    private func isMajorityPresent(_ names: [String]) -> Bool {
+        names.count { membership.presentMember(named: $0) != nil } >= names.count.majority
+    }
+
+    /// Writes a list without any majority. It is later than all that this node has heard of, so every member adopts it.
+    mutating func force(_ names: [String], at now: Instant, into effects: inout ClusterEffects) {
+        var list = VoterList(names)
+        (list.stamp, list.others) = (election.list.stamp, election.list.voters)
+        let epoch = max(election.candidate.highestEpoch, list.stamp.epoch) + 1
+        adopt(Mutant.forcesNoLaterList.isActive ? list : list.written(in: epoch), at: now, into: &effects)
+    }
+
+    // MARK: - The coordinator
+
+    private mutating func advanceChange(at now: Instant, into effects: inout ClusterEffects) {
+        guard let epoch = election.candidate.epoch, election.candidate.hasQuorum(at: now), let wanted = nextVoters
+        else { return }
+        let list = election.list
+        // First a list of this epoch has to overrule whatever a former coordinator has begun.
+        guard list.stamp.epoch == epoch else { return adopt(list.written(in: epoch), at: now, into: &effects) }
+        guard list.electorates.allSatisfy({ haveConfirmed($0) }) else { return }
+        if list.isJoint || (wanted != list.voters && mayJoin(wanted)) {
+            adopt(list.step(towards: wanted).written(in: epoch), at: now, into: &effects)
+        } else if let record = orders.directives.active(.voters), let ending = ending(of: record, at: now) {
+            _ = orders.end(record, because: ending, at: now)
+            keepDirectives(isOwn: true, at: now, into: &effects)
+        }
+    }
+
+    /// Why an order for other voters ends that has no next step; nil if it may still get one.
+    private func ending(of record: DirectiveEntry, at now: Instant) -> Reason? {
+        guard record.voters != election.list.voters else { return Reason(rule: "done", text: "these are the voters") }
+        // Otherwise the voters would change whenever these members return, maybe months later.
+        guard coordinator?.hasPlanned == true, record.age(at: now) >= Self.voterPatience else { return nil }
+        return Reason(rule: "void", text: "most of these members are away, or one runs an earlier release")
+    }
+
+    /// Whether a majority of some voters has saved this coordinator's list, and all its orders.
+    private func haveConfirmed(_ names: [String]) -> Bool {
+        let own = VoterStatement(election.list, keeps: keptDigest)
+        let count = names.count { name in
+            membership.presentMember(named: name).flatMap(replication.state.attributes(of:))?.shared.statement == own
+        }
+        return count >= names.count.majority
+    }
+
+    /// A joint list would leave no coordinator while the majority of the new voters is away.
+    private func mayJoin(_ wanted: [String]) -> Bool {
+        isMajorityPresent(wanted) && everybodyReads(version: ClusterNode.standingVersion)
+    }
+
+    // MARK: - Refusals
+
+    /// Why these members cannot become the voters now; nil if they can.
+    func objection(toVoters names: [String], isForced: Bool, at now: Instant) -> Reason? {
+        guard [1, 3, 5].contains(names.count), VoterList(names).voters.count == names.count else {
+            return Reason(rule: "bad-voters", text: "name 1, 3 or 5 different members")
+        }
+        for name in names {
+            if let objection = objection(toVoter: name) { return objection }
+        }
+        guard
+            [names, election.list.voters].allSatisfy({ $0.joined(separator: ",").utf8.count <= VoterList.longestText })
+        else {
+            return Reason(rule: "bad-voters", text: "the names of the voters may have 250 bytes together")
+        }
+        guard !isMajorityLost else {
+            let text = "most voters are away: start them, or give --force if they are lost for good"
+            return isForced ? nil : Reason(rule: "no-quorum", text: text)
+        }
+        guard coordinationView(at: now).coordinator == nil else { return nil }
+        return Reason(rule: "no-coordinator", text: "the voters have not elected a coordinator yet")
+    }
+
+    private func objection(toVoter name: String) -> Reason? {
+        let bearers = members(named: name)
+        guard !bearers.isEmpty else { return Reason(rule: "unknown-node", text: "no member is called \(name)") }
+        guard let member = bearers.first(where: { $0.state == .alive }),
+            let shared = replication.state.attributes(of: member.id)?.shared
+        else { return Reason(rule: "voter-not-alive", text: "\(name) is not alive") }
+        guard !shared.voters.isEmpty else {
+            return Reason(rule: "voter-unfit", text: "the file of \(name) has no 'cluster.voters', so it never votes")
+        }
+        let topics = election.ownElectorate.compactMap { $0.flatMap(replication.state.attributes(of:))?.shared.topics }
+        guard topics.isEmpty || topics.contains(shared.topics ?? 0) else {
+            return Reason(
+                rule: "voter-unfit",
+                text: "the file of \(name) has other topics than those of the voters, and a coordinator follows its own"
+            )
+        }
+        return nil
+    }
+}

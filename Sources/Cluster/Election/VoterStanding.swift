@@ -1,0 +1,90 @@
+package import Placement
+import SWIM
+
+/// How safe Muster's own majority is, and which voters would be safer.
+package struct VoterStanding: Sendable {
+    /// A member that could be a voter.
+    package struct Candidate: Hashable, Sendable {
+        package var name: String
+        /// Its failure domains, outermost first.
+        package var domain: [String]
+
+        package init(name: String, domain: [String]) { (self.name, self.domain) = (name, domain) }
+    }
+
+    package let voters: [String]
+    /// The voters that are present.
+    package let present: [String]
+    /// The present members that no operator is emptying, by name.
+    private let staying: [Candidate]
+    private let domains: [Candidate]
+
+    /// - Complexity: O(members)
+    package init(_ view: ClusterView) {
+        func candidate(_ member: MemberView) -> Candidate {
+            Candidate(name: member.member.name, domain: member.attributes?.domain ?? [])
+        }
+        let alive = view.members.filter(\.member.state.isPresent)
+        voters = view.voters
+        present = view.voters.filter { name in alive.contains { $0.member.name == name } }
+        staying = alive.filter { !$0.scheduling.isLeaving }.map(candidate)
+            .sorted { $0.name.utf8.lexicographicallyPrecedes($1.name.utf8) }
+        domains = alive.map(candidate)
+    }
+
+    /// How many more voters may fail. Negative if the majority is lost.
+    package var spare: Int { present.count - voters.count.majority }
+
+    /// Chooses voters from as many failure domains as possible. Of equal candidates it takes the first.
+    ///
+    /// - Complexity: O(candidates × count²)
+    package static func spread(_ count: Int, among candidates: [Candidate]) -> [Candidate] {
+        var (chosen, rest): ([Candidate], [Candidate]) = ([], candidates)
+        while chosen.count < count, !rest.isEmpty {
+            let crowds = rest.map { next in chosen.reduce(0) { $0 + $1.domain.sharedDomains(with: next.domain) } }
+            chosen.append(rest.remove(at: crowds.firstIndex(of: crowds.min() ?? 0) ?? 0))
+        }
+        return chosen
+    }
+
+    /// The best voters without some members, with few changes. Empty if no member is left.
+    package func best(without leaving: [String] = []) -> [Candidate] {
+        let free = staying.filter { !leaving.contains($0.name) }
+        let count = min(voters.count, free.count.isMultiple(of: 2) ? max(0, free.count - 1) : free.count)
+        return Self.spread(
+            count, among: free.filter { voters.contains($0.name) } + free.filter { !voters.contains($0.name) })
+    }
+
+    /// `muster voters set a b c`, with the best voters without some members; nil if no member is left.
+    package func command(without leaving: [String] = []) -> String? {
+        let names = VoterList(best(without: leaving).map(\.name)).voters
+        return names.isEmpty
+            ? nil
+            : "muster voters set " + names.map(ShellWord.quoted).joined(separator: " ") + (spare < 0 ? " --force" : "")
+    }
+
+    /// Whether the majority would be gone without a voter, and without those that are being emptied.
+    package func needs(_ name: String) -> Bool {
+        voters.contains(name) && !best(without: [name]).isEmpty
+            && staying.count { $0.name != name && voters.contains($0.name) } < voters.count.majority
+    }
+
+    /// A warning if one failure domain has the majority, and other voters would end that.
+    package var warning: Reason? {
+        guard voters.count > 1, let domain = crowded(domains.filter { voters.contains($0.name) }),
+            best().count == voters.count, crowded(best()) == nil, let command = command()
+        else { return nil }
+        return Reason(
+            rule: "voters-share-a-rack",
+            text:
+                "most voters are in \(domain.joined(separator: "/")), so nothing is repaired if that fails: run '\(command)'"
+        )
+    }
+
+    /// The innermost domain that has a majority of the voters.
+    private func crowded(_ members: [Candidate]) -> [String]? {
+        members.lazy.map(\.domain).first { domain in
+            !domain.isEmpty && members.count { $0.domain == domain } >= voters.count.majority
+        }
+    }
+}

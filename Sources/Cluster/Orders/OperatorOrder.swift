@@ -1,0 +1,72 @@
+package import Placement
+package import SWIM
+
+/// What an operator can ask of the cluster through any agent, beside a single ``Directive`` and topics.
+package enum OperatorOrder: Hashable, Codable, Sendable {
+    /// Several directives that take effect together, so that one plan has them all.
+    case directives([Directive])
+    /// Other voters. Forced, they also take over from a majority that is lost.
+    case voters([String], isForced: Bool = false)
+    /// Another number of replicas for some topics.
+    case resize(Resize)
+    /// Begins or renews a node's turn in a rolling restart.
+    case roll(Roll)
+    /// Ends a rolling restart, finished or not.
+    case endRoll(token: UInt64, isFinished: Bool)
+}
+
+extension ClusterNode {
+    /// Takes an operator's order, whole or not at all.
+    ///
+    /// - Returns: the reason if it is refused.
+    package mutating func accept(_ order: OperatorOrder, at now: Instant, into effects: inout ClusterEffects) -> Reason?
+    {
+        if isRecorded { record(.order(order), at: now) }
+        defer { if isRecorded { record(effects) } }
+        if let objection = objection(to: order, at: now) { return objection }
+        firstEvent = effects.network.events.count
+        anchorDirectives(at: now)
+        let isInformed = replication.comparison.hasAgreed
+        switch order {
+        case .directives(let directives):
+            for directive in directives { orders.take(directive, isInformed: isInformed, at: now) }
+        case .voters(let names, _):
+            if isMajorityLost { force(names, at: now, into: &effects) }
+            orders.take([.voters(VoterList(names).voters)], isInformed: isInformed, at: now)
+        case .resize(let resize):
+            orders.take(records(for: resize), isInformed: isInformed, at: now)
+        case .roll(let roll):
+            orders.take([.roll(roll)], isInformed: isInformed, at: now)
+        case .endRoll(let token, let isFinished):
+            guard let record = orders.directives[.roll], record.roll?.token == token else { return nil }
+            _ = orders.end(
+                record, because: Reason(rule: isFinished ? "done" : "void", text: "its command has ended"), at: now)
+        }
+        keepDirectives(isOwn: true, at: now, into: &effects)
+        followVoters(at: now, into: &effects)
+        followRoll(at: now)
+        settle(at: now, into: &effects)
+        updateDeadline()
+        return nil
+    }
+
+    private func objection(to order: OperatorOrder, at now: Instant) -> Reason? {
+        if case .directives(let directives) = order { return objection(toAll: directives)?.reason }
+        guard !isSilent else { return Reason(rule: "not-serving", text: "the node is leaving") }
+        guard !election.candidate.voters.isEmpty else {
+            return Reason(rule: "no-voters", text: "no voters are configured in 'cluster.voters'")
+        }
+        if let reader = firstReader(below: ClusterNode.standingVersion) {
+            return Reason(rule: "older-release", text: "\(reader) runs a release before 0.4.0: upgrade it first")
+        }
+        guard orders.directives.hasRoom(for: 1) else {
+            return Reason(rule: "too-many-directives", text: "too many orders apply: end some of them first")
+        }
+        switch order {
+        case .voters(let names, let isForced): return objection(toVoters: names, isForced: isForced, at: now)
+        case .resize(let resize): return refusalToAct ?? objection(to: resize)
+        case .roll(let roll): return refusalToAct ?? objection(to: roll, at: now)
+        case .directives, .endRoll: return nil
+        }
+    }
+}

@@ -1,0 +1,116 @@
+import Placement
+import SWIM
+
+/// Takes orders for other numbers of replicas, and refuses what the broker cannot do.
+extension ClusterNode {
+    /// The declared topics that an order is about, if Muster's declarations say how many replicas they have.
+    private func declarations(for resize: Resize) -> [TopicDeclaration] {
+        guard configuration.brokerTopics?.ownsReplicas != true else { return [] }
+        return configuration.topics.filter { !$0.isPattern && resize.covers($0.name) }
+    }
+
+    /// What an order is kept as. Declared topics are declared again.
+    func records(for resize: Resize) -> [DirectiveEntry.Content] {
+        let declared = declarations(for: resize).map { topic in
+            var changed = topic
+            changed.replicationFactor = resize.replicas
+            return DirectiveEntry.Content.topic(changed)
+        }
+        return declared.isEmpty ? [.resize(resize)] : declared
+    }
+
+    /// Why an order is refused; nil if it is not. ``OrderTrial`` tells whether there is room.
+    func objection(to resize: Resize) -> Reason? {
+        guard PartitionID(topic: resize.pattern, index: 0).isReplicable,
+            (1...ReplicaPage.largestGroup).contains(resize.replicas)
+        else { return Reason(rule: "bad-topics", text: "name a topic, and 1 to \(ReplicaPage.largestGroup) replicas") }
+        let table = replication.state.partitions
+        let rows = table.order.map { table.rows[Int($0)] }.filter {
+            $0.replicationFactor > 0 && resize.covers($0.id.topic)
+        }
+        guard let first = rows.first else {
+            return Reason(rule: "unknown-topic", text: "no topic that Muster manages is called '\(resize.pattern)'")
+        }
+        let declared = declarations(for: resize)
+        guard first.voting == .none || !declared.isEmpty else {
+            let wish = TopicDeclaration(name: first.id.topic, partitions: 1, replicationFactor: resize.replicas)
+            return refusal(
+                "only the broker changes the number of replicas", configuration.brokerTopics?.resize, for: wish)
+        }
+        guard orders.directives.hasRoom(for: declared.count) else {
+            return Reason(rule: "too-many-topics", text: "the members cannot agree on so many topics")
+        }
+        let nodes = membership.members.count { $0.state.isPresent && orders.directives.emptying(of: $0.name) == nil }
+        guard resize.replicas <= nodes else {
+            return Reason(
+                rule: "few-nodes", text: "\(resize.replicas) replicas need as many nodes, and there are \(nodes)")
+        }
+        return objection(toLowering: rows.filter { $0.replicationFactor > resize.replicas }, by: resize)
+    }
+
+    private func objection(toLowering rows: [ReplicaTable.Row], by resize: Resize) -> Reason? {
+        let evidence = nodeStandings
+        for row in rows {
+            guard let minimum = evidence.group(of: row).flatMap(row.minInSync(of:)), minimum > resize.replicas else {
+                continue
+            }
+            return Reason(
+                rule: "below-minimum",
+                text:
+                    "\(row.id.topic) needs \(minimum) replicas in sync for writes: lower its min.insync.replicas first")
+        }
+        guard let first = rows.first, !resize.mayLower else { return nil }
+        let others = rows.count > 1 ? " and \(rows.count - 1) more" : ""
+        return Reason(
+            rule: "lowers-replicas",
+            text: "this deletes replicas of \(first.id)\(others), which has \(first.replicationFactor)")
+    }
+
+    /// Why a broker that does not know Muster cannot follow a declaration; nil if it can.
+    ///
+    /// - Complexity: O(log partitions)
+    func objection(ofBrokerTo topic: TopicDeclaration) -> Reason? {
+        guard let broker = configuration.brokerTopics, !topic.isPattern else { return nil }
+        func row(_ index: Int) -> ReplicaTable.Row? {
+            replication.state.partitions.row(of: PartitionID(topic: topic.name, index: index))
+                .flatMap { $0.holders.isEmpty ? nil : $0 }
+        }
+        guard let first = row(0) else {
+            return refusal("only the broker creates \(topic.name)", broker.create, for: topic)
+        }
+        guard row(topic.partitions - 1) != nil else {
+            return refusal("Muster cannot add partitions to \(topic.name)", broker.extend, for: topic)
+        }
+        let wanted = first.holders.compactMap(\.report.wantedReplicas).max()
+        guard broker.ownsReplicas, let wanted, wanted != topic.replicationFactor else { return nil }
+        return refusal(
+            "\(topic.name) has \(wanted) replicas, and a declaration does not change that",
+            broker.resize ?? "muster topics set {topic} --replicas {replicas}", for: topic)
+    }
+
+    private func refusal(_ text: String, _ command: String?, for topic: TopicDeclaration) -> Reason {
+        // The broker's tools take the name without its account or virtual host.
+        let name = topic.name.split(separator: "/").last.map(String.init) ?? topic.name
+        let command = command?.replacing("{partitions}", with: "\(topic.partitions)")
+            .replacing("{replicas}", with: "\(topic.replicationFactor)").replacing(
+                "{topic}", with: ShellWord.quoted(name))
+        return Reason(rule: "broker-decides", text: text + (command.map { "; run: \($0)" } ?? ""))
+    }
+
+    /// The orders that apply, and those that ended within the last minute.
+    ///
+    /// - Complexity: O(partitions) for each.
+    func resizeViews(_ partitions: [PartitionView], at now: Instant) -> [ResizeView] {
+        orders.directives.records.compactMap { record in
+            guard let resize = record.resize,
+                record.isActive || record.endedAt.map({ now - $0 }) ?? record.age(at: now) < .seconds(60)
+            else { return nil }
+            let left = partitions.count { partition in
+                partition.replicationFactor > 0 && partition.replicationFactor != resize.replicas
+                    && resize.covers(partition.id.topic)
+                    && resize.mayChange(factor: partition.replicationFactor, minInSync: partition.standing.minInSync)
+            }
+            return ResizeView(resize: resize, left: left, ending: record.ending)
+        }
+    }
+}

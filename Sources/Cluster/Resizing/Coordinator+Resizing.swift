@@ -1,0 +1,57 @@
+import Placement
+import SWIM
+
+/// Gives partitions the number of replicas that an operator has ordered. The planner finds the places of further ones.
+extension Coordinator {
+    /// Ends the orders whose partitions all have their number.
+    ///
+    /// - Complexity: O(partitions) while any applies.
+    mutating func endResizes(in table: ReplicaTable) {
+        let (resizes, active) = (Resizes(situation.directives), target.active)
+        guard !resizes.records.isEmpty, !Mutant.resizesForEver.isActive else { return }
+        var open = resizes.records.map { _ in false }
+        for number in table.order {
+            let row = table.rows[Int(number)]
+            guard let record = resizes.record(for: row),
+                row.replicationFactor != record.resize?.replicas || active[row.id] != nil
+                    || situation.group(of: row)?.voters.count != row.replicationFactor,
+                let place = resizes.records.firstIndex(where: { $0.subject == record.subject })
+            else { continue }
+            open[place] = true
+        }
+        for (record, isOpen) in zip(resizes.records, open) where !isOpen {
+            end(record, "done", "its partitions have that many replicas")
+        }
+    }
+
+    /// The members that a partition keeps if it is to have fewer.
+    ///
+    /// First go those that are not in sync or are being emptied, then those that share a rack. The leader stays if it can.
+    ///
+    /// - Parameter dropped: how many replicas each node loses by the partitions before. Of equal nodes the fullest loses.
+    func kept(
+        _ count: Int, of members: [MemberID], _ row: ReplicaTable.Row, _ group: GroupConfiguration,
+        in table: ReplicaTable,
+        dropped: inout [MemberID: Int]
+    ) -> [MemberID] {
+        let (roster, leader) = (situation.roster, situation.leader(of: group, row))
+        var kept = members
+        func rank(_ id: MemberID) -> (Int, Int, Int, Int) {
+            let isWell =
+                roster.condition(of: id, in: group, row) == .inSync
+                && situation.directives.emptying(of: roster.name(of: id)) == nil
+            let own = roster.rack(of: id) ?? []
+            let crowd = kept.reduce(0) { $0 + ($1 == id ? 0 : own.sharedDomains(with: roster.rack(of: $1) ?? [])) }
+            return (isWell ? 0 : 1, crowd, id == leader ? 0 : 1, (table.held[id] ?? 0) - (dropped[id] ?? 0))
+        }
+        while kept.count > count, let going = kept.max(by: { rank($0) < rank($1) }) {
+            kept.removeAll { $0 == going }
+            dropped[going, default: 0] += 1
+        }
+        return kept
+    }
+
+    static func reason(forResizingTo replicas: Int) -> Reason {
+        Reason(rule: "resized", text: "an operator has ordered \(replicas) replica\(replicas == 1 ? "" : "s")")
+    }
+}

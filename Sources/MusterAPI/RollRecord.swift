@@ -1,0 +1,26 @@
+/// One node's turn in a rolling restart. It ends 30 seconds after it was last sent.
+public struct RollRecord: Hashable, Codable, Sendable {
+    /// Up to 16 hexadecimal digits that tell this roll from all others.
+    public var token: String
+    /// Up to 16 hexadecimal digits that stand for all its nodes.
+    public var list: String
+    /// The name of the node whose turn it is.
+    public var node: String
+    /// Whether the node may stop although groups then refuse writes, or lose their messages.
+    public var acceptsStalls: Bool
+    /// Whether the node's restart has ended.
+    public var restarted: Bool
+    /// In answers: `handing-over`, `may-restart`, `recovering`, `returning` or `done`. Once the roll has ended: `finished`, or `over`
+    /// if it has stopped early.
+    public var stage: String?
+
+    /// Creates a record.
+    public init(token: String, list: String, node: String, acceptsStalls: Bool, restarted: Bool, stage: String? = nil) {
+        self.token = token
+        self.list = list
+        self.node = node
+        self.acceptsStalls = acceptsStalls
+        self.restarted = restarted
+        self.stage = stage
+    }
+}

@@ -1,0 +1,63 @@
+import ArgumentParser
+import Foundation
+import MusterAPI
+import MusterClient
+
+/// The nodes that a command is about.
+struct NodeChoice: ParsableArguments {
+    @Argument(help: "The nodes' names.")
+    var node: [String] = []
+
+    @Flag(name: .customLong("self"), help: "The node of this host's agent.")
+    var isSelf = false
+
+    @Option(
+        help: ArgumentHelp(
+            "All nodes in this rack, or in this other failure domain. Can be repeated.", valueName: "name"))
+    var rack: [String] = []
+
+    var isEmpty: Bool { node.isEmpty && !isSelf && rack.isEmpty }
+    var namesOneNode: Bool { rack.isEmpty && node.count + (isSelf ? 1 : 0) == 1 }
+
+    func validate() throws {
+        if isSelf, !node.isEmpty { throw ValidationError("name nodes, or give --self") }
+        if node.contains("") { throw ValidationError("a node's name is not empty") }
+    }
+
+    /// Refuses a command line that chooses no node.
+    func require() throws {
+        if isEmpty { throw ValidationError("name a node, or give --self or --rack") }
+    }
+
+    /// The names, each once.
+    ///
+    /// - Parameter isMeant: whether a member of a rack counts.
+    func names(_ client: MusterClient, where isMeant: (MemberRecord) -> Bool = { _ in true }) async throws -> [String] {
+        var names = isSelf ? [try await client.status().name] : node
+        let members = rack.isEmpty ? [] : try await client.members().filter { $0.state != .left }
+        for rack in rack {
+            let inside = members.filter { $0.isIn(rack) }
+            guard !inside.isEmpty else {
+                throw CommandFailure("no member is in the rack \(rack)", status: Exit.notFound)
+            }
+            guard Set(inside.map { $0.domain.prefix { $0 != rack } }).count == 1 || rack.contains("/") else {
+                throw CommandFailure(
+                    "several racks are called \(rack): name one as in \(inside[0].domain.joined(separator: "/"))",
+                    status: Exit.usage)
+            }
+            names += Self.names(of: inside.filter(isMeant))
+        }
+        var seen: Set<String> = []
+        return names.filter { seen.insert($0).inserted }
+    }
+
+    /// Sorted as people count: n2 before n10.
+    static func names(of members: [MemberRecord]) -> [String] {
+        Set(members.map(\.name)).sorted { $0.compare($1, options: .numeric) == .orderedAscending }
+    }
+}
+
+extension MemberRecord {
+    /// Whether it is in a failure domain. `eu-a/r1` is how tables show a rack within a zone.
+    func isIn(_ rack: String) -> Bool { "/\(domain.joined(separator: "/"))/".contains("/\(rack)/") }
+}

@@ -1,0 +1,162 @@
+import ArgumentParser
+import Cluster
+import MusterAPI
+import MusterClient
+import Placement
+import SWIM
+import Sidecar
+
+/// `muster roll`.
+struct RollCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "roll",
+        abstract: "Restart brokers one after the other.",
+        discussion: """
+            Each node hands its leaders over. Once no group needs it, your command runs on this host, with the node's name for {node}. \
+            The next node begins once the broker is in sync, the same leaders are back, and the cluster is healthy.
+
+            The roll first lists the groups that a restart makes unavailable, or whose messages it loses. If there are any, it needs \
+            --accept-stalls. It stops at the first failure. Only one roll runs at a time. Ctrl-C lets a restart under way end; a \
+            second one ends your command, too.
+
+            EXAMPLES
+              muster roll --exec 'ssh {node} systemctl restart kafka'
+              muster roll n4 n5 --exec 'ssh {node} systemctl restart kafka' --dry-run
+              muster roll --exec 'ssh {node} systemctl restart kafka' --resume
+
+            EXIT STATUS
+              0 all brokers are back
+              1 your command has failed
+              4 a node has not handed over, or is not back, within --timeout
+              5 the cluster is not healthy; nothing was restarted
+              7 refused
+            """)
+
+    @OptionGroup
+    var choice: NodeChoice
+
+    @Option(help: ArgumentHelp("The shell command that restarts the broker of {node}.", valueName: "command"))
+    var exec: String
+
+    @Flag(help: "Only show what would be run, and what would be unavailable.")
+    var dryRun = false
+
+    @Flag(help: "Go on where the last roll of the same nodes has stopped.")
+    var resume = false
+
+    @Flag(help: "Restart although groups will refuse writes, or lose their messages.")
+    var acceptStalls = false
+
+    @Option(
+        help: ArgumentHelp(
+            "How long a node may take to hand over, and again to be back. (default: 30m)", valueName: "time"),
+        transform: PlainNumber.read)
+    var timeout = Span(argument: "30m")!
+
+    @OptionGroup
+    var options: DirectiveOptions
+
+    /// What a node's turn means.
+    struct Preview: Encodable {
+        var node: String
+        var command: String
+        var unavailable: String?
+        var loses: String?
+
+        var needsConsent: Bool { unavailable != nil || loses != nil }
+
+        var text: String {
+            "\(node): \(command)" + (unavailable.map { "\n  unavailable meanwhile: \($0)" } ?? "")
+                + (loses.map { "\n  loses its messages: \($0)" } ?? "")
+        }
+    }
+
+    func validate() throws {
+        guard exec.contains("{node}") || choice.namesOneNode else {
+            throw ValidationError("--exec needs {node} in it, unless one node is named")
+        }
+    }
+
+    /// The command for a node. The shell reads the name as one word.
+    static func command(_ template: String, for node: String) throws(CommandFailure) -> String {
+        guard node.first != "-" || !template.contains("{node}") else {
+            throw CommandFailure("a program would take the name \(node) for an option", status: Exit.refused)
+        }
+        return template.replacing("{node}", with: ShellWord.quoted(node))
+    }
+
+    func run() async throws {
+        try await options.place.withClient { client in
+            let last = try await MusterClient.ordering { try await client.roll() }
+            let nodes = try await nodes(client)
+            let former = resume ? try Self.turn(toResume: last, of: nodes) : nil
+            guard
+                let conductor = RollConductor(
+                    nodes: nodes, token: .random(in: 1 ... .max), acceptsStalls: acceptStalls, resuming: former)
+            else { throw CommandFailure("there is no broker to restart", status: Exit.notFound) }
+            let left = nodes.drop { $0 != conductor.turn.node }.dropFirst(conductor.turn.isRestarted ? 1 : 0)
+            if resume {
+                Terminal.say("the last roll has restarted \(nodes.count - left.count) of these \(nodes.count) brokers")
+            }
+            let previews = try await preview(Array(left), client)
+            try await check(previews, needsHealth: !conductor.turn.isRestarted, client)
+            guard !dryRun else { return }
+            let commands = Dictionary(previews.map { ($0.node, $0.command) }) { first, _ in first }
+            try await Rolling(
+                client: client, conductor: conductor, commands: commands, limit: timeout, isJSON: options.isJSON
+            ).run()
+            if !options.isJSON { Terminal.say("\(Units.count(left.count, "broker")) restarted") }
+        }
+    }
+
+    /// The chosen nodes, or else all that have a broker.
+    private func nodes(_ client: MusterClient) async throws -> [String] {
+        guard choice.isEmpty else { return try await choice.names(client) }
+        let members = try await client.members().filter { $0.state != .left }
+        let withAdapters = members.filter { $0.broker != nil }
+        return NodeChoice.names(of: withAdapters.isEmpty ? members : withAdapters)
+    }
+
+    static func turn(toResume last: RollRecord?, of nodes: [String]) throws(CommandFailure) -> Roll {
+        guard let turn = last.flatMap(Roll.init), turn.list == Roll.list(of: nodes) else {
+            throw CommandFailure(
+                "the last roll was not about these nodes: name those that are left", status: Exit.refused)
+        }
+        guard last?.stage != RollView.Stage.finished.rawValue else {
+            throw CommandFailure(
+                "the last roll has finished: leave --resume out to begin another one", status: Exit.refused)
+        }
+        return turn
+    }
+
+    private func preview(_ nodes: [String], _ client: MusterClient) async throws -> [Preview] {
+        var previews: [Preview] = []
+        for node in nodes {
+            let record = try await client.stopRecord(of: node)
+            let preview = Preview(
+                node: node, command: try Self.command(exec, for: node), unavailable: record.unavailable,
+                loses: record.loses)
+            if options.isJSON {
+                Terminal.print(try OutputFormat.json(preview, isPretty: false))
+            } else if dryRun {
+                Terminal.print(preview.text)
+            } else if preview.needsConsent {
+                Terminal.say(preview.text)
+            }
+            previews.append(preview)
+        }
+        return previews
+    }
+
+    /// - Parameter needsHealth: false if the roll begins by waiting for a broker that it has restarted.
+    private func check(_ previews: [Preview], needsHealth: Bool, _ client: MusterClient) async throws {
+        let status = try await client.status()
+        guard status.isHealthy || !needsHealth else {
+            throw CommandFailure("nothing is restarted: \(StatusTable.headline(status).text)", status: Exit.unhealthy)
+        }
+        guard acceptStalls || !previews.contains(where: \.needsConsent) else {
+            throw CommandFailure(
+                "nothing is restarted, because groups would suffer; --accept-stalls allows that", status: Exit.refused)
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package import Cluster
+package import MusterAPI
+import SWIM
+
+extension VoterRecord {
+    init(_ view: ClusterView) {
+        let standing = VoterStanding(view)
+        let voters = standing.voters.map { name in
+            Voter(
+                name: name, present: standing.present.contains(name),
+                domain: view.currentMembers.first { $0.member.name == name }?.attributes?.domain ?? [],
+                needed: standing.needs(name), replacement: standing.command(without: [name]))
+        }
+        self.init(voters: voters, spare: standing.spare, next: view.nextVoters)
+    }
+}
+
+extension ResizeRecord {
+    init(_ view: ResizeView) {
+        self.init(topics: view.resize.pattern, replicas: view.resize.replicas)
+        (left, ending) = (view.left, view.ending.map(ReasonRecord.init))
+    }
+}
+
+extension RollRecord {
+    package init(_ roll: Roll, stage: RollView.Stage? = nil) {
+        self.init(
+            token: String(roll.token, radix: 16), list: String(roll.list, radix: 16), node: roll.node,
+            acceptsStalls: roll.acceptsStalls, restarted: roll.isRestarted, stage: stage?.rawValue)
+    }
+}
+
+extension Roll {
+    /// Nil if a number in the record is none.
+    package init?(_ record: RollRecord) {
+        guard let token = UInt64(record.token, radix: 16), let list = UInt64(record.list, radix: 16) else { return nil }
+        self.init(token: token, list: list, node: record.node, acceptsStalls: record.acceptsStalls)
+        isRestarted = record.restarted
+    }
+}
+
+extension OperatorOrder {
+    /// For the log.
+    var summary: String {
+        switch self {
+        case .directives(let directives): directives.map { "\($0)" }.joined(separator: ", ")
+        case .voters(let names, let isForced): "voters \(names.joined(separator: " "))" + (isForced ? ", forced" : "")
+        case .resize(let resize): "\(resize.replicas) replicas for \(resize.pattern)"
+        case .roll(let roll): roll.isRestarted ? "roll has restarted \(roll.node)" : "roll restarts \(roll.node)"
+        case .endRoll: "end of the roll"
+        }
+    }
+}

@@ -1,0 +1,113 @@
+import Placement
+import SWIM
+import Testing
+
+@testable import Cluster
+
+/// Refusals and formats of the orders whose courses the scenarios test.
+@Suite struct OperatorOrderTests {
+    private func give(_ order: OperatorOrder, _ harness: Harness, through index: Int = 3) -> String? {
+        harness.order(index) { $0.accept(order, at: $1, into: &$2) }?.rule
+    }
+
+    @Test func votersThatCannotWorkAreRefused() throws {
+        let harness = try ReplacementTests.settled(seed: 301)
+        #expect(give(.voters(["a", "b"]), harness) == "bad-voters")
+        #expect(give(.voters(["a", "a", "b"]), harness) == "bad-voters")
+        #expect(give(.voters(["a", "b", "x"]), harness) == "unknown-node")
+        harness.crash(4)
+        harness.run(for: .seconds(20))
+        #expect(give(.voters(["a", "b", "e"]), harness) == "voter-not-alive")
+        #expect(harness.view(of: 0).nextVoters == nil)
+        for index in [0, 1] { harness.crash(index) }
+        harness.run(for: .seconds(40))
+        #expect(give(.voters(["d"]), harness) == "no-quorum")
+        #expect(give(.voters(["d"], isForced: true), harness) == nil)
+        #expect(
+            harness.run(atMost: .seconds(20)) { harness.view(of: 2).coordination.coordinator == harness.nodes[3].id })
+    }
+
+    @Test func aVoterIsNeededOnceAnotherOneIsMissing() throws {
+        let harness = try ReplacementTests.settled(seed: 302)
+        let whole = VoterStanding(harness.view(of: 3))
+        #expect(whole.spare == 1 && !whole.needs("a"))
+        harness.crash(1)
+        harness.run(for: .seconds(20))
+        let standing = VoterStanding(harness.view(of: 3))
+        #expect(standing.spare == 0 && standing.needs("a") && !standing.needs("b") && !standing.needs("d"))
+        #expect(standing.command(without: ["a"]) == "muster voters set c d e")
+    }
+
+    @Test func severalDrainsAreTakenWholeOrNotAtAll() throws {
+        let harness = try ReplacementTests.settled(seed: 303)
+        func drains(_ names: String...) -> OperatorOrder { .directives(names.map { .drain(node: $0, within: nil) }) }
+        #expect(give(drains("e", "x"), harness) == "unknown-node")
+        #expect(give(drains("a", "b", "c", "d", "e"), harness) == "nowhere-to-go")
+        #expect(
+            harness.nodes[3].brain.trial(of: drains("c", "d", "e"), at: harness.now)?.obstacle?.rule == .nowhereToGo)
+        #expect(harness.view(of: 3).directives.isEmpty)
+        #expect(give(drains("d", "e"), harness) == nil)
+        #expect(harness.view(of: 3).directives.count == 2)
+    }
+
+    @Test func fewerReplicasNeedConsent() throws {
+        let harness = try ReplacementTests.settled(seed: 304)
+        #expect(give(.resize(Resize(pattern: "*", replicas: 2, mayLower: false)), harness) == "lowers-replicas")
+        #expect(give(.resize(Resize(pattern: "*", replicas: 6, mayLower: false)), harness) == "few-nodes")
+        #expect(give(.resize(Resize(pattern: "none*", replicas: 2, mayLower: true)), harness) == "unknown-topic")
+        #expect(give(.resize(Resize(pattern: "*", replicas: 2, mayLower: true)), harness) == nil)
+        harness.run(for: .seconds(3))
+        #expect(harness.view(of: 0).partitions.allSatisfy { $0.replicationFactor == 2 })
+    }
+
+    @Test func aRollIsRefusedBesideAnotherOneAndDuringAPause() throws {
+        let harness = try ReplacementTests.settled(seed: 305)
+        func turn(_ token: UInt64) -> OperatorOrder {
+            .roll(Roll(token: token, list: 0, node: "e", acceptsStalls: false))
+        }
+        #expect(give(turn(1), harness) == nil)
+        #expect(give(turn(2), harness) == "roll-under-way")
+        #expect(
+            give(.endRoll(token: 2, isFinished: true), harness) == nil && harness.view(of: 3).rollStage == .handingOver)
+        #expect(give(.endRoll(token: 1, isFinished: false), harness) == nil && harness.view(of: 3).rollStage == .over)
+        harness.command(.direct(.pause), 3)
+        #expect(give(turn(2), harness) == "paused")
+    }
+
+    @Test func aConductorRestartsEachNodeOnceAndResumes() throws {
+        var conductor = try #require(RollConductor(nodes: ["a", "b", "c"], token: 1, acceptsStalls: false))
+        #expect(conductor.next(after: nil, at: 0) == .give)
+        conductor.noteGiven(at: 0)
+        var rival = conductor.turn
+        rival.token = 2
+        #expect(conductor.next(after: (rival, .mayRestart), at: 1) == .wait)
+        #expect(conductor.next(after: (conductor.turn, .mayRestart), at: 2) == .restart)
+        #expect(conductor.next(after: (conductor.turn, .mayRestart), at: .seconds(11)) == .give)
+        conductor.noteRestarted()
+        #expect(conductor.next(after: (conductor.turn, .done), at: .seconds(12)) == .give && conductor.turn.node == "b")
+        conductor.noteRestarted()
+        let resumed = RollConductor(nodes: ["a", "b", "c"], token: 3, acceptsStalls: false, resuming: conductor.turn)
+        #expect(
+            resumed?.turn.node == "b" && resumed?.turn.isRestarted == true && resumed?.turn.list == conductor.turn.list)
+    }
+
+    @Test(arguments: [
+        DirectiveEntry.Content.voters(["a", "b", "c"]),
+        .roll(Roll(token: .max, list: 7, node: "a", acceptsStalls: true)),
+        .loan(Loan(node: "a", page: 2, marks: [0, 9, .max])), .resize(Resize(pattern: "o*", replicas: 3)),
+        .rivalry(PartitionID(topic: "o", index: 4)),
+    ])
+    func ordersAndVotersAreSavedWholeOrNotAtAll(content: DirectiveEntry.Content) {
+        let now = Instant(nanoseconds: 0)
+        let record = DirectiveEntry(content, stamp: 3, author: MemberID(high: 1, low: 2), elapsed: 0, asOf: now)
+        let list = VoterList(["a", "b", "c"]).step(towards: ["d"]).written(in: 4)
+        let saved = RunningTimes(directives: [record], voters: list, observations: [])
+        let bytes = saved.bytes(at: now)
+        let restored = RunningTimes(restored: bytes)
+        #expect(restored.directives.map(\.content) == [content] && restored.voters == list)
+        for length in 0..<bytes.count {
+            let cut = RunningTimes(restored: Array(bytes.prefix(length)))
+            #expect(cut.voters == nil && cut.directives.allSatisfy { $0.content == content })
+        }
+    }
+}

@@ -1,0 +1,90 @@
+import Foundation
+import LocalCluster
+import MusterAPI
+import MusterClient
+import Testing
+
+extension SystemTests {
+    private static func withCluster(_ racks: [String], _ body: (LocalCluster) async throws -> Void) async throws {
+        let names = racks.indices.map { "n\($0 + 1)" }
+        try await LocalCluster.with { cluster in
+            try cluster.start(Array(zip(names, racks)), cluster: "orders") { agent in
+                agent.voters = Array(names.prefix(3))
+                agent.timings = .short(recoverAfter: "60s", stabilize: "500ms")
+                agent.more = """
+                    topics: [{name: t, partitions: 6, replication_factor: 3}, {name: alone, partitions: 1, replication_factor: 1}]
+                    driver: {directory: {root: replicas, segment_bytes: 8KiB, partition_bytes: 20KiB}}
+
+                    """
+            }
+            try await cluster.wait(for: "all members and a finished plan", within: .seconds(60)) {
+                guard let status = try? await cluster.agent("n1").client.status() else { return false }
+                return status.isHealthy && status.members.alive == names.count
+                    && status.moves.map { $0.waiting + $0.running } == 0
+            }
+            try await body(cluster)
+        }
+    }
+
+    @Test func aRollStopsAtAFailureAndResumes() async throws {
+        try await Self.withCluster(["a", "b", "c"]) { cluster in
+            let (log, obstacle) = (cluster.path("restarts"), cluster.path("broken-n2"))
+            func roll(_ words: String...) async throws -> Program.Result {
+                let restart = "[ ! -e \(cluster.path("broken-")){node} ] && echo {node} >> \(log)"
+                return try await Program.run(["roll", "--exec", restart, "--socket", cluster.path("n1.sock")] + words)
+            }
+            let leaders = try await cluster.agent("n1").client.partitions().map(\.leader)
+
+            let unasked = try await roll()
+            #expect(unasked.status == 7 && unasked.errors.contains("unavailable meanwhile: alone/0"), "\(unasked)")
+            let dry = try await roll("--dry-run", "--accept-stalls")
+            #expect(dry.status == 0 && dry.output.contains("echo n3"), "\(dry)")
+            let early = try await roll("--resume", "--accept-stalls")
+            #expect(early.status == 7 && !FileManager.default.fileExists(atPath: log), "\(early)")
+
+            try Data().write(to: URL(filePath: obstacle))
+            let failed = try await roll("--accept-stalls")
+            #expect(failed.status == 1 && failed.errors.contains("the restart of n2 has failed"), "\(failed)")
+            try FileManager.default.removeItem(atPath: obstacle)
+            let resumed = try await roll("--accept-stalls", "--resume", "--json")
+            #expect(resumed.status == 0 && resumed.output.contains(#""stage":"done""#), "\(resumed)")
+            #expect(try await roll("--accept-stalls", "--resume").errors.contains("the last roll has finished"))
+            #expect(try String(contentsOfFile: log, encoding: .utf8) == "n1\nn2\nn3\n")
+            #expect(try await cluster.agent("n1").client.partitions().map(\.leader) == leaders)
+        }
+    }
+
+    @Test func votersAreSpreadAndARackIsDrained() async throws {
+        try await Self.withCluster(["a", "a", "b", "c", "d"]) { cluster in
+            func muster(_ line: String, at name: String = "n4") async throws -> Program.Result {
+                try await Program.run(
+                    line.split(separator: " ").map(String.init) + ["--socket", cluster.path("\(name).sock")])
+            }
+            #expect(try await muster("status").output.contains("run 'muster voters set n1 n3 n4'"))
+            #expect(try await muster("voters set n1 n3").status == 7)
+            let changed = try await muster("voters set n3")
+            #expect(changed.status == 0 && changed.errors.contains("the voters are n3; none may fail"), "\(changed)")
+            #expect(try await cluster.agent("n4").client.metrics().contains("muster_spare_voters 0"))
+            for line in ["leave", "leave --now", "replace n3 n5", "remove n3"] {
+                let refused = try await muster(line, at: "n3")
+                #expect(
+                    refused.status == 7 && refused.errors.contains("first run 'muster voters set n1'"), "\(refused)")
+            }
+
+            let impossible = try await muster("drain n3 --rack a")
+            #expect(impossible.status == 7 && impossible.errors.contains("cannot be emptied"), "\(impossible)")
+            let drained = try await muster("drain --rack a --wait --json")
+            #expect(drained.status == 0 && drained.output.split(separator: "\n").count == 2, "\(drained)")
+            #expect(
+                try await cluster.agent("n4").client.members().filter { $0.replicas == 0 }.map(\.name).sorted() == [
+                    "n1", "n2",
+                ])
+
+            #expect(try await muster("topics set t --replicas 2").errors.contains("--yes confirms that"))
+            let raised = try await muster("topics set al* --replicas 3 --wait")
+            #expect(raised.status == 0, "\(raised)")
+            #expect(try await cluster.agent("n4").client.partition("alone", 0).replicas.count == 3)
+            #expect(try await muster("uncordon --rack a").status == 0)
+        }
+    }
+}
