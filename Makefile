@@ -178,14 +178,15 @@ check-nats: setup
 	@Tests/Integration/check-nats .build/debug/muster $(VERSION)
 
 # Five real brokers with agents, faults, an operator, and a judge of the five promises: see config/manual/promises.md. BROKER is nats,
-# rabbitmq, or kafka with KAFKA_HOME. GROUPS=300 adds idle groups up to that number. Needs root.
+# rabbitmq, or kafka with KAFKA_HOME. GROUPS=300 adds idle groups up to that number. DAY=ordinary draws tasks without faults.
+# Needs root.
 torture: setup
 	$(if $(BROKER),,$(error name a broker: make torture BROKER=nats))
 	$(TESTED) --product muster
 	$(if $(filter nats,$(BROKER)),$(TESTED) --product muster-nats)
 	@$(if $(filter nats,$(BROKER)),$(WITH_NATS)) \
 		/usr/bin/python3 -B Tests/Integration/Torture $(BROKER) --seed $(SEED) $(if $(ROUNDS),--rounds $(ROUNDS)) \
-		$(if $(GROUPS),--groups $(GROUPS))
+		$(if $(GROUPS),--groups $(GROUPS)) $(if $(DAY),--day $(DAY))
 
 # Tests the judge, and runs one round with NATS: a broker hangs beside its agent. If this machine was too busy for a verdict
 # (status 6), the round runs once more.

@@ -1,7 +1,8 @@
 """Bad days for Muster beside a real broker: a seed draws faults and an operator's tasks, and a judge checks the five promises.
 
-`make torture BROKER=nats SEED=7` runs it. The last line is JSON. The status is 0 if all promises hold, 5 if one is broken, 6 if this
-machine was too busy to tell, and 8 if the cluster could not be set up. config/manual/promises.md has the rules.
+`make torture BROKER=nats SEED=7` runs it, and with DAY=ordinary a day without faults. The last line is JSON. The status is 0
+if all promises hold, 5 if one is broken, 6 if this machine was too busy to tell, and 8 if the cluster could not be set up.
+config/manual/promises.md has the rules.
 """
 import argparse
 import json
@@ -20,8 +21,10 @@ ROOT = Path(__file__).resolve().parents[3]
 sys.path.insert(1, str(ROOT / "Sources/Adapters/demo"))
 
 import judge  # noqa: E402
+import ordinary  # noqa: E402
 import page  # noqa: E402
 from children import Failure  # noqa: E402
+from chores import CHORES  # noqa: E402
 from director import Director  # noqa: E402
 from history import History  # noqa: E402
 from isolation import isolated  # noqa: E402
@@ -37,12 +40,16 @@ def drawn(options: argparse.Namespace) -> list[Round]:
     return rounds if options.no_modes else with_modes(rounds, options.seed)
 
 
+def tasks(options: argparse.Namespace) -> list[str]:
+    return options.task or ordinary.draw(options.seed, options.broker, options.rounds)
+
+
 def repetition(options: argparse.Namespace) -> str:
     """The command that draws the same faults again."""
-    if options.adapters or options.no_modes or not options.muster.resolve().is_relative_to(ROOT / ".build"):
+    if options.adapters or options.no_modes or options.task or not options.muster.resolve().is_relative_to(ROOT / ".build"):
         return shlex.join([sys.executable, "-B", *(word for word in sys.argv if word != "--isolated")])
     words = [f"BROKER={options.broker}", f"SEED={options.seed}"] + [f"ROUNDS={options.rounds}"] * (options.rounds != ROUNDS)
-    words += [f"GROUPS={options.groups}"] * (options.groups > 0)
+    words += [f"GROUPS={options.groups}"] * (options.groups > 0) + ["DAY=ordinary"] * (options.day == "ordinary")
     if options.broker == "kafka" and "KAFKA_HOME" in os.environ:
         words.append(f"KAFKA_HOME={os.environ['KAFKA_HOME']}")
     return shlex.join(["make", "torture", *words])
@@ -85,9 +92,11 @@ def run(options: argparse.Namespace, folder: Path) -> int:
     logs.mkdir(parents=True)
     try:
         adapters = options.adapters and options.adapters.resolve()
-        director = Director(options.broker, options.seed, options.groups, options.muster.resolve(), adapters, logs)
+        is_ordinary = options.day == "ordinary"
+        kind, groups = (ordinary.OrdinaryDay, options.groups or ordinary.GROUPS) if is_ordinary else (Director, options.groups)
+        director = kind(options.broker, options.seed, groups, options.muster.resolve(), adapters, logs)
         (logs / "start").write_text(f"Second 0 of the run is {time.strftime('%FT%TZ', time.gmtime())}.\n")
-        history = director.run(drawn(options))
+        history = director.spend(tasks(options)) if isinstance(director, ordinary.OrdinaryDay) else director.run(drawn(options))
     except (Failure, OSError, subprocess.SubprocessError) as error:
         print(f"error: {error}\nlogs: {logs}", file=sys.stderr)
         print(json.dumps({"broker": options.broker, "seed": options.seed, "holds": False, "error": str(error)}))
@@ -107,6 +116,8 @@ def main() -> int:
     parser.add_argument("--seed", type=int, required=True)
     parser.add_argument("--rounds", type=int, default=ROUNDS, choices=range(1, 101), metavar="N", help=f"default: {ROUNDS}")
     parser.add_argument("--groups", type=int, default=0, metavar="N", help="add idle groups to the applications' dozen, up to this number")
+    parser.add_argument("--day", choices=["bad", "ordinary"], default="bad", help="an ordinary day has a task in place of each round")
+    parser.add_argument("--task", action="append", choices=list(CHORES), help="a task of an ordinary day, in place of the drawn ones")
     parser.add_argument("--muster", type=Path, default=ROOT / ".build/debug/muster", help="the program muster")
     parser.add_argument("--adapters", type=Path, help="a folder of adapters, such as /usr/lib/muster; default: those of this tree")
     parser.add_argument("--output", type=Path, default=ROOT / ".build/torture", help="gets a folder for the run")
@@ -118,7 +129,7 @@ def main() -> int:
     options = parser.parse_args()
     folder = options.output.resolve() / f"{Path(options.broker).name}-{options.seed}"
     if options.plan:
-        print(*drawn(options), sep="\n")
+        print(*(tasks(options) if options.day == "ordinary" else drawn(options)), sep="\n")
         return 0
     if options.again:
         if not (folder / "history.json").exists():

@@ -1,4 +1,5 @@
 """The processes of a run. All that is done to them, and all that Muster answers, goes into the history."""
+import shlex
 import signal
 import subprocess
 import sys
@@ -41,7 +42,8 @@ class Cluster:
         """Groups that may exist, and are to be deleted."""
 
     def habits(self) -> Habits:
-        return Habits(self.broker.two_looks, self.broker.failover, self.broker.names_leaders, self.broker.full_disk_blocks_all)
+        broker = self.broker
+        return Habits(broker.two_looks, broker.failover, broker.names_leaders, broker.full_disk_blocks_all, broker.starters_win)
 
     def now(self) -> float:
         return round(time.monotonic() - self.began, 3)
@@ -108,16 +110,30 @@ class Cluster:
         """Runs `muster` on a node. The status is 124 if it hangs."""
         begin = self.now()
         try:
-            result = self.agents.attempt(*command.split(), at=at, seconds=seconds)
+            result = self.agents.attempt(*self.words(command), at=at, seconds=seconds)
         except subprocess.TimeoutExpired:
             return Answer(command, at, begin, self.now(), 124)
-        return Answer(command, at, begin, self.now(), result.returncode, (result.stderr + result.stdout).strip()[-6000:])
+        return Answer(command, at, begin, self.now(), result.returncode, self.shortened(result.stderr + result.stdout))
+
+    def words(self, command: str) -> list[str]:
+        """The arguments of `muster`, with the agents' names for those of their nodes."""
+        return [self.agents.titles.get(word, word) for word in shlex.split(command)]
+
+    def shortened(self, text: str) -> str:
+        """The end of an answer, with the names of nodes for those of their agents."""
+        for node, name in self.agents.titles.items():
+            text = text.replace(name, node)
+        return text.strip()[-6000:]
 
     def order(self, command: str, at: str) -> bool:
         """Runs one of the operator's commands, and returns whether it succeeded."""
-        self.history.orders.append(answer := self.ask(command, at, 120))
+        return self.note(self.ask(command, at, 120))
+
+    def note(self, answer: Answer) -> bool:
+        """Keeps the answer to one of the operator's commands, and returns whether that succeeded."""
+        self.history.orders.append(answer)
         said = answer.text.splitlines()[-1][:200] if answer.text else ""
-        self.tell(f"  {at}$ muster {command}  → {answer.status} {said}")
+        self.tell(f"  {answer.at}$ muster {answer.command}  → {answer.status} {said}")
         return answer.status == 0
 
     def keep_recording(self, node: str) -> None:

@@ -7,6 +7,7 @@ import shutil
 import signal
 import threading
 import time
+from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 
@@ -81,10 +82,15 @@ class Director:
             cluster.wait(self.is_whole, 60)
             self.forget()
             operator.approve()
+        return self.end(witness, operator.pay)
+
+    def end(self, witness: Witness, pay: Callable[[], bool]) -> History:
+        """Waits until all is at rest, and reads the messages back. `pay` undoes the operator's orders."""
+        cluster = self.cluster
         self.is_calm.set()
         self.history.calm = cluster.now()
         cluster.tell("no more faults")
-        while not (operator.pay() & self.forget() & self.has_ended()) and cluster.now() < self.history.calm + CALM:
+        while not (pay() & self.forget() & self.has_ended()) and cluster.now() < self.history.calm + CALM:
             time.sleep(2)
         self.history.end = cluster.now()
         witness.stop()

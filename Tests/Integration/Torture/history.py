@@ -16,6 +16,7 @@ class Habits:
     failover: float
     names_leaders: bool
     full_disk_blocks_all: bool
+    starters_win: bool = False
 
 
 @dataclass
@@ -104,6 +105,25 @@ class Messages:
 
 
 @dataclass
+class Chore:
+    """A task of an ordinary day. The cluster was at rest when it began, and when it ended."""
+
+    name: str
+    begin: float
+    end: float = NEVER
+    moves: bool = False
+    """Whether it orders that replicas move."""
+    replicas: dict[str, int] = field(default_factory=dict)
+    """The groups for which it orders another number of replicas."""
+    failure: str = ""
+    """The answer at which the operator had to give up."""
+    settings: list[str] = field(default_factory=list)
+    """The broker's settings that differ afterwards."""
+    alerts: list[str] = field(default_factory=list)
+    """The shipped alerts whose conditions hold afterwards."""
+
+
+@dataclass
 class History:
     habits: Habits
     faults: list[Fault] = field(default_factory=list)
@@ -112,6 +132,7 @@ class History:
     orders: list[Answer] = field(default_factory=list)
     """The operator's commands."""
     stops: list[Stop] = field(default_factory=list)
+    chores: list[Chore] = field(default_factory=list)
     events: list[Event] = field(default_factory=list)
     messages: dict[str, Messages] = field(default_factory=dict)
     gone: list[str] = field(default_factory=list)
@@ -135,6 +156,7 @@ class History:
             look["groups"] = {name: View(**view) for name, view in look["groups"].items()}
         lists = {"faults": Fault, "looks": Look, "answers": Answer, "orders": Answer, "last_words": Answer, "events": Event}
         data |= {key: [kind(**each) for each in data[key]] for key, kind in lists.items()}
+        data["chores"] = [Chore(**each) for each in data.get("chores", [])]
         data["stops"] = [Stop(**stop | {"look": Look(**stop["look"])}) for stop in data["stops"]]
         data["messages"] = {name: Messages(**each) for name, each in data["messages"].items()}
         return History(**data | {"habits": Habits(**data["habits"])})

@@ -9,9 +9,10 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from broker import View
-from history import Answer, Fault, History, Look
+from history import Answer, Chore, Fault, History, Look
 
 LOST, GREEN, CAN_STOP, HARM, ENDS = "Nothing is lost", "Green is true", '"Can stop" is true', "No harm", "It ends"
+ALARM, TRACE = "No false alarm", "No trace"
 # The seconds that an application may go without an acknowledgement: enough to time out on two nodes, and then to meet an election.
 HICCUP = 12
 # In so many seconds a group may change its leader so often, and once more for each fault or order that begins or ends.
@@ -36,7 +37,7 @@ class Breach:
 def breaches(history: History) -> list[Breach]:
     judge = Judge(history)
     found = [*judge.losses(), *judge.false_greens(), *judge.false_stops(), *judge.outages(), *judge.elections(), *judge.filled_disks(),
-        *judge.exits(), *judge.ending()]
+        *judge.exits(), *judge.ending(), *judge.false_alarms(), *judge.traces()]
     return sorted(found, key=lambda breach: breach.second)
 
 
@@ -65,7 +66,8 @@ def unfinished(history: History) -> list[tuple[str, str, list[str]]]:
             continue
         last = views[-1]
         behind = [node for node in last.members if not any(node in view.in_sync for view in views[-3:])]
-        if len(last.members) != last.wants or set(last.members) & set(history.gone):
+        wants = next((chore.replicas[name] for chore in reversed(history.chores) if name in chore.replicas), last.wants)
+        if len(last.members) != wants or set(last.members) & set(history.gone):
             found.append((name, f"it is on {' '.join(last.members)}", []))
         elif any((view.members, view.leader) != (last.members, last.leader) for view in views):
             found.append((name, "it still changes", []))
@@ -171,7 +173,8 @@ class Judge:
             said = f"{stop.node} stopped after a yes"
             for name in self.history.messages:
                 view = stop.look.groups.get(name)
-                if not view or stop.node not in view.members:
+                # The only replica of a group can go nowhere, and the promise says so.
+                if not view or stop.node not in view.members or view.wants == 1:
                     continue
                 earlier = self.views(name, stop.time - 1, stop.time - 1)[0:1]
                 others = {node for each in [view, *earlier] for node in each.in_sync} - {stop.node, *stop.look.down}
@@ -289,6 +292,7 @@ class Judge:
         history = self.history
         if is_starved(history, history.calm):       # then the run does not pass either
             return
+        yield from (Breach(ENDS, chore.end, None, f"{chore.name}: {chore.failure}") for chore in history.chores if chore.failure)
         status, wait = history.last_words
         late = f"{history.end - history.calm:.0f} s after the last fault"
         groups = unfinished(history)
@@ -302,3 +306,46 @@ class Judge:
         if not groups and (failed := next((answer for answer in (status, wait) if answer.status), None)):
             said = failed.text.splitlines()[0 if failed is status else -1] if failed.text else ""
             yield Breach(ENDS, history.end, None, f"{late} all groups are whole, and `{failed.command}` ends with {failed.status}: {said}")
+
+    # Ordinary days
+
+    def false_alarms(self) -> Iterator[Breach]:
+        history, told = self.history, -float(WINDOW)
+        for chore in history.chores:
+            yield from (Breach(ALARM, chore.end, None, f"after {chore.name}, {alert} would fire") for alert in chore.alerts)
+        for answer in history.answers if history.chores else []:
+            if answer.command == "health" and answer.status == 5 and answer.begin >= history.begin and not self.has_lack(answer):
+                if answer.end - told >= WINDOW:
+                    yield Breach(ALARM, answer.end, None, f"`health` on {answer.at} fails, but the brokers lack nothing: {answer.text}")
+                told = answer.end
+
+    def has_lack(self, answer: Answer) -> bool:
+        """Whether a process was away, or the brokers showed a lack, so lately that Muster may not have seen the end of it."""
+        since = answer.begin - self.habits.two_looks
+        return any(fault.begin <= answer.end and since <= fault.end for fault in self.history.faults) or any(
+            look.silent or troubles(look, self.history) for look in self.looks(since, answer.end))
+
+    def is_won(self, name: str, chore: Chore) -> bool:
+        """Whether a member took the lead of a group while its broker started, before Muster could have asked for that."""
+        starts = [fault for fault in self.history.faults if fault.kind == "stop" and fault.hits_broker and chore.begin <= fault.begin]
+        return self.habits.starters_win and any(
+            views[0].leader not in fault.nodes and views[-1].leader in fault.nodes
+            for fault in starts if fault.end <= chore.end and (views := self.views(name, fault.begin, fault.end + 1)))
+
+    def traces(self) -> Iterator[Breach]:
+        for chore in self.history.chores:
+            looks = self.looks(chore.begin, chore.end)
+            found: dict[str, list[str]] = {"other settings": list(chore.settings), "another number of replicas": [], "other members": [],
+                "another leader": []}
+            for name in sorted(self.history.messages.keys() & looks[0].groups.keys() & looks[-1].groups.keys()):
+                before, after = looks[0].groups[name], looks[-1].groups[name]
+                if len(after.members) != chore.replicas.get(name, len(before.members)):
+                    found["another number of replicas"].append(name)
+                elif not chore.moves and name not in chore.replicas and after.members != before.members:
+                    found["other members"].append(name)
+                # A group that needs all its members elects anew after any restart.
+                elif not chore.moves and after.leader != before.leader and before.needs < before.wants and not self.is_won(name, chore):
+                    found["another leader"].append(name)
+            for what, names in found.items():
+                if names:
+                    yield Breach(TRACE, chore.end, names[0], f"after {chore.name}, it and {len(names) - 1} more have {what}")

@@ -7,11 +7,13 @@ from pathlib import Path
 
 sys.path.insert(1, str(Path(__file__).resolve().parents[3] / "Sources/Adapters/demo"))
 
+import chores  # noqa: E402
+import ordinary  # noqa: E402
 import page  # noqa: E402
 import plan  # noqa: E402
 from broker import Report, View  # noqa: E402
-from history import Answer, Event, Fault, Habits, History, Look, Messages, Stop  # noqa: E402
-from judge import CAN_STOP, ENDS, GREEN, HARM, LOST, breaches, is_conclusive  # noqa: E402
+from history import Answer, Chore, Event, Fault, Habits, History, Look, Messages, Stop  # noqa: E402
+from judge import ALARM, CAN_STOP, ENDS, GREEN, HARM, LOST, TRACE, breaches, is_conclusive  # noqa: E402
 from witness import merge  # noqa: E402
 
 WHOLE = View("n1", ["n1", "n2", "n3"], ["n1", "n2", "n3"], wants=3, needs=2)
@@ -351,6 +353,64 @@ class Drawing(unittest.TestCase):
                 if blow.kind in ("wipe", "lose"):
                     self.assertEqual(each.blows, (blow,))
                     self.assertNotIn(blow.nodes[0], plan.VOTERS)
+
+
+class OrdinaryDay(Day):
+    def setUp(self):
+        super().setUp()
+        self.history.chores.append(chore := Chore("roll", 50, 100))
+        self.chore = chore
+
+    def test_an_alarm_needs_a_lack(self):
+        self.answer("health", 60, status=5)
+        self.expect((ALARM, 60, None))
+        self.group(52, 53, in_sync=["n1", "n2"])
+        self.expect()
+
+    def test_a_stopped_process_excuses_an_alarm_for_two_looks(self):
+        self.fault("stop", "agent", "n2", 55, 60)
+        self.answer("health", 66, status=5)
+        self.expect()
+        self.answer("health", 68, status=5)
+        self.expect((ALARM, 68, None))
+
+    def test_alerts_are_read_from_metrics(self):
+        quiet = 'muster_coordinator 1\nmuster_members{state="alive"} 5\nmuster_members{state="dead"} 0\nmuster_member_flaps_total 3\n'
+        self.assertEqual(ordinary.alerts([quiet]), [])
+        self.assertEqual(ordinary.alerts(["muster_coordinator 0\nmuster_coordinator_epoch 2\n"]), ["MusterNobodyCoordinates"])
+        self.chore.alerts = ordinary.alerts([quiet, 'muster_warnings{rule="unknown-voter"} 1\n'])
+        self.expect((ALARM, 100, None))
+
+    def test_another_leader_is_a_trace_unless_moves_were_ordered(self):
+        self.group(70, 201, leader="n2")
+        self.expect((TRACE, 100, "orders"))
+        self.chore.moves = True
+        self.expect()
+
+    def test_only_a_broker_that_is_starting_may_take_the_lead_by_itself(self):
+        self.history.habits = replace(self.history.habits, starters_win=True)
+        self.group(70, 201, leader="n2")
+        self.fault("stop", "broker", "n2", 60, 65)
+        self.expect((TRACE, 100, "orders"))
+        self.history.faults[-1].end = 70
+        self.expect()
+
+    def test_the_number_of_replicas_is_the_ordered_one(self):
+        self.chore.replicas = {"orders": 4}
+        self.expect((TRACE, 100, "orders"), (ENDS, 200, "orders"))
+        self.group(70, 201, members=["n1", "n2", "n3", "n4"], in_sync=["n1", "n2", "n3", "n4"])
+        self.expect()
+
+    def test_a_changed_setting_and_a_failed_recipe_are_told(self):
+        self.chore.settings, self.chore.failure = ["orders"], "`roll` ends with 2"
+        self.expect((ENDS, 100, None), (TRACE, 100, "orders"))
+
+    def test_the_recipes_and_alerts_are_those_that_are_shipped(self):
+        config = Path(__file__).resolve().parents[3] / "config"
+        for recipe in chores.RECIPES.values():
+            self.assertIn(f"muster {recipe}", (config / "manual/tasks.md").read_text())
+        for alert in ordinary.ALERTS:
+            self.assertIn(f"alert: {alert}\n", (config / "prometheus/rules.yml").read_text())
 
 
 if __name__ == "__main__":

@@ -1,0 +1,75 @@
+"""A day without any fault: the operator does some tasks of the manual, while applications write, create and delete."""
+import random
+import re
+import threading
+import time
+
+from chores import CHORES, Routine
+from director import Director
+from history import Chore, History
+from plan import NODES, Round
+from witness import Witness
+
+GROUPS = 200
+RACKS = dict(zip(NODES, ["eu-a", "eu-a", "eu-b", "eu-b", "eu-c", "eu-c"], strict=True))
+# The conditions of config/prometheus/rules.yml that one scrape can tell: a series, and the most that it may be.
+ALERTS = {
+    "MusterMemberDead": (r'muster_members\{.*state="dead"', 0), "MusterMemberFlapping": ("muster_member_flaps_total", 3),
+    "MusterPartitionsTakeNoWrites": ("muster_unavailable_partitions", 0),
+    "MusterPartitionsUnderReplicated": ("muster_under_replicated_partitions", 0),
+    "MusterPlansStalled": (r'muster_balancer_state\{.*state="stalled"', 0),
+    "MusterMovesFail": (r'muster_moves_total\{.*result="(failed|stalled)"', 3), "MusterWarning": ("muster_warnings", 0)}
+
+
+def draw(seed: int, broker: str, count: int) -> list[str]:
+    """The tasks of a day. Only Kafka's replication factor can be raised."""
+    names = [name for name in CHORES if broker == "kafka" or name != "raise-factor"]
+    return random.Random(f"day of {seed}").sample(names, min(count, len(names)))
+
+
+def alerts(scrapes: list[str]) -> list[str]:
+    """The alerts whose conditions hold in the metrics of some agents."""
+    def above(series: str, most: int) -> list[str]:
+        lines = [line for scrape in scrapes for line in scrape.splitlines() if re.match(series, line)]
+        return [line for line in lines if float(line.rpartition(" ")[2]) > most]
+
+    found = [f"{name} ({lines[0]})" for name, (series, most) in ALERTS.items() if (lines := above(series, most))]
+    return found + ["MusterNobodyCoordinates"] * (not above(r"muster_coordinator[ {]", 0))
+
+
+class OrdinaryDay(Director):
+    def spend(self, names: list[str]) -> History:
+        cluster, agents = self.cluster, self.cluster.agents
+        # As `muster init` chooses them.
+        agents.settings["placement"] = {"act": "on-events", "recover_after": "15m"}
+        agents.voters, agents.racks = NODES[::2], RACKS
+        agents.titles = {node: f"ip-10-0-{number}-{40 + number}.eu-west-1.compute.internal" for number, node in enumerate(NODES, 1)}
+        self.broker.sizes = {queue: [3, 2, 3, 1, 3][number // 10 % 5] for number, queue in enumerate(self.broker.many(self.idle))}
+        witness = self.begin(Round((), 0, "watch", (), 0, act="on-events", balance="load"))
+        self.rest()
+        self.history.begin = cluster.now()
+        threading.Thread(target=witness.repeat, args=(self.churn, 0), daemon=True).start()
+        routine = Routine(cluster, witness, self.chance)
+        for name in names:
+            self.carry_out(name, routine, witness)
+        return self.end(witness, lambda: True)
+
+    def carry_out(self, name: str, routine: Routine, witness: Witness) -> None:
+        cluster, at = self.cluster, NODES[0]
+        cluster.tell(f"task: {name}")
+        before = self.broker.group_settings(at)
+        self.history.chores.append(chore := Chore(name, cluster.now()))
+        if not CHORES[name](routine, chore):
+            last = self.history.orders[-1]
+            chore.failure = f"`{last.command}` ends with {last.status}: {last.text[-300:]}"
+        self.rest()
+        after = self.broker.group_settings(at)
+        chore.settings = [f"{owner} ({after[owner]})" for owner in before.keys() & after.keys() if before[owner] != after[owner]]
+        chore.alerts = alerts([witness.get("/metrics", node)[1].decode() for node in cluster.working("agent")])
+        chore.end = cluster.now()
+        time.sleep(2)
+
+    def rest(self) -> None:
+        """Waits until Muster has nothing left to do, and the brokers have shown the result."""
+        self.cluster.wait(lambda: self.cluster.order("plan wait --timeout 100s", NODES[0]), 300)
+        time.sleep(self.broker.two_looks)
