@@ -24,6 +24,8 @@ struct GroupRules {
     var addsBeforeItDrops = false
     /// Whether an operator has chosen the group's members without Muster.
     var isOperators = false
+    /// The voters from before the change that the leader does not reach.
+    var cutOff: [MemberID] = []
 
     /// The rules that a change breaks, each with a description.
     ///
@@ -76,8 +78,8 @@ struct GroupRules {
         if let hasty = hastyRemoval(before, after, added: added, removed: removed) {
             result.append((.replacementFirst, "\(change): \(hasty)"))
         }
-        let isUrgent = removed.contains { !isUp($0) }
-        // A dead member goes first, whatever its rack. Then only the members that have joined for it are a choice.
+        let isUrgent = removed.contains { !isUp($0) || cutOff.contains($0) }
+        // A lost member goes first, whatever its rack. Then only the members that have joined for it are a choice.
         let chosen = isUrgent ? old.voters.dropFirst(before.replicationFactor).filter(new.voters.contains) : new.voters
         let settled = old.voters.count > before.replicationFactor && !after.isRestoring ? chosen : added
         if !isOperators, let clash = rackClash(after, added: settled, isUrgent: isUrgent) {

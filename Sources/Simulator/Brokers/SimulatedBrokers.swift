@@ -312,6 +312,9 @@ struct SimulatedBrokers {
             })
         (rules.seen, rules.addsBeforeItDrops) = (basis?.seen, model.kind == .nats)
         rules.isOperators = model.areForeign && model.kind == .kafka && !groups[index].isMustersChange
+        if let leader = self.node(leading: index) {
+            rules.cutOff = before.configuration.voters.filter { indices[$0].map { !reach(leader, $0) } ?? false }
+        }
         violations += rules.violations(from: before, to: groups[index], by: step)
         groups[index].committed = min(groups[index].committed, groups[index].size)
         if let step { groups[index].rateLimit = step.bytesPerSecond }
