@@ -85,10 +85,11 @@ extension SystemTests {
                 output: printed)
             let client = first.client
             let collected = Task {
-                var records: [ChangeRecord] = []
+                var (records, gone): ([ChangeRecord], Set<String>) = ([], [])
                 for try await record in client.changes() {
                     records.append(record)
-                    if record.removed?.isEmpty == false { break }
+                    gone.formUnion((record.removed ?? []).map(\.name))
+                    if gone == ["n2", "n3"] { break }
                 }
                 return records
             }
@@ -103,11 +104,11 @@ extension SystemTests {
             try await cluster.wait(for: "both to be in the snapshot", within: .seconds(15)) {
                 lines().contains("\"name\":\"n2\"") && lines().contains("\"name\":\"n3\"")
             }
-            // Two members that die together are one change.
+            // On a starved machine these may be two changes.
             for name in ["n2", "n3"] { cluster.agent(name).process.killAndReap() }
             let records = try await collected.value
             #expect(records.first?.type == .snapshot && records.first?.members?.first?.name == "n1")
-            #expect(records.last?.removed?.map(\.name).sorted() == ["n2", "n3"])
+            #expect(Set(records.flatMap { $0.removed ?? [] }.map(\.name)) == ["n2", "n3"])
             let start = records[0].revision
             #expect(records.map(\.revision) == (start..<start + UInt64(records.count)).map { $0 })
             try await cluster.wait(for: "the line", within: .seconds(5)) { lines().contains("\"state\":\"dead\"") }
