@@ -12,7 +12,7 @@ final class Group {
     final TopicPartition partition;
     private final TopicPartitionInfo info;
     private final List<Integer> replicas, goal;
-    final boolean isMoving;
+    private final boolean isMoving;
     /** For each replica; null if it is not reached. */
     final List<Long> lags = new ArrayList<>();
     /** Null if they are not known. */
@@ -20,6 +20,8 @@ final class Group {
     Integer needs;
     /** How many replicas it should have. */
     int wants;
+    /** If it looks like a move that has ended: from when its replicas are believed, by `System.nanoTime`. Otherwise null. */
+    Long sureAt;
     /** Whether the own broker's replica lies in a failed directory. */
     boolean hasFailed;
     private Json.Text text;
@@ -43,7 +45,7 @@ final class Group {
     Map<String, Object> name() { return Json.object("key", List.of(partition.topic()), "partition", partition.partition()); }
 
     /** How many replicas it has, apart from those that come or go. */
-    int factor() { return isMoving ? goal.size() : replicas.size(); }
+    int factor() { return goal.size(); }
 
     /** Whether an earlier group of this partition, which may be null, has the same text. */
     boolean isLike(Group other) {

@@ -33,6 +33,8 @@ final class Looks {
     static final int BATCH = 1000;
     /** How long a look waits for an answer that it can do without, such as the controller's. */
     static final int PATIENCE_SECONDS = 2;
+    /** How long a broker may take to hear of what the controller has decided. */
+    private static final int METADATA_SECONDS = 2;
     /**
      * How long looks go on without the controller. The client asks it through any broker, which may be cut off itself. Kafka fences
      * such a broker after 9 s, and the client forgets it within 5 s more.
@@ -164,11 +166,15 @@ final class Looks {
     private Group group(TopicPartition partition, TopicPartitionInfo info, Group earlier, int own, Set<Integer> alive, long contract) {
         List<Integer> replicas = numbers(info.replicas()), whole = numbers(info.isr());
         PartitionReassignment change = moving.get(partition);
-        List<Integer> goal = change != null ? goal(change) : goal(replicas, earlier);
+        // The broker that was asked may hear later than the controller that a move has ended. Replicas that go are the last ones.
+        long sureAt = earlier == null || earlier.sureAt == null ? deadline(METADATA_SECONDS) : earlier.sureAt;
+        boolean isLate = change == null && earlier != null && earlier.wants < replicas.size() && System.nanoTime() - sureAt < 0
+            && (earlier.factor() < replicas.size() || !whole.containsAll(replicas));
+        List<Integer> goal = change != null ? goal(change) : replicas;
+        if (isLate) goal = replicas.subList(0, Math.min(earlier.factor(), replicas.size()));
         Group group = new Group(partition, info, replicas, goal, change != null);
-        // The broker that was asked may hear later than the controller that a new replica has caught up.
-        boolean isLate = change == null && earlier != null && earlier.isMoving && !whole.containsAll(goal);
-        group.wants = isLate ? Math.min(earlier.wants, goal.size()) : wants(goal, change);
+        group.wants = isLate ? earlier.wants : wants(goal, change);
+        if (isLate) group.sureAt = sureAt;
         group.bytes = disks.size(partition, info);
         if (contract >= 4 && whole.contains(own)) group.written = writes.written(partition);
         if (contract >= 3) group.needs = rules.minimums().needs(partition.topic(), replicas);
@@ -180,11 +186,6 @@ final class Looks {
             group.lags.add(lag);
         }
         return group;
-    }
-
-    /** The broker that was asked may hear later than the controller that a move has ended. Replicas that go are the last ones. */
-    private static List<Integer> goal(List<Integer> replicas, Group earlier) {
-        return earlier != null && earlier.factor() < replicas.size() ? replicas.subList(0, earlier.factor()) : replicas;
     }
 
     /** A partition that is getting more replicas lacks none meanwhile. `change` is null if there is no reassignment. */
