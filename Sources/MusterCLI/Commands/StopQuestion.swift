@@ -17,10 +17,12 @@ struct StopQuestion: Sendable {
     /// Whether the node may stop although partitions that need all their replicas then refuse writes.
     var acceptsStalls = false
 
-    /// Returns the last answer. On Ctrl-C the agent is told that the node does not stop after all.
+    /// Returns the last answer. On Ctrl-C, and if no waiting can help, the agent is told that the node does not stop after all.
     func ask() async throws -> StopRecord {
         do {
-            return try await Interruption.ending { try await follow() }
+            let record = try await Interruption.ending { try await follow() }
+            if node == nil, record.onlyStalls == true, !record.safe { try? await client.cancelStop() }
+            return record
         } catch let interruption as Interruption {
             if node == nil { try? await client.cancelStop() }
             throw ExitCode(interruption.exitStatus)

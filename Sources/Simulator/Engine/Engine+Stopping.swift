@@ -38,6 +38,11 @@ extension Engine {
             return holdPod(node, of: fault, after: answer)
         }
         guard let answer, answer.isYes else {
+            // As with `ok-to-stop --wait`: no waiting makes such a stop safe.
+            guard answer?.isYesIfStallsAreAccepted != true else {
+                nodes[node].cancelStop(at: hosts[node].clock(at: now), into: &effects)
+                return drain(node)
+            }
             return act(.step(fault: fault, .askToStop(node: node)), at: now + Engine.askingInterval)
         }
         placement.disturb(at: now)
