@@ -1,5 +1,5 @@
-# Two nodes cannot reach each other for a while, so that their groups elect the third one. Then that one goes into
-# maintenance.
+# One link fails for a while, and then another one. The groups elect the node that reaches both others, so in some groups
+# two members are voted out. Then the third one goes into maintenance.
 #
 # Why this exists: members that were voted out were not to lead for ten minutes. So the hand-over waited for as long, and a
 # roll with it.
@@ -22,7 +22,8 @@ links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:
   - {at: 60s, for: 40s, cut: "n1 <-> n2"}
-  - {at: 130s, direct: {maintenance: n3, lasts: 100s}}
+  - {at: 110s, for: 40s, cut: "n1 <-> n3"}
+  - {at: 170s, direct: {maintenance: n2, lasts: 80s}}
 expect:
   eventually:
-    - {leads: "== 0", at: n3, within: 15s, after: 130s}
+    - {leads: "== 0", at: n2, within: 15s, after: 170s}

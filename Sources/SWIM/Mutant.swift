@@ -437,8 +437,6 @@ package enum Mutant: String, CaseIterable, Sendable {
     case excusesWithoutYielding = "excuses-without-yielding"
     /// An urgent repair keeps to the highest rate that was measured.
     case repairsAtKnownRate = "repairs-at-known-rate"
-    /// The search for a higher rate ends while the copies still speed up.
-    case endsSearchEarly = "ends-search-early"
     /// The bytes of a follower that lags count as those of a copy, and hide its progress.
     case countsLaggardsAsCopies = "counts-laggards-as-copies"
     /// A copy that was held once seems to starve from then on, so that its rate doubles again and again.
@@ -554,12 +552,14 @@ package enum Mutant: String, CaseIterable, Sendable {
     case inheritsLeavingLeaders = "inherits-leaving-leaders"
     /// A leader that has to hand over keeps a group whose other members were voted out.
     case waitsOutDefeats = "waits-out-defeats"
-    /// A member that was voted out does not get its leaders back after a hand-over.
-    case defeatsTheRelieved = "defeats-the-relieved"
     /// A new member stays as one too many if its move was replaced by one that is then dropped.
     case forgetsReplacedMoves = "forgets-replaced-moves"
     /// A stop is judged by reports of a single replica, although the look shows more.
     case stopsByOldFactors = "stops-by-old-factors"
+    /// A move fails if its target's broker misses one look.
+    case failsForLateTargets = "fails-for-late-targets"
+    /// A group that loses its leader just after its birth gets no time to elect another one.
+    case sharesPatience = "shares-patience"
     /// The new voters take over without a list that needs both majorities.
     case skipsTheJointList = "skips-the-joint-list"
     /// A voter promises an epoch to a candidate with an earlier voter list.

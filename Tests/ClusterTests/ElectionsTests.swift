@@ -23,11 +23,11 @@ import Testing
 
     private func update(
         _ elections: inout Elections, _ leader: MemberID?, _ seconds: UInt64, asked: Set<PartitionID> = [],
-        wantsToLead: Bool = true, votesAtOnce: Bool = true
+        isWell: Bool = true, votesAtOnce: Bool = true
     ) {
         elections.update(
-            from: table(led: leader, votesAtOnce: votesAtOnce), asked: asked, group: { $0.newestGroup { _ in true } },
-            wantsToLead: { _ in wantsToLead }, pause: .seconds(10), at: at(seconds))
+            from: table(led: leader, votesAtOnce: votesAtOnce), asked: asked, group: { $0.group { _ in true } },
+            isWell: { _ in isWell }, pause: .seconds(10), at: at(seconds))
     }
 
     @Test func anElectionStandsForLongerEachTime() {
@@ -52,7 +52,7 @@ import Testing
         update(&elections, first, 1)
         update(&elections, second, 2, asked: [partition])
         #expect(elections.defeats(at: at(2)).isEmpty, "Muster has asked for it")
-        update(&elections, first, 3, wantsToLead: false)
+        update(&elections, first, 3, isWell: false)
         #expect(elections.defeats(at: at(3)).isEmpty, "it was gone")
         elections = Elections()
         update(&elections, first, 1, votesAtOnce: false)

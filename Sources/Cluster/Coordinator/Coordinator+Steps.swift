@@ -103,7 +103,7 @@ extension Coordinator {
             if let leader = change.leader, leader != group.leader { basis.leavesOut = true }
             return goal.ending?.outcome ?? .done
         case .impossible:
-            guard let away = awaitedReceiver(of: change, group: group) else { return .failed }
+            guard let away = awaitedReceiver(of: change, group: group, health) else { return .failed }
             goal.wait = .away(away)
             withdrawStep(of: &transfer)
         case .step(let action, let state):
@@ -194,9 +194,18 @@ extension Coordinator {
 
     /// The member that is to copy, is gone, and may be back in a moment; nil if there is none, or if one of several is
     /// gone for longer.
-    private func awaitedReceiver(of change: GroupChange, group: GroupConfiguration) -> MemberID? {
-        let gone = change.target.filter { !group.voters.contains($0) && !situation.roster.isPresent($0) }
-        return gone.allSatisfy(situation.isAwaited) ? gone.first : nil
+    private func awaitedReceiver(of change: GroupChange, group: GroupConfiguration, _ health: GroupHealth)
+        -> MemberID?
+    {
+        let gone = change.target.filter { id in
+            !group.voters.contains(id) && (!situation.roster.isPresent(id) || health.isAway(id))
+        }
+        // A broker that takes many replicas at once may answer one look late.
+        func isLate(_ id: MemberID) -> Bool {
+            health.isForeign && situation.roster.isPresent(id) && !situation.isLostAsTarget(id)
+                && !Mutant.failsForLateTargets.isActive
+        }
+        return gone.allSatisfy { situation.isAwaited($0) || isLate($0) } ? gone.first : nil
     }
 
     // MARK: - The end

@@ -28,15 +28,15 @@ struct Elections: Codable {
     ///
     /// - Parameters:
     ///   - asked: the partitions that Muster is changing. A new leader there is no election against the former one.
-    ///   - wantsToLead: whether a member and its broker are present, and it does not hand over.
+    ///   - isWell: whether a member is present, and its broker, too.
     ///   - pause: how long a member is not to lead after its first defeat.
     /// - Complexity: O(partitions)
     mutating func update(
         from table: ReplicaTable, asked: Set<PartitionID>, group: (ReplicaTable.Row) -> GroupConfiguration?,
-        wantsToLead: (MemberID) -> Bool, pause: Nanoseconds, at now: Instant
+        isWell: (MemberID) -> Bool, pause: Nanoseconds, at now: Instant
     ) {
-        // A member that was gone or has handed over lost the lead by that, and may lead again. Old defeats are forgotten.
-        defeats.removeAll { !wantsToLead($0.member) || $0.until + $0.pause <= now }
+        // A member that was gone lost the lead because of that, and may lead again. Old defeats are forgotten.
+        defeats.removeAll { !isWell($0.member) || $0.until + $0.pause <= now }
         let before = leaders
         leaders = [:]
         for number in table.order {
@@ -51,7 +51,7 @@ struct Elections: Codable {
             for index in defeats.indices where defeats[index].partition == row.id && defeats[index].member == leader {
                 defeats[index].until = min(defeats[index].until, now)
             }
-            guard !asked.contains(row.id), group.voters.contains(former), wantsToLead(former),
+            guard !asked.contains(row.id), group.voters.contains(former), isWell(former),
                 !Mutant.overrulesElections.isActive
             else { continue }
             note(former, of: row.id, pause: pause, at: now)

@@ -96,13 +96,9 @@ extension Situation {
     /// - Parameter asked: the partitions that are being changed.
     mutating func noteElections(in table: ReplicaTable, asked: Set<PartitionID>) {
         let (roster, absent) = (roster, absent)
-        let relieved = Set(roster.entries.lazy.filter(isRelieved).map(\.id))
         elections.update(
             from: table, asked: asked, group: roster.group(of:),
-            wantsToLead: { id in
-                roster.isPresent(id) && !absent.hasLostBroker(id)
-                    && (!relieved.contains(id) || Mutant.defeatsTheRelieved.isActive)
-            }, pause: configuration.flapQuiet, at: now)
+            isWell: { roster.isPresent($0) && !absent.hasLostBroker($0) }, pause: configuration.flapQuiet, at: now)
     }
 
     /// Which nodes may hold or lead which partitions, by the topics' constraints and the groups' own elections.

@@ -330,7 +330,9 @@ struct ForeignBroker: Codable {
         // A group that an application has just created first elects a leader, and takes in its members.
         let isForming = entry.isNew == true && own != nil && !look.showsWhole(group) && !Mutant.alarmsAtBirths.isActive
         if (entry.hasStranger && own != nil) || isChanging || isForming {
-            let since = former.keptSince ?? now
+            // The lead of a group that has just formed may be handed over at once.
+            let hasLostLeader = isChanging && group.leader == nil && former.leaderlessSince == nil
+            let since = hasLostLeader && !Mutant.sharesPatience.isActive ? now : former.keptSince ?? now
             entry.keptSince = since
             entry.isStale = now - since < (entry.hasStranger ? Self.namePatience : Self.electionPatience)
             if entry.isStale { return }

@@ -140,8 +140,6 @@ struct SendingRate: Codable {
         }
         guard let tried = trial, searchAt <= now else { return }
         if capacity < tried / 4 * 3 {
-            // The first measurements may be from before the broker had this rate.
-            guard now - searchAt >= Self.searchInterval || Mutant.endsSearchEarly.isActive else { return }
             searchPause = min(2 * searchPause, .seconds(600))
             // Links as slow as that are rarer than a broker that has stalled for a moment.
             (trial, searchAt) = (nil, now + (capacity < Self.margin ? searchPause / 8 : searchPause))

@@ -125,6 +125,9 @@ extension Engine {
         } else if !effects.steps.isEmpty {
             for step in effects.steps { perform(step, at: node) }
         }
+        for move in effects.endedMoves where move.state == .failed || move.state == .stalled {
+            observer.evidence.add(.failedMoves)
+        }
         if effects.tick != nil { queue.push(at: now + Engine.tickTime, .tick, node: node, payload: 0) }
         let hasLeft = effects.leaveCompleted
         effects.removeAll()

@@ -42,6 +42,8 @@ enum Metric: String, CaseIterable, Sendable {
     case unhealthy
     /// The same, unless a broker has lately shown one agent a group without a leader twice in a row.
     case falseAlarms = "false_alarms"
+    /// Moves that had begun, and failed or stalled.
+    case failedMoves = "failed_moves"
     /// Times that the coordinator avoided a healthy node because of a failed copy, counted each second.
     case blamed
     /// Times that an observer began to suspect a member.
