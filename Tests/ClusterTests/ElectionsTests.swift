@@ -26,7 +26,7 @@ import Testing
         isWell: Bool = true, votesAtOnce: Bool = true
     ) {
         elections.update(
-            from: table(led: leader, votesAtOnce: votesAtOnce), asked: asked, group: { $0.group { _ in true } },
+            from: table(led: leader, votesAtOnce: votesAtOnce), asked: asked, group: { $0.newestGroup { _ in true } },
             isWell: { _ in isWell }, pause: .seconds(10), at: at(seconds))
     }
 
