@@ -10,6 +10,19 @@ import Testing
         harness.order(index) { $0.accept(order, at: $1, into: &$2) }?.rule
     }
 
+    /// `muster voters set` tries again after this refusal, and after no other one.
+    @Test func aVoterThatHasJustJoinedIsNotCalledDead() throws {
+        let harness = Harness(topics: ReplacementTests.topics, seed: 301)
+        harness.start()
+        var newcomer: String?
+        try #require(
+            harness.run(atMost: .seconds(5)) {
+                newcomer = harness.view(of: 3).members.first { $0.attributes == nil }?.member.name
+                return newcomer != nil
+            })
+        #expect(give(.voters([try #require(newcomer)]), harness) == "voter-joining")
+    }
+
     @Test func votersThatCannotWorkAreRefused() throws {
         let harness = try ReplacementTests.settled(seed: 301)
         #expect(give(.voters(["a", "b"]), harness) == "bad-voters")

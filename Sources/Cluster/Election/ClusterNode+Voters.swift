@@ -157,9 +157,12 @@ extension ClusterNode {
     private func objection(toVoter name: String) -> Reason? {
         let bearers = members(named: name)
         guard !bearers.isEmpty else { return Reason(rule: "unknown-node", text: "no member is called \(name)") }
-        guard let member = bearers.first(where: { $0.state == .alive }),
-            let shared = replication.state.attributes(of: member.id)?.shared
-        else { return Reason(rule: "voter-not-alive", text: "\(name) is not alive") }
+        guard let member = bearers.first(where: { $0.state == .alive }) else {
+            return Reason(rule: "voter-not-alive", text: "\(name) is not alive")
+        }
+        guard let shared = replication.state.attributes(of: member.id)?.shared else {
+            return Reason(rule: "voter-joining", text: "\(name) has only just joined: try again")
+        }
         guard !shared.voters.isEmpty else {
             return Reason(rule: "voter-unfit", text: "the file of \(name) has no 'cluster.voters', so it never votes")
         }

@@ -75,13 +75,29 @@ struct VotersCommand: AsyncParsableCommand {
             // The setting has commas.
             let names = names.flatMap { $0.split(separator: ",").map(String.init) }
             let record = try await options.place.withClient { client in
-                try await MusterClient.ordering { try await client.setVoters(names, force: force) }
+                try await MusterClient.ordering { try await order(names, client) }
                 return try await end(ofChangeTo: names, client)
             }
             if options.isJSON { return Terminal.print(try OutputFormat.json(record, isPretty: false)) }
             Terminal.say(
                 "the voters are \(record.voters.map(\.name).joined(separator: " ")); \(VoterTable.margin(record.spare))"
             )
+        }
+
+        /// A script may name a member whose agent it has only just started.
+        private func order(_ names: [String], _ client: MusterClient) async throws {
+            let deadline = ContinuousClock.now + min(timeout.duration, .seconds(15))
+            while true {
+                do {
+                    try await client.setVoters(names, force: force)
+                    return
+                } catch {
+                    guard case .refused(let problem) = error, problem.type == "voter-joining", .now < deadline else {
+                        throw error
+                    }
+                }
+                try await Task.sleep(for: Directing.interval)
+            }
         }
 
         private func end(ofChangeTo names: [String], _ client: MusterClient) async throws -> VoterRecord {
