@@ -24,6 +24,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 /** How many replicas of each partition must be in sync for writes: `min.insync.replicas`, of its topic or else of the brokers. */
 final class Minimums {
     private static final String SETTING = "min.insync.replicas";
+    private static final boolean IS_CAPPED = !Installation.isBefore(7);
     /** Kafka answers with all settings of a topic, which costs more than the rest of a look. */
     private static final long GOOD_FOR = TimeUnit.SECONDS.toNanos(60);
     /** How many topics one request names. This bounds the memory for its answer. */
@@ -115,8 +116,8 @@ final class Minimums {
     /**
      * The `needs` of a partition; null if it is not known.
      *
-     * <p>If the topic sets no number, that of the leader's broker counts, and any replica may lead next. Kafka needs no more replicas
-     * than the partition has.
+     * <p>If the topic sets no number, that of the leader's broker counts, and any replica may lead next. Since 3.7 Kafka needs no
+     * more replicas than the partition has.
      */
     Integer needs(String topic, List<Integer> replicas) {
         ConfigEntry entry = topics.get(topic);
@@ -124,7 +125,7 @@ final class Minimums {
         boolean isOwn = entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG;
         int minimum = 1;
         for (Integer replica : replicas) minimum = Math.max(minimum, isOwn ? number(entry) : brokers.getOrDefault(replica, number(entry)));
-        return Math.min(minimum, replicas.size());
+        return IS_CAPPED ? Math.min(minimum, replicas.size()) : minimum;
     }
 
     private static int number(ConfigEntry entry) { return Integer.parseInt(entry.value().trim()); }
