@@ -1,5 +1,5 @@
 #!/usr/bin/env escript
-%%! -setcookie none +S 1:1 +sbwt none +sbwtdcpu none +sbwtdio none
+%%! -setcookie none +S 1:1 +sbwt none +sbwtdcpu none +sbwtdio none +Q 1024
 %% Speaks for the quorum queues of a RabbitMQ node: the program for Muster's driver `rabbitmq`.
 %%
 %%     adapter.escript [NODE [COOKIE_FILE]]      one request per line in, one answer per line out, both JSON
@@ -7,6 +7,7 @@
 %% Without NODE, or if it is empty, it is the node that a package installs: rabbit@ and the host's short name.
 %% It stays connected to its node, as a hidden one without a port of its own, and loads no code into the node. The one expression that it
 %% has evaluated there is constant: the names of queues never become code. Its host needs Erlang, and none of RabbitMQ's files.
+%% Without +Q, Erlang would take memory for as many ports as the host allows open files.
 -mode(compile).
 -compile([no_copt, no_ssa_opt, no_postopt]).       % it is compiled at each start, and optimizing would double that time
 
@@ -656,9 +657,11 @@ change(Node, #{<<"key">> := [Host, Name], <<"now">> := Now, <<"next">> := Next})
     try
         [{What, Whom}] = maps:to_list(Next),
         {_, {ok, Q}} = {"there is no such queue", lookup(Node, Host, Name)},
-        {_, [Target]} = {"there is no such node", [N || N <- call(Node, rabbit_nodes, all, []), atom_to_binary(N) =:= Whom]},
         {Ra, _} = Server = amqqueue:get_pid(Q),
         {_, {ok, Servers, _}} = {"no leader answers", call(Node, ra, members, [Server, 1000])},
+        %% A node that was reset or forgotten is no longer in the cluster, and still in its queues.
+        Nodes = case What of <<"drop">> -> [N || {_, N} <- Servers]; _ -> call(Node, rabbit_nodes, all, []) end,
+        {_, [Target]} = {"there is no such node", [N || N <- Nodes, atom_to_binary(N) =:= Whom]},
         {_, true} = {"its members are others now", lists:sort([atom_to_binary(N) || {_, N} <- Servers]) =:= lists:sort(Now)},
         {_, none} = objection(Node, What, Target, [N || {_, N} <- Servers]),
         %% A leader that hands over to a stopped member takes no writes while it waits for that one.
@@ -691,7 +694,7 @@ objection(_, <<"drop">>, _, _) -> {"", none};
 objection(Node, _, Target, Members) ->
     ByNode = answering(fun(Module, Function, Arguments) -> call(Node, Module, Function, Arguments) end, [Target | Members]),
     ByTarget = answering(fun(Module, Function, Arguments) ->
-        call(Node, erpc, call, [Target, Module, Function, Arguments, 2000])
+        call(Node, erpc, call, [Target, Module, Function, Arguments, 4500])
     end, Members),
     case {lists:member(Target, ByNode), ByNode -- [Target | ByTarget], working(Node, [Target])} of
         {false, _, _} -> {io_lib:format("~ts does not answer ~ts", [Target, Node]), Target};
@@ -701,11 +704,12 @@ objection(Node, _, Target, Members) ->
     end.
 
 %% Those of some nodes that answer another one, which `Ask` asks. For up to a minute a connection looks well that is cut.
+%% A node that starts many replicas at once may take seconds to answer.
 answering(Ask, Nodes) ->
     try
         Connected = [Ask(erlang, node, []) | Ask(erlang, nodes, [])],
         Asked = [Node || Node <- lists:usort(Nodes), lists:member(Node, Connected)],
-        [Node || {ok, Node} <- Ask(erpc, multicall, [Asked, erlang, node, [], 1000])]
+        [Node || {ok, Node} <- Ask(erpc, multicall, [Asked, erlang, node, [], 4000])]
     catch
         error:_ -> []
     end.
