@@ -12,7 +12,7 @@
 #     membership: {probe_interval: 2s}                # overrides the default
 #
 # Relative paths start at the directory of this file. After a change run `muster reload`. It applies the new settings, reads the keyring
-# again, and names the settings that need a restart.
+# and the broker's credentials again, and names the settings that need a restart.
 
 cluster:
   name: brokers                     # required; packets of another cluster are rejected, so two clusters cannot mix

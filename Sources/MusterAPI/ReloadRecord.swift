@@ -6,6 +6,8 @@ public struct ReloadRecord: Hashable, Codable, Sendable {
     public var needRestart: [String]
     /// Probable mistakes.
     public var warnings: [String]
+    /// True if the broker's adapter starts again, and so reads its credentials again.
+    public var restartsAdapter: Bool?
 
     /// Creates a record.
     public init(applied: [String], needRestart: [String], warnings: [String] = []) {

@@ -6,7 +6,7 @@ import MusterClient
 struct ReloadCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reload",
-        abstract: "Make this host's agent read its configuration and keys again.",
+        abstract: "Make this host's agent read its settings, keys and credentials again.",
         discussion: """
             Prints which settings have changed, and which change only after a restart. If anything in a file is wrong, nothing changes.
 
@@ -47,6 +47,8 @@ struct ReloadCommand: AsyncParsableCommand {
         if !record.needRestart.isEmpty {
             lines.append("changed after a restart: \(record.needRestart.joined(separator: ", "))")
         }
-        return lines.isEmpty ? ["nothing has changed"] : lines
+        guard record.restartsAdapter == true else { return lines.isEmpty ? ["nothing has changed"] : lines }
+        return (lines.isEmpty ? ["no setting has changed"] : lines)
+            + ["the adapter logs in to the broker again; 'muster status' shows whether that works"]
     }
 }

@@ -38,7 +38,7 @@ struct AdapterDriver: BrokerDriver {
         _ = await context.foreign(.attach(memory.restored, changeTimeout: UInt64(changes.timeout / .nanoseconds(1))))
         let session = AdapterSession(
             node: context.foreign, expectedName: brokerName, looks: looks, changes: changes,
-            memory: AdapterMemoryKeeper(file: file, epoch: memory.epoch))
+            memory: AdapterMemoryKeeper(file: file, saved: memory))
         // Requests that arrive while one is handled are merged into one.
         let (lookWishes, look) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
         let (changeWishes, change) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
@@ -49,6 +49,13 @@ struct AdapterDriver: BrokerDriver {
         }
         exchange.freshLooks.open(lookAtAll)
         defer { exchange.freshLooks.close() }
+        exchange.restartAdapter.withLock {
+            $0 = { environment in
+                session.restart(with: environment)
+                lookAtAll()
+            }
+        }
+        defer { exchange.restartAdapter.withLock { $0 = nil } }
         await withTaskGroup { group in
             group.addTask { await exchange.keepTime() }
             group.addTask {

@@ -14,6 +14,7 @@ final class AdapterMemoryKeeper: Sendable {
         var epoch: UInt64
         var savedEpoch: UInt64
         var savedAt: SuspendingClock.Instant?
+        var brokers: [String]
     }
 
     private let file: AdapterMemoryFile
@@ -21,18 +22,21 @@ final class AdapterMemoryKeeper: Sendable {
     /// Held while the file is written, which takes long if there are many groups.
     private let writing = Mutex(())
 
-    /// - Parameter epoch: the one in the file.
-    init(file: AdapterMemoryFile, epoch: UInt64) {
+    /// - Parameter saved: what the file has.
+    init(file: AdapterMemoryFile, saved: AdapterMemory) {
         self.file = file
-        state = Mutex(State(epoch: epoch, savedEpoch: epoch))
+        state = Mutex(State(epoch: saved.epoch, savedEpoch: saved.epoch, brokers: saved.identities.keys.sorted()))
     }
+
+    /// The broker's names for the nodes that have or had an agent, in order.
+    var brokers: [String] { state.withLock { $0.brokers } }
 
     /// Takes what the node remembers now.
     func note(_ memory: ForeignMemory) {
         state.withLock { state in
             // Looks and changes are answered on different tasks, so an earlier memory may arrive later.
             state.epoch = max(state.epoch, memory.epoch)
-            state.unsaved = memory
+            (state.unsaved, state.brokers) = (memory, memory.identities.map(\.name))
             state.unsaved?.epoch = state.epoch
         }
     }

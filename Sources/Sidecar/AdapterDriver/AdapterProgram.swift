@@ -9,7 +9,7 @@ import SystemCalls
 /// must not end this process, so SIGPIPE has to be ignored, as the agent does. ``stop()`` has to be the last call.
 struct AdapterProgram: ~Copyable {
     /// The program, the timeout of an answer, and its largest size.
-    let command: BrokerCommand
+    private(set) var command: BrokerCommand
     private var process: CommandProcess?
     /// Whether the process has already answered a request.
     private var hasAnswered = false
@@ -68,6 +68,12 @@ struct AdapterProgram: ~Copyable {
     /// Kills the program, if it is running.
     mutating func stop() {
         if let process = process.take() { _ = process.killGroupAndReap() }
+    }
+
+    /// Kills the program, and gives the next one other variables.
+    mutating func renew(_ environment: [String: String]) {
+        stop()
+        command.environment = environment
     }
 
     /// The running process, or a new one.

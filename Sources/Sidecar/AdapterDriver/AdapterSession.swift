@@ -91,6 +91,13 @@ final class AdapterSession: Sendable {
         }
     }
 
+    /// Ends both programs after their present requests. The next requests start them again, so that they read their
+    /// credentials again.
+    func restart(with environment: [String: String]) {
+        lookQueue.async { self.looker.withLock { $0.program.renew(environment) } }
+        changeQueue.async { self.changer.withLock { $0.renew(environment) } }
+    }
+
     private func tell(_ input: ForeignInput) async -> ForeignOutput {
         let output = await node(input) ?? ForeignOutput()
         if let changed = output.memory { memory.note(changed) }
@@ -140,7 +147,7 @@ final class AdapterSession: Sendable {
         return looker.withLock { looker in
             let line = request.line(
                 throttle: pace.throttle.map(BrokerThrottle.init), unthrottles: pace.removesThrottles,
-                since: looker.reader.mark, about: focus?.map(\.name))
+                since: looker.reader.mark, about: focus?.map(\.name), known: memory.brokers)
             let run = looker.program.ask(line, isCancelled: isCancelled)
             do throws(BrokerCommandFailure) {
                 let text = try run.output.get()

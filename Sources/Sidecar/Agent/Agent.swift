@@ -115,7 +115,8 @@ public struct Agent: Sendable {
             voters: configuration.node.cluster.voters, broker: exchange, hasBroker: driver != nil)
         queries.words = configuration.words
         let manager = ServiceNotification(environment: ProcessInfo.processInfo.environment)
-        let reloader = Reloader(configuration, node: node, read: reread, log: log, manager: manager, logger: logger)
+        let reloader = Reloader(
+            configuration, node: node, broker: exchange, read: reread, log: log, manager: manager, logger: logger)
         let (left, leaving) = AsyncStream.makeStream(of: Void.self)
         let router = APIRouter(
             queries: queries, logger: logger, leave: { leaving.yield() },

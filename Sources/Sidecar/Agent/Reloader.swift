@@ -1,3 +1,4 @@
+import Foundation
 import Logging
 import Muster
 import MusterAPI
@@ -15,6 +16,7 @@ actor Reloader {
     nonisolated var unownedExecutor: UnownedSerialExecutor { executor.asUnownedSerialExecutor() }
 
     private let node: MusterNode
+    private let broker: BrokerExchange?
     private let read: (@Sendable () throws -> AgentConfiguration)?
     private let log: AgentLog?
     private let manager: ServiceNotification?
@@ -29,11 +31,13 @@ actor Reloader {
     ///   - log: the log whose level and format may change.
     ///   - manager: is told when the reload begins and ends.
     init(
-        _ configuration: AgentConfiguration, node: MusterNode, read: (@Sendable () throws -> AgentConfiguration)?,
-        log: AgentLog?, manager: ServiceNotification?, logger: Logger
+        _ configuration: AgentConfiguration, node: MusterNode, broker: BrokerExchange?,
+        read: (@Sendable () throws -> AgentConfiguration)?, log: AgentLog?, manager: ServiceNotification?,
+        logger: Logger
     ) {
         self.configuration = configuration
         self.node = node
+        self.broker = broker
         self.read = read
         self.log = log
         self.manager = manager
@@ -95,6 +99,12 @@ actor Reloader {
         configuration = next
         leavesOnTermination.store(next.leavesOnTermination, ordering: .relaxed)
         log?.adopt(next)
-        return ReloadRecord(applied: applied, needRestart: postponed, warnings: next.warnings)
+        var record = ReloadRecord(applied: applied, needRestart: postponed, warnings: next.warnings)
+        // Credentials lie in files that only the adapter knows, so it cannot be told whether they have changed.
+        if let adapter = next.adapter, let restart = broker?.restartAdapter.withLock({ $0 }) {
+            restart(adapter.variables(inheriting: ProcessInfo.processInfo.environment))
+            record.restartsAdapter = true
+        }
+        return record
     }
 }

@@ -73,6 +73,8 @@ final class BrokerExchange: Sendable {
     let cluster: String
     /// Questions that wait for the adapter's next look.
     let freshLooks = FreshLooks()
+    /// Starts the adapter's programs again, with these variables; nil while no adapter runs.
+    let restartAdapter = Mutex<(@Sendable ([String: String]) -> Void)?>(nil)
     private let settings: BrokerSettings
     private let logger: Logger
     private let now: @Sendable () -> Time

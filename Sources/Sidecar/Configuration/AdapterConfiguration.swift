@@ -3,6 +3,7 @@ public struct AdapterConfiguration: Hashable, Sendable {
     /// The program's path and its arguments.
     public var command: [String]
     /// The names of the environment variables that the program gets from the agent's environment. It gets no others.
+    /// A name that ends with `_` stands for all that begin so.
     public var environment: [String]
     /// How often the program is asked for the broker's state.
     public var interval: Duration
@@ -35,6 +36,9 @@ public struct AdapterConfiguration: Hashable, Sendable {
 
     /// All variables of the program, given those of the agent.
     func variables(inheriting own: [String: String]) -> [String: String] {
-        own.filter { environment.contains($0.key) }.merging(variables) { _, given in given }
+        let inherited = own.filter { name, _ in
+            environment.contains { $0.hasSuffix("_") ? name.hasPrefix($0) : name == $0 }
+        }
+        return inherited.merging(variables) { _, given in given }
     }
 }

@@ -90,13 +90,15 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
     ///   - unthrottles: whether the adapter should remove Muster's throttles that serve no copy.
     ///   - since: the mark of the last look, if the answer need only have what differs from that one.
     ///   - about: the only groups that the adapter has to ask its broker about.
+    ///   - known: the broker's names for the nodes that have or had an agent.
     package func line(
-        throttle: BrokerThrottle?, unthrottles: Bool = false, since: UInt64? = nil, about: [GroupName]? = nil
+        throttle: BrokerThrottle?, unthrottles: Bool = false, since: UInt64? = nil, about: [GroupName]? = nil,
+        known: [String] = []
     ) -> [UInt8] {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         let request = WholeRequest(
-            request: self, throttle: throttle, unthrottles: unthrottles, since: since, about: about)
+            request: self, throttle: throttle, unthrottles: unthrottles, since: since, about: about, known: known)
         guard let bytes = try? encoder.encode(request) else {
             preconditionFailure("a request is always encodable")
         }
@@ -137,9 +139,10 @@ private struct WholeRequest: Encodable {
     let unthrottles: Bool
     let since: UInt64?
     let about: [AdapterRequest.GroupName]?
+    let known: [String]
 
     private enum CodingKeys: CodingKey {
-        case throttle, unthrottle, since, about
+        case throttle, unthrottle, since, about, known
     }
 
     func encode(to encoder: any Encoder) throws {
@@ -149,6 +152,7 @@ private struct WholeRequest: Encodable {
         if unthrottles { try container.encode(true, forKey: .unthrottle) }
         try container.encodeIfPresent(since, forKey: .since)
         try container.encodeIfPresent(about, forKey: .about)
+        if !known.isEmpty { try container.encode(known, forKey: .known) }
     }
 }
 

@@ -41,7 +41,7 @@ private enum Kafka {
         // Java's virtual machine starts slowly, and reading the broker's state costs it more than the other adapters.
         defaults: [
             "driver.adapter.interval": "5s", "driver.adapter.look_timeout": "30s", "driver.adapter.expire_after": "60s",
-            "driver.adapter.environment": "PATH,JAVA_HOME,KAFKA_HOME,KAFKA_OPTS",
+            "driver.adapter.environment": "PATH,JAVA_HOME,KAFKA_HOME,KAFKA_OPTS,CLASSPATH,AWS_,MUSTER_KAFKA_HEAP",
         ],
         arguments: { settings, path throws(ConfigurationError) in
             var arguments = ["--bootstrap", try settings.list("driver.kafka.bootstrap").joined(separator: ",")]

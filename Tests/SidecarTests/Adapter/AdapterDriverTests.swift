@@ -168,6 +168,32 @@ import Testing
         }
     }
 
+    /// A program reads its credentials only when it starts.
+    @Test func aReloadStartsTheProgramAgainWithItsNewVariables() async throws {
+        let script = #"""
+            while read -r x; do
+                echo '{"node":"r1","groups":[{"key":["'${WORD:-first}'"],"wants":1,"leader":"r1","members":{"r1":0}}]}'
+            done
+            """#
+        let (node, directory) = (Node(), try DirectoryBrokerTests.Directory())
+        let driver = driver(["/bin/sh", "-c", script], in: directory)
+        try await withThrowingTaskGroup(of: Void.self) { tasks in
+            tasks.addTask { try await driver.run(node.context) }
+            while node.reports.isEmpty { try await Task.sleep(for: .milliseconds(10)) }
+            let restart = driver.exchange.restartAdapter.withLock { $0 }
+            restart?(["WORD": "second"])
+            await driver.exchange.freshLooks.wait()
+            #expect(node.reports.contains { $0.partition.topic == "second" })
+            tasks.cancelAll()
+        }
+    }
+
+    @Test func aNameThatEndsWithAnUnderscorePassesAllSuchVariables() {
+        let adapter = AdapterConfiguration(command: ["/bin/true"], environment: ["PATH", "AWS_"])
+        let own = ["PATH": "/bin", "PATHS": "x", "AWS_REGION": "a", "AWS": "x", "MY_AWS_KEY": "x"]
+        #expect(adapter.variables(inheriting: own) == ["PATH": "/bin", "AWS_REGION": "a"])
+    }
+
     @Test func watchedGroupsAreHandedOverAHundredAtATime() async throws {
         let script = """
             import json, sys
@@ -181,7 +207,7 @@ import Testing
         let driver = driver(["/usr/bin/env", "python3", "-c", script], in: try DirectoryBrokerTests.Directory())
         let session = AdapterSession(
             node: { _ in nil }, expectedName: nil, looks: driver.looks, changes: driver.changes,
-            memory: AdapterMemoryKeeper(file: driver.file, epoch: 0))
+            memory: AdapterMemoryKeeper(file: driver.file, saved: AdapterMemory()))
         let groups = (0..<350).map { WatchedGroup.ID(kind: "consumer", key: ["\($0)"], name: "\($0)") }
         let results = await session.handOver(groups)
         await session.stop()
