@@ -65,6 +65,7 @@ extension ClusterNode {
         let others = replication.state.creators(rememberedBy: 1, of: voters)
         coordinator!.situation.creators = own + others.filter { !own.contains($0) }
         coordinator!.situation.requirements = foreign?.requirements ?? []
+        coordinator!.situation.quotas = foreign?.quotas
         coordinator!.claimWatch.note(brokers: foreign.map { $0.look?.rules.nodes ?? [] })
         coordinator!.rememberedCreators =
             isCurrent ? replication.state.creators(rememberedBy: majority, of: voters) : nil

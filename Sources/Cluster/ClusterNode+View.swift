@@ -30,8 +30,10 @@ extension ClusterNode {
         view.constraints = configuration.topics.flatMap { $0.rules(unplaced: unplaced, aliases: aliases) }
         let agreed = Set(orders.directives.topics.map(\.name))
         view.topics = configuration.topics.map { TopicView(declaration: $0, isAgreed: agreed.contains($0.name)) }
+        view.quotas = foreign?.quotas
         view.agentlessBrokers = witness.voterObservations.agentless.named
         view.plan = planView(roster: roster)
+        dropOutdatedRefusals(in: &view)
         let (members, parts) = (view.members, view.places.parts)
         view.plan?.estimate(among: members, parts, voting: replication.state.partitions.voting, configuration)
         (view.act, view.proposal, view.approval) = (act, proposal, approvalView(at: now))
@@ -55,6 +57,18 @@ extension ClusterNode {
             }
         }
         return view
+    }
+
+    /// A plan from before a restart may refuse groups that are whole again. The next one waits until all has settled.
+    private func dropOutdatedRefusals(in view: inout ClusterView) {
+        guard let refused = view.plan?.refused, !Mutant.showsOutdatedRefusals.isActive else { return }
+        let current = refused.filter { refusal in
+            guard refusal.reason.rule == Coordinator.withoutMajorityRule,
+                let standing = view.partition(refusal.partition)?.standing
+            else { return true }
+            return !standing.takesWrites || standing.isUnderReplicated
+        }
+        view.plan?.refused = current
     }
 
     /// Every current step that concerns the local broker, in the order of the partitions. A step that the broker has
@@ -354,7 +368,7 @@ extension ClusterNode {
 
 extension UInt64 {
     /// The sum, or the largest number if it is larger.
-    fileprivate func addingSaturating(_ other: UInt64) -> UInt64 {
+    func addingSaturating(_ other: UInt64) -> UInt64 {
         let (sum, overflow) = addingReportingOverflow(other)
         return overflow ? .max : sum
     }

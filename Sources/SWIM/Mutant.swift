@@ -556,6 +556,14 @@ package enum Mutant: String, CaseIterable, Sendable {
     case forgetsReplacedMoves = "forgets-replaced-moves"
     /// A stop is judged by reports of a single replica, although the look shows more.
     case stopsByOldFactors = "stops-by-old-factors"
+    /// A group that is whole again still shows the refusal from the time without its majority.
+    case showsOutdatedRefusals = "shows-outdated-refusals"
+    /// Plans know no limits of the broker but its disks.
+    case plansBeyondLimits = "plans-beyond-limits"
+    /// Copies start side by side although together they exceed a limit of the broker.
+    case startsBeyondLimits = "starts-beyond-limits"
+    /// Moves that together exceed a limit of their node are not sent elsewhere.
+    case insistsOnCrowdedNodes = "insists-on-crowded-nodes"
     /// A move fails if its target's broker misses one look.
     case failsForLateTargets = "fails-for-late-targets"
     /// A group that loses its leader just after its birth gets no time to elect another one.

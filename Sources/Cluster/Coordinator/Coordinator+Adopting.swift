@@ -74,8 +74,8 @@ extension Coordinator {
         }
         if leavesOut { basis.leavesOut = true }
         adopted = mostUrgentFirst(adopted, in: table)
-        let cramped = misfits.filter { !$0.move.isBalance }.map { move, node in
-            Refusal(move.partition, "not-enough-capacity", "\(node) has no room for it before other replicas have left")
+        let cramped = misfits.filter { !$0.move.isBalance }.map {
+            $0.refusal(ending: " before other replicas have left")
         }
         plannedRefusals = Coordinator.merged(plan.refused + cramped, with: input.basis.refused)
         let refused = publishable(plannedRefusals)

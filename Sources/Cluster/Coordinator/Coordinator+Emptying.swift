@@ -19,9 +19,7 @@ extension Coordinator {
     /// The partitions that cannot get the replicas that an order asks for, each with the reason.
     func shortfall(of resize: Resize, in table: ReplicaTable) -> [Refusal] {
         guard let (input, plan) = trialPlan(in: table) else { return [] }
-        let cramped = input.basis.rooms.misfits(among: plan.moves).map { move, node in
-            Refusal(move.partition, "not-enough-capacity", "\(node) has no room for it")
-        }
+        let cramped = input.basis.rooms.misfits(among: plan.moves).map { $0.refusal() }
         return Coordinator.merged(plan.refused, with: cramped).filter { resize.covers($0.partition.topic) }
     }
 
@@ -36,14 +34,16 @@ extension Coordinator {
         let stuck = input.basis.refused
         // A group that lacks its majority only for a moment is moved later.
         let waiting = Set(stuck.lazy.map(\.partition).filter { isRestarting($0, in: table) })
+        let misfits = input.basis.rooms.misfits(among: plan.moves)
         let leaving = Set(plan.moves.lazy.filter { $0.remove.contains(name) }.map(\.partition))
             .subtracting(stuck.lazy.map(\.partition))
-            .subtracting(input.basis.rooms.misfits(among: plan.moves).map(\.move.partition))
+            .subtracting(misfits.map(\.move.partition))
         let kept = input.basis.partitions.lazy.filter { partition in
             partition.replicas.contains(name) && !leaving.contains(partition.id) && !waiting.contains(partition.id)
         }
         var reasons: [PartitionID: Reason] = [:]
-        for refusal in stuck + plan.refused where reasons[refusal.partition] == nil {
+        let limited = misfits.filter { $0.limit != nil }.map { $0.refusal() }
+        for refusal in stuck + limited + plan.refused where reasons[refusal.partition] == nil {
             reasons[refusal.partition] = refusal.reason
         }
         let unmanaged = stuck.filter { $0.reason.rule == Coordinator.unmanagedRule }

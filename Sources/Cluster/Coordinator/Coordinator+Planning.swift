@@ -44,7 +44,9 @@ extension Coordinator {
         reviewAt = input.expires ?? Instant(nanoseconds: .max)
         defer {
             // A replica without a place may fit later.
-            if hasCapacities || !basis.rooms.isEmpty && !plannedRefusals.isEmpty {
+            let mayLackRoom =
+                !plannedRefusals.isEmpty || basis.rooms.quotas != nil && !target.goals.allSatisfy(\.isOver)
+            if hasCapacities || !basis.rooms.isEmpty && mayLackRoom {
                 reviewAt = min(reviewAt, now + Coordinator.capacityInterval)
             }
             if basis.isByLoad { reviewAt = min(reviewAt, now + loadInterval) }
@@ -164,7 +166,9 @@ extension Coordinator {
         }
         input.basis.constraints += situation.tagRules(among: input.basis.partitions)
         input.basis.unbalancedTopics = situation.unbalancedTopics(among: input.basis.partitions)
-        input.basis.refusedTargets = situation.refusedRules(among: input.basis.partitions)
+        input.basis.refusedTargets =
+            situation.refusedRules(among: input.basis.partitions)
+            + (input.basis.rooms.quotas?.rules(among: input.basis.partitions, on: input.basis.nodes) ?? [])
         return input
     }
 

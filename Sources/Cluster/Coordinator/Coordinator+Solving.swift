@@ -8,6 +8,9 @@ extension Coordinator {
     /// How much of a node's capacity balancing leaves free, in thousandths, because replicas grow and shrink.
     static let balanceReserve: UInt32 = 100
 
+    /// How often a plan is made again because its moves together exceed a limit of a node.
+    private static let mostRetries = 4
+
     /// Whether any successor still has replicas to take over. Partitions that cannot be changed now do not count.
     ///
     /// - Complexity: O(replicas) while a node is replaced.
@@ -24,14 +27,31 @@ extension Coordinator {
         }
     }
 
-    /// Makes a plan. Nodes that failed to copy a replica get none, unless replicas would be missing because of that.
-    /// Nodes that are away get none if a lost replica would have to wait for them. A target that a broker has refused
-    /// is tried again only for a partition that has no other place.
+    /// Makes a plan. The planner knows only disks. So a move that exceeds another limit of its node is sent elsewhere.
     ///
     /// - Throws: `PlacementError` if the input contradicts itself.
     func plan(
         _ basis: PlanBasis, for purposes: Set<Move.Class> = Set(Move.Class.allCases)
     ) throws(PlacementError) -> Plan {
+        var basis = basis
+        var plan = try carefulPlan(basis, for: purposes)
+        for _ in 0..<Self.mostRetries where basis.rooms.quotas != nil && !Mutant.insistsOnCrowdedNodes.isActive {
+            let rules = basis.rooms.misfits(among: plan.moves).compactMap { misfit -> PlacementRule? in
+                guard let node = misfit.limit?.node else { return nil }
+                let partition = misfit.move.partition
+                return PlacementRule(topic: partition.topic, index: partition.index, .exclude([.node(node)]))
+            }
+            guard !rules.isEmpty else { break }
+            basis.refusedTargets += rules
+            plan = try carefulPlan(basis, for: purposes)
+        }
+        return plan
+    }
+
+    /// Nodes that failed to copy a replica get none, unless replicas would be missing because of that.
+    /// Nodes that are away get none if a lost replica would have to wait for them. A target that a broker has refused
+    /// is tried again only for a partition that has no other place.
+    private func carefulPlan(_ basis: PlanBasis, for purposes: Set<Move.Class>) throws(PlacementError) -> Plan {
         var basis = basis
         var open = try Coordinator.solve(basis, purposes)
         if !basis.refusedTargets.isEmpty {

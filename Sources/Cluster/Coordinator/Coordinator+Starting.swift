@@ -27,9 +27,15 @@ extension Coordinator {
             let source = goal.receivers.isEmpty ? nil : situation.group(of: goal.partition, in: table)?.leader
             return goal.scopes(source: source, roster: situation.roster)
         }
+        // A copy under way counts with its whole size, because the look may not show it yet.
+        var quotas = Mutant.startsBeyondLimits.isActive ? nil : situation.quotas?.named(by: situation.roster)
+        func bytes(of goal: Goal) -> UInt64 { table.row(of: goal.partition)?.bytes ?? 0 }
+        func count(_ goal: Goal, _ scopes: [MoveBudgets.Scope]) {
+            budgets.take(scopes, lane: goal.lane, bytes: goal.move.bytes)
+            quotas?.take(goal.partition, bytes: bytes(of: goal), on: goal.move.add)
+        }
         for index in target.goals.indices where target.goals[index].isActive {
-            let goal = target.goals[index]
-            budgets.take(scopes(of: goal), lane: goal.lane, bytes: goal.move.bytes)
+            count(target.goals[index], scopes(of: target.goals[index]))
         }
         let triesAll = queueRest.isOver(at: situation.now)
         if triesAll {
@@ -44,13 +50,15 @@ extension Coordinator {
             if let wait = obstacle(
                 to: goal, scopes: scopes, budgets: budgets, leaderless: leaderless, isRecovering: isRecovering)
                 ?? source(of: goal, in: table).flatMap({ paceWait(of: goal, from: $0) })
+                ?? quotas?.exceeded(by: goal.partition, bytes: bytes(of: goal), on: goal.move.add)
+                .map({ .limit($0.shortage) })
             {
                 explained += 1
                 target.goals[index].wait = explained > Coordinator.mostExplained ? .behind : wait
                 continue
             }
             if takeRoom(for: goal, in: table) {
-                budgets.take(scopes, lane: goal.lane, bytes: goal.move.bytes)
+                count(goal, scopes)
                 start(&goal, in: table)
             } else {
                 end(&goal, as: .cancelled)

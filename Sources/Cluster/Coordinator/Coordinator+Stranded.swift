@@ -81,10 +81,12 @@ extension Coordinator {
             "no present voter of \(partition) holds everything: it waits for \(gone.joined(separator: " or "))")
     }
 
+    static let withoutMajorityRule = "group-without-majority"
+
     /// Why a group cannot be changed.
     static func withoutMajority(_ partition: PartitionID, present: Int, voters: Int) -> Refusal {
         Refusal(
-            partition, "group-without-majority",
+            partition, withoutMajorityRule,
             "\(present) of \(voters) voters of \(partition) are present: without a majority, the group cannot change")
     }
 }

@@ -11,6 +11,8 @@ enum MoveWait: Hashable, Codable {
     case pace(MemberID)
     /// The node that would receive the copy has enough bytes on their way to it.
     case intake(MemberID)
+    /// Beside the copies under way, its own would exceed a limit of the broker.
+    case limit(String)
     /// Replicas are missing: nothing is balanced before they are replaced.
     case recoveryFirst
     /// The node that is to copy went a moment ago: it may only be restarting.
@@ -46,6 +48,8 @@ enum MoveWait: Hashable, Codable {
             Reason(rule: "pace", text: "\(roster.name(of: id)) sends as much as it has bandwidth to spare")
         case .intake(let id):
             Reason(rule: "pace", text: "\(roster.name(of: id)) receives as many large copies as it should at once")
+        case .limit(let shortage):
+            Reason(rule: "broker-limit", text: "for now \(shortage)")
         case .recoveryFirst:
             Reason(rule: "recovery-first", text: "missing replicas are replaced before anything is balanced")
         case .away(let id):

@@ -91,7 +91,7 @@ extension ClusterNode {
         }
         guard !emptied.isEmpty || resize != nil else { return nil }
         let (state, observations) = (replication.state, witness.voterObservations)
-        trial.situation.requirements = foreign?.requirements ?? []
+        (trial.situation.requirements, trial.situation.quotas) = (foreign?.requirements ?? [], foreign?.quotas)
         let members = trial.situation.members(in: membership, state, observations, witness.flapHistory)
         return OrderTrial(
             emptied: emptied, resize: resize,

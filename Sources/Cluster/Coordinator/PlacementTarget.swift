@@ -201,7 +201,7 @@ struct PlanBasis: Equatable, Codable {
     var unfinished: [PartitionID] = []
     /// Nodes that failed to copy a replica. They get nothing if others can take it.
     var avoided: [String] = []
-    /// What brokers have refused. It is heeded unless a partition has no other place.
+    /// What brokers have refused, or what exceeds their limits. It is heeded unless a partition has no other place.
     var refusedTargets: [PlacementRule] = []
     /// Nodes that are away for a moment. They keep what they have, but no lost replica waits for them.
     var away: [String] = []

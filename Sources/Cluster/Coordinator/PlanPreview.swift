@@ -36,6 +36,7 @@ package struct PlanPreview {
         let (entries, table) = Self.reports(of: brokers, by: look, traffic: traffic, configuration)
         coordinator.situation.update(to: Roster(entries), in: table)
         coordinator.situation.requirements = look.groups.compactMap(TagRequirement.init)
+        coordinator.situation.quotas = Quotas(look.rules.limits, claims: look.groups.compactMap(Quotas.Claim.init))
         // By then the missing nodes are given up.
         _ = coordinator.situation.advance(to: start + configuration.recoverAfter + configuration.reportPatience)
         coordinator.noteStranded(in: table)

@@ -1,7 +1,8 @@
 import Placement
 import SWIM
 
-/// How many bytes each node can still receive, for the nodes whose brokers tell their room.
+/// How many bytes each node can still receive, for the nodes whose brokers tell their room, and what is left of the
+/// broker's other limits.
 ///
 /// A copy under way counts with its whole size. A replica that is to leave counts until it is gone.
 struct Rooms: Equatable, Codable {
@@ -12,15 +13,26 @@ struct Rooms: Equatable, Codable {
         var free: UInt64
     }
 
+    /// A move that does not fit.
+    struct Misfit {
+        var move: Move
+        /// The node that has too little room; nil if the limit is one of all nodes together.
+        var node: String?
+        /// The limit that it exceeds; nil for a disk.
+        var limit: BrokerLimit?
+    }
+
     /// In the order of the names.
     private var rooms: [Room] = []
+    private(set) var quotas: Quotas?
 
-    var isEmpty: Bool { rooms.isEmpty }
+    var isEmpty: Bool { rooms.isEmpty && quotas == nil }
 
     init() {}
 
     /// - Complexity: O(replicas), or O(members) if no broker tells its room.
     init(in table: ReplicaTable, _ situation: Situation, _ target: PlacementTarget) {
+        if !Mutant.plansBeyondLimits.isActive { quotas = situation.quotas?.named(by: situation.roster) }
         var free: [MemberID: UInt64] = [:]
         for entry in situation.roster.entries { free[entry.id] = entry.attributes?.facts.room }
         guard !free.isEmpty else { return }
@@ -57,10 +69,19 @@ struct Rooms: Equatable, Codable {
         return nil
     }
 
-    /// The moves that do not fit after those before them, each with the node that has too little room.
-    func misfits(among moves: [Move]) -> [(move: Move, node: String)] {
+    /// The moves that do not fit after those before them.
+    func misfits(among moves: [Move]) -> [Misfit] {
         var rest = self
-        return moves.compactMap { move in rest.take(move.bytes, on: move.add).map { (move, $0) } }
+        return moves.compactMap { move in
+            if let limit = rest.quotas?.exceeded(by: move.partition, bytes: move.bytes, on: move.add) {
+                return Misfit(move: move, node: limit.node, limit: limit)
+            }
+            if let node = rest.take(move.bytes, on: move.add) { return Misfit(move: move, node: node) }
+            // A broker may go on counting a replica on a dead node.
+            let dropped = move.class == .recover ? 0 : move.remove.count
+            rest.quotas?.take(move.partition, bytes: move.bytes, on: move.add, dropping: dropped)
+            return nil
+        }
     }
 
     /// Whether all moves fit, and those that only balance leave a part of each room free, in thousandths.
@@ -87,5 +108,12 @@ struct Rooms: Equatable, Codable {
             node.capacity = node.capacity ?? place(of: node.id).map { capacities[$0] }
             return node
         }
+    }
+}
+
+extension Rooms.Misfit {
+    /// - Parameter ending: what follows if a disk is too small.
+    func refusal(ending: String = "") -> Refusal {
+        Refusal(move.partition, "not-enough-capacity", limit?.shortage ?? "\(node ?? "") has no room for it" + ending)
     }
 }

@@ -39,6 +39,8 @@ struct Situation: Codable {
     var overfilled: [MemberID] = []
     /// The groups that require tags, in order.
     var requirements: [TagRequirement] = []
+    /// The broker's limits, with the broker's names for the nodes.
+    var quotas: Quotas?
     /// How much may be done, by the most careful voter.
     private(set) var act: ClusterConfiguration.Act
     /// How far this node's own search for dead members is.

@@ -74,6 +74,8 @@ struct ForeignBroker: Codable {
     private(set) var rack: String?
     /// The groups of the last look that require tags, in order.
     private(set) var requirements: [TagRequirement] = []
+    /// The groups of the last look that have limits, in order.
+    private(set) var claims: [Quotas.Claim]?
     /// The watched groups on this node; nil before the first look.
     private(set) var unmoved: UnmovedGroups?
     /// When the leftovers were last listed for deletion.
@@ -270,6 +272,9 @@ struct ForeignBroker: Codable {
         }
         let mayRequire = !requirements.isEmpty || changes.groups.changed.contains { !$0.requires.isEmpty }
         if mayRequire, !changes.groups.isEmpty { requirements = look.groups.compactMap(TagRequirement.init) }
+        if claims != nil || changes.groups.changed.contains(where: { $0.limits != nil }), !changes.groups.isEmpty {
+            claims = look.groups.compactMap(Quotas.Claim.init)
+        }
         self.look = look
         return look
     }

@@ -35,6 +35,10 @@ package struct Look: Hashable, Codable, Sendable {
         package var hasLeftover: Bool?
         /// True if its replicas keep their messages only in memory.
         package var isVolatile: Bool?
+        /// The names of the limits that its replicas count against; nil if there are none.
+        package var limits: [String]?
+        /// What a replica takes of a node's limit even while it is smaller, in bytes.
+        package var reserves: UInt64?
 
         package init(_ partition: PartitionID, wants: Int, leader: String?, members: [Member]) {
             self.partition = partition

@@ -49,6 +49,8 @@ public struct ClusterView: Sendable {
     package var roll: RollView?
     /// The orders for other numbers of replicas that apply, or have just ended.
     package var resizes: [ResizeView] = []
+    /// The broker's limits apart from its disks; nil if it tells none.
+    package var quotas: Quotas?
     /// Where each partition stands in ``partitions``.
     var places = PartitionPlaces()
 

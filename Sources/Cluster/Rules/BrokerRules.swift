@@ -68,6 +68,8 @@ package struct BrokerRules: Hashable, Codable, Sendable {
     /// They are only shown.
     package var remedies: [Remedy]?
     package var flow: Flow?
+    /// Those of all nodes, in the order of their names and nodes.
+    package var limits: [BrokerLimit]?
 
     package init() {}
 }

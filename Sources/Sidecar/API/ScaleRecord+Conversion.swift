@@ -38,7 +38,11 @@ extension ScaleRecord {
         }
         let capacities = staying.compactMap { $0.capacity(holding: load[$0.member.id].bytes) }.map { Double($0) }
         let isCapacityKnown = !staying.isEmpty && capacities.count == staying.count
-        if isCapacityKnown { needs.append(Need(content.bytes, on: capacities)) }
+        if isCapacityKnown { needs.append(Need(content.bytes, of: "the capacity", on: capacities)) }
+        for demand in view.quotas?.demands(of: content.groups) ?? [] {
+            let shares = staying.compactMap { demand.capacities[$0.attributes?.brokerName ?? ""] }.map { Double($0) }
+            if !shares.isEmpty { needs.append(Need(Double(demand.bytes), of: demand.name, on: shares)) }
+        }
         let base = needs.compactMap(\.members).max() ?? 0
         let emptied = holders.count - staying.count
         if emptied > 0 {
@@ -89,6 +93,8 @@ extension ScaleRecord {
         var most: (topic: String, replicas: Int)?
         /// The members that have replicas and are missing.
         var missing: Set<MemberID> = []
+        /// Each partition, if the broker has limits that count them.
+        var groups: [(partition: PartitionID, bytes: UInt64, replicas: Int)] = []
 
         init(_ view: ClusterView) {
             // By index, because copying each partition would cost more than reading it.
@@ -102,6 +108,7 @@ extension ScaleRecord {
                 let factor = view.partitions[index].replicationFactor
                 let replicas = factor > 0 ? factor : voters
                 bytes += Double(replicas) * Double(size)
+                if view.quotas != nil { groups.append((view.partitions[index].id, size, replicas)) }
                 if replicas > most?.replicas ?? 0 { most = (view.partitions[index].id.topic, replicas) }
             }
         }
@@ -110,13 +117,13 @@ extension ScaleRecord {
 
 extension ScaleRecord.Need {
     /// Capacity for all replicas, even after the loss of a member.
-    fileprivate init(_ bytes: Double, on capacities: [Double]) {
+    fileprivate init(_ bytes: Double, of name: String, on capacities: [Double]) {
         let all = capacities.reduce(0, +)
         let filled = bytes / max(all, 1)
         self.init(
             rule: "capacity", members: Int(min((filled * Double(capacities.count)).rounded(.up), 1e6)) + 1,
             text:
-                "the replicas take \(Int(min(filled * 100, 1e6))) % of the capacity, and a lost member's replicas have to fit on the others"
+                "the replicas take \(Int(min(filled * 100, 1e6))) % of \(name), and a lost member's replicas have to fit on the others"
         )
     }
 }

@@ -42,6 +42,26 @@ extension BrokerLook {
         }
     }
 
+    /// A ``BrokerLimit`` as adapters write it.
+    struct Limit: Decodable {
+        let limit: BrokerLimit
+
+        private enum CodingKeys: String, CodingKey, CaseIterable {
+            case name, node, capacity, free, remedy
+        }
+
+        init(from decoder: any Decoder) throws {
+            try decoder.refuseUnknownKeys(besides: CodingKeys.self)
+            let container = try decoder.container(keyedBy: CodingKeys.self)
+            limit = BrokerLimit(
+                name: try container.decode(String.self, forKey: .name),
+                node: try container.decodeIfPresent(String.self, forKey: .node),
+                capacity: try container.decodeNumber(forKey: .capacity),
+                free: try container.decodeNumber(forKey: .free),
+                remedy: try container.decodeIfPresent(String.self, forKey: .remedy))
+        }
+    }
+
     /// The most watched groups in a look.
     package static let mostWatched = 1_000_000
     /// The most members of a watched group. Every node of a broker may belong to its quorum.
@@ -51,6 +71,7 @@ extension BrokerLook {
     /// The most tags, alarms or failed disks of a node, and the most tags that a group may require.
     static let mostLabels = 256
     private static let mostUnseen = 20
+    private static let mostLimits = 100_000
 
     /// Refuses impossible values of everything but the groups and the watched groups.
     package func checkHeading() throws(ContractViolation) {
@@ -67,6 +88,10 @@ extension BrokerLook {
             texts: rules.remedies?.map(\.command) ?? [], most: Self.mostLabels, longest: Self.longestText,
             at: "remedies")
         try Self.check(texts: rules.tags ?? [], most: Self.mostLabels, longest: 255, at: "tags")
+        let limits = rules.limits ?? []
+        try Self.check(texts: limits.map(\.name), most: Self.mostLimits, longest: 255, at: "limits")
+        try Self.check(texts: limits.compactMap(\.node), most: Self.mostLimits, longest: 255, at: "limits")
+        try Self.check(texts: limits.compactMap(\.remedy), most: Self.mostLimits, longest: 255, at: "limits")
         guard since != nil || gone.isEmpty else { throw ContractViolation("gone", "expected only beside since") }
         guard gone.allSatisfy({ !$0.key.isEmpty && $0.partition ?? 0 <= Self.largestPartition }) else {
             throw ContractViolation("gone", "expected the key and the partition of each group")

@@ -40,6 +40,10 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         package var hasLeftover: Bool?
         /// True if its replicas keep their messages only in memory.
         package var isVolatile: Bool?
+        /// The names of the limits that its replicas count against, sorted.
+        package var limits: [String] = []
+        /// What a replica takes of a node's limit even while it is smaller, in bytes.
+        package var reserves: UInt64?
 
         /// How a group decides on its members.
         package enum Votes: String, Decodable, Hashable, Sendable, CaseIterable {
@@ -70,7 +74,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
 
         private enum CodingKeys: String, CodingKey, CaseIterable {
             case key, partition, wants, leader, prefers, bytes, becomes, votes, members, needs, requires, failed, order
-            case written, traffic, leftover, volatile
+            case written, traffic, leftover, volatile, limits, reserves
         }
 
         /// Decodes a group; keys that it does not have are refused.
@@ -94,6 +98,8 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
             traffic = try container.decodeNumberIfPresent(forKey: .traffic)
             hasLeftover = try container.decodeIfPresent(Bool.self, forKey: .leftover)
             isVolatile = try container.decodeIfPresent(Bool.self, forKey: .volatile)
+            limits = try container.decodeSetIfPresent(forKey: .limits) ?? []
+            reserves = try container.decodeNumberIfPresent(forKey: .reserves)
         }
     }
 
@@ -136,7 +142,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
     private enum CodingKeys: String, CodingKey, CaseIterable {
         case node, groups, drained, batch, hidden, cancels, relays, failed
         case checks, watched, cluster, nodes, forget, forgetEach, rack, tags, room, alarms, failedDisks, unseen
-        case overview, throttles, showsAll, remedies, flow, mark, since, gone
+        case overview, throttles, showsAll, remedies, flow, limits, mark, since, gone
     }
 
     /// Decodes a look; keys that it does not have are refused.
@@ -170,6 +176,8 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         rules.remedies = try container.decodeIfPresent([String: String].self, forKey: .remedies)?
             .sorted { $0.key.utf8.lexicographicallyPrecedes($1.key.utf8) }.map(BrokerRules.Remedy.init)
         rules.flow = try container.decodeIfPresent(BrokerRules.Flow.self, forKey: .flow)
+        rules.limits = try container.decodeIfPresent([Limit].self, forKey: .limits)?.map(\.limit)
+            .sorted { ($0.name, $0.node ?? "") < ($1.name, $1.node ?? "") }
         rules.rack = try container.decodeIfPresent(String.self, forKey: .rack)
         rules.tags = try container.decodeSetIfPresent(forKey: .tags)
         rules.room = try container.decodeIfPresent(BrokerCondition.Room.self, forKey: .room).map(BrokerRules.Room.init)
@@ -255,6 +263,7 @@ extension BrokerLook.Group {
         if let prefers { try BrokerLook.check(name: prefers, at: "prefers") }
         guard needs != 0 else { throw ContractViolation("needs", "expected a number from 1") }
         try BrokerLook.check(texts: requires, most: BrokerLook.mostLabels, longest: 255, at: "requires")
+        try BrokerLook.check(texts: limits, most: BrokerLook.mostLabels, longest: 255, at: "limits")
         guard failed.allSatisfy({ name in members.contains { $0.name == name } }) else {
             throw ContractViolation("failed", "expected only members of the group")
         }

@@ -46,6 +46,7 @@ extension SimulatedBrokers {
         (account.needs, account.requires) = (model.needs, tags(requiredBy: group))
         account.failed = failed.filter { $0 == node }.map { names[$0] }
         if model.volatileTopics.contains(group.partition.topic) { account.isVolatile = true }
+        (account.limits, account.reserves) = (limitNames, model.reservations?.each)
         account.prefers = group.preferred.flatMap { indices[$0] }.map { names[$0] }
         if !group.upcoming.isEmpty { account.becomes = nodes(of: group.upcoming).map { names[$0] } }
         return account

@@ -21,6 +21,7 @@ extension SimulatedBrokers {
         if model.throttles == true, !processes[node].throttle.groups.isEmpty {
             rules.flow = BrokerRules.Flow(copied: processes[node].sent, written: 0)
         }
+        rules.limits = limits
         if faults.contains(.alarm) { rules.alarms = ["disk"] }
         if faults.contains(.partlySeen) { rules.unseen = ["an account"] }
         if faults.contains(.diskFails) { rules.failedDisks = ["/data/b"] }

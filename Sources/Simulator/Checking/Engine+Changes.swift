@@ -71,6 +71,9 @@ extension Engine {
             if let joiner = brokers.names.firstIndex(of: name), brokers.isOverfilled(joiner, with: index) {
                 return "the copy fills the disk of \(name)"
             }
+            if let limit = brokers.names.firstIndex(of: name).flatMap({ brokers.limit(exceededOn: $0, by: index) }) {
+                return "the copy to \(name) exceeds \(limit)"
+            }
             return change.replicas.contains(name) ? silence(of: name, at: node) : "the list of replicas lacks \(name)"
         case .drop(let name): return harm(ofDropping: name, from: seen)
         case .cancel: return nil

@@ -34,8 +34,9 @@ extension Engine {
     /// groups that Muster does not move, or of what it knows of its name and of the voters.
     func says(_ text: String, at node: Int) -> Bool {
         let view = nodes[node].view(at: hosts[node].clock(at: now))
+        let health = ClusterHealth(view)
         let reasons =
-            ClusterHealth(view).faults.map(\.reason) + view.warnings + view.coordination.holds.map(\.reason)
+            health.faults.map(\.reason) + view.warnings + view.coordination.holds.map(\.reason)
             + (view.plan?.refused.map(\.reason) ?? []) + (view.plan?.moves.compactMap(\.wait) ?? [])
         let consent = [view.proposal.map { "it proposes \($0.summary.copies) copies" }, view.approval?.ending?.text]
         let drains = view.directives.compactMap { order in
@@ -47,7 +48,9 @@ extension Engine {
         let voters =
             view.nextVoters.map { "the voters change to \($0.joined(separator: " "))" }
             ?? "the voters are \(view.voters.joined(separator: " "))"
-        let said = reasons.map(\.text) + drains + traffic + [voters] + (consent + unmoved + name).compactMap(\.self)
+        let green = health.isGreen ? ["it is healthy"] : []
+        let said =
+            reasons.map(\.text) + drains + traffic + green + [voters] + (consent + unmoved + name).compactMap(\.self)
         return said.contains { $0.contains(text) }
     }
 

@@ -172,6 +172,9 @@ public struct Scenario: Sendable {
         var agentless: [Int] = []
         /// The topics that the adapters cannot see.
         var hiddenTopics: [String] = []
+        /// The most bytes of all replicas together; nil: no limit.
+        var account: UInt64?
+        var reservations: Reservations?
         /// The topics that are only in memory.
         var volatileTopics: [String] = []
         /// What the agents' files declare, although applications create the groups.

@@ -4,7 +4,8 @@ import Cluster
 extension ScenarioParser {
     static let foreignKeys = [
         "like", "cancels", "agentless", "hidden", "stray_steps", "needs", "quorum", "disk", "tell_racks", "tag",
-        "throttles", "spare", "journal", "shows_all", "relays", "spread", "in_memory", "declared",
+        "throttles", "spare", "journal", "shows_all", "relays", "spread", "in_memory", "declared", "account",
+        "reserves",
     ]
 
     /// Reads `like`, which also sets the times of that broker and of its adapter.
@@ -47,6 +48,15 @@ extension ScenarioParser {
         scenario.brokers.relays = try reader.flag("relays") ?? true
         scenario.brokers.spreads = try reader.flag("spread") ?? false
         scenario.brokers.disk = try reader.size("disk")
+        scenario.brokers.account = try reader.size("account")
+        if let node = reader["reserves"] {
+            let reserves = try MappingReader(node, name: "reserves", allowed: ["each", "of", "on"], file: file)
+            _ = (try reserves.required("each"), try reserves.required("of"))
+            let nodes = try selector(try reserves.required("on"), name: "on", allowing: .fixed)
+            scenario.brokers.reservations = Scenario.BrokerModel.Reservations(
+                each: try reserves.size("each") ?? 0, limit: try reserves.size("of") ?? 0,
+                nodes: nodes.fixedNodes ?? [])
+        }
         scenario.brokers.tellsRacks = try reader.flag("tell_racks") ?? false
         if let node = reader["tag"] {
             let tag = try MappingReader(node, name: "tag", allowed: ["nodes", "topics"], file: file)

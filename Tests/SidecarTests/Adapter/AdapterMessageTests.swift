@@ -1,3 +1,4 @@
+import Cluster
 import Foundation
 import Placement
 import SidecarConfiguration
@@ -34,8 +35,8 @@ import Testing
             (group(#""key":["a"],"members":{"r1":0}"#), "groups[0].wants: expected a number from 1 to 64"),
             (
                 group(#""key":["a"],"members":{"r1":0},"want":3"#),
-                "groups[0]: unknown key \"want\"; expected only becomes, bytes, failed, key, leader, leftover, members, "
-                    + "needs, order, partition, prefers, requires, traffic, volatile, votes, wants, written"
+                "groups[0]: unknown key \"want\"; expected only becomes, bytes, failed, key, leader, leftover, limits, "
+                    + "members, needs, order, partition, prefers, requires, reserves, traffic, volatile, votes, wants, written"
             ),
         ]
         for (text, expected) in cases { #expect(problem(text) == expected) }
@@ -64,6 +65,18 @@ import Testing
         #expect(
             problem(#"{"node":"r1","groups":[{\#(rest),"partition":0},{\#(rest)}]}"#)
                 == "groups[1].partition: expected in all groups or in none")
+    }
+
+    @Test func limitsAreReadInOrder() throws {
+        let text = #"""
+            {"node":"r1","groups":[{"key":["a"],"wants":1,"members":{"r1":0},"limits":["store","account"],"reserves":9}],
+             "limits":[{"name":"store","node":"r1","capacity":5,"free":4},{"name":"account","capacity":7,"free":0}]}
+            """#
+        let look = try ContractMessage.read(BrokerLook.self, from: Data(text.utf8))
+        try look.check()
+        #expect(look.rules.limits?.map(\.capacity) == [7, 5])
+        #expect(look.groups[0].limits == ["account", "store"] && look.groups[0].reserves == 9)
+        #expect(problem(#"{"node":"r1","groups":[],"limits":[{"name":"a","capacity":1}]}"#)?.contains("free") == true)
     }
 
     /// Otherwise `["/", "orders"]` and `["orders"]` would be shown under the same name.
