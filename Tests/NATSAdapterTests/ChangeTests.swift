@@ -84,6 +84,14 @@ import Testing
         #expect(host.orders.contains(Self.remove + #" {"peer":"n1"}"#) == (answer == "{}"))
     }
 
+    @Test func anAccountThatIsNotLoadedIsAskedFirst() {
+        host.reports = [report("n2")]
+        host.answers = [Self.move: [["error": ["err_code": 10039]]], "$JS.API.STREAM.INFO.s": [[:]]]
+        host.greeting["version"] = "2.12.2"
+        host.onRequest = { [unowned host] in if $0.contains("INFO") { host.answers[Self.move] = [[:]] } }
+        #expect(add() == "{}")
+    }
+
     /// A stream on n1, n2 and n4 is being moved from n4 to n3.
     private func moving(isOldAlive: Bool = false, copied: Int = 7, isAnnounced: Bool = true) {
         let desired: Object = ["origin": ["replicas": 3], "replicas": ["n1", "n2", "n3"].map { peer($0) }]

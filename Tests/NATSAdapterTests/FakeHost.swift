@@ -31,6 +31,20 @@ final class FakeHost: NATSAdapter.Host {
     /// The requests that are no questions to servers.
     var orders: [String] { requests.filter { !$0.subject.hasPrefix("$SYS") }.map { "\($0.subject) \($0.body)" } }
 
+    /// The answers of the servers that a request selects. They list their accounts only if it asks for them.
+    func reports(for request: String) -> [Object] {
+        let wish = try! JSONSerialization.jsonObject(with: Data(request.utf8)) as! Object
+        return reports.compactMap { report in
+            let server = report["server"] as? Object ?? [:]
+            for key in ["cluster", "domain"] where wish[key] != nil {
+                guard wish[key] as? String == server[key] as? String else { return nil }
+            }
+            guard wish["accounts"] == nil, var data = report["data"] as? Object else { return report }
+            data["account_details"] = nil
+            return report.merging(["data": data]) { $1 }
+        }
+    }
+
     /// The adapter's answer, as Foundation reads it.
     func ask(_ request: Object) -> Object {
         try! JSONSerialization.jsonObject(with: Data(adapter.answer(Array(encode(request).utf8)))) as! Object
@@ -98,7 +112,7 @@ final class FakeSocket: Transport {
         let words = lines[0].components(separatedBy: " ")
         host.requests.append((words[1], lines[1]))
         host.onRequest(words[1])
-        for answer in words[1].hasSuffix("JSZ") ? host.reports : host.answers[words[1]] ?? [] {
+        for answer in words[1].hasSuffix("JSZ") ? host.reports(for: lines[1]) : host.answers[words[1]] ?? [] {
             deliver(words[2], answer)
         }
     }

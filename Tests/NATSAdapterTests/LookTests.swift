@@ -102,6 +102,31 @@ import Testing
         for _ in 0..<2 { #expect(lags(absent: [50, 50, 40], retention: "interest") == #"{"n1":0,"n2":0,"n3":0}"#) }
     }
 
+    @Test(arguments: [("2026-03-01T11:00:00.5Z", nil), ("2026-03-01T11:59:30Z", ["n2"])])
+    func aReplicaThatExpiresMessagesLateFailsNoOther(oldest: String, failed: [String]?) {
+        host.reports = zip(["n1", "n2", "n3"], [5, 5, 0]).map { name, absent in
+            var copy = stream(raft("n1", name == "n1" ? [peer("n2"), peer("n3")] : []))
+            copy["config"] = ["num_replicas": 3, "retention": "limits", "max_age": 60_000_000_000] as Object
+            copy["state"] =
+                ["last_seq": 7, "messages": 7 - absent, "first_ts": absent == 0 ? oldest : "2026-03-01T11:59:50Z"]
+                as Object
+            return report(name, [copy], data: ["now": "2026-03-01T12:00:00.123456789Z"])
+        }
+        _ = host.look()
+        host.now += .seconds(2)
+        #expect(host.stream["failed"] as? [String] == failed)
+    }
+
+    @Test func aServerThatTakesNoStreamsLacksATagThatAllRequire() {
+        lead()
+        host.reports[2] = report("n3", tags: ["node:n3", "!jetstream"])
+        #expect(host.look().json("tags") == #"["node:n1","not !jetstream"]"#)
+        #expect(host.stream.json("requires") == #"["not !jetstream"]"#)
+        host.greeting["server_name"] = "n3"
+        host.sockets.last?.isClosed = true
+        #expect(host.look().json("tags") == #"["!jetstream","node:n3"]"#)
+    }
+
     @Test func aServerThatIsAddedAgainIsNotSilentSinceItLeft() {
         lead([peer("n2")])
         _ = host.look()
@@ -135,12 +160,14 @@ import Testing
         #expect(host.stream.json("leader") == #""n2""#)
     }
 
-    @Test func aForgottenNameIsDerivedFromItsSiblings() {
+    @Test func aForgottenNameComesFromTheAgentAndIsNotGuessed() {
         lead([
             peer("n2"),
             ["name": "Server name unknown at this time (peerID: 44jzkV9D)", "peer": ServerNames.id(of: "n47")],
         ])
-        #expect(host.stream.json("members") == #"{"n1":0,"n2":0,"n47":null}"#)
+        #expect(host.stream.json("members")?.contains("n47") == false)
+        let groups = host.ask(["do": "look", "contract": 5, "known": ["n47"]])["groups"] as? [Object]
+        #expect(groups?.first?.json("members") == #"{"n1":0,"n2":0,"n47":null}"#)
         #expect(ServerNames.id(of: "n2") == "44jzkV9D")
     }
 
@@ -184,14 +211,13 @@ import Testing
 
     @Test func aLargeListingIsKeptWhileTheSameServersAnswer() {
         func listings() -> Int { host.requests.count { $0.body.contains("streams") } }
-        let padding: Object = ["padding": String(repeating: "x", count: 500_000)]
-        host.reports = [report("n1", [stream(raft("n1"), wants: 1)], data: padding), report("n2"), report("n3")]
+        var large = stream(raft("n1"), wants: 1)
+        large["padding"] = String(repeating: "x", count: 500_000)
+        host.reports = [report("n1", [large]), report("n2"), report("n3")]
         _ = host.look(fresh: false)
         host.now += .seconds(2)
         host.disk = Room(capacity: 9, free: 1)
-        host.reports[0] = report(
-            "n1", [stream(raft("n1"), wants: 1)],
-            data: padding.merging(["config": ["store_dir": "/d"]] as Object) { $1 })
+        host.reports[0] = report("n1", [large], data: ["config": ["store_dir": "/d"]])
         #expect(host.look(fresh: false).json("room") == #"{"capacity":9,"free":1}"# && listings() == 1)
         _ = host.look(fresh: true)
         #expect(listings() == 2)

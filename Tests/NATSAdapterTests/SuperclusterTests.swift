@@ -30,6 +30,23 @@ import Testing
         #expect(requirements(in: look) == [#"["in cluster c"]"#, #"["in cluster west"]"#])
     }
 
+    @Test(arguments: [(["n1", "n2"], 2), (["n1", "n3"], 3)])
+    func aClusterWithoutAgentsIsNotAskedForItsStreams(known: [String], count: Int) {
+        host.reports[2] = report("n3", [stream(raft("n3"), name: "far", wants: 1)], cluster: "west")
+        let look = host.ask(["do": "look", "contract": 5, "known": known])
+        #expect((look["groups"] as? [Object])?.count == count)
+        #expect(host.requests.contains { $0.body.contains("west") } == known.contains("n3"))
+    }
+
+    @Test func noLeafIsAskedForItsStreams() {
+        var leaf = report("edge", cluster: "shop")
+        leaf["server"] = ["name": "edge", "cluster": "shop", "domain": "edge"]
+        host.reports.insert(leaf, at: 0)
+        _ = host.look()
+        let long = host.requests.map(\.body).filter { $0.contains("accounts") }
+        #expect(!long.isEmpty && !long.contains { host.reports(for: $0).contains { encode($0).contains("edge") } })
+    }
+
     @Test func oneClusterNeedsNoTag() {
         host.reports[2] = report("n3")
         #expect(requirements(in: host.look()) == [nil, nil])

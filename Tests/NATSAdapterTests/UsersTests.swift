@@ -12,6 +12,11 @@ import Testing
         #expect(login.options == [.creds: "/a@b"])
     }
 
+    @Test func aListOfAddressesIsSplitOnlyBeforeAScheme() {
+        let logins = Login.addresses(in: Array("nats://u:a,b@h1:1, tls://u:c@h2".utf8)[...]).map { Login($0.trimmed) }
+        #expect(logins.map { $0?.password } == ["a,b", "c"] && logins.map { $0?.host } == ["h1", "h2"])
+    }
+
     @Test func everyPartOfAnAddressIsRead() throws {
         let full = try #require(parse("TLS://a%20b%2F@[::1]:5/?ca=a+b&cert=c%26&key=&tls_name=n&handshake_first=true"))
         #expect(full.user == "a b/" && full.password == nil && full.host == "::1" && full.port == 5)

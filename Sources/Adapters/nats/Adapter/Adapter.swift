@@ -16,6 +16,17 @@ package struct Adapter {
         lookout = Lookout(servers)
     }
 
+    /// Logs in at the first of some servers that lets it.
+    ///
+    /// - Parameter addresses: as `NATS_URL` has them, with commas between them.
+    package init(addresses: [UInt8], host: any Host) throws(Failure) {
+        let (source, each) = ("NATS_URL", Login.addresses(in: addresses[...]).map(Array.init))
+        let working = each.dropLast().first { address in
+            (try? Servers(users: UsersFile(path: source, bytes: address), host: host).system()) != nil
+        }
+        try self.init(users: working ?? each.last ?? [], from: source, host: host)
+    }
+
     /// The answer to a request. Each is a JSON object on one line.
     package mutating func answer(_ line: [UInt8]) -> [UInt8] {
         do throws(Failure) {
@@ -30,7 +41,8 @@ package struct Adapter {
         let contract = request["contract"].number ?? 1
         return switch request["do"].text {
         case "look" where request["overview"].isTrue: try Overview(servers, contract: contract).value
-        case "look": try lookout.look(contract: contract, isFresh: request["fresh"].isTrue)
+        case "look":
+            try lookout.look(contract: contract, isFresh: request["fresh"].isTrue, known: request["known"].texts)
         case "change": ChangeBatch(servers).begin([request])[0].value
         case "changes": ["answers": .array(ChangeBatch(servers).begin(Array(request["changes"].elements)).map(\.value))]
         case "hand-over": ["answers": .array(try HandOver(request, servers: servers).begin().map(\.value))]

@@ -19,7 +19,7 @@ enum Main {
                 if let file = CommandLine.arguments.dropFirst().first {
                     try Adapter(users: file, host: SystemHost())
                 } else {
-                    try Adapter(users: address ?? [], from: "NATS_URL", host: SystemHost())
+                    try Adapter(addresses: address ?? [], host: SystemHost())
                 }
             while let line = readLine() {
                 guard put(adapter.answer(Array(line.utf8)), to: STDOUT_FILENO) else { return }

@@ -18,6 +18,7 @@ final class ChangeBatch {
     }
 
     let servers: Servers
+    private var names = ServerNames()
     /// By account; nil is the system account.
     private var connections: [String?: Connection] = [:]
     private var reports: [String: (report: ServerReport?, at: Duration)] = [:]
@@ -30,6 +31,7 @@ final class ChangeBatch {
         var outcomes = [Outcome](repeating: .failed("NATS took too long for the other changes"), count: requests.count)
         var waiting: [(place: Int, election: Election, then: (Outcome?) throws(Failure) -> Outcome)] = []
         let began = servers.host.now
+        names.meet(requests.flatMap { $0["now"].texts + $0["becomes"].texts })
         for (place, request) in requests.enumerated() where servers.host.now < began + Self.limits.changes {
             do throws(Failure) {
                 switch try StreamChange(request, in: self).begin() {
@@ -84,7 +86,8 @@ final class ChangeBatch {
         if let known = reports[name], servers.host.now < known.at + Self.freshness { return known.report }
         let system = try system()
         // Every server answers whose name contains this one.
-        let request = try system.request(Subject.everyServer("JSZ"), ["server_name": .text(name)])
+        let request = try system.request(
+            Subject.everyServer("JSZ"), ["server_name": .text(name), "domain": JSONValue(system.greeting.domain)])
         var found: ServerReport?
         while found == nil, let answer = try system.answer(to: request, within: .seconds(2)) {
             found = ServerReport(answer).flatMap { $0.name == name ? $0 : nil }
@@ -97,9 +100,8 @@ final class ChangeBatch {
     func stream(_ key: GroupKey) throws(Failure) -> StreamGroup? {
         if let known = streams[key.account], servers.host.now < known.at + Self.freshness { return known.groups[key] }
         let system = try system()
-        let census = try Census(.streams(account: key.account), through: system)
-        var names = ServerNames()
-        names.meet(census)
+        let census = try Census(.streams(account: key.account), through: system, agents: [])
+        names.meet(census.reports.keys)
         let groups = StreamGroup.all(in: census, own: system.name, names: &names)
         streams[key.account] = (groups, servers.host.now)
         return groups[key]

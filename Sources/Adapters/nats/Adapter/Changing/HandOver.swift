@@ -13,7 +13,8 @@ struct HandOver {
         // A request to step down reaches the leader wherever it is. So the server is asked first what it leads.
         let system = try servers.system()
         let detail: Census.Detail = groups.contains { $0.kind == WatchedGroup.consumerKind } ? .consumers : .totals
-        guard let own = ServerReport(try system.ask(Subject.server(system.greeting.id, "JSZ"), detail.request)) else {
+        guard let own = ServerReport(try system.ask(Subject.server(system.greeting.id, "JSZ"), .object(detail.fields)))
+        else {
             throw Failure("\(system.name) does not say what it leads")
         }
         let deadline = servers.host.now + .seconds(15)

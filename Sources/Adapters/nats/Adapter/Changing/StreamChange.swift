@@ -2,6 +2,8 @@
 struct StreamChange {
     /// NATS's error for a server whose name it does not know.
     private static let unknownServer: UInt64 = 10044
+    /// NATS's errors "account not found" and "JetStream not enabled for account".
+    private static let unloadedAccount: [UInt64] = [10035, 10039]
     /// NATS's error for a server that is no member of the stream.
     private static let notAMember: UInt64 = 10040
     /// NATS's error "peer remap failed".
@@ -64,8 +66,16 @@ struct StreamChange {
     }
 
     private func move(from going: String, to target: ServerReport) throws(Failure) -> Outcome {
-        let answer = try batch.system().ask(
-            Subject.move(key), ["server": .text(going), "tags": .texts([target.nodeTag])])
+        let order: JSONValue = ["server": .text(going), "tags": .texts([target.nodeTag])]
+        var answer = try batch.system().ask(Subject.move(key), order)
+        // In operator mode the server that decides loads an account only when one of its users asks something.
+        if Self.unloadedAccount.contains(answer["error"]["err_code"].number ?? 0) {
+            guard let account = try batch.account(key.account) else {
+                return servers.noUser(of: key.account, to: "make NATS load it")
+            }
+            _ = try account.ask(Subject.info(key))
+            answer = try batch.system().ask(Subject.move(key), order)
+        }
         guard answer["error"]["err_code"].number == Self.unknownServer else {
             return Outcome(answer) == .begun ? .begun : try zoneRefusal(of: target, replacing: going) ?? Outcome(answer)
         }

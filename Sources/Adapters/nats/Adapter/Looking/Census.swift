@@ -7,19 +7,21 @@ struct Census {
         case streams(account: String? = nil)
         case consumers
 
-        var request: JSONValue {
+        var fields: [(String, JSONValue)] {
             // Without a limit a server lists 1,024 accounts.
             let streams: [(String, JSONValue)] = [
                 ("accounts", true), ("limit", .number(1_000_000)), ("streams", true), ("config", true),
             ]
             return switch self {
-            case .totals: [:]
-            case .streams(let account): .object(streams + [("account", JSONValue(account))])
-            case .consumers: .object(streams + [("consumer", true)])
+            case .totals: []
+            case .streams(let account): streams + [("account", JSONValue(account))]
+            case .consumers: streams + [("consumer", true)]
             }
         }
     }
 
+    /// NATS places nothing on a server with this tag.
+    private static let barringTag = "!jetstream"
     static let mostAnswers = 4096
     /// The most bytes of all answers together.
     private static let largestSize = 1 << 30
@@ -28,40 +30,75 @@ struct Census {
     private(set) var reports: [String: ServerReport] = [:]
     /// The bytes of all answers.
     private(set) var size = 0
+    /// The servers of the clusters that have no agent. They are not asked for their streams.
+    private(set) var outsiders: Set<String> = []
     /// Whether servers of several clusters have answered.
     private var isSupercluster = false
+    /// Whether one of the servers has ``barringTag``.
+    private var hasBarred = false
+    private var answerCount = 0
 
-    init(_ detail: Detail, through connection: Connection) throws(Failure) {
-        let request = try connection.request(Subject.everyServer("JSZ"), detail.request)
+    /// Asks all servers of the domain a short question, and then those that matter for the details. A long answer would
+    /// make the server of another domain lose its leaf node's connection.
+    ///
+    /// - Parameter agents: the servers that have agents. Only their clusters and the own one matter; nil: all do.
+    init(_ detail: Detail, through connection: Connection, agents: Set<String>? = nil) throws(Failure) {
+        reports = try collect([], from: nil, through: connection)
+        isSupercluster = Set(reports.values.compactMap(\.cluster)).count > 1
+        hasBarred = reports.values.contains { $0.tags.contains(Self.barringTag) }
+        let inside = Set(reports.values.filter { agents?.contains($0.name) ?? true }.map(\.cluster))
+            .union([connection.greeting.cluster])
+        outsiders = Set(reports.values.filter { !inside.contains($0.cluster) }.map(\.name))
+        if case .totals = detail { return }
+        let clusters = Dictionary(grouping: ordered.filter { !outsiders.contains($0.name) }) { report in
+            report.cluster.map { ["cluster", $0] } ?? ["server_name", report.name]
+        }
+        for (filter, servers) in clusters.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) }) {
+            let names = Set(servers.map(\.name))
+            let fields = detail.fields + [(filter[0], .text(filter[1])), ("exact_match", true)]
+            let detailed = try collect(fields, from: names, through: connection)
+            for name in names { reports[name] = detailed[name] }
+        }
+    }
+
+    /// The answers to one request.
+    ///
+    /// - Parameter servers: those that are to answer; nil: all that the meta group's leader hears from.
+    private mutating func collect(
+        _ fields: [(String, JSONValue)], from servers: Set<String>?, through connection: Connection
+    ) throws(Failure) -> [String: ServerReport] {
+        let domain = connection.greeting.domain
+        let request = try connection.request(
+            Subject.everyServer("JSZ"), .object(fields + [("domain", JSONValue(domain))]))
         // A server that is about to end is silent.
-        var hasOwnAnswer = connection.greeting.isLeaving
-        var (awaited, count): (Set<String>?, Int) = (nil, 0)
+        var hasOwnAnswer = connection.greeting.isLeaving || servers?.contains(connection.name) == false
+        var (awaited, found): (Set<String>?, [String: ServerReport]) = (servers, [:])
         // With thousands of streams a busy server takes its time. Others may be away.
         while let answer = try connection.answer(to: request, within: .seconds(hasOwnAnswer ? 1 : 6)) {
-            (count, size) = (count + 1, size + answer.size)
-            guard count <= Self.mostAnswers, size <= Self.largestSize else {
+            (answerCount, size) = (answerCount + 1, size + answer.size)
+            guard answerCount <= Self.mostAnswers * (servers == nil ? 1 : 2), size <= Self.largestSize else {
                 throw Failure("the servers sent more than \(Self.mostAnswers) answers, or more than 1 GiB")
             }
             guard let report = ServerReport(answer) else { continue }
             if report.name == connection.name {
                 hasOwnAnswer = true
-                if report.hasJetStream, report.meta == nil, report.cluster == nil { awaited = [] }
+                if report.hasJetStream, report.meta == nil, report.cluster == nil { awaited = servers ?? [] }
             }
-            if report.hasJetStream, report.domain == connection.greeting.domain {
-                reports[report.name] = report
+            if report.hasJetStream, report.domain == domain {
+                found[report.name] = report
                 // Only the leader of the meta group knows all servers, and which of them are away.
-                if let meta = report.meta, meta.leader == report.name {
+                if servers == nil, let meta = report.meta, meta.leader == report.name {
                     awaited = Set(meta.peers.filter { !$0.isSilent && ($0.hasJoined || !$0.isOffline) }.map(\.name))
                 }
             }
-            if hasOwnAnswer, awaited?.allSatisfy({ reports[$0] != nil }) == true { break }
+            if hasOwnAnswer, awaited?.allSatisfy({ found[$0] != nil }) == true { break }
         }
-        isSupercluster = Set(reports.values.compactMap(\.cluster)).count > 1
         guard hasOwnAnswer else {
             throw .timeout(
                 "\(connection.name) does not say how JetStream is: it is overloaded, or the first user is not of the system account"
             )
         }
+        return found
     }
 
     /// The reports in the order of the servers' names.
@@ -76,16 +113,20 @@ struct Census {
         return reports.values.allSatisfy { $0.cluster == name } ? name : nil
     }
 
-    /// The tag that keeps a stream in one cluster of a supercluster: only that cluster's servers have it, and its streams
-    /// require it. Empty if there is only one cluster.
-    func tags(ofCluster name: String?) -> [String] {
-        guard let name, isSupercluster else { return [] }
-        return ["in cluster \(name)"]
+    /// The tags that stand for NATS's own rules. Streams require them, and only fitting servers have them: one keeps a
+    /// stream in its cluster of a supercluster, the other one off the servers that take no streams.
+    func tags(ofCluster name: String?, isBarred: Bool = false) -> [String] {
+        let home = isSupercluster ? name.map { "in cluster \($0)" } : nil
+        return [home, hasBarred && !isBarred ? "not \(Self.barringTag)" : nil].compactMap(\.self)
     }
 
     /// The tags that streams can require of a server, in order.
-    func tags(of report: ServerReport) -> [String] { Set(report.tags + tags(ofCluster: report.cluster)).sorted() }
+    func tags(of report: ServerReport) -> [String] {
+        Set(report.tags + tags(ofCluster: report.cluster, isBarred: report.tags.contains(Self.barringTag))).sorted()
+    }
 
-    /// How many replicas of consumers all servers hold.
-    var consumerCount: UInt64 { reports.values.reduce(0) { $0 + min($1.consumerCount, UInt64(UInt32.max)) } }
+    /// How many replicas of consumers the servers hold, apart from the outsiders.
+    var consumerCount: UInt64 {
+        reports.values.reduce(0) { $0 + (outsiders.contains($1.name) ? 0 : min($1.consumerCount, UInt64(UInt32.max))) }
+    }
 }

@@ -23,8 +23,11 @@ struct GapWatch {
         for (key, absent) in counts {
             guard let earlier = settled?[key], let group = streams[key]?.group else { continue }
             let members = absent.filter { group.isInSync($0.key) }
-            let fewest = members.values.min() ?? 0
             for (name, count) in members.sorted(by: { $0.key < $1.key }) {
+                // Each server applies `max_age` by its own clock. A replica that is late with that is no measure.
+                let time = (census.reports[name]?.time ?? 0) + UInt64(Self.skew.components.seconds)
+                let timely = members.filter { census.reports[$0.key]?.streams[key]?.expiry ?? .max > time }
+                guard let fewest = timely.values.min() else { continue }
                 // A new replica may only seem to lack something. It has to wait until that is known.
                 let lasting = min(count, earlier[name] ?? count)
                 guard lasting > fewest else { continue }

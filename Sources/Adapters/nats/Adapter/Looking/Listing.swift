@@ -12,6 +12,8 @@ struct Listing {
     let groups: JSONValue
     /// Elements of `watched`; nil if the consumers were not asked for.
     let consumers: [JSONValue]?
+    /// The value of `limits`.
+    let limits: JSONValue
 
     private let taken: Duration
     /// The bytes of the servers' answers.
@@ -19,11 +21,12 @@ struct Listing {
     private let isWhole: Bool
 
     init(
-        streams: [GroupKey: StreamGroup], consumers: [WatchedGroup]?, of census: Census, greeting: Greeting,
-        contract: UInt64, taken: Duration
+        streams: [GroupKey: StreamGroup], consumers: [WatchedGroup]?, limits: JSONValue, of census: Census,
+        greeting: Greeting, contract: UInt64, taken: Duration
     ) {
         self.contract = contract
         self.taken = taken
+        self.limits = limits
         servers = Set(census.reports.keys)
         self.streams = Set(streams.keys)
         size = census.size

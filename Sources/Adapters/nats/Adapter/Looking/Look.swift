@@ -34,6 +34,7 @@ struct Look {
         if contract >= 3 { fields += rules }
         if contract >= 5 {
             fields += [("showsAll", true), ("remedies", Self.remedies), ("batch", .number(ChangeBatch.size))]
+            fields.append(("limits", listing.limits))
         }
         return .object(fields)
     }

@@ -8,6 +8,7 @@ struct Lookout {
     private let servers: Servers
     private var connection: Connection?
     private var names = ServerNames()
+    private var agents: Set<String>?
     private var listing: Listing?
     /// The last message of each stream in the last listing.
     private var ends: [GroupKey: UInt64] = [:]
@@ -19,6 +20,7 @@ struct Lookout {
     private var gaps = GapWatch()
     private var figures = Figures()
     private var quorums = Quorums()
+    private var limits = Limits()
     private var offline = OfflineStreams()
     private var metaMembers: [String] = []
     private var consumerCount: UInt64?
@@ -28,7 +30,10 @@ struct Lookout {
 
     private var now: Duration { servers.host.now }
 
-    mutating func look(contract: UInt64, isFresh: Bool) throws(Failure) -> JSONValue {
+    /// - Parameter known: the servers that have or had an agent. Only agents with contract 5 tell.
+    mutating func look(contract: UInt64, isFresh: Bool, known: [String]) throws(Failure) -> JSONValue {
+        if contract >= 5, Set(known) != agents { (agents, listing) = (Set(known), nil) }
+        names.meet(known)
         do throws(Failure) {
             let connection = try connect()
             guard now >= restsUntil || connection.greeting.isLeaving else {
@@ -95,17 +100,18 @@ struct Lookout {
             ? WatchedGroup.consumers(
                 in: census, own: own, isForAll: contract >= 5, quorums: quorums, users: servers.users, names: &names)
             : nil
+        let limits = contract >= 5 ? limits.mark(&streams, by: census, servers: servers) : .absent
         let listing = Listing(
-            streams: streams, consumers: consumers, of: census, greeting: connection.greeting, contract: contract,
-            taken: taken)
+            streams: streams, consumers: consumers, limits: limits, of: census, greeting: connection.greeting,
+            contract: contract, taken: taken)
         self.listing = listing
         return (census, listing)
     }
 
     private mutating func ask(_ detail: Census.Detail, through connection: Connection) throws(Failure) -> Census {
         do {
-            let census = try Census(detail, through: connection)
-            names.meet(census)
+            let census = try Census(detail, through: connection, agents: agents)
+            names.meet(census.reports.keys)
             consumerCount = census.consumerCount
             return census
         } catch {

@@ -23,8 +23,11 @@ struct OfflineStreams {
         if missing.isEmpty {
             (away, keys) = ([], [])
         } else if missing != away || servers.host.now >= until {
-            var isComplete = true
-            for account in servers.users.accounts.keys.sorted() {
+            // The streams of a cluster without agents are not listed, and not offline either.
+            let whole = census.outsiders.isEmpty ? census : try? Census(.streams(), through: servers.system())
+            let listed = listed.union(whole?.reports.values.flatMap(\.streams.keys) ?? [])
+            var isComplete = whole != nil
+            for account in servers.users.accounts.keys.sorted() where whole != nil {
                 guard let names = try? Self.streams(of: account, servers: servers) else {
                     isComplete = false
                     continue

@@ -13,7 +13,7 @@ struct Overview {
         var names = ServerNames()
         let start = servers.host.now
         var census = try Census(detail, through: connection)
-        names.meet(census)
+        names.meet(census.reports.keys)
         var streams = StreamGroup.all(in: census, own: own, names: &names)
         // Only a second listing tells a replica that is behind from one to which messages are on their way.
         let measures = contract >= 4
@@ -21,13 +21,15 @@ struct Overview {
             servers.host.sleep(for: measures ? Self.trafficSpan : .milliseconds(100))
             let (first, led, span) = (census, streams.filter { $0.value.group.leader != nil }, servers.host.now - start)
             census = try Census(detail, through: connection)
-            names.meet(census)
+            names.meet(census.reports.keys)
             streams = StreamGroup.all(in: census, own: own, names: &names, ends: streams.mapValues(\.end))
             for key in led.keys where measures && streams[key]?.group.leader != nil {
                 streams[key]?.traffic = Self.traffic(of: key, from: first, to: census, in: span)
             }
         }
         guard !census.reports.isEmpty else { throw Failure("no server has JetStream") }
+        var limits = Limits()
+        let limited = contract >= 5 ? limits.mark(&streams, by: census, servers: servers) : .absent
         let meta = WatchedGroup.meta(in: census, own: own, known: [], names: &names)
         let consumers = WatchedGroup.consumers(
             in: census, own: own, isForAll: true, users: servers.users, names: &names)
@@ -40,6 +42,7 @@ struct Overview {
         value = [
             "node": .text(own), "relays": true, "cluster": JSONValue(census.cluster(of: connection)),
             "groups": .array(streams.keys.sorted().compactMap { streams[$0]?.value(key: $0, contract: 3) }),
+            "limits": limited,
             "watched": .array(((meta.map { [$0] } ?? []) + watched).map(\.value)),
             "unseen": .texts(unseen).only(if: !unseen.isEmpty),
             "overview": ["broker": .text("NATS \(connection.greeting.version)"), "nodes": .object(nodes)],

@@ -5,7 +5,7 @@ struct ServerReport {
         var raft: RaftView
         /// The sequence number of its last message.
         var end: UInt64
-        /// How many messages up to ``end`` it does not hold; nil if each replica removes acknowledged messages by itself.
+        /// How many messages up to ``end`` it does not hold; nil if each replica removes single messages by itself.
         var absent: UInt64?
         /// How many messages it holds, and their size.
         var messages: UInt64
@@ -13,6 +13,10 @@ struct ServerReport {
         var wants: UInt64
         var isMirror: Bool
         var isInMemory: Bool
+        /// Its `max_bytes`; nil if it has none.
+        var reserves: UInt64?
+        /// When `max_age` removes its oldest message, in seconds since 1970; nil: never.
+        var expiry: UInt64?
         /// The tags of the stream's placement, in lower case. One that begins with `!` excludes servers.
         var placement: [String]
         /// The cluster that its placement names.
@@ -25,7 +29,12 @@ struct ServerReport {
             raft = RaftView(cluster, of: server)
             end = state["last_seq"].number ?? 0
             messages = state["messages"].number ?? 0
-            if configuration["retention"].text == "limits" { absent = end - min(end, messages) }
+            let keepsOrder = configuration["retention"].text == "limits" && !configuration["allow_msg_ttl"].isTrue
+            if let age = configuration["max_age"].number, age > 0, let first = state["first_ts"].text {
+                expiry = Timestamp.seconds(of: first).map { $0 + age / 1_000_000_000 }
+            }
+            reserves = configuration["max_bytes"].number.flatMap { $0 == 0 ? nil : min($0, Limits.largest) }
+            if keepsOrder { absent = end - min(end, messages) }
             bytes = state["bytes"].number ?? 0
             wants = configuration["num_replicas"].number ?? 1
             isMirror = configuration["mirror"].exists
@@ -38,7 +47,36 @@ struct ServerReport {
         }
     }
 
+    /// What a server or an account may store of one kind, and what it stores or reserves.
+    struct Budget {
+        var limit: UInt64
+        var used: UInt64
+
+        /// Nil if there is no limit. NATS writes that as -1, or as the largest number.
+        init?(limit: JSON, used: JSON...) {
+            guard let bytes = limit.number, (1...Limits.largest).contains(bytes) else { return nil }
+            (self.limit, self.used) = (bytes, used.compactMap(\.number).max() ?? 0)
+        }
+    }
+
+    /// An account's limits, and what it uses in the whole cluster.
+    struct Account {
+        var budgets: [Limits.Storage: Budget] = [:]
+        /// Whether its limits depend on the number of replicas. Only its own users learn those.
+        var hasTiers: Bool
+
+        init(_ account: JSON) {
+            budgets[.file] = Budget(limit: account["reserved_storage"], used: account["storage"])
+            budgets[.memory] = Budget(limit: account["reserved_memory"], used: account["memory"])
+            hasTiers = account["reserved_storage"].number == 0 && account["reserved_memory"].number == 0
+        }
+    }
+
     var name: String
+    /// The server's clock, in seconds since 1970.
+    var time: UInt64?
+    var budgets: [Limits.Storage: Budget] = [:]
+    var accounts: [String: Account] = [:]
     var cluster: String?
     var domain: String?
     /// In lower case, as NATS compares them.
@@ -76,6 +114,9 @@ struct ServerReport {
         if let limit = configuration["max_storage"].number, limit > 0 {
             store = Room(capacity: limit, free: limit - min(limit, data["storage"].number ?? 0))
         }
+        time = data["now"].text.flatMap(Timestamp.seconds)
+        budgets[.file] = Budget(limit: configuration["max_storage"], used: data["storage"], data["reserved_storage"])
+        budgets[.memory] = Budget(limit: configuration["max_memory"], used: data["memory"], data["reserved_memory"])
         storeDirectory = configuration["store_dir"].text
         uniqueTag = configuration["unique_tag"].text?.lowercased()
         consumerCount = data["consumers"].number ?? 0
@@ -84,6 +125,7 @@ struct ServerReport {
 
     private mutating func add(_ account: JSON) {
         guard let id = account["id"].text else { return }
+        accounts[id] = Account(account)
         for stream in account["stream_detail"].elements {
             guard let title = stream["name"].text else { continue }
             streams[GroupKey(account: id, stream: title)] = Stream(stream, of: name)

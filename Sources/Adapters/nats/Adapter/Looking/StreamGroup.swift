@@ -18,6 +18,10 @@ struct StreamGroup {
     /// The bytes that are written to it per second, for an overview.
     var traffic: UInt64?
     var isInMemory = false
+    /// Its `max_bytes`, which each of its servers reserves.
+    var reserves: UInt64?
+    /// The names of the limits that its replicas count against.
+    var limits: [String] = []
 
     /// All streams of which a server has answered.
     ///
@@ -44,7 +48,7 @@ struct StreamGroup {
                 var stream = StreamGroup(
                     group: group, wants: copy.wants, bytes: copy.bytes, end: copy.end,
                     placement: copy.placement + census.tags(ofCluster: copy.cluster ?? report.cluster))
-                stream.isInMemory = copy.isInMemory
+                (stream.isInMemory, stream.reserves) = (copy.isInMemory, copy.reserves)
                 stream.noteMove(to: copy.destination.map { names.name(of: $0) }, from: leaving[key], in: census)
                 streams[key] = stream
             }
@@ -89,6 +93,8 @@ struct StreamGroup {
                 ("requires", .texts(requires).only(if: contract >= 3 && !requires.isEmpty)),
                 ("written", written.map(JSONValue.number)?.only(if: contract >= 4) ?? .absent),
                 ("volatile", JSONValue.flag(true).only(if: contract >= 5 && isInMemory)),
+                ("limits", .texts(limits).only(if: !limits.isEmpty)),
+                ("reserves", reserves.map(JSONValue.number)?.only(if: !limits.isEmpty) ?? .absent),
                 ("traffic", traffic.map(JSONValue.number) ?? .absent),
             ])
     }

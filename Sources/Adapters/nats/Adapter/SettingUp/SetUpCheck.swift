@@ -10,7 +10,7 @@ struct SetUpCheck {
         var problems: [String] = []
         do throws(Failure) {
             let system = try servers.system()
-            let census = try Census(.streams(), through: system)
+            let census = try Census(.streams(), through: system, agents: [])
             problems += tagProblems(of: system.name, in: census)
             problems += optionProblems(of: servers.users.system)
             problems += rightProblems(of: servers.users.system, [Subject.move(probe), Subject.cancelMove(probe)])
@@ -57,7 +57,9 @@ struct SetUpCheck {
                 }
                 let consumer = GroupKey(account: account, stream: probe.stream, consumer: probe.stream)
                 let subjects = [Subject.info, Subject.stepDown, Subject.removePeer].map { $0(probe) }
-                problems += rightProblems(of: entry, subjects + [Subject.stepDown(consumer)])
+                let tiers = census.reports.values.contains { $0.accounts[account]?.hasTiers == true }
+                problems += rightProblems(
+                    of: entry, subjects + [Subject.stepDown(consumer)] + (tiers ? [Subject.accountInfo] : []))
             } catch {
                 problems.append(error.description)
             }

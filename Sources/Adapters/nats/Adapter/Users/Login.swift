@@ -57,6 +57,18 @@ struct Login: Equatable {
         for pair in (query ?? []).split(separator: UInt8(ascii: "&")) { read(option: pair) }
     }
 
+    /// The addresses in a list. A comma that no scheme follows belongs to a password.
+    static func addresses(in list: ArraySlice<UInt8>) -> [ArraySlice<UInt8>] {
+        var (addresses, start): ([ArraySlice<UInt8>], Int) = ([], list.startIndex)
+        for index in list.indices where list[index] == UInt8(ascii: ",") {
+            let rest = list[(index + 1)...].trimmed
+            guard ["nats://", "tls://"].contains(where: { rest.starts(with: $0.utf8) }) else { continue }
+            addresses.append(list[start..<index])
+            start = index + 1
+        }
+        return addresses + [list[start...]]
+    }
+
     private mutating func read(place: ArraySlice<UInt8>) -> Bool {
         var (name, number) = place.cut(at: ":")
         if place.first == UInt8(ascii: "[") {

@@ -12,6 +12,7 @@ enum Subject {
     }
 
     // In the stream's account.
+    static let accountInfo = "$JS.API.INFO"
     static let streamNames = "$JS.API.STREAM.NAMES"
     static func info(_ key: GroupKey) -> String { "$JS.API.STREAM.INFO.\(key.stream)" }
     static func removePeer(_ key: GroupKey) -> String { "$JS.API.STREAM.PEER.REMOVE.\(key.stream)" }
