@@ -59,7 +59,9 @@ serve(Node, Output, Turn, Memory) ->
     case file:read_line(standard_io) of
         eof -> ok;
         {ok, Line} ->
-            runs(Node, 1) orelse throw("does not run any more"),
+            %% The node may have restarted since the last change, which was long ago. After the status 0 the agent repeats this
+            %% request with a new program. The program that looks, and so has a memory, tells the bad news at once.
+            runs(Node, 1) orelse Memory =:= #{} andalso halt(0) orelse throw("does not run any more"),
             {Answer, Next} = case call(Node, rabbit_json, decode, [Line]) of
                 #{<<"do">> := <<"look">>, <<"overview">> := true} = Look -> {overview(Node, contract(Look)), Memory};
                 #{<<"do">> := <<"look">>} = Look -> look(Node, Look, Turn, Memory);
