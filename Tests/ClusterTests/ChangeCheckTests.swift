@@ -53,6 +53,24 @@ import Testing
         #expect(bench.ledger.reports?.first?.refusal == nil)
     }
 
+    /// A refusal in a report would make the move fail, and plans avoid its target.
+    @Test func aStepForAFormerLeaderBlamesNoTarget() {
+        var bench = Bench()
+        bench.look(["r1": 0, "r2": 0, "r4": 0], leader: "r2")
+        #expect(bench.outcome(Bench.step(.addLearner(.fixture(3)), index: 1)) == "not-leader")
+        #expect(bench.ledger.reports?.map(\.refusal) == [nil])
+    }
+
+    @Test func aStepThatOutrunsItsOrderBlamesNoTarget() {
+        var bench = Bench()
+        bench.table = ReplicaTable(topics: [], managing: ["*"], followsBrokers: true)
+        var group = Bench.group(["r1": 0, "r2": 0])
+        (group.wants, group.voting) = (2, .none)
+        bench.look([group])
+        #expect(bench.outcome(Bench.step(.addLearner(.fixture(3)), voters: [1, 2])) == "order-unknown")
+        #expect(bench.ledger.reports?.map(\.refusal) == [nil])
+    }
+
     /// If the leader's agent is missing, the agent that the coordinator has chosen changes the group.
     @Test(arguments: [("r4", "add r3"), ("r2", "not-leader")])
     func aMissingAgentHoldsUpNoChange(leader: String, expected: String) {

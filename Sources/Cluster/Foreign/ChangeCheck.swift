@@ -7,8 +7,12 @@ struct ChangeCheck {
     /// Why a step is refused.
     struct Objection: Error {
         var reason: Reason
+        /// Whether gossip that is on its way will end it. The step's target is not to blame then.
+        var isPassing: Bool
 
-        init(_ rule: String, _ text: String) { reason = Reason(rule: rule, text: text) }
+        init(_ rule: String, _ text: String, isPassing: Bool = false) {
+            (reason, self.isPassing) = (Reason(rule: rule, text: text), isPassing)
+        }
     }
 
     let step: ReplicaStep
@@ -27,6 +31,7 @@ struct ChangeCheck {
             throw Objection("goal-unknown", "the group's planned members are not known yet")
         }
         try checkConfiguration(for: next)
+        try checkOrder(of: goal)
         if let becomes = group.becomes, try cancels(becomes, for: next) {
             // An heir may take the lead, but only the leader's agent stops a change.
             if group.leader != nil { try checkConfiguration(for: .cancel) }
@@ -86,23 +91,30 @@ struct ChangeCheck {
 
     // MARK: - Rules
 
-    /// The rule of a step that was made for other members than the group has now.
-    static let outdatedRule = "other-configuration"
-
     /// Only one agent acts for a group, and only on the members that the coordinator saw.
     private func checkConfiguration(for next: ForeignChange.Next) throws(Objection) {
         let isSame =
             group.members.count == step.expectedVoters.count
             && group.members.allSatisfy { names[$0.name].map(step.expectedVoters.contains) ?? false }
         guard isSame && (index ?? step.expectedIndex) == step.expectedIndex || Mutant.comparesNoMembers.isActive else {
-            throw Objection(Self.outdatedRule, "the group has changed since")
+            // The leader's own report corrects a step that was made from an old one.
+            throw Objection("other-configuration", "the group has changed since", isPassing: index != nil)
         }
         guard group.leader != heading.node, !Mutant.actsForOtherLeaders.isActive else { return }
         // If the leader's agent is missing, the coordinator chooses another agent for the group.
         let isUnspoken = group.leader.map { !node($0).isPresent } ?? false
         guard next == .lead(heading.node) || isUnspoken else {
-            throw Objection("not-leader", "the broker beside this agent does not lead the group")
+            throw Objection(
+                "not-leader", "the broker beside this agent does not lead the group", isPassing: group.leader != nil)
         }
+    }
+
+    /// A step may arrive before the order for another number of replicas from which it stems.
+    private func checkOrder(of goal: ReplicaStep.Goal) throws(Objection) {
+        guard cluster.table.followsBrokers, group.voting == .none, group.becomes == nil, orderedReplicas == nil,
+            goal.voters.count != group.wants
+        else { return }
+        throw Objection("order-unknown", "no order for \(goal.voters.count) replicas has arrived", isPassing: true)
     }
 
     /// Whether the broker's own change has to be stopped first. It stands unless the coordinator takes it back, or

@@ -59,9 +59,8 @@ extension ForeignBroker {
                 next: change.next, until: now + changeTimeout.multipliedSaturating(by: 2))
             return .change(change)
         } catch {
-            // The leader's own report corrects a step that was made from an old one. Its target is not to blame.
-            let isOutdated = error.reason.rule == ChangeCheck.outdatedRule && entries[place].$configuration
-            entries[place].note(isOutdated ? nil : Refused(step: step, text: MoveWait.ownObjection + error.reason.text))
+            let text = MoveWait.ownObjection + error.reason.text
+            entries[place].note(error.isPassing ? nil : Refused(step: step, text: text))
             return .refused(error.reason)
         }
     }

@@ -61,6 +61,9 @@ struct ReplicaTable: Codable {
     /// The declared topics, if only their brokers say which partitions they have, and how many replicas. Never iterated.
     private var brokersTopics: Set<String>?
 
+    /// See ``BrokerTopics/ownsReplicas``.
+    var followsBrokers: Bool { brokersTopics != nil }
+
     /// Creates a table with the partitions that should exist. A topic that is declared twice counts once.
     ///
     /// - Parameters:
