@@ -41,7 +41,8 @@ extension Coordinator {
                 let partition = misfit.move.partition
                 return PlacementRule(topic: partition.topic, index: partition.index, .exclude([.node(node)]))
             }
-            guard !rules.isEmpty else { break }
+            // A partition without another place gets its misfit again.
+            guard !Set(rules).isSubset(of: basis.refusedTargets) else { break }
             basis.refusedTargets += rules
             plan = try carefulPlan(basis, for: purposes)
         }

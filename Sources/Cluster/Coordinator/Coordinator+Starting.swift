@@ -27,8 +27,9 @@ extension Coordinator {
             let source = goal.receivers.isEmpty ? nil : situation.group(of: goal.partition, in: table)?.leader
             return goal.scopes(source: source, roster: situation.roster)
         }
+        let shown = Mutant.startsBeyondLimits.isActive ? nil : situation.quotas?.named(by: situation.roster)
         // A copy under way counts with its whole size, because the look may not show it yet.
-        var quotas = Mutant.startsBeyondLimits.isActive ? nil : situation.quotas?.named(by: situation.roster)
+        var quotas = shown
         func bytes(of goal: Goal) -> UInt64 { table.row(of: goal.partition)?.bytes ?? 0 }
         func count(_ goal: Goal, _ scopes: [MoveBudgets.Scope]) {
             budgets.take(scopes, lane: goal.lane, bytes: goal.move.bytes)
@@ -46,6 +47,12 @@ extension Coordinator {
         var explained = 0
         for index in waiting where triesAll || explained < Coordinator.mostPassedOver {
             var goal = target.goals[index]
+            // Its node has filled since the plan. The next plan may find another one.
+            if shown?.exceeded(by: goal.partition, bytes: bytes(of: goal), on: goal.move.add)?.node != nil {
+                end(&goal, as: .cancelled)
+                target.goals[index] = goal
+                continue
+            }
             let scopes = scopes(of: goal)
             if let wait = obstacle(
                 to: goal, scopes: scopes, budgets: budgets, leaderless: leaderless, isRecovering: isRecovering)
