@@ -102,7 +102,9 @@ import Testing
         for _ in 0..<2 { #expect(lags(absent: [50, 50, 40], retention: "interest") == #"{"n1":0,"n2":0,"n3":0}"#) }
     }
 
-    @Test(arguments: [("2026-03-01T11:00:00.5Z", nil), ("2026-03-01T11:59:30Z", ["n2"])])
+    @Test(arguments: [
+        ("2026-03-01T11:00:00.5Z", nil), ("2026-03-01T11:59:00.3Z", ["n2"]), ("2026-03-01T11:59:30Z", ["n2"]),
+    ])
     func aReplicaThatExpiresMessagesLateFailsNoOther(oldest: String, failed: [String]?) {
         host.reports = zip(["n1", "n2", "n3"], [5, 5, 0]).map { name, absent in
             var copy = stream(raft("n1", name == "n1" ? [peer("n2"), peer("n3")] : []))

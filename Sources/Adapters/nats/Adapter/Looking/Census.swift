@@ -32,6 +32,8 @@ struct Census {
     private(set) var size = 0
     /// The servers of the clusters that have no agent. They are not asked for their streams.
     private(set) var outsiders: Set<String> = []
+    /// Whether a server has answered the short question, and not the one for the details.
+    private(set) var lacksDetails = false
     /// Whether servers of several clusters have answered.
     private var isSupercluster = false
     /// Whether one of the servers has ``barringTag``.
@@ -58,6 +60,7 @@ struct Census {
             let fields = detail.fields + [(filter[0], .text(filter[1])), ("exact_match", true)]
             let detailed = try collect(fields, from: names, through: connection)
             for name in names { reports[name] = detailed[name] }
+            if !names.isSubset(of: detailed.keys) { lacksDetails = true }
         }
     }
 
@@ -74,7 +77,8 @@ struct Census {
         var hasOwnAnswer = connection.greeting.isLeaving || servers?.contains(connection.name) == false
         var (awaited, found): (Set<String>?, [String: ServerReport]) = (servers, [:])
         // With thousands of streams a busy server takes its time. Others may be away.
-        while let answer = try connection.answer(to: request, within: .seconds(hasOwnAnswer ? 1 : 6)) {
+        var patience: Duration { .seconds(hasOwnAnswer && (servers == nil || !found.isEmpty) ? 1 : 6) }
+        while let answer = try connection.answer(to: request, within: patience) {
             (answerCount, size) = (answerCount + 1, size + answer.size)
             guard answerCount <= Self.mostAnswers * (servers == nil ? 1 : 2), size <= Self.largestSize else {
                 throw Failure("the servers sent more than \(Self.mostAnswers) answers, or more than 1 GiB")

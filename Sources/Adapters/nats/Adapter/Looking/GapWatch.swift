@@ -24,10 +24,12 @@ struct GapWatch {
             guard let earlier = settled?[key], let group = streams[key]?.group else { continue }
             let members = absent.filter { group.isInSync($0.key) }
             for (name, count) in members.sorted(by: { $0.key < $1.key }) {
-                // Each server applies `max_age` by its own clock. A replica that is late with that is no measure.
-                let time = (census.reports[name]?.time ?? 0) + UInt64(Self.skew.components.seconds)
-                let timely = members.filter { census.reports[$0.key]?.streams[key]?.expiry ?? .max > time }
-                guard let fewest = timely.values.min() else { continue }
+                // Each server applies `max_age` by its own clock. A replica whose oldest message is about to expire lacks
+                // no earlier one, and a replica that is late with that is no measure.
+                let (time, skew) = (census.reports[name]?.time ?? 0, UInt64(Self.skew.components.seconds))
+                func expiry(at server: String) -> UInt64 { census.reports[server]?.streams[key]?.expiry ?? .max }
+                let timely = members.filter { expiry(at: $0.key) >= time - min(time, skew) }
+                guard expiry(at: name) > time + skew, let fewest = timely.values.min() else { continue }
                 // A new replica may only seem to lack something. It has to wait until that is known.
                 let lasting = min(count, earlier[name] ?? count)
                 guard lasting > fewest else { continue }

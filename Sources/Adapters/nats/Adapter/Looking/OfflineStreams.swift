@@ -26,8 +26,10 @@ struct OfflineStreams {
             // The streams of a cluster without agents are not listed, and not offline either.
             let whole = census.outsiders.isEmpty ? census : try? Census(.streams(), through: servers.system())
             let listed = listed.union(whole?.reports.values.flatMap(\.streams.keys) ?? [])
-            var isComplete = whole != nil
-            for account in servers.users.accounts.keys.sorted() where whole != nil {
+            // Nor are those of a server that is only slow.
+            let isKnown = whole?.lacksDetails == false
+            var isComplete = isKnown
+            for account in servers.users.accounts.keys.sorted() where isKnown {
                 guard let names = try? Self.streams(of: account, servers: servers) else {
                     isComplete = false
                     continue
