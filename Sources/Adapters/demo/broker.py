@@ -28,6 +28,8 @@ class View:
     """How many members must be in sync for writes."""
     epoch: int = 0
     """Grows with each election, if the broker tells it."""
+    prefers: str | None = None
+    """The member to which the broker gives the lead back by itself."""
 
 
 @dataclass(frozen=True)

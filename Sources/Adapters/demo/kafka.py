@@ -182,7 +182,7 @@ log.cleaner.enable=false
                 if name in members:
                     views[topic, str(index)] = View(
                         self.node(leader) if leader > 0 else None, sorted(members), sorted(in_sync), self.factor(topic),
-                        self.needs(topic), epoch)
+                        self.needs(topic), epoch, members[0])
         return Report(views, name in self.controllers and self.leads_quorum(name))
 
     def leads_quorum(self, name: str) -> bool:

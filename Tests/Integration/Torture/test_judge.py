@@ -387,6 +387,10 @@ class OrdinaryDay(Day):
         self.chore.moves = True
         self.expect()
 
+    def test_another_preferred_leader_is_a_trace_before_it_leads(self):
+        self.group(70, 201, prefers="n2")
+        self.expect((TRACE, 100, "orders"))
+
     def test_only_a_broker_that_is_starting_may_take_the_lead_by_itself(self):
         self.history.habits = replace(self.history.habits, starters_win=True)
         self.group(70, 201, leader="n2")
