@@ -40,6 +40,26 @@ import Testing
             harness.run(atMost: .seconds(20)) { harness.view(of: 2).coordination.coordinator == harness.nodes[3].id })
     }
 
+    @Test func votersStayWhileAMemberIsTooOld() throws {
+        let harness = try ReplacementTests.settled(seed: 306)
+        for (version, rule) in [(ClusterNode.standingVersion - 1, "older-release"), (ClusterNode.standingVersion, nil)]
+        {
+            harness.nodes[4].brain.describeItself(at: harness.now) { $0.protocolVersion = version }
+            harness.run(for: .seconds(3))
+            #expect(give(.voters(["a", "b", "d"]), harness) == rule)
+        }
+    }
+
+    @Test func whatOnlyTheBrokerCanDoIsRefusedWithItsCommand() {
+        let harness = Harness { _, configuration in
+            configuration.brokerTopics = BrokerTopics(
+                ownsReplicas: true, create: "make {topic} {partitions}x{replicas}")
+        }
+        let wish = TopicDeclaration(name: "APP/my orders", partitions: 4, replicationFactor: 2)
+        let refusal = harness.nodes[0].brain.objection(ofBrokerTo: wish)
+        #expect(refusal?.text == "only the broker creates APP/my orders; run: make 'my orders' 4x2")
+    }
+
     @Test func aVoterIsNeededOnceAnotherOneIsMissing() throws {
         let harness = try ReplacementTests.settled(seed: 302)
         let whole = VoterStanding(harness.view(of: 3))
