@@ -1,4 +1,4 @@
-# A node is drained, so that the others lead more groups. Then one of them restarts.
+# A node is drained, so that the others lead more groups. Then one of them crashes for a moment.
 #
 # Why this exists: it got only as many leaders back as it had before the drain.
 format: 1
@@ -14,7 +14,7 @@ brokers: {like: rabbitmq}
 timeline:
   - {at: 20s, approve: {}}
   - {at: 80s, direct: {drain: n4}}
-  - {at: 180s, stop-when-safe: {nodes: n3, down: 5s}}
+  - {at: 180s, for: 10s, crash: n3}
 expect:
   eventually:
     - {leads: "== 4", at: n3, within: 5s, after: 170s}

@@ -26,3 +26,5 @@ expect:
   always: [plan-settles, quorum-kept]
   eventually:
     - {partitions: replicated, within: 30s, after: 75s}
+  measure:
+    moves: "<= 19"

@@ -24,3 +24,5 @@ expect:
   always: [plan-settles]
   eventually:
     - {partitions: replicated, within: 30s, after: 85s}
+  measure:
+    moves: "<= 27"

@@ -304,7 +304,7 @@ package enum Mutant: String, CaseIterable, Sendable {
     case alarmsAtHandOvers = "alarms-at-hand-overs"
     /// A node can stop by looks that began before the question.
     case stopsByOldLooks = "stops-by-old-looks"
-    /// A voter that has left without a report does not count for the majority that a stop must keep.
+    /// Voters beyond the wanted number do not count for the majority that a stop must keep.
     case overlooksAbsentVoters = "overlooks-absent-voters"
     /// A node can stop because its agent has said that its broker is gone, although the look shows that it is back.
     case stopsReturnedBrokers = "stops-returned-brokers"
@@ -362,8 +362,6 @@ package enum Mutant: String, CaseIterable, Sendable {
     case keepsWatchedLeads = "keeps-watched-leads"
     /// A node can stop although its adapter knows of something that it cannot see.
     case stopsBesideTheUnseen = "stops-beside-the-unseen"
-    /// An agent whose broker seems to belong to another cluster says that a member can stop.
-    case answersForOtherClusters = "answers-for-other-clusters"
 
     // In what the coordinator may do by itself.
 
