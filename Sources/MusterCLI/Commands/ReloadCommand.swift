@@ -8,7 +8,8 @@ struct ReloadCommand: AsyncParsableCommand {
         commandName: "reload",
         abstract: "Make this host's agent read its settings, keys and credentials again.",
         discussion: """
-            Prints which settings have changed, and which change only after a restart. If anything in a file is wrong, nothing changes.
+            Prints which settings have changed, and which change only after a restart. If a setting or a key is wrong, nothing changes. \
+            Wrong credentials show only afterwards, so try them first with 'muster agent --check'.
 
             EXAMPLES
               muster reload

@@ -6,6 +6,9 @@ import SystemCalls
 
 /// Records what an adapter did: in the agent's state for the API, and in the log. A repeated failure is logged once.
 struct AdapterLog {
+    private static let sizeAdvice =
+        "; raise \"driver.adapter.output_limit\", or split the cluster if that is 64MiB, which is the most"
+
     let exchange: BrokerExchange
     let logger: Logger
     private var failures = FailureLog()
@@ -31,7 +34,7 @@ struct AdapterLog {
             exchange.accept(reports, unreported: unreported, hidden: look.hidden)
             return true
         case .failure(let failure):
-            let advice = failure == .tooMuchOutput ? "; raise \"driver.adapter.output_limit\", up to 64MiB" : ""
+            let advice = failure == .tooMuchOutput ? Self.sizeAdvice : ""
             exchange.noteFailure("look_" + failure.word, failure.description(with: look.errors) + advice)
             note(failure, look.errors, asked: "look")
             return false

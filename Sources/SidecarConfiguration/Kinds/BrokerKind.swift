@@ -63,7 +63,7 @@ private enum RabbitMQ {
         title: "RabbitMQ", group: "quorum queue", interpreter: "Erlang's 'escript'",
         topics: BrokerTopics(
             ownsReplicas: false, create: "rabbitmqadmin declare queue name={topic} queue_type=quorum",
-            resize: "rabbitmq-queues add_member {topic} NODE, or delete_member"),
+            resize: "rabbitmqctl set_policy, with target-group-size {replicas} for {topic}; that only raises it"),
         keys: [
             .init(
                 "driver.rabbitmq.node", .brokerName,
