@@ -58,7 +58,9 @@ extension BrokerEvidence {
         guard standing(of: leader).knowsItsGroups else { return .established }
         let hasBadNews = row.holders.indices.contains { place in
             let report = row.holders[place].report
-            return isHeard(place, in: row) && (!report.isCaughtUp || report.peers?.isEmpty == false)
+            // A new leader's last report may be from the time when it still copied.
+            let isBehind = !report.isCaughtUp && report.group.voters == group.voters
+            return isHeard(place, in: row) && (isBehind || report.peers?.isEmpty == false)
         }
         return hasBadNews ? .established : .comingOrGoing
     }
