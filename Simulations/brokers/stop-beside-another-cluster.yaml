@@ -6,21 +6,16 @@
 format: 1
 name: stop-beside-another-cluster
 about: An agent whose broker seems to be of another cluster does not say that a member can stop.
-seeds: {count: 20, first: 1}
-run: {until: 100s}
-nodes:
-  count: 3
-  racks: 3
-  config: {recover_after: 60s}
+seeds: {count: 20, first: 7000278}
+run: {until: 60s}
+nodes: {count: 3, racks: 3}
 voters: [n1, n2, n3]
 topics:
-  - {name: orders, partitions: 1, replicas: 2}
-  - {name: logs, partitions: 3, replicas: 3}
-brokers: {like: rabbitmq}
-links:
-  default: {latency: {uniform: {min: 1ms, max: 10ms}}}
+  - {name: orders, partitions: 1, replicas: 3, size: 10MB}
+brokers: {like: rabbitmq, cancels: true, disk: 100GB}
 timeline:
-  - {at: 37s, stop-when-safe: {nodes: n1, down: 5s}}
-  - {at: 41s, for: 40s, broker-fault: {nodes: n2, how: other-cluster}}
+  - {at: 2s, for: 9s, crash: n1}
+  - {at: 19s, stop-when-safe: {nodes: n3, down: 5s}}
+  - {at: 28s, for: 7s, broker-fault: {nodes: n2, how: other-cluster}}
 expect:
   always: [stops-unnoticed]

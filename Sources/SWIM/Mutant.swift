@@ -304,6 +304,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case alarmsAtHandOvers = "alarms-at-hand-overs"
     /// A node can stop by looks that began before the question.
     case stopsByOldLooks = "stops-by-old-looks"
+    /// An agent whose broker seems to belong to another cluster says that a member can stop.
+    case answersForOtherClusters = "answers-for-other-clusters"
     /// Voters beyond the wanted number do not count for the majority that a stop must keep.
     case overlooksAbsentVoters = "overlooks-absent-voters"
     /// A node can stop because its agent has said that its broker is gone, although the look shows that it is back.

@@ -142,6 +142,10 @@ extension ClusterNode {
         // No group can name a member whose broker's name is unknown.
         guard knowsBroker(of: stop.node) else { return true }
         let isOwn = stop.node == local
+        // A look at another cluster shows none of the node's groups.
+        if !isOwn, foreign.look?.heading.isOfOtherCluster == true, !Mutant.answersForOtherClusters.isActive {
+            return true
+        }
         // A broker that does not answer is only known to be gone if another agent can ask its own.
         let isKnownDown = isOwn && stop.isBrokerDown && stop.evidence.isAnySpeaking
         return !foreign.isAnswering && !isKnownDown
