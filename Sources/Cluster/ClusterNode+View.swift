@@ -177,13 +177,16 @@ extension ClusterNode {
     /// ``ClusterConfiguration/reportPatience``, because some brokers never report, and updates may never end.
     func catchingUpFor(at now: Instant) -> Nanoseconds {
         guard membership.presentCount > 1, !replication.comparison.hasAgreed, patience(at: now) > 0 else { return 0 }
-        for slot in 0..<membership.slotCount {
-            guard let member = membership.member(at: slot), member.state.isPresent,
-                replication.state.attributes(of: member.id)?.willReport ?? true
-            else { continue }
-            if !replication.state.hasFullReport(of: member.id) { return patience(at: now) }
+        return lacksReports ? patience(at: now) : 0
+    }
+
+    /// Whether a present member may have replicas of which this node has not heard.
+    var lacksReports: Bool {
+        (0..<membership.slotCount).contains { slot in
+            guard let member = membership.member(at: slot), member.state.isPresent else { return false }
+            return replication.state.attributes(of: member.id)?.willReport ?? true
+                && !replication.state.hasFullReport(of: member.id)
         }
-        return 0
     }
 
     /// What is left of ``ClusterConfiguration/reportPatience`` since this node has joined.

@@ -19,10 +19,9 @@ extension ClusterNode {
     /// For how much longer this node may not know what others know, because it or another member has just returned.
     func comparingFor(at now: Instant) -> Nanoseconds {
         let last = [returnedAt, membership.wasAwayAt].compactMap(\.self).max()
-        guard let last, !replication.state.partitions.order.isEmpty, !Mutant.trustsTheReturned.isActive else {
-            return 0
-        }
+        guard let last, !Mutant.trustsTheReturned.isActive else { return 0 }
         let end = last + configuration.membership.probeInterval.multipliedSaturating(by: Self.comparingPeriods)
-        return end > now ? end - now : 0
+        // A node that was declared dead may have forgotten all partitions.
+        return end > now && (!replication.state.partitions.order.isEmpty || lacksReports) ? end - now : 0
     }
 }
