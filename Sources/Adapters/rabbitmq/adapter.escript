@@ -376,7 +376,9 @@ group(Q, Wants, Running, State, Before) ->
         #{cluster := Cluster, commit_index := Commit, leader_id := {_, Leader}, machine := Machine} ->
             Servers = maps:keys(Cluster),
             Due = case Before of #{servers := Servers, commit := Then} -> Then; _ -> Commit end,
-            Members = maps:from_list([{N, case {lists:member(N, Running), votes(Peer)} of
+            %% A new member may have started after the processes were listed.
+            New = [N || {_, N} <- Servers -- maps:get(servers, Before, Servers)],
+            Members = maps:from_list([{N, case {lists:member(N, Running ++ New), votes(Peer) andalso lists:member(N, Running)} of
                 _ when N =:= Leader -> 0;
                 {false, _} -> null;
                 {true, false} -> max(1, Due - Has);
