@@ -20,5 +20,7 @@ timeline:
 expect:
   eventually:
     - {partitions: replicated, within: 20s, after: 150s}
+  never:
+    - {plan: made, by: all, from: 75s, to: 150s}
   measure:
     unlawful_steps: "== 0"
