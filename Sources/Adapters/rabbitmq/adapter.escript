@@ -375,14 +375,14 @@ group(Q, Wants, Running, State, Before) ->
             #{whole => false, facts => Group#{leader => null, members => maps:from_list([{N, null} || N <- Nodes])}};
         #{cluster := Cluster, commit_index := Commit, leader_id := {_, Leader}, machine := Machine} ->
             Servers = maps:keys(Cluster),
-            Due = case Before of #{servers := Servers, commit := Then} -> Then; _ -> Commit end,
-            %% A new member may have started after the processes were listed.
+            %% A new member may have started after the processes were listed. It needs all that is committed now.
             New = [N || {_, N} <- Servers -- maps:get(servers, Before, Servers)],
+            Due = fun(N) -> case lists:member(N, New) of true -> Commit; false -> maps:get(commit, Before, Commit) end end,
             Members = maps:from_list([{N, case {lists:member(N, Running ++ New), votes(Peer) andalso lists:member(N, Running)} of
                 _ when N =:= Leader -> 0;
                 {false, _} -> null;
-                {true, false} -> max(1, Due - Has);
-                {true, true} -> max(0, Due - Has)
+                {true, false} -> max(1, Due(N) - Has);
+                {true, true} -> max(0, Due(N) - Has)
             end} || {{_, N}, #{match_index := Has} = Peer} <- maps:to_list(Cluster)]),
             #{whole => lists:usort(maps:values(Members)) =:= [0], servers => Servers, commit => Commit,
               facts => Group#{leader => Leader, bytes => held_bytes(Machine), members => Members}}
