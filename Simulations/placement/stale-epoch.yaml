@@ -14,7 +14,8 @@ nodes:
   count: 9
   racks: 3
   config: {recover_after: 30s, stabilize: 2s, renew: 1s, stall_after: 60s}
-voters: [n1, n2, n3]
+# None is in the rack of n5. A target that is away for long would rightly cause further moves.
+voters: [n1, n3, n4]
 topics:
   - {name: orders, partitions: 24, replicas: 3, size: 50MB}
 brokers: {bandwidth: 20MB/s}
