@@ -16,7 +16,7 @@
 
 cluster:
   name: brokers                     # required; packets of another cluster are rejected, so two clusters cannot mix
-  voters: [n1, n2, n3]              # these elect the coordinator: 1, 3 or 5 nodes, the same on every node; see 'muster voters set'
+  voters: [n1, n2, n3]              # these elect the coordinator: 1, 3 or 5 nodes, the same on every node; `muster voters set` overrides it
   expected_members: 3               # the first plan waits for this many live members (default 1)
   gossip_interval: 200ms            # how often changes of the replicated state are sent to other members
 
@@ -109,10 +109,10 @@ placement:
 
 # The broker, or the way to reach it. Settings of a driver that is not chosen are errors.
 #
-# - kafka, rabbitmq, nats: these brokers, through adapters that come with Muster. Some defaults differ: `maximum_moves` and
-#   the limits of racks are 800, those of a node 200, and `output_limit` is 64MiB. With kafka the counts are 2,000 and 500, and times of
-#   `adapter` differ. You may set the times and limits of `adapter`, too. `muster agent --check` prints the defaults that differ, and tries to
-#   reach the broker
+# - kafka, rabbitmq, nats: these brokers, through adapters that come with Muster. You may set the times and limits of `adapter`, too.
+#   Some defaults differ: `maximum_moves` and the limits of racks are 800, those of a node 200, and `output_limit` is 64MiB. With kafka
+#   the counts are 2,000 and 500, and the times of `adapter` are longer. `muster agent --check` prints the defaults that differ, and
+#   tries to reach the broker
 # - directory: the broker that comes with Muster; replicas are directories of segment files
 # - watch: the broker itself uses `api.socket`, as described in Sources/Sidecar/Sidecar.docc/BrokerContract.md
 # - exec: a program reports the broker's replicas and carries out steps; it runs every `interval`, with JSON as input and output
