@@ -106,14 +106,14 @@ import Testing
     private func next(
         _ target: [UInt64], voters: [UInt64], leader: UInt64? = nil, gone: [UInt64] = [], copying: [UInt64] = [],
         voting: ReplicaReport.Voting = .atOnce, upcoming: [UInt64] = [], isUpcomingLost: Bool = false,
-        wantedLeader: UInt64? = nil
+        wantedLeader: UInt64? = nil, receivers: [UInt64] = []
     ) -> GroupChange.Next {
         var health = GroupHealth(
             (1...9).map { (.fixture($0), gone.contains($0) ? .gone : copying.contains($0) ? .copying : .caughtUp) })
         health.voting = voting
         (health.upcomingVoters, health.isUpcomingLost) = (upcoming.map { .fixture($0) }, isUpcomingLost)
         let change = GroupChange(target: target.map { .fixture($0) }, leader: wantedLeader.map { .fixture($0) })
-        return change.next(.fixture(voters, leader: leader), health)
+        return change.next(.fixture(voters, leader: leader), health, receivers: receivers.map { .fixture($0) })
     }
 
     /// A new member has a vote, but no data. With a dead member beside it, the group would have to wait for its copy.
@@ -122,6 +122,13 @@ import Testing
         #expect(next([1, 2, 4], voters: [1, 2]) == .step(.addLearner(.fixture(4)), .adding))
         #expect(next([1, 2, 4], voters: [1, 2, 4], copying: [4]) == .wait(.catchingUp))
         #expect(next([1, 2, 4], voters: [1, 2, 4]) == .done)
+    }
+
+    /// NATS replaces a dead member in one step, and before the copy is complete. Its full link can make the new member
+    /// late.
+    @Test func aNewMemberThatIsNotReachedHasNotArrived() {
+        #expect(next([1, 2, 4], voters: [1, 2, 4], gone: [4], receivers: [4]) == .wait(.catchingUp))
+        #expect(next([1, 2, 4], voters: [1, 2, 4], gone: [2], receivers: [4]) == .done)
     }
 
     /// With a new member beside the one that is behind, only two of four would hold everything, and the group would

@@ -48,6 +48,13 @@ import Testing
         #expect(host.stream.json("members") == #"{"n1":0,"n2":0,"n3":0}"#)
     }
 
+    @Test func aLookThatMissesTheLeaderMakesNoEmptyReplicaComplete() {
+        host.reports = [report("n1", [stream(raft("n2"), end: 0)]), report("n2"), report("n3")]
+        _ = host.look()
+        host.reports[1] = report("n2", [stream(raft("n2", [peer("n1")]), end: 7)])
+        #expect(host.stream.json("members") == #"{"n1":7,"n2":0}"#)
+    }
+
     @Test(arguments: [("2.10.27", 3, "3"), ("2.12.1", 2, nil), ("2.15.1", 3, nil)])
     func aFormerMemberThatRaftStillCountsRaisesWhatAGroupNeeds(version: String, quorum: Int, needs: String?) {
         func group(_ id: String) -> Object { raft("n1", [peer("n2"), peer("n3")], ["raft_group": id]) }

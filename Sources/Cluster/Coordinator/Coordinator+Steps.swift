@@ -96,7 +96,7 @@ extension Coordinator {
     ) -> PlanView.MoveState? {
         let change = goal.destination(of: group, health)
         goal.wait = nil
-        switch change.next(group, health, added: transfer.added) {
+        switch change.next(group, health, added: transfer.added, receivers: goal.receivers) {
         case .done:
             // The intended leader is gone. When it is back the planner's input may be the same as now, and yet the lead
             // still has to change.

@@ -8,9 +8,9 @@ extension GroupChange {
     /// majority: it could not take writes until that one has copied everything. Other members are dropped last, once
     /// all that stay hold everything. Such groups elect by themselves.
     ///
-    /// - Parameter joiner: the member that was added for this change.
+    /// - Parameter joiners: the members that get a replica by this change. NATS adds one at any step of it.
     func nextVotingAtOnce(
-        _ group: GroupConfiguration, _ health: GroupHealth, joiner: MemberID? = nil
+        _ group: GroupConfiguration, _ health: GroupHealth, joiners: [MemberID]
     ) -> Next {
         // To drop a member that the broker is adding stops the broker's change.
         if health.isTakenBack, !isOnTheWay(group, health),
@@ -27,7 +27,7 @@ extension GroupChange {
             extra.isEmpty && target.count == group.voters.count && group.leader.map { !health.isAway($0) } ?? false
             && !Mutant.leadersWaitForTheGone.isActive
         let isWhole = group.voters.allSatisfy { id in
-            !target.contains(id) || health[id] == .caughtUp || isAboutLead && id != joiner && health.isAway(id)
+            !target.contains(id) || health[id] == .caughtUp || isAboutLead && !joiners.contains(id) && health.isAway(id)
         }
         if let added = self.joiner(to: group, health) {
             guard !health.isAway(added) else { return .impossible }

@@ -28,10 +28,14 @@ struct GroupChange: Hashable, Codable {
 
     /// What the group needs now.
     ///
-    /// - Parameter added: a learner that was added for this change. Its broker may take a while to report it.
-    func next(_ group: GroupConfiguration, _ health: GroupHealth, added: MemberID? = nil) -> Next {
+    /// - Parameters:
+    ///   - added: a learner that was added for this change. Its broker may take a while to report it.
+    ///   - receivers: all members that get a replica by it.
+    func next(_ group: GroupConfiguration, _ health: GroupHealth, added: MemberID? = nil, receivers: [MemberID] = [])
+        -> Next
+    {
         if let next = GroupChange.takeover(group, health) ?? relief(group, health) { return next }
-        if health.isForeign { return nextVotingAtOnce(group, health, joiner: added) }
+        if health.isForeign { return nextVotingAtOnce(group, health, joiners: receivers + (added.map { [$0] } ?? [])) }
         let isSafe = health.isOperable(group.voters)
         if let dropped = group.learners.first(where: { !target.contains($0) && (isSafe || health[$0] != .caughtUp) }) {
             return .step(.removeLearner(dropped), .removing)

@@ -10,7 +10,7 @@ struct Lookout {
     private var names = ServerNames()
     private var agents: Set<String>?
     private var listing: Listing?
-    /// The last message of each stream in the last listing.
+    /// The last message of each stream in the last listing, if its leader has answered. A new replica has none yet.
     private var ends: [GroupKey: UInt64] = [:]
     /// The servers that NATS was asked to move replicas away from.
     private var leaving: [GroupKey: String] = [:]
@@ -85,7 +85,7 @@ struct Lookout {
         noteMoves(in: connection.takeNotices())
         let census = try ask(listsConsumers ? .consumers : .streams(), through: connection)
         var streams = StreamGroup.all(in: census, own: own, names: &names, ends: ends, leaving: leaving)
-        ends = streams.mapValues(\.end)
+        ends = streams.compactMapValues { $0.group.leader == nil ? nil : $0.end }
         leaving = leaving.filter { streams[$0.key] != nil }
         arrivals.mark(&streams, by: census, at: taken)
         gaps.mark(&streams, by: census, at: taken)
