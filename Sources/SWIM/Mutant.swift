@@ -538,6 +538,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case idlesTheReserve = "idles-the-reserve"
     /// Only a count limits the large copies into a node.
     case floodsReceivers = "floods-receivers"
+    /// Copies that come in bursts wait behind each other on the receiver's link.
+    case queuesBursts = "queues-bursts"
     /// A broker loses its leaders because its own look is late.
     case relievesTheLate = "relieves-the-late"
     /// A sender pays off the debts of a rate that was measured too low.

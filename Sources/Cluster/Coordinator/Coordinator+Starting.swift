@@ -22,7 +22,8 @@ extension Coordinator {
         let othersWait = waiting.contains { index in
             target.goals[index].lane == .other && !(isRecovering && target.goals[index].move.isBalance)
         }
-        var budgets = MoveBudgets(configuration, othersWait: othersWait, isRecovering: isRecovering)
+        var budgets = MoveBudgets(
+            configuration, voting: situation.voting, othersWait: othersWait, isRecovering: isRecovering)
         func scopes(of goal: Goal) -> [MoveBudgets.Scope] {
             let source = goal.receivers.isEmpty ? nil : situation.group(of: goal.partition, in: table)?.leader
             return goal.scopes(source: source, roster: situation.roster)
@@ -32,7 +33,9 @@ extension Coordinator {
         var quotas = shown
         func bytes(of goal: Goal) -> UInt64 { table.row(of: goal.partition)?.bytes ?? 0 }
         func count(_ goal: Goal, _ scopes: [MoveBudgets.Scope]) {
-            budgets.take(scopes, lane: goal.lane, bytes: goal.move.bytes)
+            budgets.take(
+                scopes, lane: goal.lane,
+                bytes: budgets.copiesInBursts ? awaitedBytes(of: goal, in: table) : goal.move.bytes)
             quotas?.take(goal.partition, bytes: bytes(of: goal), on: goal.move.add)
         }
         for index in target.goals.indices where target.goals[index].isActive {
@@ -72,6 +75,12 @@ extension Coordinator {
             }
             target.goals[index] = goal
         }
+    }
+
+    /// The bytes that are still to come for a goal; none while its copy cannot go on.
+    private func awaitedBytes(of goal: Goal, in table: ReplicaTable) -> UInt64 {
+        guard let lacking = goal.transfer?.flow.lacking else { return goal.move.bytes }
+        return situation.group(of: goal.partition, in: table)?.leader == nil ? 0 : lacking
     }
 
     /// Takes the room for a goal's copies. Returns false if they do not fit any more, because data has grown since the
@@ -131,7 +140,9 @@ extension Coordinator {
         if let exhaustion = budgets.exhausted(by: scopes, lane: goal.lane, isBrief: goal.isBrief) {
             return .budget(exhaustion)
         }
-        if !goal.isBrief, let busy = receivers.first(where: { budgets.isSaturated($0, lane: goal.lane) }) {
+        if let busy = goal.receivers.first(where: { budgets.isSaturated($0, lane: goal.lane, isBrief: goal.isBrief) }),
+            !goal.change.isCreation
+        {
             return .intake(busy)
         }
         if !goal.receivers.isEmpty, !goal.change.isCreation, !byteBudget.hasRoom(in: goal.lane) {

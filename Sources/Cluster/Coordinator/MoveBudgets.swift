@@ -39,16 +39,23 @@ struct MoveBudgets {
 
     /// A node that receives both so many copies and so many bytes gets no further large one.
     private static let intake: (copies: Int, bytes: UInt64) = (10, 1 << 30)
+    /// Brokers whose new members vote at once send a copy in bursts, and begin it again if its first bytes wait behind
+    /// those of others: NATS after 5 s. So a node that still awaits so many bytes gets no further copy. A link of
+    /// 100 Mbit/s passes them in half that time.
+    private static let burst: UInt64 = 32 << 20
 
     private let configuration: ClusterConfiguration
     /// Whether other moves than recoveries wait and may start.
     private let othersWait: Bool
     /// Whether there are recoveries, or may be soon.
     private let isRecovering: Bool
+    /// Whether ``burst`` applies, in place of ``intake``.
+    let copiesInBursts: Bool
     private var usages: [Scope: Usage] = [:]
 
-    init(_ configuration: ClusterConfiguration, othersWait: Bool, isRecovering: Bool) {
+    init(_ configuration: ClusterConfiguration, voting: ReplicaReport.Voting, othersWait: Bool, isRecovering: Bool) {
         self.configuration = configuration
+        copiesInBursts = voting == .atOnce && !Mutant.queuesBursts.isActive
         (self.othersWait, self.isRecovering) = (othersWait, isRecovering)
     }
 
@@ -79,11 +86,12 @@ struct MoveBudgets {
     }
 
     /// Whether a node receives as many bytes as it should at once. A recovery waits only for recoveries.
-    func isSaturated(_ receiver: MemberID, lane: MoveLane) -> Bool {
+    func isSaturated(_ receiver: MemberID, lane: MoveLane, isBrief: Bool) -> Bool {
         guard let usage = usages[.into(receiver)], !Mutant.floodsReceivers.isActive else { return false }
         let (copies, bytes) =
             lane == .recovery ? (usage.recoveries, usage.recoveryBytes) : (usage.recoveries + usage.others, usage.bytes)
-        return copies >= Self.intake.copies && bytes >= Self.intake.bytes
+        return copiesInBursts
+            ? bytes >= Self.burst : !isBrief && copies >= Self.intake.copies && bytes >= Self.intake.bytes
     }
 
     /// Counts a move that is under way.

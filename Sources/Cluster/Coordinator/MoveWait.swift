@@ -47,7 +47,7 @@ enum MoveWait: Hashable, Codable {
         case .pace(let id):
             Reason(rule: "pace", text: "\(roster.name(of: id)) sends as much as it has bandwidth to spare")
         case .intake(let id):
-            Reason(rule: "pace", text: "\(roster.name(of: id)) receives as many large copies as it should at once")
+            Reason(rule: "pace", text: "\(roster.name(of: id)) receives as many bytes as it should at once")
         case .limit(let shortage):
             Reason(rule: "broker-limit", text: "for now \(shortage)")
         case .recoveryFirst:
