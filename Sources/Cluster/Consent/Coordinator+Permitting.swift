@@ -90,8 +90,9 @@ extension Coordinator {
         let isDue = licence.act == .always && (licence.due >= .copies || basis.hasSurplus)
         if isDue || !licence.joiners.isEmpty || Mutant.balancesUnasked.isActive {
             var input = licence.act == .always && licence.due == .relief ? basis.relievingFullDisks : basis
-            // The rest of a plan is uneven if its copies between the other nodes are left out.
-            if licence.act != .always, !Mutant.thinsJoinersPlans.isActive { input.takers = licence.joiners }
+            // The rest of a plan is uneven if its copies between the other nodes are left out. And each plan by load
+            // would find more such copies, so the claim would never end.
+            if !isDue, !Mutant.thinsJoinersPlans.isActive { input.takers = licence.joiners }
             let plan = try permitted(plan(input))
             // Its leaders are balanced for copies that may have been left out.
             if plan.moves.contains(where: { $0.class != .leader && isAdoptable($0) }) { return plan }
