@@ -16,10 +16,11 @@ import Testing
         var replaces: String?
         var replacedIsDead: Bool?
         var wants: UInt64?
+        var fresh: Bool?
 
         /// The same request in today's types.
         func today() throws -> AdapterRequest {
-            guard `do` != "look" else { return .look }
+            guard `do` != "look" else { return fresh == true ? .freshLook : .look }
             let (verb, member) = try #require(next?.first)
             let step: BrokerChange.Next = verb == "add" ? .add(member) : verb == "drop" ? .drop(member) : .lead(member)
             var change = BrokerChange(
@@ -43,7 +44,9 @@ import Testing
         var verbs: Set<String> = []
         for (line, _) in try exchanges(of: release) {
             let request = try JSONDecoder().decode(Request.self, from: line)
-            #expect(try JSONValue(line).losses(in: try JSONValue(Data(request.today().line))) == [])
+            // The contract's number tells an adapter which keys it may use, so it rises.
+            let text = String(decoding: line, as: UTF8.self).replacing(/"contract":\d+,/, with: "")
+            #expect(try JSONValue(Data(text.utf8)).losses(in: try JSONValue(Data(request.today().line))) == [])
             verbs.insert(request.next?.keys.first ?? request.do)
         }
         #expect(verbs.isSuperset(of: ["look", "add", "drop"]))
