@@ -83,6 +83,63 @@ import Testing
         )
     }
 
+    /// Five nodes, and one partition on the first three.
+    private func cluster(first: String = #"{"id": "a"}"#, partition: String = "", more: String) throws
+        -> ClusterPortrait
+    {
+        try portrait(
+            """
+            {"nodes": [\(first), {"id": "b"}, {"id": "c"}, {"id": "d"}, {"id": "e"}], \(more),
+             "partitions": [{"topic": "t", "partition": 0, "replicationFactor": 3, "replicas": ["a", "b", "c"]\(partition)}]}
+            """)
+    }
+
+    @Test(arguments: [
+        (#", "bytes": "20GB""#, #""broker": "nats""#),
+        ("", #""broker": "kafka", "constraints": [{"exclude": ["d", "e"]}]"#),
+    ])
+    func largeStreamsAndConfinedTopicsPass(partition: String, more: String) throws {
+        let (text, scenario) = try scenario(cluster(partition: partition, more: more))
+        let report = Simulation.run(scenario, seed: 1)
+        #expect(report.passed, "\(text)\n\(report)")
+    }
+
+    @Test func aTopicThatTakesNoWritesAlreadyFailsTheRun() throws {
+        let portrait = try cluster(
+            first: #"{"id": "a", "state": "dead"}"#, more: #""broker": "kafka", "minInSync": {"t": 3}"#)
+        let text = try scenario(portrait).text.replacing("60s, crash: c", with: "60s, crash: e")
+        let report = Simulation.run(try ScenarioFile.parseToRun(text, "mine.yaml"), seed: 1)
+        #expect(report.expectations.contains { !$0.passed && $0.name.contains("write_outage") }, "\(report)")
+    }
+
+    @Test func aQuorumCountsAsFarAsItsMembersAreNodes() throws {
+        let portrait = try cluster(more: #""broker": "kafka", "quorum": ["a", "b", "elsewhere"]"#)
+        #expect(try scenario(portrait).scenario.brokers.quorum == [0, 1])
+    }
+
+    @Test func aPartitionWithTwoOfThreeReplicasLacksNoMajority() throws {
+        let text = try scenario(cluster(more: #""broker": "kafka", "quorum": ["a", "d", "e"]"#)).text
+        let scenario = try ScenarioFile.parseToRun(
+            text.replacing("60s, crash: c", with: "60s, crash: [a, d]"), "mine.yaml")
+        let causes = Simulation.run(scenario, seed: 1).faults.flatMap(\.causes)
+        #expect(
+            causes.contains { $0.contains("2 of 3 voters of t/0 are present: without a replica in sync") }, "\(causes)")
+    }
+
+    @Test func aNodeThatIsBeingEmptiedIsNotTheOneToFail() throws {
+        var portrait = try cluster(more: #""broker": "kafka""#)
+        portrait.cluster.nodes[2].state = .draining
+        #expect(try scenario(portrait).text.contains("60s, crash: b}"))
+    }
+
+    @Test func aNameWithAnAddressBecomesANumber() throws {
+        let json =
+            #"{"nodes": [{"id": "rabbit@10.0.0.3"}, {"id": "10.0.0.4"}, {"id": "[fd00::5]:4222"}], "partitions": []}"#
+        let (text, scenario) = try scenario(portrait(json))
+        #expect(scenario.nodes.map(\.name) == ["node-1", "node-2", "node-3"])
+        #expect(!text.contains("10.0") && !text.contains("fd00"))
+    }
+
     @Test func anAgentGivesItsSettingsAndNoAddress() throws {
         var members = ["k10", "k2", "k3", "left"].map { name in
             MemberRecord(
@@ -140,6 +197,7 @@ import Testing
 
     @Test func readsTopics() {
         #expect(SimInit.topic("orders:24:3") == TopicDeclaration(name: "orders", partitions: 24, replicationFactor: 3))
+        #expect(SimInit.topic("a:1:99")?.replicationFactor == 64)
         for text in ["orders", "orders:24", "orders:0:3", "or ders:1:1", ":1:1", "a:1:100", "a:1:1:1"] {
             #expect(SimInit.topic(text) == nil, "\(text)")
         }

@@ -85,9 +85,11 @@ extension Coordinator {
 
     /// Why a group cannot be changed.
     static func withoutMajority(_ partition: PartitionID, present: Int, voters: Int) -> Refusal {
-        Refusal(
+        // A group that does not vote needs a replica in sync instead.
+        let lack = 2 * present > voters ? "a replica in sync" : "a majority"
+        return Refusal(
             partition, withoutMajorityRule,
-            "\(present) of \(voters) voters of \(partition) are present: without a majority, the group cannot change")
+            "\(present) of \(voters) voters of \(partition) are present: without \(lack), the group cannot change")
     }
 }
 

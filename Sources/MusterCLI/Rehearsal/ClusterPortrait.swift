@@ -1,5 +1,6 @@
 import Cluster
 import InputDiagnostics
+import MusterAPI
 import Placement
 import PlacementFiles
 import SidecarConfiguration
@@ -70,6 +71,11 @@ extension ClusterPortrait {
             guard !demands.isEmpty else { continue }
             let permitted = file.nodes.filter { node in demands.allSatisfy { $0.permits(node) } }
             if permitted.count < file.nodes.count { confinements[partition.id] = permitted.map(\.id) }
+        }
+        // A scenario would create them anew.
+        cluster.partitions.removeAll { $0.replicas.isEmpty && file.lostReplicas[$0.id] != nil }
+        if case let lost = file.partitions.count - cluster.partitions.count, lost > 0 {
+            omissions.append("\(Units.count(lost, "partition")) with all replicas on failed disks")
         }
         for (index, node) in file.nodes.enumerated() {
             cluster.nodes[index].capacity = node.capacity.map { $0 - min($0, file.otherBytes[node.id] ?? 0) }

@@ -16,7 +16,7 @@ extension ScenarioText {
 
     private func line(of node: Node) -> String {
         var entries = ["name: \(YAMLText.word(names[node.id]))"]
-        var remarks = names[node.id] == node.id ? [] : [YAMLText.word(node.id)]
+        var remarks = names[node.id] == node.id || ScenarioNames.hasAddress(node.id) ? [] : [YAMLText.word(node.id)]
         if !node.domain.isEmpty {
             entries.append(
                 "rack: \(node.domain.count == 1 ? YAMLText.word(node.domain[0]) : YAMLText.list(node.domain))")
@@ -41,10 +41,12 @@ extension ScenarioText {
 
     var tableLines: [String] {
         guard !cluster.partitions.isEmpty else { return [] }
-        let size = portrait.hasSizes ? "its size" : "its size (assumed)"
-        let known = Set(cluster.nodes.map(\.id))
+        let known =
+            cluster.partitions.contains { $0.bytes == 0 } ? "its size (assumed to be 0B if unknown)" : "its size"
+        let size = portrait.hasSizes ? known : "its size (assumed)"
+        let ids = Set(cluster.nodes.map(\.id))
         return ["topics: |", "  # A partition, \(size), and the nodes of its replicas with the leader first."]
-            + cluster.partitions.map { line(of: $0, among: known) }
+            + cluster.partitions.map { line(of: $0, among: ids) }
     }
 
     private func line(of partition: Partition, among known: Set<String>) -> String {

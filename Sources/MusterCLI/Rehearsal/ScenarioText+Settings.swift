@@ -58,7 +58,14 @@ extension ScenarioText {
         if cluster.quorum.isEmpty, portrait.kind == .nats {
             return ["  quorum: \(names.list(ids))  # assumed", "  needs_quorum: true"]
         }
-        guard !cluster.quorum.isEmpty, cluster.quorum.allSatisfy(Set(ids).contains) else {
+        let inside = cluster.quorum.filter(Set(ids).contains)
+        if !inside.isEmpty, inside.count < cluster.quorum.count {
+            return [
+                "  quorum: \(names.list(inside))  # assumed: without its \(Units.count(cluster.quorum.count - inside.count, "member")) that Muster does not see",
+                "  needs_quorum: true",
+            ]
+        }
+        guard !inside.isEmpty else {
             return [
                 "  # assumed: no failure here costs the brokers' own quorum, such as their controllers, its majority"
             ]

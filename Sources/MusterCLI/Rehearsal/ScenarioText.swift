@@ -9,6 +9,8 @@ import Simulator
 struct ScenarioText {
     /// How many bytes a node is assumed to copy per second.
     static let bandwidth: UInt64 = 100_000_000
+    /// The longest time for a recovery: a hundred days.
+    private static let mostMinutes = 144_000
 
     let portrait: ClusterPortrait
     let names: ScenarioNames
@@ -48,24 +50,29 @@ struct ScenarioText {
         if !portrait.omissions.isEmpty { lines.append("# Left out: \(portrait.omissions.joined(separator: "; ")).") }
         return lines + [
             "format: 1", "name: \(name)", "about: A rehearsal of a failure.",
-            "run: {warmup: 50s, until: \(2 * recoveryMinutes + 15)m, ends: settled}  # it ends once nothing more happens",
+            "run: {warmup: 50s, until: \(min(20 * recoveryMinutes, 2 * Self.mostMinutes))m, ends: settled}  # it ends once nothing more happens",
         ]
     }
 
     // MARK: - What happens
 
-    /// The node that holds the most data, and of several the last.
+    /// The node that holds the most data and keeps it, and of several the last.
     private var victim: Node {
-        running.dropFirst().reduce(running[0]) { best, node in
+        let staying = running.filter { $0.state != .draining }
+        return staying.dropFirst().reduce(staying.first ?? running[0]) { best, node in
             holdings[node.id] ?? (0, 0) >= holdings[best.id] ?? (0, 0) ? node : best
         }
     }
 
     /// Whether the cluster is large enough to replace a node for good: one is left for each replica, and for a majority.
     private var hasSpareNode: Bool {
-        let others = running.filter { $0.id != victim.id && $0.state == .up && $0.weight > 0 }
-        let takers = others.count { !portrait.brokerless.contains($0.id) }
-        return running.count >= 3 && cluster.partitions.allSatisfy { $0.replicationFactor <= takers }
+        let lost = victim.id
+        let others = running.filter { $0.id != lost && $0.state == .up && $0.weight > 0 }
+        let takers = Set(others.map(\.id)).subtracting(portrait.brokerless)
+        return running.count >= 3
+            && cluster.partitions.allSatisfy {
+                $0.replicationFactor <= portrait.confinements[$0.id]?.count(where: takers.contains) ?? takers.count
+            }
     }
 
     private var timeline: [String] {
@@ -104,15 +111,14 @@ struct ScenarioText {
             seconds[racks[node] ?? node, default: 0] += 2 * copying + Double(held.replicas)
         }
         let all = Double(delay) / 1e9 + (seconds.values.max() ?? 0) + 300
-        // At most a hundred days.
-        return Int(min(144_000, (all / 60).rounded(.up)))
+        return Int(min(Double(Self.mostMinutes), (all / 60).rounded(.up)))
     }
 
     private var expectations: [String] {
         let lines = ["expect:", "  never: [{member: healthy, is: dead}]"]
         guard cluster.partitions.isEmpty else {
             return lines + [
-                "  measure: {write_outage: \"< 1m\", recovery: \"< \(recoveryMinutes)m\"}  # also: copied, disk_peak"
+                "  measure: {write_outage: \"< 1m\", recovery: \"< \(recoveryMinutes)m\"}  # assumed. Also: copied, disk_peak"
             ]
         }
         return lines

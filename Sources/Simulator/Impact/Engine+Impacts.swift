@@ -135,6 +135,10 @@ extension SimulatedBrokers {
         let voters = nodes(of: groups[index].configuration.voters)
         let inSync = voters.count { reach(leader, $0) && groups[index].isServing($0) }
         let needed = max(groups[index].needs ?? 0, model.voting.votes(among: voters.count))
+        // NATS's new replica acknowledges new messages while it still fetches the earlier ones.
+        let joiners = model.voting == .atOnce ? nodes(of: groups[index].joiners) : []
+        let acknowledging =
+            inSync + joiners.count { voters.contains($0) && reach(leader, $0) && !groups[index].isServing($0) }
         // A leader like Kafka's waits for a lost follower until the controller has taken that out of the set in sync.
         let isWaiting =
             model.voting == .none
@@ -142,6 +146,6 @@ extension SimulatedBrokers {
                 !reach(leader, voter)
                     && (hears(leader, voter, at: time, reach) || !reachesOwnQuorum(from: leader, reach))
             }
-        return (inSync >= needed && !isWaiting && time >= groups[index].electedAt, inSync)
+        return (acknowledging >= needed && !isWaiting && time >= groups[index].electedAt, inSync)
     }
 }

@@ -50,6 +50,8 @@ struct ImpactWatch {
 
     /// A line begins. That ends the records of earlier lines, if the cluster has recovered from them.
     mutating func begin(_ line: Int, copied: UInt64, at time: UInt64) {
+        // What has stopped in the warm-up counts for the first line.
+        if records.isEmpty { stops = stops.map { $0.map { _ in (since: time, records: 1) } } }
         if counts == (0, 0), records.last?.at != time {
             for index in open { records[index].copied.after = copied }
             firstOpen = records.count

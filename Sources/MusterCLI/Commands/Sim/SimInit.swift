@@ -79,6 +79,9 @@ struct SimInit: AsyncParsableCommand {
         for word in topic where SimInit.topic(word) == nil {
             throw ValidationError("--topic must be like orders:24:3, not '\(word.printable)'")
         }
+        if Set(topic.compactMap(SimInit.topic).map(\.name)).count < topic.count {
+            throw ValidationError("--topic names a topic twice")
+        }
     }
 
     func run() async throws {
@@ -136,12 +139,12 @@ struct SimInit: AsyncParsableCommand {
         }
     }
 
-    /// Reads `orders:24:3`.
+    /// Reads `orders:24:3`. No group has more than 64 replicas.
     static func topic(_ text: String) -> TopicDeclaration? {
         let parts = text.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
         guard parts.count == 3, Member.isValidName(parts[0].utf8), let partitions = Int(parts[1]),
-            (1...100_000).contains(partitions), let replicas = Int(parts[2]), (1...64).contains(replicas)
+            (1...100_000).contains(partitions), let replicas = Int(parts[2]), (1...99).contains(replicas)
         else { return nil }
-        return TopicDeclaration(name: parts[0], partitions: partitions, replicationFactor: replicas)
+        return TopicDeclaration(name: parts[0], partitions: partitions, replicationFactor: min(replicas, 64))
     }
 }
