@@ -125,7 +125,7 @@ extension SimulatedBrokers {
             guard let wanted = names.firstIndex(of: name), wanted != leader else { return }
             let heir = ([wanted] + nodes(of: voters)).first { mayTakeLead($0, of: index, reach) }
             groups[index].electedAt = time + Self.stepDownTime
-            unsettle(until: groups[index].electedAt)
+            unsettle(index, until: groups[index].electedAt)
             if let heir { lead(index, by: heir, reach) }
             return
         }

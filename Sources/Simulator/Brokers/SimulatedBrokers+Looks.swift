@@ -21,7 +21,7 @@ extension SimulatedBrokers {
     /// A group as its leader sees it, and as far as the broker of `node` hears that leader.
     func account(of index: Int, from node: Int?, at time: UInt64, _ reach: Reach) -> Look.Group {
         let group = groups[index]
-        let voters = nodes(of: group.configuration.voters).sorted { names[$0] < names[$1] }
+        let voters = nodes(of: group.configuration.voters).sorted { [names] in names[$0] < names[$1] }
         let leader = self.node(leading: index).flatMap { leader -> Int? in
             let heard = voters.count { hears(leader, $0, at: time, reach) }
             let isLeading = time >= group.electedAt && heard >= model.voting.votes(among: voters.count)

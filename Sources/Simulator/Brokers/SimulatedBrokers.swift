@@ -60,6 +60,7 @@ struct SimulatedBrokers {
     var groups = GroupTable()
     /// Until when groups may look different without a write to them. Only an engine tells when that ends.
     var unsettledUntil = UInt64.max
+    var unsettledGroups: [(group: Int, until: UInt64)] = []
     /// Nodes that must report before the virtual clock advances.
     var changed: [Int] = []
     /// Replicas that were copied to a node that did not hold them.
