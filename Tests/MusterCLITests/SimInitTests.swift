@@ -181,6 +181,22 @@ import Testing
         #expect(scenario.nodes[2].own.disk == 1_000_000_000 && scenario.nodes[2].own.used == 350_000_000)
     }
 
+    @Test func aGroupWithABrokerThatHasNoAgentIsRehearsed() {
+        let replicas = ["n1", "n2"].map {
+            PartitionRecord.Replica(member: $0, role: .follower, state: .inSync, bytes: 9, totalBytes: 9)
+        }
+        let partitions = [0, 1].map { index in
+            PartitionRecord(
+                topic: "t", index: index, replicationFactor: 0, leader: "n1", replicas: replicas, inSync: 2,
+                underReplicated: false, epoch: 0, configIndex: UInt64(index))
+        }
+        let member = MemberRecord(
+            id: "n1", name: "n1", address: "192.0.2.1:7946", state: .alive, incarnation: "1.0", domain: [], tags: [:])
+        let portrait = ClusterPortrait(
+            agent: "n1", driver: "nats", voters: ["n1"], [member], topics: [], partitions, nil)
+        #expect(portrait.cluster.partitions.map(\.replicationFactor) == [2] && portrait.agentless == ["n2"])
+    }
+
     /// A setting that the simulator does not know would make the file unreadable.
     @Test func everySettingHasAKey() throws {
         var portrait = try ClusterPortrait(nodes: 3, racks: 0, topics: [], like: nil)

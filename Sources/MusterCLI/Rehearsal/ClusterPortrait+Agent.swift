@@ -17,7 +17,14 @@ extension ClusterPortrait {
         if topics.contains(where: { $0.constraints?.pin != nil || $0.constraints?.excludeLeader != nil }) {
             omissions.append(Self.wishes)
         }
-        let managed = partitions.filter { $0.replicationFactor > 0 }
+        let managed = partitions.compactMap { record -> PartitionRecord? in
+            var record = record
+            // No agent has numbered a group that has a broker without an agent. It is left alone in the scenario, too.
+            if record.replicationFactor == 0, record.configIndex == 0 {
+                record.replicationFactor = record.replicas.count
+            }
+            return record.replicationFactor > 0 ? record : nil
+        }
         if managed.count < partitions.count {
             omissions.append(
                 "\(Units.count(partitions.count - managed.count, "partition")) that Muster does not manage")
