@@ -1,10 +1,10 @@
-# Muster balances by load, and the traffic swings. A broker joins while two of the six others hold everything.
+# Muster balances by load, and the traffic swings. Two of six brokers hold everything. The drain of one is taken back.
 #
-# Why this exists: the joiner's claim allowed any balancing at once. With NATS, each plan found further moves between the other servers, so
-# the claim did not end, and streams moved back and forth.
+# Why this exists: that broker's claim allowed any balancing at once. With NATS, each plan found further moves between the other servers,
+# so the claim did not end, and streams moved back and forth.
 format: 1
 name: joiner-ends-its-claim
-about: A broker that joins gets its share, and the others wait for their turn.
+about: A broker that has replicas gets its share, and the others wait until balancing is due.
 seeds: {count: 2, first: 1}
 run: {warmup: 100s, until: 300s}
 nodes:
@@ -17,7 +17,8 @@ brokers: {like: kafka}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:
-  - {at: 120s, join: 1}
+  - {at: 120s, direct: {drain: n2}}
+  - {at: 124s, direct: {uncordon: n2}}
 expect:
   measure:
-    moves: [">= 8", "<= 40"]
+    moves: "<= 20"

@@ -93,7 +93,14 @@ extension Coordinator {
             // The rest of a plan is uneven if its copies between the other nodes are left out. And each plan by load
             // would find more such copies, so the claim would never end.
             if !isDue, !Mutant.thinsJoinersPlans.isActive { input.takers = licence.joiners }
-            let plan = try permitted(plan(input))
+            var plan = try permitted(self.plan(input))
+            // Replicas that have to leave a crowded rack are placed with all nodes in mind, or they would move again.
+            if licence.act == .always, !input.takers.isEmpty,
+                plan.moves.contains(where: { $0.class == .spread && isAdoptable($0) })
+            {
+                input.takers = []
+                plan = try permitted(self.plan(input))
+            }
             // Its leaders are balanced for copies that may have been left out.
             if plan.moves.contains(where: { $0.class != .leader && isAdoptable($0) }) { return plan }
         }
