@@ -299,7 +299,7 @@ take_stock(#{node := Node, up := Up, processes := Processes}, Queues, Contract, 
     Memory#{stock => Stock, groups => maps:from_list(Groups), others => Others}.
 
 %% The leaders are asked all at once, and have 1.5 s together.
-groups(#{node := Node, fresh := IsFresh, time := Time, up := Up} = Survey, Known) ->
+groups(#{node := Node, fresh := IsFresh, time := Time} = Survey, Known) ->
     Sizes = {call(Node, application, get_env, [rabbit, quorum_cluster_size, 3]),
         call(Node, application, get_env, [rabbit, quorum_membership_reconciliation_target_group_size, 0])},
     Due = [{Name, Before, amqqueue:get_pid(Q)}
@@ -315,11 +315,7 @@ groups(#{node := Node, fresh := IsFresh, time := Time, up := Up} = Survey, Known
         #{facts := Facts} = Seen = group(Q, wants(Q, Sizes), Running, State, Before),
         #{total := Total} = Meter = meter(State, Time, maps:get(meter, Before, #{total => 0, size => ?NOMINAL_SIZE})),
         IsLeftover = IsStopped andalso not is_map_key(Node, maps:get(members, Facts)),
-        %% RabbitMQ gives up a replica that crashes again and again. In maintenance mode it stops them on purpose.
-        HasCrashed = IsStopped andalso not IsLeftover andalso State =/= none andalso lists:member(Node, Up)
-            andalso maps:get(Node, maps:get(members, Facts)) =:= null,
-        Group = maps:merge(Facts, maps:from_list(
-            [{written, Total} || Counts, State =/= none] ++ [{leftover, true} || IsLeftover] ++ [{failed, [Node]} || HasCrashed])),
+        Group = maps:merge(Facts, maps:from_list([{written, Total} || Counts, State =/= none] ++ [{leftover, true} || IsLeftover])),
         Text = case not IsFresh andalso map_size(Known) > ?MANY_QUEUES andalso has_only_grown(Before, Seen) of
             true -> maps:get(group, Before);
             false -> encoded(Group)
