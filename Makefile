@@ -6,8 +6,8 @@ SWIFT ?= swift
 DOCC ?= $(SWIFT:%swift=%docc)
 # More options for `swift build`.
 BUILD_OPTIONS ?=
-# The build for the demonstration, the tests and the checks. Debug information would only make it slower.
-TESTED := Tests/Tools/briefly $(SWIFT) build -debug-info-format none $(BUILD_OPTIONS)
+# The build for the demonstration, the tests and the checks. Debug information and an index would only make it slower.
+TESTED := Tests/Tools/briefly $(SWIFT) build -debug-info-format none --disable-index-store $(BUILD_OPTIONS)
 # The build for installation. It is optimised and contains Swift's libraries, so that it runs on hosts without Swift. libsodium and OpenSSL are
 # linked dynamically, so that the system can update them.
 RELEASED := $(SWIFT) build $(BUILD_OPTIONS) -c release -debug-info-format none --static-swift-stdlib

@@ -1,7 +1,7 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-/// For work on Muster: the programs `bench`, `mutants` and `fuzz`, and `unoptimised` code for a debugger.
+/// For work on Muster: the programs `bench`, `mutants` and `fuzz`, and `optimised` debug builds for long tests.
 let extras = (Context.environment["MUSTER_EXTRAS"] ?? "").split(separator: " ")
 
 /// The settings of every target. swift-nio, swift-configuration and Hummingbird use the same ones.
@@ -14,26 +14,22 @@ let swiftSettings: [SwiftSetting] = [
     .enableExperimentalFeature("Lifetimes"),
 ]
 
-/// The modules in which the simulator, the planner and NATS's adapter spend their time. Debug builds optimise them too, with
-/// assertions on: otherwise the tests would take ten times as long.
+/// The modules in which the simulator, the planner and NATS's adapter spend their time. `optimised` keeps their assertions on.
 let coreSettings =
     swiftSettings
-    + (extras.contains("unoptimised")
-        ? []
-        : [
+    + (extras.contains("optimised")
+        ? [
             .unsafeFlags(
                 ["-O", "-whole-module-optimization", "-num-threads", "2", "-assert-config", "Debug"],
                 .when(configuration: .debug))
-        ])
+        ] : [])
 
-func core(_ name: String, _ dependencies: [Target.Dependency] = [], embedding files: [String] = []) -> Target {
-    .target(
-        name: name, dependencies: dependencies, resources: files.map { .embedInCode($0) }, swiftSettings: coreSettings)
+func core(_ name: String, _ dependencies: [Target.Dependency] = [], exclude: [String] = []) -> Target {
+    .target(name: name, dependencies: dependencies, exclude: exclude, swiftSettings: coreSettings)
 }
 
-func target(_ name: String, _ dependencies: [Target.Dependency] = [], embedding files: [String] = []) -> Target {
-    .target(
-        name: name, dependencies: dependencies, resources: files.map { .embedInCode($0) }, swiftSettings: swiftSettings)
+func target(_ name: String, _ dependencies: [Target.Dependency] = [], exclude: [String] = []) -> Target {
+    .target(name: name, dependencies: dependencies, exclude: exclude, swiftSettings: swiftSettings)
 }
 
 func executable(_ name: String, _ dependencies: [Target.Dependency], path: String? = nil) -> Target {
@@ -92,6 +88,8 @@ let package = Package(
         .systemLibrary(name: "CProcess"),
         // Fetches memory into the processor's cache ahead of its use.
         .systemLibrary(name: "CPrefetch"),
+        // The web pages and the API description. SwiftPM's `embedInCode` would compile them byte by byte.
+        .target(name: "CPages"),
 
         // Pure: no I/O, no clock, no Foundation, no async, no system randomness (PurityTests enforces it).
         core("SWIM", ["CPrefetch", heap]),
@@ -107,8 +105,10 @@ let package = Package(
         target("PlacementFiles", ["Placement", "InputDiagnostics", "CSodium"]),
         core(
             "Simulator",
-            ["Cluster", "SWIM", "Placement", "PacketSecurity", "InputDiagnostics", "CPrefetch", containers, yams],
-            embedding: ["History/history.html"]),
+            [
+                "Cluster", "SWIM", "Placement", "PacketSecurity", "InputDiagnostics", "CPrefetch", "CPages", containers,
+                yams,
+            ], exclude: ["History/history.html"]),
         target(
             "Muster",
             [
@@ -131,9 +131,9 @@ let package = Package(
             "Sidecar",
             [
                 "DirectoryBroker", "SidecarConfiguration", "Muster", "MusterAPI", "Cluster", "SWIM", "Placement",
-                "PacketSecurity", "SystemCalls", "InputDiagnostics",
+                "PacketSecurity", "SystemCalls", "InputDiagnostics", "CPages",
                 hummingbird, nioCore, logging, metrics, lifecycle, unixSignals,
-            ], embedding: ["Page/status.html", "Page/openapi.json"]),
+            ], exclude: ["Page"]),
         // Runs agents as child processes on one host, for the demonstration, the benchmarks and the system tests.
         target("LocalCluster", ["MusterClient", "PacketSecurity", "SystemCalls", unixSignals]),
         executable(

@@ -1,9 +1,10 @@
+import CPages
 import Foundation
 
 /// The OpenAPI description of the API. `Tests/Tools/describe-api` writes the file, with the types' documentation from
 /// `MusterAPI`.
 enum APIDescription {
-    static let document = String(decoding: PackageResources.openapi_json, as: UTF8.self)
+    static let document = String(cString: muster_api_description())
 
     /// The methods of each path, in capital letters. `{name}` in a path stands for any text.
     private static let methods: [String: [String]] = {

@@ -1,3 +1,4 @@
+import CPages
 import Hummingbird
 import MusterAPI
 
@@ -9,7 +10,7 @@ extension APIRouter {
                 status: .ok, headers: [.contentType: MediaType.json],
                 body: ResponseBody(byteBuffer: ByteBuffer(string: APIDescription.document)))
         }
-        let page = String(decoding: PackageResources.status_html, as: UTF8.self)
+        let page = String(cString: muster_status_page())
         router.get(RouterPath(APIPath.page)) { _, _ in
             // The browser runs only scripts with this response's nonce, whatever names and texts the cluster contains.
             let nonce = (0..<2).map { _ in String(UInt64.random(in: .min ... .max), radix: 16) }.joined()

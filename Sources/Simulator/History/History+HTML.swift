@@ -1,3 +1,4 @@
+import CPages
 import Foundation
 import PacketSecurity
 
@@ -41,7 +42,7 @@ extension History {
             // The nonce depends on the whole content, so that injected text cannot guess it and run a script.
             "nonce": String(BLAKE2b.digest(of: Array((plot + data).utf8)).prefix(32)),
         ]
-        let template = String(decoding: PackageResources.history_html, as: UTF8.self)
+        let template = String(cString: muster_history_page())
         let pieces = template.split(separator: "{{", omittingEmptySubsequences: false)
         return pieces.dropFirst().reduce(into: String(pieces[0])) { page, piece in
             let parts = piece.split(separator: "}}", maxSplits: 1, omittingEmptySubsequences: false)
