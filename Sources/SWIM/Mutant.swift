@@ -578,6 +578,20 @@ package enum Mutant: String, CaseIterable, Sendable {
     case forgetsVoters = "forgets-voters"
     /// A new voter counts before it has saved the orders.
     case countsEmptyVoters = "counts-empty-voters"
+    /// New voters do not learn who the absent members are.
+    case handsOverNoMembers = "hands-over-no-members"
+    /// A request for other voters still applies after the voters have changed otherwise.
+    case obeysStaleVoterChanges = "obeys-stale-voter-changes"
+    /// A node stands for election before it has heard which voters the other members have.
+    case standsUninformed = "stands-uninformed"
+    /// Members become the voters although their `placement.act` allows more than that of the present voters.
+    case acceptsBolderVoters = "accepts-bolder-voters"
+    /// A voter that has restarted alone never concludes that the majority is lost.
+    case waitsAloneForEver = "waits-alone-for-ever"
+    /// A coordinator that cannot save its state stays in office.
+    case coordinatesWithoutDisk = "coordinates-without-disk"
+    /// Replicas that a reassignment is adding raise the number that a stop must leave in sync.
+    case countsJoinersForStops = "counts-joiners-for-stops"
     /// A second rolling restart stops a node beside the first one.
     case rollsTogether = "rolls-together"
     /// A rolling restart goes on before a look has found the broker back.
