@@ -16,6 +16,9 @@ extension ClusterNode {
     /// The first protocol version in which members read a group's minimum in sync, and what watched groups lack.
     static let standingVersion = 6
 
+    /// The first protocol version in which members read the evidence that a broker has restarted.
+    static let restartVersion = 7
+
     /// Handles a report of the local broker.
     mutating func takeReport(_ reports: [ReplicaReport], at now: Instant) {
         witness.noteSightings(in: reports, at: now)

@@ -51,7 +51,7 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
     }
 
     /// The version of the adapters' contract that this agent reads. Agents refuse keys that they do not know.
-    package static let contract = 5
+    package static let contract = 6
 
     /// Encodes a request as one object, with its word under `do`.
     package func encode(to encoder: any Encoder) throws {

@@ -118,6 +118,8 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
     package var relays = false
     /// Whether ``groups`` and ``watched`` list those of the whole cluster.
     package var showsAll = false
+    /// A text that changes exactly when the broker restarts; nil if the adapter cannot tell.
+    package var run: String?
     /// Whether the broker slows its copies down to a rate. False: it could, but the adapter may not ask it to.
     package var throttles: Bool?
     /// Whether the adapter understands ``AdapterRequest/check``.
@@ -142,7 +144,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
     private enum CodingKeys: String, CodingKey, CaseIterable {
         case node, groups, drained, batch, hidden, cancels, relays, failed
         case checks, watched, cluster, nodes, forget, forgetEach, rack, tags, room, alarms, failedDisks, unseen
-        case overview, throttles, showsAll, remedies, flow, limits, mark, since, gone
+        case overview, throttles, showsAll, remedies, flow, limits, mark, since, gone, run
     }
 
     /// Decodes a look; keys that it does not have are refused.
@@ -161,6 +163,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         cancels = try container.decodeIfPresent(Bool.self, forKey: .cancels) ?? false
         relays = try container.decodeIfPresent(Bool.self, forKey: .relays) ?? false
         showsAll = try container.decodeIfPresent(Bool.self, forKey: .showsAll) ?? false
+        run = try container.decodeIfPresent(String.self, forKey: .run)
         mark = try container.decodeNumberIfPresent(forKey: .mark)
         since = try container.decodeNumberIfPresent(forKey: .since)
         gone = try container.decodeIfPresent([AdapterRequest.GroupName].self, forKey: .gone) ?? []
