@@ -362,6 +362,16 @@ package enum Mutant: String, CaseIterable, Sendable {
     case stopsTheLastQuorum = "stops-the-last-quorum"
     /// A node can stop while it leads a watched group that it could hand over.
     case keepsWatchedLeads = "keeps-watched-leads"
+    /// A node does not take back the watched groups that it has handed over.
+    case keepsWatchedLeadersAway = "keeps-watched-leaders-away"
+    /// A node also takes back the watched groups that it led only while another node restarted.
+    case takesBorrowedLeaders = "takes-borrowed-leaders"
+    /// A leadership transfer changes the order of the followers.
+    case reordersFollowers = "reorders-followers"
+    /// A node that cannot lead a partition at the moment of its return never gets it back.
+    case endsLoansEarly = "ends-loans-early"
+    /// An alarm is reported without the broker's command for it.
+    case hidesAlarmRemedies = "hides-alarm-remedies"
     /// A node can stop although its adapter knows of something that it cannot see.
     case stopsBesideTheUnseen = "stops-beside-the-unseen"
 
