@@ -608,6 +608,20 @@ package enum Mutant: String, CaseIterable, Sendable {
     case rollsBlindly = "rolls-blindly"
     /// The turn of a rolling restart lasts although its command is gone.
     case rollsForEver = "rolls-for-ever"
+    /// A roll takes the end of its command for the restart.
+    case believesRestartCommands = "believes-restart-commands"
+    /// A failed poll counts as a restart, although the broker can tell.
+    case takesHangsForRestarts = "takes-hangs-for-restarts"
+    /// The restart of an agent is enough for a roll that restarts brokers.
+    case rollsPastAgents = "rolls-past-agents"
+    /// A broker's replicas are rebuilt elsewhere while a roll waits for it.
+    case rebuildsRolledBrokers = "rebuilds-rolled-brokers"
+    /// A roll waits for the end of a fault that is older than the roll.
+    case rollsOnlyInHealth = "rolls-only-in-health"
+    /// A roll goes on although a fault has appeared since it began.
+    case rollsPastNewFaults = "rolls-past-new-faults"
+    /// A roll takes another replica from an under-replicated partition.
+    case rollsWeakGroups = "rolls-weak-groups"
     /// Leaders are balanced while a node has lent its own.
     case balancesLentLeaders = "balances-lent-leaders"
     /// A node gets leaders back that it had only borrowed.
