@@ -640,6 +640,20 @@ package enum Mutant: String, CaseIterable, Sendable {
     case obeysDeclaredReplicas = "obeys-declared-replicas"
     /// Balancing goes on although another balancer undoes it.
     case fightsRivals = "fights-rivals"
+    /// A repair waits for a dead replica that no node can replace.
+    case repairsAllOrNothing = "repairs-all-or-nothing"
+    /// Partitions are rebalanced although the copy stops their writes.
+    case rebalancingStopsWrites = "rebalancing-stops-writes"
+    /// The preflight passes an operation whose copies stop writes.
+    case operationsStopWrites = "operations-stop-writes"
+    /// `plan confirm` counts missing agents, and not missing brokers.
+    case confirmsOnlyAgents = "confirms-only-agents"
+    /// `status` does not warn that the loss of one rack would stop writes.
+    case ignoresCriticalRacks = "ignores-critical-racks"
+    /// A wildcard lowers the replication factor of the broker's internal topics.
+    case lowersInternalTopics = "lowers-internal-topics"
+    /// `status` recommends commands that `placement.act: never` refuses.
+    case recommendsRefusedCommands = "recommends-refused-commands"
     /// A move that was given up is forgotten before an adapter has added its new member.
     case forgetsLateJoiners = "forgets-late-joiners"
     /// A follower's report changes the replication factor before the leader's has the members for it.
