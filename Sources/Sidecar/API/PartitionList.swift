@@ -31,6 +31,7 @@ struct PartitionList {
             list.quote(leftover.member)
             list.write("}")
         }
+        if let needed = record.neededForWrites { write(",\"neededForWrites\":\(needed)") }
         write(",\"replicas\":")
         list(record.replicas) { list, replica in
             list.write("{\"bytes\":\(replica.bytes),\"member\":")
@@ -38,7 +39,9 @@ struct PartitionList {
             list.write(",\"role\":\"\(replica.role.rawValue)\",\"state\":\"\(replica.state.rawValue)\"")
             list.write(",\"totalBytes\":\(replica.totalBytes)}")
         }
-        write(",\"replicationFactor\":\(record.replicationFactor),\"topic\":")
+        write(",\"replicationFactor\":\(record.replicationFactor)")
+        if let takesWrites = record.takesWrites { write(",\"takesWrites\":\(takesWrites)") }
+        write(",\"topic\":")
         quote(record.topic)
         if let traffic = record.traffic { write(",\"traffic\":\(traffic)") }
         write(",\"underReplicated\":\(record.underReplicated)}")

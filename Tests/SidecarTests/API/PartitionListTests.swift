@@ -18,6 +18,25 @@ import Testing
         return record
     }
 
+    /// The paths of all properties that are nil or empty, at any depth.
+    private func unset(in value: Any, at path: String = "record") -> [String] {
+        let mirror = Mirror(reflecting: value)
+        let isContainer = [.optional, .collection, .dictionary, .set].contains(mirror.displayStyle)
+        if isContainer, mirror.children.isEmpty { return [path] }
+        return mirror.children.flatMap { unset(in: $0.value, at: "\(path).\($0.label ?? "element")") }
+    }
+
+    /// A new optional field fails this test until it is set here, and then until the list writes it.
+    @Test func bothEncodersWriteEveryField() throws {
+        var full = record("t", leader: "n1", away: ["n2"])
+        full.traffic = 5
+        full.takesWrites = false
+        full.neededForWrites = 2
+        #expect(unset(in: full) == [])
+        let expected = String(decoding: try APIRouter.encode([full]), as: UTF8.self)
+        #expect(String(decoding: PartitionList([full]).bytes, as: UTF8.self) == expected)
+    }
+
     /// The result must not depend on the encoder.
     @Test func itIsWhatTheEncoderWrites() throws {
         let odd = String(String.UnicodeScalarView((0...0x7F).map { Unicode.Scalar($0) })) + "/é€𝄞"
