@@ -15,6 +15,8 @@ package struct LocalAgentConfiguration: Sendable {
     package var stateDirectory: String?
     /// The address of the API over TCP; nil for none.
     package var listen: String?
+    /// The file with the token for that address.
+    package var tokenFile: String?
     package var timings = LocalTimings.standard
     /// Further sections, for instance `topics` and `driver`.
     package var more = ""
@@ -40,7 +42,7 @@ package struct LocalAgentConfiguration: Sendable {
           domain: [\(rack)]
           state_directory: \(stateDirectory ?? "\(name).state")
         security: {keyring: \(keyring)}
-        api: {socket: \(name).sock\(listen.map { ", listen: \"\($0)\"" } ?? "")}
+        api: {socket: \(name).sock\(listen.map { ", listen: \"\($0)\"" } ?? "")\(tokenFile.map { ", token_file: \($0)" } ?? "")}
         \(timings.sections)\(more)
         """
     }

@@ -22,7 +22,7 @@ struct MusterCommand: AsyncParsableCommand {
               muster ok-to-stop n3                whether a node can stop now
               muster drain n3 --wait              move everything off a node
 
-            Commands ask the agent on this host, at $MUSTER_SOCKET or /run/muster/api.sock.
+            Commands ask the agent on this host, at $MUSTER_SOCKET or /run/muster/api.sock. With --address they ask agents on other hosts.
 
             EXIT STATUS
               0 done

@@ -18,13 +18,15 @@ final class HTTPExchange: Sendable {
         case tooLong(limit: Int)
     }
 
+    let endpoint: AgentEndpoint
     private let channel: any Channel
     private let handler: NIOLoopBound<HTTPExchangeHandler>
 
-    private init(_ channel: any Channel) throws {
+    private init(_ channel: any Channel, to endpoint: AgentEndpoint) throws {
         let handler = HTTPExchangeHandler(eventLoop: channel.eventLoop)
         try channel.pipeline.syncOperations.addHTTPClientHandlers()
         try channel.pipeline.syncOperations.addHandler(handler)
+        self.endpoint = endpoint
         self.channel = channel
         self.handler = NIOLoopBound(handler, eventLoop: channel.eventLoop)
     }
@@ -37,29 +39,39 @@ final class HTTPExchange: Sendable {
     ///
     /// - Parameters:
     ///   - connections: the client's connections, which can be closed together.
-    ///   - deadline: until when to retry while the agent's queue of connections is full.
+    ///   - deadline: until when to wait for another host, or to retry while the agent's queue of connections is full.
     static func connect(
-        to socketPath: String, of connections: OpenConnections, deadline: NIODeadline
+        to endpoint: AgentEndpoint, of connections: OpenConnections, deadline: NIODeadline
     ) async throws -> HTTPExchange {
         while true {
             try Task.checkCancellation()
             do {
-                let exchange = try await ClientBootstrap(group: .singletonMultiThreadedEventLoopGroup)
-                    .channelOption(.autoRead, value: false)
-                    // Large enough to read most answers at once.
-                    .channelOption(
-                        .recvAllocator,
-                        value: AdaptiveRecvByteBufferAllocator(minimum: 1 << 10, initial: 1 << 15, maximum: 1 << 20)
-                    )
-                    .connect(unixDomainSocketPath: socketPath) { channel in
-                        channel.eventLoop.makeCompletedFuture { try HTTPExchange(channel) }
-                    }
+                let exchange = try await connectOnce(to: endpoint, deadline: deadline)
                 guard connections.add(exchange.channel) else { throw Failure.closed }
                 return exchange
             } catch let error as IOError where error.errnoCode == EAGAIN {
                 guard .now() < deadline else { throw Failure.timedOut }
                 try await Task.sleep(for: .milliseconds(10))
             }
+        }
+    }
+
+    private static func connectOnce(to endpoint: AgentEndpoint, deadline: NIODeadline) async throws -> HTTPExchange {
+        let bootstrap = ClientBootstrap(group: .singletonMultiThreadedEventLoopGroup)
+            .channelOption(.autoRead, value: false)
+            // Large enough to read most answers at once.
+            .channelOption(
+                .recvAllocator,
+                value: AdaptiveRecvByteBufferAllocator(minimum: 1 << 10, initial: 1 << 15, maximum: 1 << 20))
+        let initializer = { @Sendable (channel: any Channel) in
+            channel.eventLoop.makeCompletedFuture { try HTTPExchange(channel, to: endpoint) }
+        }
+        switch endpoint {
+        case .socket(let path):
+            return try await bootstrap.connect(unixDomainSocketPath: path, channelInitializer: initializer)
+        case .tcp(let address):
+            return try await bootstrap.connectTimeout(deadline - .now())
+                .connect(host: address.host, port: Int(address.port), channelInitializer: initializer)
         }
     }
 
@@ -86,9 +98,10 @@ final class HTTPExchange: Sendable {
         channel.eventLoop.execute { [handler] in handler.value.removeDeadline() }
     }
 
-    /// The next piece of the answer's body; nil at its end.
+    /// The next piece of a stream; nil at its end.
     func nextPiece() async throws -> ByteBuffer? {
-        guard case .body(let piece) = try await waiting(for: { $0.next() }) else { return nil }
+        let limit = endpoint.longestSilence
+        guard case .body(let piece) = try await waiting(for: { $0.next(within: limit) }) else { return nil }
         return piece
     }
 

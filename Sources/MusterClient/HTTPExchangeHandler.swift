@@ -80,6 +80,17 @@ final class HTTPExchangeHandler: ChannelInboundHandler {
         return promise.futureResult
     }
 
+    /// The next part of a stream. The time runs only during this call, because the socket is not read between calls.
+    func next(within limit: TimeAmount?) -> EventLoopFuture<HTTPClientResponsePart> {
+        guard let limit else { return next() }
+        let end = eventLoop.now + limit
+        deadline = end
+        setTimer(for: end)
+        let part = next()
+        part.assumeIsolated().whenComplete { _ in self.removeDeadline() }
+        return part
+    }
+
     /// The rest of the body. The caller is resumed only once, and not for each piece.
     func body(limit: Int) -> EventLoopFuture<ByteBuffer> {
         let promise = eventLoop.makePromise(of: ByteBuffer.self)

@@ -3,7 +3,7 @@ public import MusterAPI
 import NIOCore
 import NIOHTTP1
 
-/// A client for the agent on this host, over its Unix socket.
+/// A client for the agent on this host over its Unix socket, or for agents on other hosts over TCP.
 ///
 /// ```swift
 /// try await MusterClient.withClient(socketPath: "/run/muster/api.sock") { client in
@@ -16,19 +16,17 @@ import NIOHTTP1
 public final class MusterClient: Sendable {
     /// The agent's default socket.
     public static let defaultSocketPath = "/run/muster/api.sock"
-    /// The largest answer that is read, in bytes.
-    static let answerLimit = 256 << 20
     /// The longest line of a stream that is read, in bytes.
     static let lineLimit = 64 << 20
     /// The longest path of a socket in bytes, for agents and clients.
     package static let longestSocketPath = 103
 
-    /// The path of the agent's socket.
+    /// The path of the agent's socket; empty if the client uses TCP.
     public let socketPath: String
-    private let timeout: TimeAmount
     /// How much longer an agent may take to say that a node can stop: it first waits for up to two looks at its broker.
     private static let lookTime = TimeAmount.seconds(60)
-    private let connections = OpenConnections()
+    let failover: Failover
+    let transport: Transport
 
     /// Creates a client. Call ``shutdown()`` when done, or use ``withClient(socketPath:timeout:_:)``.
     ///
@@ -38,31 +36,54 @@ public final class MusterClient: Sendable {
     ///     in total. For streams the timeout applies only to the beginning.
     public init(socketPath: String = MusterClient.defaultSocketPath, timeout: Duration = .seconds(5)) {
         self.socketPath = socketPath
-        self.timeout = TimeAmount(timeout)
+        failover = Failover([.socket(path: socketPath)])
+        transport = Transport(token: nil, timeout: TimeAmount(timeout))
+    }
+
+    /// Creates a client for the `api.listen` addresses of agents of one cluster. Call ``shutdown()`` when done.
+    ///
+    /// The client asks one agent, and fails over to the next when that is down or silent. A request that changes something
+    /// is not repeated if its answer is lost. Requests for the agent's own node, such as ``leave()``, ``reload()`` and
+    /// ``prepareStop()``, are refused if there are several addresses.
+    ///
+    /// - Parameters:
+    ///   - addresses: the agents, in the order in which they are tried.
+    ///   - token: the content of their `api.token_file`. It is sent unencrypted, so use a trusted network or a tunnel.
+    ///   - timeout: as in ``init(socketPath:timeout:)``, for each agent.
+    public init(addresses: [AgentAddress], token: String?, timeout: Duration = .seconds(5)) {
+        socketPath = ""
+        failover = Failover(addresses.map { .tcp($0) })
+        transport = Transport(
+            token: token?.trimmingCharacters(in: .whitespacesAndNewlines), timeout: TimeAmount(timeout))
     }
 
     /// Closes all connections. Calls that wait for an answer throw an error, and so do later calls.
     public func shutdown() async {
-        connections.closeAll()
+        transport.connections.closeAll()
     }
 
     /// Whether ``shutdown()`` was called.
-    var isShutDown: Bool { connections.areClosed }
+    var isShutDown: Bool { transport.connections.areClosed }
 
     /// Calls a function with a client, and shuts the client down afterwards.
     public static func withClient<Result>(
         socketPath: String = MusterClient.defaultSocketPath, timeout: Duration = .seconds(5),
         _ body: (MusterClient) async throws -> Result
     ) async throws -> Result {
-        let client = MusterClient(socketPath: socketPath, timeout: timeout)
-        do {
-            let result = try await body(client)
-            await client.shutdown()
-            return result
-        } catch {
-            await client.shutdown()
-            throw error
-        }
+        try await MusterClient(socketPath: socketPath, timeout: timeout).shuttingDown(after: body)
+    }
+
+    /// Calls a function with a client for agents on other hosts, and shuts the client down afterwards.
+    public static func withClient<Result>(
+        addresses: [AgentAddress], token: String?, timeout: Duration = .seconds(5),
+        _ body: (MusterClient) async throws -> Result
+    ) async throws -> Result {
+        try await MusterClient(addresses: addresses, token: token, timeout: timeout).shuttingDown(after: body)
+    }
+
+    private func shuttingDown<Result>(after body: (MusterClient) async throws -> Result) async throws -> Result {
+        defer { transport.connections.closeAll() }
+        return try await body(self)
     }
 
     // MARK: - Questions
@@ -117,6 +138,7 @@ public final class MusterClient: Sendable {
     /// Announces that the agent's node is about to stop, so that its leaders move off. Returns whether the node can stop now; repeat the
     /// call until it can. The announcement expires after 15 minutes, or once the broker has restarted.
     public func prepareStop() async throws(MusterClientError) -> StopRecord {
+        try requireOneAgent()
         let (status, body) = try await send(
             APIPath.stop, method: .POST, accepting: [200], waiting: MusterClient.lookTime)
         return try MusterClient.decode(body, status: status)
@@ -126,12 +148,14 @@ public final class MusterClient: Sendable {
     ///
     /// - Parameter anyway: whether the node stops now, although it was told not to.
     package func prepareStop(anyway: Bool) async throws(MusterClientError) -> StopRecord {
+        try requireOneAgent()
         let (status, body) = try await send(APIPath.stop + (anyway ? "?anyway" : ""), method: .POST, accepting: [200])
         return try MusterClient.decode(body, status: status)
     }
 
     /// Withdraws the announcement that the agent's node is about to stop.
     public func cancelStop() async throws(MusterClientError) {
+        try requireOneAgent()
         _ = try await send(APIPath.stop, method: .DELETE, accepting: [200])
     }
 
@@ -207,7 +231,8 @@ public final class MusterClient: Sendable {
 
     /// Tests how the agent reaches the other members. Takes about a second.
     public func examination() async throws(MusterClientError) -> [ExaminationRecord] {
-        try await get(APIPath.examination)
+        try requireOneAgent()
+        return try await get(APIPath.examination)
     }
 
     /// The progress of the rotation of the cluster's key.
@@ -254,12 +279,14 @@ public final class MusterClient: Sendable {
     /// - Throws: ``MusterClientError/refused(_:)`` with the type `bad-configuration` if the configuration is wrong. Then nothing has
     ///   changed.
     public func reload() async throws(MusterClientError) -> ReloadRecord {
+        try requireOneAgent()
         let (status, body) = try await send(APIPath.reload, method: .POST, accepting: [200])
         return try MusterClient.decode(body, status: status)
     }
 
     /// Asks the agent to leave the cluster and to stop. Returns before the agent has stopped.
     public func leave() async throws(MusterClientError) {
+        try requireOneAgent()
         _ = try await send(APIPath.leave, method: .POST, accepting: [202])
     }
 
@@ -310,6 +337,7 @@ public final class MusterClient: Sendable {
 
     /// The agent's recording of what its node has received, for `muster sim replay --recording`; nil if the agent keeps none.
     package func recording() async throws(MusterClientError) -> [UInt8]? {
+        try requireOneAgent()
         do throws(MusterClientError) {
             return Array(try await send(APIPath.recording, method: .GET, accepting: [200]).1.readableBytesView)
         } catch {
@@ -346,72 +374,6 @@ public final class MusterClient: Sendable {
         } catch {
             throw .unexpectedAnswer(status: Int(status), detail: "\(error)")
         }
-    }
-
-    func send(
-        _ path: String, method: HTTPMethod, body content: Data? = nil, accepting statuses: [UInt],
-        waiting extra: TimeAmount = .zero
-    ) async throws(MusterClientError) -> (UInt, ByteBuffer) {
-        let (status, answer) = try await open(path, method: method, body: content, waiting: extra)
-        let body: ByteBuffer
-        do {
-            body = try await answer.body(limit: MusterClient.answerLimit)
-        } catch {
-            throw clientError(error)
-        }
-        guard statuses.contains(status) else { throw MusterClient.refusal(status: status, body) }
-        return (status, body)
-    }
-
-    /// Sends a request, and returns once the head of the answer has arrived.
-    func open(
-        _ path: String, method: HTTPMethod, body: Data? = nil, waiting extra: TimeAmount = .zero
-    ) async throws(MusterClientError) -> (status: UInt, answer: HTTPExchange) {
-        var headers: HTTPHeaders = [
-            "host": "localhost", "user-agent": "muster/\(MusterVersion.current)", "connection": "close",
-        ]
-        if let body {
-            headers.add(name: "content-type", value: MediaType.json)
-            headers.add(name: "content-length", value: "\(body.count)")
-        }
-        let head = HTTPRequestHead(version: .http1_1, method: method, uri: path, headers: headers)
-        do {
-            let deadline = NIODeadline.now() + timeout
-            let exchange = try await HTTPExchange.connect(to: socketPath, of: connections, deadline: deadline)
-            let answer = try await exchange.send(
-                head, body: body.map { ByteBuffer(bytes: $0) }, deadline: deadline + extra, patience: timeout)
-            return (answer.status.code, exchange)
-        } catch {
-            throw clientError(error)
-        }
-    }
-
-    /// The error for an answer with a status that is no success.
-    static func refusal(status: UInt, _ body: ByteBuffer) -> MusterClientError {
-        if let problem = try? JSONDecoder().decode(Problem.self, from: Data(body.readableBytesView)) {
-            return .refused(problem)
-        }
-        return .unexpectedAnswer(status: Int(status), detail: "\(String(buffer: body).prefix(200))")
-    }
-
-    /// The client's error for an error of the connection.
-    func clientError(_ error: any Error) -> MusterClientError {
-        if let error = error as? MusterClientError { return error }
-        if let error = error as? IOError {
-            switch error.errnoCode {
-            case ENOENT, ECONNREFUSED, ENOTDIR: return .noAgent(path: socketPath)
-            case EACCES, EPERM: return .notPermitted(path: socketPath)
-            default: return .disconnected(detail: "\(error)")
-            }
-        }
-        if case SocketAddressError.unixDomainSocketPathTooLong = error { return .noAgent(path: socketPath) }
-        switch error as? HTTPExchange.Failure {
-        case .timedOut: return .timedOut(path: socketPath)
-        case .closed: return .disconnected(detail: "it was closed")
-        case .tooLong(let limit): return .unexpectedAnswer(status: 200, detail: "it exceeds \(limit) bytes")
-        case nil: break
-        }
-        return .disconnected(detail: "\(error)")
     }
 
     /// Percent-encodes all characters except unreserved ones, for names in paths.

@@ -1,10 +1,10 @@
 public import MusterAPI
 
-/// Why a call to the agent has failed.
+/// Why a call to the agent has failed. Over TCP, `path` is the agent's URL.
 public enum MusterClientError: Error, Hashable, Sendable {
     /// There is no socket at the path, or no process accepts connections on it.
     case noAgent(path: String)
-    /// This user may not use the socket.
+    /// This user may not use the socket, or the agent does not accept the token.
     case notPermitted(path: String)
     /// The agent did not answer in time.
     case timedOut(path: String)
@@ -20,6 +20,9 @@ extension MusterClientError: CustomStringConvertible {
     /// One line for people.
     public var description: String {
         switch self {
+        case .noAgent(let path) where path.hasPrefix(AgentAddress.scheme): "cannot connect to an agent at \(path)"
+        case .notPermitted(let path) where path.hasPrefix(AgentAddress.scheme):
+            "permission denied for \(path): the token is missing or wrong, or that agent has no api.token_file"
         case .noAgent(let path) where path.utf8.count > MusterClient.longestSocketPath:
             "no agent can listen at \(path), which is \(path.utf8.count) bytes long: the path of a socket has at most "
                 + "\(MusterClient.longestSocketPath)"
@@ -35,6 +38,14 @@ extension MusterClientError: CustomStringConvertible {
 }
 
 extension MusterClientError {
+    /// Whether the agent may have carried out the request.
+    var leavesOutcomeUnknown: Bool {
+        switch self {
+        case .timedOut, .disconnected, .unexpectedAnswer: true
+        case .noAgent, .notPermitted, .refused: false
+        }
+    }
+
     /// Whether a later question may be answered.
     package var isTemporary: Bool {
         switch self {

@@ -1,7 +1,6 @@
 import Foundation
 public import MusterAPI
 import NIOCore
-import NIOHTTP1
 
 /// Membership events from an agent.
 public typealias EventRecords = RecordStream<EventRecord>
@@ -50,7 +49,8 @@ public struct RecordStream<Record: Decodable & Sendable>: AsyncSequence, Sendabl
         public mutating func next(
             isolation actor: isolated (any Actor)?
         ) async throws(MusterClientError) -> Record? {
-            if answer == nil { answer = try await subscribe() }
+            let exchange = if let answer { answer } else { try await subscribe() }
+            answer = exchange
             while true {
                 if let line = lines.next() {
                     let record: Record
@@ -64,9 +64,9 @@ public struct RecordStream<Record: Decodable & Sendable>: AsyncSequence, Sendabl
                 }
                 let chunk: ByteBuffer?
                 do {
-                    chunk = try await answer?.nextPiece()
+                    chunk = try await exchange.nextPiece()
                 } catch {
-                    throw client.clientError(error)
+                    throw MusterClientError(error, at: exchange.endpoint)
                 }
                 guard let chunk else { return nil }
                 guard lines.append(chunk.readableBytesView) else {
@@ -76,11 +76,7 @@ public struct RecordStream<Record: Decodable & Sendable>: AsyncSequence, Sendabl
         }
 
         private func subscribe() async throws(MusterClientError) -> HTTPExchange {
-            let (status, answer) = try await client.open(path, method: .GET)
-            guard status == 200 else {
-                let body = (try? await answer.body(limit: 64 << 10)) ?? ByteBuffer()
-                throw MusterClient.refusal(status: status, body)
-            }
+            let answer = try await client.subscribe(to: path)
             answer.removeDeadline()
             return answer
         }

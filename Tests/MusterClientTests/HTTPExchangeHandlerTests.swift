@@ -50,6 +50,20 @@ import Testing
         #expect(throws: HTTPExchange.Failure.self) { try body.wait() }
     }
 
+    @Test func aRemoteStreamTimesOutOnlyWhileItsReaderWaits() throws {
+        handler.removeDeadline()
+        let first = handler.next(within: .seconds(35))
+        channel.embeddedEventLoop.advanceTime(by: .seconds(34))
+        try answer(.body(ByteBuffer(string: " ")))
+        #expect(text(try first.wait()) == " ")
+        channel.embeddedEventLoop.advanceTime(by: .hours(1))
+        #expect(channel.isActive)
+        let second = handler.next(within: .seconds(35))
+        channel.embeddedEventLoop.advanceTime(by: .seconds(35))
+        try #require(!channel.isActive)
+        #expect(throws: HTTPExchange.Failure.self) { try second.wait() }
+    }
+
     @Test func aStreamMayBeSilentForAnyTime() throws {
         handler.removeDeadline()
         let body = handler.next()

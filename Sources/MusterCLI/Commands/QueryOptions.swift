@@ -2,7 +2,7 @@ import ArgumentParser
 import Glibc
 import MusterClient
 
-/// The option for the agent's socket.
+/// The options for the agent's socket, or for agents on other hosts.
 struct SocketPath: ParsableArguments {
     @Option(
         help: ArgumentHelp(
@@ -10,8 +10,12 @@ struct SocketPath: ParsableArguments {
             valueName: "path"))
     var socket: String?
 
+    @OptionGroup
+    var remote: RemoteOptions
+
     func validate() throws {
         if let socket, socket.isEmpty { throw ValidationError("--socket must not be empty") }
+        if socket != nil, remote.isGiven { throw ValidationError("give either --socket or --address") }
     }
 
     /// The path from the option, the environment or the default, in this order.
@@ -25,7 +29,8 @@ struct SocketPath: ParsableArguments {
     func withClient<Result>(
         timeout: Duration = .seconds(5), _ body: (MusterClient) async throws -> Result
     ) async throws -> Result {
-        try await MusterClient.withClient(socketPath: path, timeout: timeout, body)
+        if remote.isGiven { return try await remote.withClient(timeout: timeout, body) }
+        return try await MusterClient.withClient(socketPath: path, timeout: timeout, body)
     }
 }
 

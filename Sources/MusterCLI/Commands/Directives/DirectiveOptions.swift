@@ -59,6 +59,6 @@ struct NodeArgument: ParsableArguments {
     /// The node's name.
     func name(_ client: MusterClient) async throws -> String {
         if let node { return node }
-        return try await client.status().name
+        return try await client.ownName()
     }
 }

@@ -33,7 +33,7 @@ struct NodeChoice: ParsableArguments {
     ///
     /// - Parameter isMeant: whether a member of a rack counts.
     func names(_ client: MusterClient, where isMeant: (MemberRecord) -> Bool = { _ in true }) async throws -> [String] {
-        var names = isSelf ? [try await client.status().name] : node
+        var names = isSelf ? [try await client.ownName()] : node
         let members = rack.isEmpty ? [] : try await client.members().filter { $0.state != .left }
         for rack in rack {
             let inside = members.filter { $0.isIn(rack) }

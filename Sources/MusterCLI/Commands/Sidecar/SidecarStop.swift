@@ -35,6 +35,10 @@ extension SidecarCommand {
         @Argument(parsing: .postTerminator, help: ArgumentHelp("The broker's own stop hook.", valueName: "command"))
         var command: [String] = []
 
+        func validate() throws {
+            if agent.remote.isGiven { throw ValidationError("the hook asks its own Pod's agent: leave out --address") }
+        }
+
         func run() async throws {
             Terminal.print(try await agent.withClient(timeout: .seconds(10), hold))
             guard let program = command.first else { return }
