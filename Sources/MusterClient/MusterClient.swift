@@ -274,13 +274,14 @@ public final class MusterClient: Sendable {
         _ = try await send(APIPath.topics + "/" + MusterClient.escape(name), method: .DELETE, accepting: [200])
     }
 
-    /// Makes the agent read its configuration again.
+    /// Makes the agent read its configuration again. The agent first tries the broker's credentials, which may take a minute.
     ///
     /// - Throws: ``MusterClientError/refused(_:)`` with the type `bad-configuration` if the configuration is wrong. Then nothing has
     ///   changed.
     public func reload() async throws(MusterClientError) -> ReloadRecord {
         try requireOneAgent()
-        let (status, body) = try await send(APIPath.reload, method: .POST, accepting: [200])
+        let (status, body) = try await send(
+            APIPath.reload, method: .POST, accepting: [200], waiting: MusterClient.lookTime)
         return try MusterClient.decode(body, status: status)
     }
 

@@ -9,7 +9,7 @@ struct ReloadCommand: AsyncParsableCommand {
         abstract: "Make this host's agent read its settings, keys and credentials again.",
         discussion: """
             Prints which settings have changed, and which change only after a restart. If a setting or a key is wrong, nothing changes. \
-            Wrong credentials show only afterwards, so try them first with 'muster agent --check'.
+            The same applies if the broker rejects the new credentials while the present ones work.
 
             EXAMPLES
               muster reload

@@ -60,6 +60,8 @@ struct AdapterDriver: BrokerDriver {
             }
         }
         defer { exchange.restartAdapter.withLock { $0 = nil } }
+        exchange.checkAdapter.withLock { $0 = { await session.check() } }
+        defer { exchange.checkAdapter.withLock { $0 = nil } }
         await withTaskGroup { group in
             group.addTask { await exchange.keepTime() }
             if let kind, kind.hasUnsoundVersions {
@@ -91,9 +93,9 @@ struct AdapterDriver: BrokerDriver {
                     needsFreshLook = output?.needsFreshLook ?? false
                     if needsFreshLook { look.yield() }
                     if output?.isPaced == true { pause.yield(min(interval, Self.pacedPause)) }
-                    for question in questions { question.resume() }
                     // Changes are based on a successful reading of the present groups.
                     if !Task.isCancelled, log.take(result) { change.yield() }
+                    for question in questions { question.resume() }
                     if case .success = result.output { await rest(after: cost, in: session) }
                 }
             }

@@ -98,6 +98,14 @@ final class AdapterSession: Sendable {
         changeQueue.async { self.changer.withLock { $0.renew(environment) } }
     }
 
+    /// What would make a move fail with the credentials that the program has read; nil if it does not tell.
+    func check() async -> [String]? {
+        await lookQueue.waiting { isCancelled in
+            let run = self.looker.withLock { $0.program.ask(AdapterRequest.check.line, isCancelled: isCancelled) }
+            return try? ContractMessage.read(BrokerCheckAnswer.self, from: Data(run.output.get())).problems
+        }
+    }
+
     private func tell(_ input: ForeignInput) async -> ForeignOutput {
         let output = await node(input) ?? ForeignOutput()
         if let changed = output.memory { memory.note(changed) }

@@ -1,3 +1,4 @@
+import Cluster
 import Foundation
 import Logging
 import Muster
@@ -9,8 +10,8 @@ import SystemCalls
 
 /// Reloads the configuration while the agent runs, and applies what can change then.
 ///
-/// Everything is read and checked first, including the keys. If anything is wrong, nothing changes, and the caller gets
-/// the error. Only the caller waits for the disk.
+/// Everything is read and checked first, including the keys and the broker's credentials. If anything is wrong, nothing
+/// changes, and the caller gets the error. Only the caller waits for the disk.
 actor Reloader {
     private let executor = FileExecutor()
     nonisolated var unownedExecutor: UnownedSerialExecutor { executor.asUnownedSerialExecutor() }
@@ -51,6 +52,7 @@ actor Reloader {
         // This is sent before the caller gets its answer, because the service manager waits for both messages.
         defer { manager?.send("READY=1") }
         do throws(Problem) {
+            try await tryCredentials()
             let record = try await adopt()
             for warning in record.warnings { logger.warning("\(warning)") }
             logger.notice(
@@ -66,6 +68,21 @@ actor Reloader {
                 metadata: ["event": "configuration-refused", "error": "\(error)"])
             throw error
         }
+    }
+
+    /// This takes seconds, in which the files may change. So ``adopt()`` reads them again, and reports their errors.
+    private func tryCredentials() async throws(Problem) {
+        guard let read, let broker, configuration.adapter != nil else { return }
+        guard let settings = try? configuration.settings.reloaded(with: read().settings).settings,
+            let next = try? AgentConfiguration(settings, adapters: configuration.adapters),
+            let inquiry = BrokerInquiry(next, environment: ProcessInfo.processInfo.environment)
+        else { return }
+        let trial = CredentialTrial(broker: broker, inquiry: inquiry, needsWriteAccess: next.node.cluster.act != .never)
+        guard let regression = await trial.regression() else { return }
+        throw Problem(
+            type: "bad-configuration", title: "the configuration is wrong", status: 422,
+            detail: "the adapter fails with the new credentials: \(regression); correct them now, because the adapter "
+                + "reads them whenever it starts")
     }
 
     private func adopt() async throws(Problem) -> ReloadRecord {

@@ -75,6 +75,8 @@ final class BrokerExchange: Sendable {
     let freshLooks = FreshLooks()
     /// Starts the adapter's programs again, with these variables; nil while no adapter runs.
     let restartAdapter = Mutex<(@Sendable ([String: String]) -> Void)?>(nil)
+    /// Asks the running adapter what would make a move fail; nil while no adapter runs.
+    let checkAdapter = Mutex<(@Sendable () async -> [String]?)?>(nil)
     /// Why Muster's promises do not hold with the broker's version; nil if they do, or if it is unknown.
     let caveat = Mutex<String?>(nil)
     private let settings: BrokerSettings
@@ -452,6 +454,11 @@ final class BrokerExchange: Sendable {
 
     /// The broker's last answer for each partition.
     var words: [PartitionID: BrokerWord] { state.withLock { $0.machine.account.words } }
+
+    /// Whether the last poll of the broker has succeeded.
+    var isAnswering: Bool {
+        record(isDetailed: false).state == .reporting && state.withLock { !$0.troubles.contains(.look) }
+    }
 }
 
 extension Duration {
