@@ -51,6 +51,7 @@ struct LeaveCommand: AsyncParsableCommand {
     func run() async throws {
         guard wait >= 0, wait <= 3600 else { throw ValidationError("--wait must be from 0 to 3600") }
         try await agent.withClient { client in
+            try client.requireOneAgent()
             let status = try await client.status()
             try await client.checkVoters(without: status.name, isForced: force)
             let aftermath = await Aftermath(of: status.name, client, namesArrivals: !now)
