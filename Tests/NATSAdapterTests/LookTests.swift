@@ -25,6 +25,15 @@ import Testing
         #expect(host.stream.json("requires") == #"["ssd"]"#)
     }
 
+    @Test func aRestartBetweenTwoPollsChangesTheRun() {
+        lead()
+        #expect(host.look(contract: 5)["run"] == nil)
+        #expect(host.look(contract: 6)["run"] as? String == "ID1")
+        host.greeting["server_id"] = "ID2"
+        for socket in host.sockets { socket.isClosed = true }
+        #expect(host.look(contract: 6, fresh: false)["run"] as? String == "ID2")
+    }
+
     /// The user has no tags and no user of the account, and n3 does not answer.
     @Test func anOverviewShowsAllServersAndAllConsumers() {
         host.files = ["users": "nats://sys:pw@h"]

@@ -217,6 +217,7 @@ is_at_rest(#{fresh := IsFresh, turn := Turn}, Name, #{whole := IsWhole}) ->
 contract(Request) -> maps:get(<<"contract">>, Request, 1).
 
 look(Node, Look, Turn, Earlier) ->
+    Run = run(Node),        % first, so that a new run never comes with the queues of the former one
     Survey = survey(Node, maps:get(<<"fresh">>, Look, false), Turn, maps:get(processes, Earlier, [])),
     #{up := Up, processes := Processes} = Survey,
     {_, Queues} = Records = all_queues(Node, maps:get(records, Earlier, {none, []})),
@@ -229,9 +230,15 @@ look(Node, Look, Turn, Earlier) ->
         2 -> {Answer#{relays => true}, Memory};
         Contract ->
             {Rules, Next} = rules(Survey, Others, Memory),
-            Later = [Key || Contract >= 5, Key <- [{showsAll, true}, {remedies, remedies()}, {batch, ?BATCH}]],
+            Later = [Key || Contract >= 5, Key <- [{showsAll, true}, {remedies, remedies()}, {batch, ?BATCH}]]
+                ++ [Key || Contract >= 6, Key <- Run],
             {maps:merge(Answer#{relays => true}, maps:merge(Rules, maps:from_list(Later))), Next}
     end.
+
+%% RabbitMQ gets a new supervisor at each start, also by `start_app`. A process id contains a number that is new in each Erlang node.
+run(Node) ->
+    [{run, binary:encode_hex(erlang:md5(term_to_binary(Pid, [{minor_version, 2}])))}
+        || Pid <- [call(Node, erlang, whereis, [rabbit_sup])], is_pid(Pid)].
 
 %% What an operator runs for a watched group whose member is gone for good.
 remedies() ->

@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -47,6 +48,7 @@ final class Looks {
     private final Disks disks = new Disks();
     private final HiddenTopics hidden = new HiddenTopics();
     private final Writes writes = new Writes();
+    private final Run run = new Run();
     private final Rules rules;
     private final Throttles throttles;
     /** The partitions that are being reassigned, by Muster or by other tools; null until the controller has answered. */
@@ -79,6 +81,8 @@ final class Looks {
         List<Node> brokers = connection.brokers();
         Node node = connection.own(brokers);
         int own = node.id();
+        // Before the partitions, so that a new run never comes with the ISR of the former one.
+        Optional<String> ownRun = contract >= 6 ? run.read(admin, node) : Optional.empty();
         Set<Integer> formerBrokers = alive;
         alive = new HashSet<>(numbers(brokers));
         // A broker that comes or goes changes partitions of all topics.
@@ -117,6 +121,8 @@ final class Looks {
         if (isKnown) answer.put("since", request.since);
         mark = ++lastMark;
         answer.put("mark", mark);
+        if (contract < 6) return answer;
+        ownRun.ifPresent(text -> answer.put("run", text));
         return answer;
     }
 

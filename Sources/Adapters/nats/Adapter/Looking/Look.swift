@@ -36,6 +36,10 @@ struct Look {
             fields += [("showsAll", true), ("remedies", Self.remedies), ("batch", .number(ChangeBatch.size))]
             fields.append(("limits", listing.limits))
         }
+        if contract >= 6 {
+            // A server makes a new ID at each start.
+            fields.append(("run", JSONValue.text(connection.greeting.id).only(if: !connection.greeting.id.isEmpty)))
+        }
         return .object(fields)
     }
 
