@@ -21,5 +21,6 @@ timeline:
 expect:
   always: [green-is-true]
   eventually:
+    - {says: "run: free-disk n4", at: n1, within: 10s, after: 45s}
     - {replicas: 0, at: n3, within: 30s, after: 60s}
     - {replicas: 0, at: n4, within: 5s, after: 130s}

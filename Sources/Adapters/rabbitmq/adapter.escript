@@ -23,6 +23,8 @@
 -define(FIGURES_FOR, 40000).
 %% How many changes one request may have.
 -define(BATCH, 16).
+%% The alarm of all nodes while Mnesia is split.
+-define(SPLIT, 'network partition in Mnesia').
 
 main([]) -> main([""]);
 main(["" | Rest]) -> main(["rabbit" | Rest]);
@@ -229,8 +231,8 @@ look(Node, Look, Turn, Earlier) ->
         Contract when Contract < 2 -> {Answer, Memory};
         2 -> {Answer#{relays => true}, Memory};
         Contract ->
-            {Rules, Next} = rules(Survey, Others, Memory),
-            Later = [Key || Contract >= 5, Key <- [{showsAll, true}, {remedies, remedies()}, {batch, ?BATCH}]]
+            {Rules, #{split_off := SplitOff} = Next} = rules(Survey, Others, Memory),
+            Later = [Key || Contract >= 5, Key <- [{showsAll, true}, {remedies, remedies(Node, SplitOff)}, {batch, ?BATCH}]]
                 ++ [Key || Contract >= 6, Key <- Run],
             {maps:merge(Answer#{relays => true}, maps:merge(Rules, maps:from_list(Later))), Next}
     end.
@@ -240,10 +242,25 @@ run(Node) ->
     [{run, binary:encode_hex(erlang:md5(term_to_binary(Pid, [{minor_version, 2}])))}
         || Pid <- [call(Node, erlang, whereis, [rabbit_sup])], is_pid(Pid)].
 
-%% What an operator runs for a watched group whose member is gone for good.
-remedies() ->
-    #{stream => <<"rabbitmq-streams delete_replica --vhost {1} {2} {node}">>,
-      'classic queue' => <<"rabbitmqctl forget_cluster_node {node}">>}.
+%% What an operator runs for a watched group whose member is gone for good, and for a split Mnesia.
+remedies(Node, SplitOff) ->
+    maps:from_list([{?SPLIT, rejoin(SplitOff)} || SplitOff =/= []] ++ [
+        {stream, text("~ts delete_replica --vhost {1} {2} {node}", [tool("rabbitmq-streams", Node)])}, {'classic queue', forget(Node)}]).
+
+forget(Node) -> text("~ts forget_cluster_node {node}", [tool("rabbitmqctl", Node)]).
+
+%% All of these nodes stop before the first one starts, or it could load its tables from its own side again.
+rejoin([Node]) ->
+    Tool = tool("rabbitmqctl", Node),
+    text("~ts stop_app && ~ts start_app", [Tool, Tool]);
+rejoin(Nodes) ->
+    text("for c in stop_app start_app; do for n in ~ts; do rabbitmqctl~ts -n $n $c; done; done",
+        [lists:join(" ", lists:map(fun atom_to_list/1, Nodes)), name_option(hd(Nodes))]).
+
+%% One of RabbitMQ's tools, with the options that reach a node.
+tool(Program, Node) -> text("~ts~ts -n ~ts", [Program, name_option(Node), Node]).
+
+name_option(Node) -> [" --longnames" || lists:member($., atom_to_list(Node))].
 
 %% A look with the facts of all nodes that run RabbitMQ. They are asked through this node: the adapter may not reach them.
 overview(Node, Contract) ->
@@ -257,10 +274,11 @@ overview(Node, Contract) ->
         {Settled, _} when Contract < 4 -> Settled;
         {_, Memory} -> look_with_traffic(Node, Memory)
     end,
-    Alarms = call(Node, rabbit_alarm, get_alarms, []),
+    Alarms = [{N, Resource} || {{resource_limit, Resource, N}, _} <- call(Node, rabbit_alarm, get_alarms, [])]
+        ++ [{N, ?SPLIT} || N <- split_off(Survey, [])],
     Last = deadline(2000),
     Nodes = [{N, maps:from_list(
-        [{drained, not lists:member(N, Up)}, {alarms, lists:usort([Resource || {{resource_limit, Resource, Its}, _} <- Alarms, Its =:= N])}]
+        [{drained, not lists:member(N, Up)}, {alarms, lists:usort(proplists:get_all_values(N, Alarms))}]
         ++ [{room, Space#{reserve => number(Limit)}}
             || Request =/= none, Output <- [answer(Request, Last)], Output =/= none, Space <- space(Output)])}
         || {N, Limit, Request} <- Measured],
@@ -451,6 +469,7 @@ rules(#{node := Node} = Survey, Queues, Memory) ->
     Settings = settings(Survey, maps:get(settings, Memory, #{})),
     Disk = disk(Survey, Settings, maps:get(disk, Memory, #{})),
     Alarms = answer(AskedAlarms, deadline(1500)),
+    SplitOff = split_off(Survey, maps:get(split_off, Memory, [])),
     %% An exclusive queue ends with its connection, and a transient one with its node: their applications expect that.
     Lasting = [Q || Q <- Queues, amqqueue:is_durable(Q), not is_pid(amqqueue:get_exclusive_owner(Q))],
     {Known, Unknown} = lists:partition(fun(Q) -> kind(Q) =/= unknown end, Lasting),
@@ -464,18 +483,31 @@ rules(#{node := Node} = Survey, Queues, Memory) ->
         ++ [{cluster, Id} || #{cluster := Id} <- [Settings], is_binary(Id)]
         ++ [Key || #{nodes := [_ | _] = Nodes} <- [Settings], Key <- [{nodes, lists:sort(Nodes)}, {forget, forget(Node)}]]
         ++ [{room, Space#{reserve => number(maps:get(limit, Settings, 0))}} || #{space := Space} <- [Disk]]
-        ++ [{alarms, lists:usort([Name || {Alarm, _} <- Alarms, Name <- alarm(Alarm, Node)])} || Alarms =/= none]
+        ++ [{alarms, lists:usort([Name || {Alarm, _} <- Alarms, Name <- alarm(Alarm, Node)] ++ [?SPLIT || SplitOff =/= []])}
+            || Alarms =/= none]
         ++ [{unseen, lists:sublist(Unseen, 20)} || Unseen =/= []],
-    {maps:from_list(Rules), Memory#{settings => Settings, disk => Disk, watched => Watched, quorums => Quorums}}.
+    {maps:from_list(Rules), Memory#{settings => Settings, disk => Disk, watched => Watched, quorums => Quorums, split_off => SplitOff}}.
 
 %% Every node lists the alarms of all nodes.
 alarm({resource_limit, Resource, Node}, Node) -> [Resource];
 alarm(file_descriptor_limit, _) -> ['file descriptors'];
 alarm(_, _) -> [].
 
-forget(Node) ->
-    Name = atom_to_list(Node),
-    text("rabbitmqctl~ts -n ~ts forget_cluster_node {node}", [[" --longnames" || lists:member($., Name)], Name]).
+%% The nodes outside the largest side of a split Mnesia; none if it is whole. Mnesia does not merge when the nodes reach each other again.
+%% RabbitMQ's list of partitions is not enough, because it can keep a node that has joined again.
+split_off(#{node := Node} = Survey, Before) ->
+    case (asking(Node))(erlang, whereis, [mnesia_sup]) =/= undefined andalso (asking(Node))(rabbit_node_monitor, partitions, []) of
+        [_ | _] ->
+            Asked = [erpc:send_request(Node, erpc, call, [N, mnesia_lib, val, [{current, db_nodes}], 1000]) || N <- running(Survey, rabbit)],
+            Deadline = deadline(1000),
+            Sides = lists:usort([{-length(Side), lists:sort(Side)} || Request <- Asked, [_ | _] = Side <- [answer(Request, Deadline)]]),
+            case Sides of
+                [{_, Largest} | Others] -> lists:usort([N || {_, Side} <- Others, N <- Side]) -- Largest;
+                [] -> Before
+            end;
+        none -> Before;
+        _ -> []
+    end.
 
 is_due(#{fresh := false}, #{until := Until}) -> erlang:monotonic_time(millisecond) >= Until;
 is_due(_, _) -> true.

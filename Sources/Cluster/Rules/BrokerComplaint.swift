@@ -31,7 +31,7 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
     package let kind: Kind
     /// What it is about, for people: `disk, memory`.
     package let text: String
-    /// The broker's command that mends the first of the groups that it is about; nil if there is none.
+    /// The broker's command for the first of the groups or alarms that it is about; nil if there is none.
     package let remedy: String?
 
     /// Creates a complaint. The text is cut, and loses its control characters. A command that would change is left out.
@@ -53,7 +53,9 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
     func sentence(about node: String) -> String {
         let mend = remedy.map { "; if that is gone for good, run: \($0)" } ?? ""
         return switch kind {
-        case .alarm: "the broker of \(node) has an alarm (\(text)), and gets no new replicas: remove its cause"
+        case .alarm:
+            "the broker of \(node) has an alarm (\(text)), and gets no new replicas"
+                + (remedy.map { "; run: \($0)" } ?? ": remove its cause")
         case .failedDisk: "a disk of \(node) has failed (\(text)), and the node gets no new replicas: replace the disk"
         case .unseen: "the agent of \(node) cannot see \(text): run 'muster agent --check' there"
         case .watchedGroup:

@@ -29,8 +29,9 @@ package struct BrokerRules: Hashable, Codable, Sendable {
         }
     }
 
-    /// The shell command that mends a watched group of one kind which has lost a member.
+    /// The shell command that mends a watched group of one kind which has lost a member, or that clears an alarm.
     package struct Remedy: Hashable, Codable, Sendable {
+        /// The kind of the group, or the name of the alarm.
         package var kind: String
         /// With `{node}` in the place of the lost member, and `{1}`, `{2}`… in that of the texts of the group's key.
         package var command: String

@@ -57,8 +57,14 @@ extension BrokerRules {
     /// What they say is wrong with the node.
     var complaints: [BrokerComplaint] {
         [
-            BrokerComplaint(.alarm, about: alarms), BrokerComplaint(.failedDisk, about: failedDisks),
-            BrokerComplaint(.unseen, about: unseen),
+            BrokerComplaint(.alarm, about: alarms, remedy: alarmRemedy),
+            BrokerComplaint(.failedDisk, about: failedDisks), BrokerComplaint(.unseen, about: unseen),
         ].compactMap(\.self)
+    }
+
+    /// The broker's command that clears one of the alarms.
+    private var alarmRemedy: String? {
+        guard !Mutant.hidesAlarmRemedies.isActive else { return nil }
+        return remedies?.first { alarms.contains($0.kind) }?.command
     }
 }

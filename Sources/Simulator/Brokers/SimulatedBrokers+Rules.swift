@@ -22,7 +22,10 @@ extension SimulatedBrokers {
             rules.flow = BrokerRules.Flow(copied: processes[node].sent, written: 0)
         }
         rules.limits = limits
-        if faults.contains(.alarm) { rules.alarms = ["disk"] }
+        if faults.contains(.alarm) {
+            rules.alarms = ["disk"]
+            rules.remedies = [.init(kind: "disk", command: "free-disk \(names[node])")] + (rules.remedies ?? [])
+        }
         if faults.contains(.partlySeen) { rules.unseen = ["an account"] }
         if faults.contains(.diskFails) { rules.failedDisks = ["/data/b"] }
         if processes[node].disk != nil { rules.room = room(of: node, holding: heldBytes[node]) }
