@@ -25,4 +25,5 @@ expect:
     rolled: "== 6"
     unwritable: "== 0"
     displaced: "== 0"
+    reordered: "== 0"
     moves: "== 0"

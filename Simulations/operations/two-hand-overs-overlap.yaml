@@ -20,3 +20,4 @@ timeline:
 expect:
   measure:
     displaced: "== 0"
+    reordered: "== 0"

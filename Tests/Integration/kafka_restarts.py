@@ -1,7 +1,7 @@
 """Tests of check-kafka: what an agent needs to restart a broker."""
 import socket
 
-from kafka_stand_in import Adapter, Cluster, expect
+from kafka_stand_in import ORDERS, Adapter, Cluster, expect
 
 PORT = 29091
 
@@ -28,4 +28,12 @@ def tells_runs(cluster: Cluster, adapter: Adapter) -> None:
         expect("the run behind a proxy", run(), None)
 
 
-TESTS = [tells_runs]
+def tells_order(cluster: Cluster, adapter: Adapter) -> None:
+    """a look has the replicas in Kafka's order"""
+    with cluster.change():
+        cluster.partitions[ORDERS].replicas = [1, 3, 2]
+    orders = [adapter.rules(contract=contract)["groups"]["orders"].get("order") for contract in (5, 6)]
+    expect("the order for contracts 5 and 6", orders, [None, ["1", "3", "2"]])
+
+
+TESTS = [tells_runs, tells_order]

@@ -184,22 +184,9 @@ struct ChangeCheck {
         let now = group.members.map(\.name)
         var goals: [String] = []
         for id in goal.voters { goals.append(try name(of: id)) }
-        let joiners = ordered(goals.filter { !now.contains($0) }, for: next)
-        var replicas = now.filter(goals.contains) + joiners
-        // Such a broker makes the next one in the list the leader. In the order of their names, one node would get all
-        // leaders of a dead one.
-        if group.voting == .none {
-            let salt = group.partition.description.digest
-            replicas.sort { RandomGenerator.mix(salt ^ $0.digest) < RandomGenerator.mix(salt ^ $1.digest) }
-        }
         let planned = goal.leader.flatMap { names.name(of: $0) } ?? group.leader
         let leader = if case .lead(let name) = next { name } else { planned }
-        // A broker with votes adds one member at a time: the first new one.
-        if let leader, let index = replicas.firstIndex(of: leader),
-            group.voting == .none || !joiners.dropFirst().contains(leader) || Mutant.addsLeadersFirst.isActive
-        {
-            replicas.insert(replicas.remove(at: index), at: 0)
-        }
+        let replicas = rotatedList(of: goals, to: leader) ?? newList(of: goals, ledBy: leader, for: next)
         var change = ForeignChange(group, next: next, replicas: replicas)
         if replicas.count == orderedReplicas { change.resizes = true }
         let (leaving, coming) = (now.filter { !replicas.contains($0) }, replicas.first { !now.contains($0) })
@@ -213,6 +200,38 @@ struct ChangeCheck {
         }
         change.isReplacedDead = change.replaces.map(isDead) ?? false
         return change
+    }
+
+    // MARK: - The order of replicas
+
+    /// The broker's own list, beginning at the leader; nil if it is unknown, or if the members change.
+    ///
+    /// However many leaders follow each other, a rotated list is as before once its first leader is back. So nobody has
+    /// to remember it.
+    private func rotatedList(of goals: [String], to leader: String?) -> [String]? {
+        guard let order = group.order, !Mutant.reordersFollowers.isActive else { return nil }
+        guard order.sorted() == goals.sorted() else { return nil }
+        guard let first = order.firstIndex(where: { $0 == leader }) else { return nil }
+        return Array(order[first...] + order[..<first])
+    }
+
+    private func newList(of goals: [String], ledBy leader: String?, for next: ForeignChange.Next) -> [String] {
+        let now = group.members.map(\.name)
+        let joiners = ordered(goals.filter { !now.contains($0) }, for: next)
+        var replicas = now.filter(goals.contains) + joiners
+        // Such a broker makes the next one in the list the leader. In the order of their names, one node would get all
+        // leaders of a dead one.
+        if group.voting == .none {
+            let salt = group.partition.description.digest
+            replicas.sort { RandomGenerator.mix(salt ^ $0.digest) < RandomGenerator.mix(salt ^ $1.digest) }
+        }
+        // A broker with votes adds one member at a time: the first new one.
+        if let leader, let index = replicas.firstIndex(of: leader),
+            group.voting == .none || !joiners.dropFirst().contains(leader) || Mutant.addsLeadersFirst.isActive
+        {
+            replicas.insert(replicas.remove(at: index), at: 0)
+        }
+        return replicas
     }
 
     // MARK: - Failure domains

@@ -23,6 +23,8 @@ package struct Look: Hashable, Codable, Sendable {
         package var voting = ReplicaReport.Voting.atOnce
         /// The members, sorted by name.
         package var members: [Member]
+        /// Their names in the order in which the broker elects them; nil if it has none, or does not tell.
+        package var order: [String]?
         /// How many replicas must be in sync for writes; nil: ``voting`` decides. It may be more than the group has.
         package var needs: Int?
         /// The tags that a node must have to hold it, sorted.

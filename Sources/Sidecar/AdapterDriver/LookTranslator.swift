@@ -15,12 +15,14 @@ struct LookTranslator {
         let all = BrokerLook(node: "", groups: (sample.map { [$0] } ?? []) + answered)
         guard (try? all.check(all.groups.indices)) != nil else { return nil }
         var (groups, known): ([Look.Group], Set<[Look.Member]>) = ([], [])
+        var orders: Set<[String]> = []
         for each in answered {
             var group = Look.Group(each)
             if let last = groups.last, last.key == group.key {
                 (group.key, group.partition.topic) = (last.key, last.partition.topic)
             }
             group.members = known.insert(group.members).memberAfterInsert
+            group.order = group.order.map { orders.insert($0).memberAfterInsert }
             groups.append(group)
         }
         return groups
@@ -101,6 +103,7 @@ extension Look.Group {
             })
         (key, isNumbered, bytes) = (group.key, group.partition != nil, group.bytes ?? 0)
         (prefers, becomes) = (group.prefers, group.becomes)
+        order = group.order
         voting = group.votes == BrokerLook.Group.Votes.none ? .none : .atOnce
         // A broker may ask for more replicas in sync than any group has.
         needs = group.needs.map { Int(min($0, BrokerLook.largestFactor)) }

@@ -30,7 +30,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         package var requires: [String] = []
         /// The members whose replicas lie on failed disks, sorted.
         package var failed: [String] = []
-        /// The members in the broker's own order, in an overview; nil if the order means nothing.
+        /// The members in the broker's own order; nil if the order means nothing.
         package var order: [String]?
         /// A counter of the bytes that were written to it.
         package var written: UInt64?

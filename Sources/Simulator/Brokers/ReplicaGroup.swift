@@ -69,6 +69,14 @@ struct ReplicaGroup {
     var isHidden = false
     /// The preferred leader, to which the broker returns the lead.
     var preferred: MemberID?
+    /// The list of replicas that such a broker was last given.
+    var assigned: [MemberID] = []
+    /// The voters in the order of that list, the preferred one first; nil if the broker keeps no list.
+    var replicaList: [MemberID]? {
+        guard let preferred else { return nil }
+        let voters = assigned.filter(configuration.voters.contains) + configuration.voters.filter { !assigned.contains($0) }
+        return voters.filter { $0 == preferred } + voters.filter { $0 != preferred }
+    }
     /// Since when another member has led although the preferred one could.
     var standInSince: UInt64?
     /// Whether a new list has put the preferred member first, and that has not led yet.

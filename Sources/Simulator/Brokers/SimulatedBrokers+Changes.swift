@@ -79,6 +79,7 @@ extension SimulatedBrokers {
         }
         beginChange(of: index, to: list, isMusters: true, reach)
         (groups[index].preferred, groups[index].awaitsElection) = (list.first, true)
+        groups[index].assigned = list
         finishChange(of: index, reach)
         guard case .lead = change.next else { return }
         if let first = nodes(of: list).first, mayTakeLead(first, of: index, reach) { lead(index, by: first, reach) }

@@ -48,6 +48,7 @@ extension SimulatedBrokers {
         if model.volatileTopics.contains(group.partition.topic) { account.isVolatile = true }
         (account.limits, account.reserves) = (limitNames, model.reservations?.each)
         account.prefers = group.preferred.flatMap { indices[$0] }.map { names[$0] }
+        account.order = group.replicaList.map { list in nodes(of: list).map { names[$0] } }
         if !group.upcoming.isEmpty { account.becomes = nodes(of: group.upcoming).map { names[$0] } }
         return account
     }

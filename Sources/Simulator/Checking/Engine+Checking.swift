@@ -19,7 +19,8 @@ extension Engine {
                 counters: counters, moves: brokers.moves, changes: brokers.changes,
                 unlawfulSteps: brokers.unlawfulSteps, refusedSteps: brokers.refusedSteps,
                 leaderChanges: brokers.leaderChanges, swampedTime: brokers.swampedTime,
-                sealing: sealing?.counts, configurations: brokers.groups.map(\.configuration))
+                sealing: sealing?.counts, configurations: brokers.groups.map(\.configuration),
+                replicaLists: brokers.groups.map(\.replicaList))
             for node in hosts.indices where hosts[node].isUp {
                 observer.sizesSeen.insert(observer.views.presentCount(at: node))
             }

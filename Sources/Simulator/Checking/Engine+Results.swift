@@ -96,6 +96,9 @@ extension Engine {
             if former.leader != group.configuration.leader { observer.evidence.add(.displaced) }
             if former.voters.count != group.configuration.voters.count { observer.evidence.add(.resized) }
         }
+        for (former, group) in zip(baseline.replicaLists, brokers.groups) where former != nil && group.exists {
+            if former != group.replicaList { observer.evidence.add(.reordered) }
+        }
         observer.evidence.add(.swamped, (brokers.swampedTime - baseline.swampedTime) / 1_000_000_000)
         for node in brokers.processes.indices where hosts[node].isBrokerUp {
             observer.evidence.add(.leftovers, UInt64(brokers.processes[node].leftovers.count))

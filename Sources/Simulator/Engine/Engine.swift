@@ -114,6 +114,7 @@ struct Engine: ~Copyable {
         var sealing: Sealing.Counts?
         /// By group.
         var configurations: [GroupConfiguration] = []
+        var replicaLists: [[MemberID]?] = []
     }
 
     /// Prepares a run.

@@ -21,6 +21,8 @@ enum Metric: String, CaseIterable, Sendable {
     /// Groups that have another leader at the end than after the warm-up; and those with another number of voters.
     case displaced
     case resized
+    /// Groups of brokers like Kafka whose replica lists differ from those after the warm-up, if only in their order.
+    case reordered
     /// Brokers that a roll has restarted.
     case rolled
     /// The most bytes, write traffic or leaders' traffic of a running broker at the end, in percent of the mean.

@@ -24,6 +24,8 @@ final class Group {
     Long sureAt;
     /** Whether the own broker's replica lies in a failed directory. */
     boolean hasFailed;
+    /** Whether the agent reads the order of the replicas. */
+    boolean showsOrder;
     private Json.Text text;
 
     Group(TopicPartition partition, TopicPartitionInfo info, List<Integer> replicas, List<Integer> goal, boolean isMoving) {
@@ -51,7 +53,7 @@ final class Group {
     boolean isLike(Group other) {
         return other != null && !hasFailed && !other.hasFailed && isMoving == other.isMoving
             && Objects.equals(info.leader(), other.info.leader()) && replicas.equals(other.replicas) && goal.equals(other.goal)
-            && wants == other.wants
+            && wants == other.wants && showsOrder == other.showsOrder
             && lags.equals(other.lags) && Objects.equals(bytes, other.bytes) && Objects.equals(written, other.written)
             && Objects.equals(needs, other.needs);
     }
@@ -64,6 +66,7 @@ final class Group {
         if (written != null) group.put("written", written);
         for (int place = 0; place < replicas.size(); place++) members.put(replicas.get(place).toString(), lags.get(place));
         group.put("members", members);
+        if (showsOrder) group.put("order", Looks.names(replicas));
         if (needs != null) group.put("needs", needs);
         if (hasFailed) group.put("failed", List.of(Integer.toString(own)));
         text = new Json.Text(group);

@@ -181,6 +181,7 @@ final class Looks {
         Group group = new Group(partition, info, replicas, goal, change != null);
         group.wants = isLate ? earlier.wants : wants(goal, change);
         if (isLate) group.sureAt = sureAt;
+        group.showsOrder = contract >= 6;
         group.bytes = disks.size(partition, info);
         if (contract >= 4 && whole.contains(own)) group.written = writes.written(partition);
         if (contract >= 3) group.needs = rules.minimums().needs(partition.topic(), replicas);
