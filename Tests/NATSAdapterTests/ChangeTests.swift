@@ -180,6 +180,17 @@ import Testing
         #expect(host.orders.filter { $0.contains("STEPDOWN") } == ["$JS.API.STREAM.LEADER.STEPDOWN.s \(wish)"])
     }
 
+    @Test func onlyConsumersThatThisServerFollowsAreTakenOver() {
+        host.greeting["version"] = "2.11.0"
+        let consumers = [consumer("led", raft("n1", [peer("n2")])), consumer("followed", raft("n2"))]
+        host.reports = [report("n1", [stream(raft("n1"), consumers: consumers)])]
+        #expect(host.look(contract: 6)["takesOver"] as? Bool == true)
+        host.requests = []
+        let groups: [Object] = ["led", "followed", "gone"].map { ["kind": "consumer", "key": ["APP", "s", $0]] }
+        _ = host.ask(["do": "take-over", "groups": groups])
+        #expect(host.orders == [#"$JS.API.CONSUMER.LEADER.STEPDOWN.s.followed {"placement":{"preferred":"n1"}}"#])
+    }
+
     @Test func onlyWhatThisServerLeadsIsHandedOver() {
         let consumers = [
             consumer("mute", raft("n1", [peer("n2")])), consumer("led", raft("n1", [peer("n2")])),

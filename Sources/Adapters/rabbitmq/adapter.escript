@@ -71,6 +71,7 @@ serve(Node, Output, Turn, Memory) ->
                 #{<<"do">> := <<"change">>} = Change -> {hd(changes(Node, [Change])), Memory};
                 #{<<"do">> := <<"changes">>, <<"changes">> := Changes} -> {#{answers => changes(Node, Changes)}, Memory};
                 #{<<"do">> := <<"hand-over">>, <<"groups">> := Groups} -> {#{answers => hand_over(Node, Groups)}, Memory};
+                #{<<"do">> := <<"take-over">>, <<"groups">> := Groups} -> {#{answers => take_over(Node, Groups)}, Memory};
                 #{<<"do">> := <<"delete-leftovers">>, <<"groups">> := Groups} ->
                     {#{answers => [delete_leftover(Node, Key) || #{<<"key">> := Key} <- Groups]}, Memory};
                 #{<<"do">> := <<"check">>} -> {#{problems => problems(Node)}, Memory};
@@ -233,7 +234,7 @@ look(Node, Look, Turn, Earlier) ->
         Contract ->
             {Rules, #{split_off := SplitOff} = Next} = rules(Survey, Others, Memory),
             Later = [Key || Contract >= 5, Key <- [{showsAll, true}, {remedies, remedies(Node, SplitOff)}, {batch, ?BATCH}]]
-                ++ [Key || Contract >= 6, Key <- Run],
+                ++ [Key || Contract >= 6, Key <- [{takesOver, true} | Run]],
             {maps:merge(Answer#{relays => true}, maps:merge(Rules, maps:from_list(Later))), Next}
     end.
 
@@ -676,6 +677,18 @@ hand_over(Node, Groups) ->
         {_, _} -> #{};
         none -> #{refused => <<"RabbitMQ cannot give it another leader">>}
     end || #{<<"kind">> := Kind, <<"key">> := Key} <- Groups],
+    outcomes(Begun).
+
+%% Makes this node the leader of streams.
+take_over(Node, Groups) ->
+    Survey = survey(Node),
+    outcomes([case Kind =:= <<"stream">> andalso succession(Survey, Kind, Key) of
+        {#{leader := Node}, _} -> #{};
+        {#{whole := true}, Begin} -> {request, Begin(Node)};
+        _ -> #{refused => <<"it is no stream whose members are all in sync">>}
+    end || #{<<"kind">> := Kind, <<"key">> := Key} <- Groups]).
+
+outcomes(Begun) ->
     Deadline = deadline(1000),
     [case Each of {request, Request} -> outcome(Request, Deadline); Answer -> Answer end || Each <- Begun].
 

@@ -27,6 +27,8 @@ package struct ForeignOutput: Sendable {
     package var turns: [Turn] = []
     /// The watched groups whose lead the broker should give up, after ``ForeignInput/ready``.
     package var handOvers: [WatchedGroup.ID] = []
+    /// The watched groups that the broker should lead again, after ``ForeignInput/ready``.
+    package var takeOvers: [WatchedGroup.ID] = []
     /// The groups whose leftovers on this node the broker should delete, after ``ForeignInput/ready``.
     package var leftovers: [Look.Group] = []
     /// After a look: whether the next one may be told as its difference from this one.
@@ -89,6 +91,8 @@ extension ClusterNode {
             output.leftovers = takeLeftovers(at: now)
             output.turns = takeTurns(at: now)
             output.handOvers = takeHandOvers(at: now)
+            foreign?.lend(output.handOvers, at: now)
+            output.takeOvers = takeTakeOvers(at: now)
             effects.note(output.turns)
         case .answers(let steps, let answers):
             for (step, answer) in zip(steps, answers) { foreign?.end(step, answer, at: now) }
@@ -142,6 +146,7 @@ extension ClusterNode {
             shownStrangers = groups
             replication.noteChange(.progress)
         }
+        noteWatchedLeaders(at: now)
         output.reports = reportForeign(at: now)
         output.isPaced = foreign?.isPaced ?? false
         let steps = inbox.steps

@@ -89,7 +89,7 @@ extension [ForeignBroker.Newcomer] {
 
 extension WatchedGroup {
     /// Whether it cannot lack anything. Nearly all groups are like that, and need no standing.
-    fileprivate var isPlainlyWhole: Bool {
+    var isPlainlyWhole: Bool {
         leader != nil && (needs ?? 0) <= members.count && members.allSatisfy { $0.condition(isTold: true) == .inSync }
     }
 }

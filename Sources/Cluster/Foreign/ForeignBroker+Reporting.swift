@@ -47,6 +47,12 @@ extension ForeignBroker {
         return .changes(places.compactMap(report(at:)), removed: untold.removed + left)
     }
 
+    /// Makes the next ``takeSave(at:)`` return true.
+    mutating func saveAtOnce() {
+        isUnsaved = true
+        untold.saveRest = Rest()
+    }
+
     /// Whether ``memory`` has to be saved now. A higher epoch does not wait; the numbers of many groups do.
     mutating func takeSave(at now: Instant) -> Bool {
         guard isUnsaved, epoch != untold.epoch || untold.saveRest.isOver(at: now) else { return false }

@@ -83,6 +83,10 @@ struct ForeignBroker: Codable {
     /// True if this run has asked for a throttle.
     var hasThrottled: Bool?
     var pauses: CopyPauses?
+    /// Nil if no watched group has to come back.
+    var loan: WatchedLoan?
+    /// Nil unless the adapter can take watched groups over.
+    var ownLeads: OwnLeads?
     /// The watched groups that applications are still creating, or that elect a leader, in order.
     private(set) var newcomers: [Newcomer]?
 
@@ -101,6 +105,7 @@ struct ForeignBroker: Codable {
         self.local = local
         self.changeTimeout = changeTimeout
         restored = memory
+        loan = memory.lent.map(WatchedLoan.init(marks:))
         epoch = memory.epoch
         rack = Mutant.forgetsRacks.isActive ? nil : memory.rack?.printable(atMost: BrokerFacts.longestText)
     }
@@ -109,6 +114,7 @@ struct ForeignBroker: Codable {
     var memory: ForeignMemory {
         var memory = restored
         memory.epoch = epoch
+        memory.lent = loan?.marks
         guard look != nil else { return memory }
         memory.configurations = entries.compactMap(\.configuration)
         memory.identities = names.known

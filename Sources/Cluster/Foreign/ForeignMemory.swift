@@ -39,6 +39,8 @@ package struct ForeignMemory: Hashable, Codable, Sendable {
     package var configurations: [Configuration] = []
     /// The members, in the order of the names of their brokers.
     package var identities: [BrokerIdentity] = []
+    /// Hashes of the watched groups that the node has handed over, and takes back; nil if there are none.
+    package var lent: [UInt32]?
     /// The broker's rack.
     package var rack: String?
     /// In the order of their partitions.

@@ -76,6 +76,8 @@ package struct Look: Hashable, Codable, Sendable {
         package var batch = 1
         /// Whether the adapter can stop a change that the broker is making.
         package var cancels = false
+        /// True if the adapter can make its node lead the watched groups that it can hand over.
+        package var takesOver: Bool?
         /// Whether each group is shown as its leader sees it, even if this broker does not lead it.
         package var relays = false
         /// ``BrokerFacts/throttles``

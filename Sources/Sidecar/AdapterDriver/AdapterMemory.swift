@@ -28,6 +28,8 @@ struct AdapterMemory: Equatable {
     var configurations: [PartitionID: Configuration] = [:]
     /// The members, by the names of their brokers.
     var identities: [String: MemberID] = [:]
+    /// ``ForeignMemory/lent``
+    var lent: [UInt32]?
     /// The broker's rack.
     var rack: String?
     var traffic: [PartitionID: Traffic] = [:]
@@ -36,6 +38,7 @@ struct AdapterMemory: Equatable {
 extension AdapterMemory {
     init(_ memory: ForeignMemory) {
         (epoch, rack) = (memory.epoch, memory.rack)
+        lent = memory.lent
         for group in memory.configurations {
             configurations[group.partition] = Configuration(
                 index: group.index, epoch: group.epoch, members: group.members)
@@ -50,6 +53,7 @@ extension AdapterMemory {
     var restored: ForeignMemory {
         var memory = ForeignMemory()
         (memory.epoch, memory.rack) = (epoch, rack)
+        memory.lent = lent
         memory.configurations = configurations.sorted { $0.key < $1.key }.map { partition, group in
             ForeignMemory.Configuration(partition, index: group.index, epoch: group.epoch, members: group.members)
         }
@@ -63,7 +67,7 @@ extension AdapterMemory {
 
 extension AdapterMemory: Codable {
     private enum CodingKeys: String, CodingKey {
-        case epoch, groups, identities, rack, traffic
+        case epoch, groups, identities, rack, traffic, lent
         /// The format of 0.1.0 (protocol 3): by topic, with one partition each.
         case configurations
     }
@@ -72,6 +76,7 @@ extension AdapterMemory: Codable {
         let container = try decoder.container(keyedBy: CodingKeys.self)
         epoch = try container.decode(UInt64.self, forKey: .epoch)
         rack = try container.decodeIfPresent(String.self, forKey: .rack)
+        lent = try container.decodeIfPresent([UInt32].self, forKey: .lent)
         if let groups = try container.decodeIfPresent([String: Configuration].self, forKey: .groups) {
             for (name, group) in groups { if let partition = PartitionID(name) { configurations[partition] = group } }
         } else {
@@ -91,6 +96,7 @@ extension AdapterMemory: Codable {
         var container = encoder.container(keyedBy: CodingKeys.self)
         try container.encode(epoch, forKey: .epoch)
         try container.encodeIfPresent(rack, forKey: .rack)
+        try container.encodeIfPresent(lent, forKey: .lent)
         let groups = configurations.map { ($0.key.description, $0.value) }
         try container.encode(Dictionary(uniqueKeysWithValues: groups), forKey: .groups)
         // Release 0.1.0 (protocol 3) needs this key. Without it, a downgrade would lose the epoch.

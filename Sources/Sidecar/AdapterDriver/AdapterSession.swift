@@ -200,6 +200,7 @@ final class AdapterSession: Sendable {
         let output = await tell(.ready)
         // The next looks show whether it has worked, and the answer to `ok-to-stop` names what has not.
         if !output.handOvers.isEmpty { _ = await handOver(output.handOvers) }
+        if !output.takeOvers.isEmpty { _ = await transfer(output.takeOvers, by: AdapterRequest.takeOver) }
         if !output.leftovers.isEmpty { await deleteLeftovers(of: output.leftovers) }
         for turn in output.turns {
             switch turn.outcome {
@@ -255,11 +256,19 @@ final class AdapterSession: Sendable {
 
     /// Makes the broker give up the lead of watched groups. Returns the result for each, in the same order.
     func handOver(_ groups: [WatchedGroup.ID]) async -> [HandOver] {
+        // The host may reboot next. If this fails, the groups only keep their new leaders.
+        await changeQueue.waiting { _ in _ = try? self.memory.save() }
+        return await transfer(groups, by: AdapterRequest.handOver)
+    }
+
+    private func transfer(
+        _ groups: [WatchedGroup.ID], by makeRequest: @escaping @Sendable ([AdapterRequest.WatchedName]) -> AdapterRequest
+    ) async -> [HandOver] {
         await changeQueue.waiting { isCancelled in
             var results: [HandOver] = []
             while results.count < groups.count {
                 let batch = groups[results.count...].prefix(AdapterRequest.mostNames)
-                let request = AdapterRequest.handOver(batch.map { .init(kind: $0.kind, key: $0.key) })
+                let request = makeRequest(batch.map { .init(kind: $0.kind, key: $0.key) })
                 let (result, errors) = self.ask(request, count: batch.count, isCancelled)
                 switch result {
                 case .success(let answers):

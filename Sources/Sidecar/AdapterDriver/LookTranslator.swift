@@ -62,6 +62,7 @@ extension Look {
 extension Look.Heading {
     init(_ answer: BrokerLook) {
         self.init(node: answer.node)
+        takesOver = answer.takesOver ? true : nil
         (isDrained, hidden, batch) = (answer.isDrained, answer.hidden, answer.batch)
         (cancels, relays, throttles) = (answer.cancels, answer.relays, answer.throttles)
         showsAll = answer.showsAll ? true : nil

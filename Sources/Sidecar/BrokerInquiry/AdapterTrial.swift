@@ -100,8 +100,9 @@ package struct AdapterTrial: Sendable {
         // A program need not read the key of the quorum, since there is only one.
         if asksForChanges, let group = first.watched.first(where: { $0.handsOver && $0.kind != WatchedGroup.quorum }) {
             trying("hand-over") { () throws(Fault) in
-                let request = AdapterRequest.handOver([.init(kind: group.kind, key: group.key.dropLast() + [name])])
-                _ = try answers(&changer, to: request, count: 1)
+                let names = [AdapterRequest.WatchedName(kind: group.kind, key: group.key.dropLast() + [name])]
+                _ = try answers(&changer, to: .handOver(names), count: 1)
+                if first.takesOver { _ = try answers(&changer, to: .takeOver(names), count: 1) }
                 return "a hand-over of a \(group.kind) that does not exist is answered"
             }
         }

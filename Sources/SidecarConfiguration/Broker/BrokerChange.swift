@@ -18,6 +18,8 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
     case changes([BrokerChange])
     /// To make the node give up the lead of watched groups.
     case handOver([WatchedName])
+    /// To make the node lead watched groups.
+    case takeOver([WatchedName])
     /// To delete what groups have left on the node.
     case deleteLeftovers([GroupName])
     /// To try everything that a move will need, without changing anything. Only commands ask, and only after a look
@@ -43,7 +45,7 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
         }
     }
 
-    /// The most groups in one ``handOver(_:)`` or ``deleteLeftovers(_:)``.
+    /// The most groups in one ``handOver(_:)``, ``takeOver(_:)`` or ``deleteLeftovers(_:)``.
     package static let mostNames = 100
 
     private enum CodingKeys: String, CodingKey {
@@ -71,6 +73,9 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
             try container.encode(changes, forKey: .changes)
         case .handOver(let groups):
             try container.encode("hand-over", forKey: .do)
+            try container.encode(groups, forKey: .groups)
+        case .takeOver(let groups):
+            try container.encode("take-over", forKey: .do)
             try container.encode(groups, forKey: .groups)
         case .deleteLeftovers(let groups):
             try container.encode("delete-leftovers", forKey: .do)

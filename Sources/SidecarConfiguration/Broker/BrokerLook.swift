@@ -114,6 +114,8 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
     package var hidden = 0
     /// Whether the adapter can stop a change that the broker is making.
     package var cancels = false
+    /// Whether the adapter understands ``AdapterRequest/takeOver(_:)``.
+    package var takesOver = false
     /// Whether each group is shown as its leader sees it.
     package var relays = false
     /// Whether ``groups`` and ``watched`` list those of the whole cluster.
@@ -142,7 +144,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
     }
 
     private enum CodingKeys: String, CodingKey, CaseIterable {
-        case node, groups, drained, batch, hidden, cancels, relays, failed
+        case node, groups, drained, batch, hidden, cancels, relays, failed, takesOver
         case checks, watched, cluster, nodes, forget, forgetEach, rack, tags, room, alarms, failedDisks, unseen
         case overview, throttles, showsAll, remedies, flow, limits, mark, since, gone, run
     }
@@ -161,6 +163,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         isDrained = try container.decodeIfPresent(Bool.self, forKey: .drained) ?? false
         hidden = Int(Int32(clamping: try container.decodeNumberIfPresent(forKey: .hidden) ?? 0))
         cancels = try container.decodeIfPresent(Bool.self, forKey: .cancels) ?? false
+        takesOver = try container.decodeIfPresent(Bool.self, forKey: .takesOver) ?? false
         relays = try container.decodeIfPresent(Bool.self, forKey: .relays) ?? false
         showsAll = try container.decodeIfPresent(Bool.self, forKey: .showsAll) ?? false
         run = try container.decodeIfPresent(String.self, forKey: .run)

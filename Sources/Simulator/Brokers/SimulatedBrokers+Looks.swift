@@ -104,7 +104,11 @@ extension SimulatedBrokers {
         for place in shown.indices where processes[node].leftovers.contains(shown[place]) {
             look.groups[place].hasLeftover = true
         }
-        if !model.quorum.isEmpty { look.watched = [quorum(from: node, at: time, reach)] }
+        if !model.consumers.isEmpty {
+            look.heading.takesOver = true
+            look.watched = consumers(from: node, at: time, reach)
+        }
+        if !model.quorum.isEmpty { look.watched.append(quorum(from: node, at: time, reach)) }
         if !model.journal.isEmpty { look.watched.append(journal(from: node, at: time, reach)) }
         return look
     }

@@ -91,6 +91,8 @@ struct SimulatedBrokers {
     var processes: [Process]
     /// The node that last gave up the lead of the brokers' own quorum.
     var formerQuorumLeader: Int?
+    /// By consumer: its leader, if it was ever transferred. Never iterated.
+    var consumerLeaders: [Int: Int] = [:]
 
     let model: Scenario.BrokerModel
     let ids: [MemberID]

@@ -96,6 +96,7 @@ extension Engine {
             if former.leader != group.configuration.leader { observer.evidence.add(.displaced) }
             if former.voters.count != group.configuration.voters.count { observer.evidence.add(.resized) }
         }
+        observer.evidence.add(.displaced, UInt64(brokers.displacedConsumers))
         for (former, group) in zip(baseline.replicaLists, brokers.groups) where former != nil && group.exists {
             if former != group.replicaList { observer.evidence.add(.reordered) }
         }

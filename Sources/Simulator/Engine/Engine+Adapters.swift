@@ -134,7 +134,8 @@ extension Engine {
     private mutating func takeTurns(at node: Int) {
         guard adapters[node].changing == nil else { return }
         let output = tell(.ready, node)
-        if !output.handOvers.isEmpty { brokers.formerQuorumLeader = node }
+        if !output.handOvers.isEmpty { brokers.handOver(output.handOvers, at: node) }
+        if !output.takeOvers.isEmpty { brokers.takeOver(output.takeOvers, at: node) }
         if !output.leftovers.isEmpty { deleteLeftovers(of: output.leftovers, at: node) }
         let turns = output.turns.filter { if case .change = $0.outcome { true } else { false } }
         guard !turns.isEmpty else { return }

@@ -201,6 +201,8 @@ public struct Scenario: Sendable {
         var needsQuorum = false
         /// The nodes of a stream that Muster only watches.
         var journal: [Int] = []
+        /// The members of all consumers. Each leads one at first.
+        var consumers: [Int] = []
         /// Whether each adapter shows all groups, or only those of its own node.
         var showsAll = true
         /// Whether each adapter shows a group as its leader sees it.

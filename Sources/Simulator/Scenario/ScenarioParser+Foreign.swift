@@ -4,7 +4,7 @@ import Cluster
 extension ScenarioParser {
     static let foreignKeys = [
         "like", "cancels", "agentless", "hidden", "stray_steps", "needs", "quorum", "disk", "tell_racks", "tag",
-        "throttles", "spare", "journal", "shows_all", "relays", "spread", "in_memory", "declared", "account",
+        "throttles", "spare", "journal", "consumers", "shows_all", "relays", "spread", "in_memory", "declared", "account",
         "reserves", "needs_quorum",
     ]
 
@@ -44,6 +44,9 @@ extension ScenarioParser {
         scenario.brokers.needsQuorum = try reader.flag("needs_quorum") ?? false
         if let node = reader["needs_quorum"], scenario.brokers.quorum.isEmpty {
             throw error(at: node, "needs_quorum needs 'quorum', with its nodes")
+        }
+        if let node = reader["consumers"] {
+            scenario.brokers.consumers = try selector(node, name: "consumers", allowing: .fixed).fixedNodes ?? []
         }
         if let node = reader["journal"] {
             scenario.brokers.journal = try selector(node, name: "journal", allowing: .fixed).fixedNodes ?? []

@@ -45,7 +45,8 @@ package struct Adapter {
             try lookout.look(contract: contract, isFresh: request["fresh"].isTrue, known: request["known"].texts)
         case "change": ChangeBatch(servers).begin([request])[0].value
         case "changes": ["answers": .array(ChangeBatch(servers).begin(Array(request["changes"].elements)).map(\.value))]
-        case "hand-over": ["answers": .array(try HandOver(request, servers: servers).begin().map(\.value))]
+        case "hand-over": ["answers": .array(try HandOver(request, .away, servers: servers).begin().map(\.value))]
+        case "take-over": ["answers": .array(try HandOver(request, .back, servers: servers).begin().map(\.value))]
         case "describe": try Description(servers).value
         case "check": ["problems": .texts(SetUpCheck(servers: servers).problems())]
         default: throw Failure("the adapter for NATS does not know this request")

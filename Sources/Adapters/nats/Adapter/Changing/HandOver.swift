@@ -1,9 +1,16 @@
-/// Makes the server beside the agent give up the lead of consumers and of the meta group.
+/// Makes the server beside the agent give up the lead of consumers and of the meta group, or take consumers back.
 struct HandOver {
+    enum Direction {
+        case away
+        case back
+    }
+
+    private let direction: Direction
     private let groups: [(kind: String?, key: [String])]
     private let servers: Servers
 
-    init(_ request: JSON, servers: Servers) {
+    init(_ request: JSON, _ direction: Direction, servers: Servers) {
+        self.direction = direction
         groups = request["groups"].elements.map { ($0["kind"].text, $0["key"].texts) }
         self.servers = servers
     }
@@ -21,7 +28,7 @@ struct HandOver {
         var accounts: [String: Connection] = [:]
         var outcomes = [Outcome](repeating: .refused("NATS took too long for the other groups"), count: groups.count)
         // The meta group comes last: while it elects, NATS refuses requests about consumers.
-        let isMeta = { (index: Int) in groups[index].kind == WatchedGroup.metaKind }
+        let isMeta = { (index: Int) in direction == .away && groups[index].kind == WatchedGroup.metaKind }
         for index in groups.indices.filter({ !isMeta($0) }) + groups.indices.filter(isMeta).prefix(1)
         where servers.host.now < deadline {
             do throws(Failure) {
@@ -43,13 +50,22 @@ struct HandOver {
             return .refused("only consumers and the meta group are handed over")
         }
         let key = GroupKey(account: group.key[0], stream: group.key[1], consumer: group.key[2])
-        guard let raft = own.consumers[key], raft.leader == own.name else { return .begun }
-        guard !raft.peers.isEmpty else { return .refused("it has only one replica") }
+        guard let raft = own.consumers[key] else { return .begun }
+        let wish: JSONValue
+        switch direction {
+        case .away:
+            guard raft.leader == own.name else { return .begun }
+            guard !raft.peers.isEmpty else { return .refused("it has only one replica") }
+            wish = [:]
+        case .back:
+            guard raft.leader != own.name else { return .begun }
+            wish = ["placement": ["preferred": .text(own.name)]]
+        }
         // A connection that fails is not used again.
         var connection = accounts.removeValue(forKey: key.account)
         if connection == nil { connection = try servers.account(key.account) }
         guard let connection else { return servers.noUser(of: key.account, to: "change the leader") }
-        let outcome = Outcome(try connection.ask(Subject.stepDown(key), within: .seconds(2)))
+        let outcome = Outcome(try connection.ask(Subject.stepDown(key), wish, within: .seconds(2)))
         accounts[key.account] = connection
         return outcome
     }

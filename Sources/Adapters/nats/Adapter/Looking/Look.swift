@@ -39,6 +39,7 @@ struct Look {
         if contract >= 6 {
             // A server makes a new ID at each start.
             fields.append(("run", JSONValue.text(connection.greeting.id).only(if: !connection.greeting.id.isEmpty)))
+            if connection.greeting.letsClientsChooseLeaders { fields.append(("takesOver", true)) }
         }
         return .object(fields)
     }
