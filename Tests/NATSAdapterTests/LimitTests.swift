@@ -24,6 +24,18 @@ import Testing
         #expect(group["limits"] as? [String] == ["max_file of the account APP"])
     }
 
+    @Test(arguments: [("2.14.6", false), ("2.15.0", true)])
+    func removingAServerIsRecommendedOnlyIfThatFreesQuota(version: String, isRecommended: Bool) {
+        host.greeting["version"] = version
+        let details: Object = [
+            "id": "APP", "reserved_storage": 1000, "stream_detail": [stream(raft("n1", [peer("n2"), peer("n3")]))],
+        ]
+        host.reports = [report("n1", data: ["account_details": [details]]), report("n2")]
+        let look = host.look(contract: 5)
+        #expect(look.json("limits")?.contains("peer-remove n3") == isRecommended)
+        #expect(look.json("remedies")?.contains("peer-remove") == isRecommended)
+    }
+
     @Test func anAccountWithoutLimitsHasNone() {
         let (group, limits) = look(account: ["reserved_storage": UInt64.max, "reserved_memory": UInt64.max])
         #expect(limits.isEmpty && group["limits"] == nil && host.orders.isEmpty)

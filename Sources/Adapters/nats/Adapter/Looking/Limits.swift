@@ -23,10 +23,15 @@ struct Limits {
     /// By account, its answer to `INFO`.
     private var tiers: [String: (answer: JSON?, at: Duration)] = [:]
 
+    /// Whether the removal of a server could stop the writes of an account, as of the last listing.
+    private(set) var isRemovalUnsafe = false
+
     /// Gives each stream the names of its limits. Returns the value of `limits`.
-    mutating func mark(_ streams: inout [GroupKey: StreamGroup], by census: Census, servers: Servers) -> JSONValue {
+    mutating func mark(_ streams: inout [GroupKey: StreamGroup], by census: Census, servers: Servers, greeting: Greeting) -> JSONValue {
+        isRemovalUnsafe = false
         let reports = census.ordered
         askForTiers(in: reports, servers: servers)
+        let removable = greeting.freesQuotaOfRemovedServers ? Self.deadServers(of: streams, by: census) : [:]
         var found: [String: [JSONValue]] = [:]
         for (key, stream) in streams {
             let storage: Storage = stream.isInMemory ? .memory : .file
@@ -36,7 +41,8 @@ struct Limits {
             )
             if found[ofAccount] == nil {
                 let budget = budget(of: key.account, storage, replicas: stream.wants, in: reports)
-                found[ofAccount] = budget.map { [Self.value(ofAccount: ofAccount, $0)] } ?? []
+                found[ofAccount] = budget.map { [Self.value(ofAccount: ofAccount, $0, removable: removable[key.account])] } ?? []
+                if budget != nil, !greeting.freesQuotaOfRemovedServers { isRemovalUnsafe = true }
             }
             // The room of its disk covers a stream in files that reserves nothing.
             let isLimited = stream.isInMemory || stream.reserves != nil
@@ -47,6 +53,17 @@ struct Limits {
         }
         let values = found.sorted { $0.key < $1.key }.flatMap(\.value)
         return JSONValue.array(values).only(if: !values.isEmpty)
+    }
+
+    /// By account: the first server that holds one of its replicas, and does not answer.
+    private static func deadServers(of streams: [GroupKey: StreamGroup], by census: Census) -> [String: String] {
+        var dead: [String: String] = [:]
+        for (key, stream) in streams {
+            for name in stream.group.members.keys where census.reports[name] == nil {
+                dead[key.account] = min(name, dead[key.account] ?? name)
+            }
+        }
+        return dead
     }
 
     /// Asks the accounts with the oldest answers first. If none comes, the last one stands.
@@ -79,11 +96,11 @@ struct Limits {
     }
 
     /// A twentieth stays free for what applications write during a copy.
-    private static func value(ofAccount name: String, _ budget: Budget) -> JSONValue {
+    private static func value(ofAccount name: String, _ budget: Budget, removable: String?) -> JSONValue {
         let usable = budget.limit - budget.limit / 20
         return [
             "name": .text(name), "capacity": .number(budget.limit), "free": .number(usable - min(usable, budget.used)),
-            "remedy": "raise it, or free the share of a dead server with 'nats server cluster peer-remove'",
+            "remedy": .text(Advice.raiseQuota(orRemove: removable)),
         ]
     }
 

@@ -1,13 +1,6 @@
 /// The answer to a look.
 struct Look {
     private static let mostUnseen = 20
-    /// What an operator runs for a watched group whose server is gone for good.
-    private static var remedies: JSONValue {
-        .object([
-            (WatchedGroup.consumerKind, .text("nats server cluster peer-remove {node}")),
-            (OfflineStreams.kind, .text("nats stream rm {2}")),
-        ])
-    }
 
     let connection: Connection
     let servers: Servers
@@ -15,6 +8,8 @@ struct Look {
     let listing: Listing
     let meta: WatchedGroup?
     var offline: [WatchedGroup] = []
+    /// ``Limits/isRemovalUnsafe``
+    var isRemovalUnsafe = false
 
     /// The report of the server beside the agent; nil if it has no JetStream, or is about to end.
     private var own: ServerReport? { census.reports[connection.name] }
@@ -33,7 +28,7 @@ struct Look {
         if contract >= 2 { fields += [("cancels", true), ("relays", true)] }
         if contract >= 3 { fields += rules }
         if contract >= 5 {
-            fields += [("showsAll", true), ("remedies", Self.remedies), ("batch", .number(ChangeBatch.size))]
+            fields += [("showsAll", true), ("remedies", remedies), ("batch", .number(ChangeBatch.size))]
             fields.append(("limits", listing.limits))
         }
         if contract >= 6 {
@@ -42,6 +37,14 @@ struct Look {
             if connection.greeting.letsClientsChooseLeaders { fields.append(("takesOver", true)) }
         }
         return .object(fields)
+    }
+
+    /// What an operator runs for a watched group whose server is gone for good.
+    private var remedies: JSONValue {
+        .object([
+            (WatchedGroup.consumerKind, isRemovalUnsafe ? .absent : .text(Advice.remove(server: "{node}"))),
+            (OfflineStreams.kind, .text(Advice.deleteStream)),
+        ])
     }
 
     /// The keys of contract 3.
@@ -53,7 +56,7 @@ struct Look {
             ("checks", true),
             ("cluster", JSONValue(census.cluster(of: connection))),
             ("nodes", nodes.map(JSONValue.texts) ?? .absent),
-            ("forget", meta == nil ? .absent : .text("nats server cluster peer-remove {node}")),
+            ("forget", meta == nil ? .absent : .text(Advice.remove(server: "{node}"))),
             ("rack", JSONValue(own?.rack)),
             ("tags", own.map { .texts(census.tags(of: $0)) } ?? .absent),
             ("room", room.map { ["capacity": .number($0.capacity), "free": .number($0.free)] } ?? .absent),

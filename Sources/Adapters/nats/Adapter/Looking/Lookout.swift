@@ -44,6 +44,7 @@ struct Lookout {
             let meta = WatchedGroup.meta(in: census, own: connection.name, known: metaMembers, names: &names)
             if let meta, meta.group.leader != nil { metaMembers = meta.group.members.keys.sorted() }
             var look = Look(connection: connection, servers: servers, census: census, listing: listing, meta: meta)
+            look.isRemovalUnsafe = limits.isRemovalUnsafe
             if contract >= 3 {
                 look.offline = offline.groups(besides: listing.streams, of: census, meta: meta, servers: servers)
             }
@@ -100,7 +101,7 @@ struct Lookout {
             ? WatchedGroup.consumers(
                 in: census, own: own, isForAll: contract >= 5, quorums: quorums, users: servers.users, names: &names)
             : nil
-        let limits = contract >= 5 ? limits.mark(&streams, by: census, servers: servers) : .absent
+        let limits = contract >= 5 ? limits.mark(&streams, by: census, servers: servers, greeting: connection.greeting) : .absent
         let listing = Listing(
             streams: streams, consumers: consumers, limits: limits, of: census, greeting: connection.greeting,
             contract: contract, taken: taken)

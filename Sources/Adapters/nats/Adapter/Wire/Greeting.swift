@@ -36,6 +36,10 @@ struct Greeting {
     /// Whether the server may count a former member of a group as a voter, and can tell so. Earlier ones cannot tell.
     var tellsStrayVoters: Bool { !isOlder(than: [2, 10, 26]) && isOlder(than: [2, 15]) }
 
+    /// Whether an account gets back the quota that a removed server has used. Before 2.15 it does not, and the replicas
+    /// that NATS then adds can take the account over its limit, which stops all its writes.
+    var freesQuotaOfRemovedServers: Bool { !isOlder(than: [2, 15]) }
+
     private func isOlder(than other: [Int]) -> Bool {
         version.split { !$0.isNumber }.compactMap { Int($0) }.lexicographicallyPrecedes(other)
     }

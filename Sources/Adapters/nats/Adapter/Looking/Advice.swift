@@ -1,0 +1,18 @@
+/// The commands of the `nats` tool that Muster recommends. The tool takes the server and the user from its context.
+enum Advice {
+    static let deleteStream = "nats stream rm {2} # in the account {1}"
+
+    static func remove(server: String) -> String { "nats server cluster peer-remove \(server) # in the system account" }
+
+    /// What to do if a copy does not fit into an account's quota.
+    ///
+    /// - Parameter removable: a dead server whose removal would free some of it.
+    static func raiseQuota(orRemove removable: String?) -> String {
+        let advice = "raise it, or delete messages"
+        // The contract limits the text, and the name has to be one word for a shell.
+        guard let name = removable, name.utf8.count <= 100,
+            name.allSatisfy({ $0.isLetter || $0.isNumber || "-_.".contains($0) })
+        else { return advice }
+        return "\(advice); if the dead server will not return, run: \(remove(server: name))"
+    }
+}
