@@ -20,6 +20,6 @@ timeline:
   - {at: 60s, direct: {drain: n3}}
 expect:
   eventually:
-    - {says: only spaces the copies, within: 10s, after: 60s}
+    - {says: can exceed placement.maximum_bytes_per_second, within: 10s, after: 60s}
     - {replicas: ">= 1", at: n3, within: 2s, after: 85s}
     - {replicas: "== 0", at: n3, within: 500s, after: 100s}

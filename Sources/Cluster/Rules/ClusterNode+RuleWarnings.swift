@@ -12,8 +12,9 @@ extension ClusterNode {
             Reason(
                 rule: "copies-unthrottled",
                 text:
-                    "Muster only spaces the copies from \(names.text): it lacks the right to set the broker's throttle, or "
-                    + "another tool has set one")
+                    "Muster cannot throttle the copies from \(names.text), so they can exceed "
+                    + "placement.maximum_bytes_per_second: another tool has set a throttle, or Muster may not set one. "
+                    + "The agent's log there names the setting to remove or the right to grant")
         ]
     }
 
