@@ -234,7 +234,7 @@ look(Node, Look, Turn, Earlier) ->
         Contract ->
             {Rules, #{split_off := SplitOff} = Next} = rules(Survey, Others, Memory),
             Later = [Key || Contract >= 5, Key <- [{showsAll, true}, {remedies, remedies(Node, SplitOff)}, {batch, ?BATCH}]]
-                ++ [Key || Contract >= 6, Key <- [{takesOver, true} | Run]],
+                ++ [Key || Contract >= 6, Key <- [{takesOver, true}, {tool, tool("rabbitmqctl", Node)} | Run]],
             {maps:merge(Answer#{relays => true}, maps:merge(Rules, maps:from_list(Later))), Next}
     end.
 

@@ -89,11 +89,7 @@ extension ClusterNode {
     }
 
     private func refusal(_ text: String, _ command: String?, for topic: TopicDeclaration) -> Reason {
-        // The broker's tools take the name without its account or virtual host.
-        let name = topic.name.split(separator: "/").last.map(String.init) ?? topic.name
-        let command = command?.replacing("{partitions}", with: "\(topic.partitions)")
-            .replacing("{replicas}", with: "\(topic.replicationFactor)").replacing(
-                "{topic}", with: ShellWord.quoted(name))
+        let command = command.flatMap(TopicCommand(for: topic, tool: foreign?.look?.rules.tool).filling)
         return Reason(rule: "broker-decides", text: text + (command.map { "; run: \($0)" } ?? ""))
     }
 

@@ -69,7 +69,7 @@ package struct ResizeView: Hashable, Sendable {
 
 /// What Muster cannot do with the topics of a broker that does not know it, and the broker's own commands for that.
 ///
-/// In a command, `{topic}`, `{partitions}` and `{replicas}` stand for what the operator has asked for.
+/// ``TopicCommand`` lists the placeholders in the commands.
 package struct BrokerTopics: Hashable, Codable, Sendable {
     /// Whether the broker alone says how many replicas a topic has, so that a declaration only gives constraints.
     package var ownsReplicas: Bool

@@ -57,6 +57,8 @@ package struct BrokerRules: Hashable, Codable, Sendable {
     package var forget: String?
     /// The nodes that need another command than ``forget``.
     package var forgetEach: [Removal] = []
+    /// The broker's program for topics, with the options that reach this node. It is only shown.
+    package var tool: String?
     package var rack: String?
     /// The node's tags, which groups can require. Nil: the look does not tell; empty: the node has none.
     package var tags: [String]?

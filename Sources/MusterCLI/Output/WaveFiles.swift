@@ -13,11 +13,12 @@ enum WaveFiles {
     /// The commands that carry out the files of a plan.
     private static func advice(_ wave: KafkaWaves.Wave, in directory: String) -> String {
         let file = ShellWord.quoted(directory + "/" + KafkaWaves.name(of: wave.number) + ".json")
+        let server = #"--bootstrap-server "$BOOTSTRAP""#
         return """
-            for each wave, one after the other, with your --bootstrap-server:
-              kafka-reassign-partitions.sh --reassignment-json-file \(file) --execute --throttle 50000000
-              kafka-reassign-partitions.sh --reassignment-json-file \(file) --verify     # again, until all is complete
-              kafka-leader-election.sh --election-type preferred --path-to-json-file \(file)
+            for each wave, one after the other, with a broker's HOST:PORT in $BOOTSTRAP:
+              kafka-reassign-partitions.sh \(server) --reassignment-json-file \(file) --execute --throttle 50000000
+              kafka-reassign-partitions.sh \(server) --reassignment-json-file \(file) --verify     # again, until all is complete
+              kafka-leader-election.sh \(server) --election-type preferred --path-to-json-file \(file)
             """
     }
 }

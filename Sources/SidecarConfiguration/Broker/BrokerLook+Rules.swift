@@ -78,6 +78,7 @@ extension BrokerLook {
         try Self.check(name: node, at: "node")
         for (place, text, longest) in [
             ("cluster", rules.cluster, 255), ("rack", rules.rack, 255), ("forget", rules.forget, Self.longestText),
+            ("tool", rules.tool, Self.longestText),
         ] {
             if let text { try Self.check(text: text, longest: longest, at: place) }
         }

@@ -144,7 +144,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
     }
 
     private enum CodingKeys: String, CodingKey, CaseIterable {
-        case node, groups, drained, batch, hidden, cancels, relays, failed, takesOver
+        case node, groups, drained, batch, hidden, cancels, relays, failed, takesOver, tool
         case checks, watched, cluster, nodes, forget, forgetEach, rack, tags, room, alarms, failedDisks, unseen
         case overview, throttles, showsAll, remedies, flow, limits, mark, since, gone, run
     }
@@ -184,6 +184,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         rules.flow = try container.decodeIfPresent(BrokerRules.Flow.self, forKey: .flow)
         rules.limits = try container.decodeIfPresent([Limit].self, forKey: .limits)?.map(\.limit)
             .sorted { ($0.name, $0.node ?? "") < ($1.name, $1.node ?? "") }
+        rules.tool = try container.decodeIfPresent(String.self, forKey: .tool)
         rules.rack = try container.decodeIfPresent(String.self, forKey: .rack)
         rules.tags = try container.decodeSetIfPresent(forKey: .tags)
         rules.room = try container.decodeIfPresent(BrokerCondition.Room.self, forKey: .room).map(BrokerRules.Room.init)

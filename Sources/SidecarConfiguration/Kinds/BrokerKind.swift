@@ -27,9 +27,8 @@ private enum Kafka {
         lookalike: ("Redpanda", "it cannot be asked for a leader; use its own balancer"), movesAtOnce: 2_000,
         topics: BrokerTopics(
             ownsReplicas: true,
-            create:
-                "kafka-topics.sh --create --topic {topic} --partitions {partitions} --replication-factor {replicas}",
-            extend: "kafka-topics.sh --alter --topic {topic} --partitions {partitions}"),
+            create: "{tool} --create --topic {topic} --partitions {partitions} --replication-factor {replicas}",
+            extend: "{tool} --alter --topic {topic} --partitions {partitions}"),
         keys: [
             .init(
                 "driver.kafka.bootstrap", .hosts, "Kafka's bootstrap servers, the broker on this host first",
@@ -63,8 +62,15 @@ private enum RabbitMQ {
     static let profile = BrokerProfile(
         title: "RabbitMQ", group: "quorum queue", interpreter: "Erlang's 'escript'",
         topics: BrokerTopics(
-            ownsReplicas: false, create: "rabbitmqadmin declare queue name={topic} queue_type=quorum",
-            resize: "rabbitmqctl set_policy, with target-group-size {replicas} for {topic}; that only raises it"),
+            ownsReplicas: false,
+            // rabbitmqadmin needs the management plugin and a password, and its two versions share no syntax.
+            create: #"printf %s '{"queues":[{"vhost":"{scope:json}","name":"{topic:json}","durable":true,"#
+                + #""auto_delete":false,"arguments":{"x-queue-type":"quorum","#
+                + #""x-quorum-initial-group-size":{replicas}}}]}' | {tool} import_definitions"#,
+            // Only one policy of each kind applies to a queue. With this kind and priority it displaces none.
+            resize: "{tool} set_operator_policy -p {scope} --apply-to queues --priority=-1 size-of-{topic} "
+                + #"'^{topic:regex}$' '{"target-group-size":{replicas}}' "#
+                + "# only raises it, and yields to other operator policies"),
         keys: [
             .init(
                 "driver.rabbitmq.node", .brokerName,
@@ -98,8 +104,8 @@ private enum NATS {
         title: "NATS", group: "stream",
         firstSound: ([2, 11], "it can lose acknowledged messages while replicas move"),
         topics: BrokerTopics(
-            ownsReplicas: true, create: "nats stream add {topic} --replicas {replicas}",
-            resize: "nats stream edit {topic} --replicas {replicas}"),
+            ownsReplicas: true, create: "nats stream add {topic} --subjects {topic} --replicas {replicas} --defaults",
+            resize: "nats stream edit {topic} --replicas {replicas} # in the account {scope}"),
         keys: [.init("driver.nats.users", .path, "the file with the users to log in to NATS as", fallback: users)],
         arguments: { _, path throws(ConfigurationError) in [try path("driver.nats.users") ?? ""] },
         secrets: NATSInstallation.secrets,

@@ -14,6 +14,7 @@ final class Installation {
     /** The version of Kafka's client; empty if its library does not tell. */
     static final String VERSION = version();
     private static final String CLUSTER_TOOL = tool("kafka-cluster"), QUORUM_TOOL = tool("kafka-metadata-quorum");
+    private static final String TOPICS_TOOL = tool("kafka-topics");
 
     private Installation() {}
 
@@ -37,6 +38,9 @@ final class Installation {
         return quote(QUORUM_TOOL) + access(own, "--command-config", settings) + " remove-controller --controller-id {node}"
             + " --controller-directory-id=" + quote(directory);
     }
+
+    /** The beginning of a command that creates or changes a topic. */
+    static String topicsTool(Node own, Path settings) { return quote(TOPICS_TOOL) + access(own, "--command-config", settings); }
 
     private static String access(Node own, String option, Path settings) {
         String host = own.host().contains(":") ? "[" + own.host() + "]" : own.host();

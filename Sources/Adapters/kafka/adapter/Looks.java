@@ -123,6 +123,7 @@ final class Looks {
         answer.put("mark", mark);
         if (contract < 6) return answer;
         ownRun.ifPresent(text -> answer.put("run", text));
+        answer.put("tool", Installation.topicsTool(node, connection.settings()));
         return answer;
     }
 
