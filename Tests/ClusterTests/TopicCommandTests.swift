@@ -5,7 +5,8 @@ import Testing
 
 @Suite struct TopicCommandTests {
     private func fill(_ template: String, _ name: String, tool: String? = "ctl -n a") -> String? {
-        TopicCommand(for: TopicDeclaration(name: name, partitions: 1, replicationFactor: 3), tool: tool).filling(template)
+        TopicCommand(for: TopicDeclaration(name: name, partitions: 1, replicationFactor: 3), tool: tool).filling(
+            template)
     }
 
     @Test func aCommandNamesTheBrokerAndTheVirtualHost() {

@@ -262,7 +262,8 @@ final class AdapterSession: Sendable {
     }
 
     private func transfer(
-        _ groups: [WatchedGroup.ID], by makeRequest: @escaping @Sendable ([AdapterRequest.WatchedName]) -> AdapterRequest
+        _ groups: [WatchedGroup.ID],
+        by makeRequest: @escaping @Sendable ([AdapterRequest.WatchedName]) -> AdapterRequest
     ) async -> [HandOver] {
         await changeQueue.waiting { isCancelled in
             var results: [HandOver] = []

@@ -74,7 +74,8 @@ struct ReplicaGroup {
     /// The voters in the order of that list, the preferred one first; nil if the broker keeps no list.
     var replicaList: [MemberID]? {
         guard let preferred else { return nil }
-        let voters = assigned.filter(configuration.voters.contains) + configuration.voters.filter { !assigned.contains($0) }
+        let voters =
+            assigned.filter(configuration.voters.contains) + configuration.voters.filter { !assigned.contains($0) }
         return voters.filter { $0 == preferred } + voters.filter { $0 != preferred }
     }
     /// Since when another member has led although the preferred one could.

@@ -9,7 +9,9 @@ extension SimulatedBrokers {
     func consumers(from node: Int, at time: UInt64, _ reach: Reach) -> [WatchedGroup] {
         let heard = model.consumers.filter { hears(node, $0, at: time, reach) }
         let hasMajority = 2 * heard.count > model.consumers.count
-        let members = model.consumers.map { Look.Member(name: names[$0], lag: hasMajority && heard.contains($0) ? 0 : nil) }
+        let members = model.consumers.map {
+            Look.Member(name: names[$0], lag: hasMajority && heard.contains($0) ? 0 : nil)
+        }
         let groups = model.consumers.map { consumer in
             let leading = heard.first { $0 == leader(ofConsumer: consumer) } ?? heard.first
             var group = WatchedGroup(

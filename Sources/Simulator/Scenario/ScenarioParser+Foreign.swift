@@ -4,7 +4,8 @@ import Cluster
 extension ScenarioParser {
     static let foreignKeys = [
         "like", "cancels", "agentless", "hidden", "stray_steps", "needs", "quorum", "disk", "tell_racks", "tag",
-        "throttles", "spare", "journal", "consumers", "shows_all", "relays", "spread", "in_memory", "declared", "account",
+        "throttles", "spare", "journal", "consumers", "shows_all", "relays", "spread", "in_memory", "declared",
+        "account",
         "reserves", "needs_quorum",
     ]
 

@@ -27,7 +27,9 @@ struct Limits {
     private(set) var isRemovalUnsafe = false
 
     /// Gives each stream the names of its limits. Returns the value of `limits`.
-    mutating func mark(_ streams: inout [GroupKey: StreamGroup], by census: Census, servers: Servers, greeting: Greeting) -> JSONValue {
+    mutating func mark(
+        _ streams: inout [GroupKey: StreamGroup], by census: Census, servers: Servers, greeting: Greeting
+    ) -> JSONValue {
         isRemovalUnsafe = false
         let reports = census.ordered
         askForTiers(in: reports, servers: servers)
@@ -41,7 +43,8 @@ struct Limits {
             )
             if found[ofAccount] == nil {
                 let budget = budget(of: key.account, storage, replicas: stream.wants, in: reports)
-                found[ofAccount] = budget.map { [Self.value(ofAccount: ofAccount, $0, removable: removable[key.account])] } ?? []
+                found[ofAccount] =
+                    budget.map { [Self.value(ofAccount: ofAccount, $0, removable: removable[key.account])] } ?? []
                 if budget != nil, !greeting.freesQuotaOfRemovedServers { isRemovalUnsafe = true }
             }
             // The room of its disk covers a stream in files that reserves nothing.

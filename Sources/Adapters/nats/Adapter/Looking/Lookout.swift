@@ -101,7 +101,8 @@ struct Lookout {
             ? WatchedGroup.consumers(
                 in: census, own: own, isForAll: contract >= 5, quorums: quorums, users: servers.users, names: &names)
             : nil
-        let limits = contract >= 5 ? limits.mark(&streams, by: census, servers: servers, greeting: connection.greeting) : .absent
+        let limits =
+            contract >= 5 ? limits.mark(&streams, by: census, servers: servers, greeting: connection.greeting) : .absent
         let listing = Listing(
             streams: streams, consumers: consumers, limits: limits, of: census, greeting: connection.greeting,
             contract: contract, taken: taken)
