@@ -62,8 +62,18 @@ extension Coordinator {
         var move = Move(
             partition: row.id, class: .leader, add: [], remove: [], leaderBefore: partition.replicas.first,
             leaderAfter: name, bytes: partition.bytes,
-            reasons: [Reason(rule: "leader-returns", text: "\(name) has led it before, and is back")])
+            reasons: [Reason(rule: Move.returnRule, text: "\(name) has led it before, and is back")])
         move.cause = .leadership
         return isAdoptable(move) ? move : nil
+    }
+}
+
+extension Move {
+    fileprivate static let returnRule = "leader-returns"
+
+    /// How much longer than usual the broker may refuse the move before it is given up. A broker that has just started
+    /// may not reach all others yet, and a return that is given up is never tried again.
+    var patienceWithRefusals: Nanoseconds {
+        reasons.first?.rule == Self.returnRule && !Mutant.endsLoansEarly.isActive ? .seconds(45) : 0
     }
 }

@@ -119,7 +119,8 @@ extension Coordinator {
             let refusal = row.holder(step.leader)?.report.refusal
             if let refusal { goal.wait = .refused(by: step.leader, refusal) }
             guard !goal.isGoingBack else { return nil }
-            if situation.refusedTargets.note(step, refusal: refusal, configuration, at: situation.now) {
+            let patience = goal.move.patienceWithRefusals
+            if situation.refusedTargets.note(step, refusal: refusal, configuration, patience: patience, at: situation.now) {
                 return .failed
             }
         case .wait(let state):

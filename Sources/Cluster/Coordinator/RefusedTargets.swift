@@ -39,14 +39,17 @@ struct RefusedTargets: Codable {
     }
 
     /// Notes what the broker says to a step. Returns whether plans heed its refusal from now on.
+    ///
+    /// - Parameter patience: how much longer than usual the refusal has to last for that.
     mutating func note(
-        _ step: ReplicaStep, refusal: String?, _ configuration: ClusterConfiguration, at now: Instant
+        _ step: ReplicaStep, refusal: String?, _ configuration: ClusterConfiguration, patience: Nanoseconds = 0,
+        at now: Instant
     ) -> Bool {
         guard let (member, isLead) = step.target, !Mutant.insistsOnRefused.isActive else { return false }
         let place = place(of: step.partition, member, isLead: isLead)
         if let place, items[place].isFirm { return false }
         if let place, refusal != nil, items[place].generation == step.generation {
-            items[place].isFirm = now - items[place].since >= configuration.stabilize
+            items[place].isFirm = now >= items[place].since + configuration.stabilize + patience
             return items[place].isFirm
         }
         if let place { items.remove(at: place) }
@@ -54,7 +57,7 @@ struct RefusedTargets: Codable {
         items.insert(
             Item(
                 partition: step.partition, member: member, isLead: isLead, text: refusal, generation: step.generation,
-                since: now, until: now + configuration.stabilize + configuration.stallAfter),
+                since: now, until: now + configuration.stabilize + patience + configuration.stallAfter),
             at: items.partitioningIndex { $0.partition > step.partition })
         return false
     }
