@@ -28,7 +28,9 @@ extension Coordinator {
                 let refusal = row.holder(former.leader)?.report.refusal
                 _ = situation.refusedTargets.note(former, refusal: refusal, configuration, at: situation.now)
             }
-            let preferred = ((wanted[row.id].map { [$0] } ?? []) + group.voters).first { id in
+            // Any other heir than the broker's preferred leader would take its place in the replica list.
+            let listed = Mutant.reordersFollowers.isActive ? nil : health.preferredLeader
+            let preferred = ([wanted[row.id], listed].compactMap(\.self) + group.voters).first { id in
                 group.voters.contains(id) && health[id] == .caughtUp && !health.lastToLead.contains(id)
                     && !situation.refusedTargets.refusesLead(of: row.id, to: id)
             }
