@@ -18,6 +18,7 @@ final class Group {
     /** Null if they are not known. */
     Long bytes, written;
     Integer needs;
+    boolean copyStopsWrites;
     /** How many replicas it should have. */
     int wants;
     /** If it looks like a move that has ended: from when its replicas are believed, by `System.nanoTime`. Otherwise null. */
@@ -55,7 +56,7 @@ final class Group {
             && Objects.equals(info.leader(), other.info.leader()) && replicas.equals(other.replicas) && goal.equals(other.goal)
             && wants == other.wants && showsOrder == other.showsOrder
             && lags.equals(other.lags) && Objects.equals(bytes, other.bytes) && Objects.equals(written, other.written)
-            && Objects.equals(needs, other.needs);
+            && Objects.equals(needs, other.needs) && copyStopsWrites == other.copyStopsWrites;
     }
 
     Json.Text text(int own) {
@@ -68,6 +69,7 @@ final class Group {
         group.put("members", members);
         if (showsOrder) group.put("order", Looks.names(replicas));
         if (needs != null) group.put("needs", needs);
+        if (copyStopsWrites) group.put("copyStopsWrites", true);
         if (hasFailed) group.put("failed", List.of(Integer.toString(own)));
         text = new Json.Text(group);
         return text;

@@ -186,6 +186,7 @@ final class Looks {
         group.bytes = disks.size(partition, info);
         if (contract >= 4 && whole.contains(own)) group.written = writes.written(partition);
         if (contract >= 3) group.needs = rules.minimums().needs(partition.topic(), replicas);
+        group.copyStopsWrites = contract >= 6 && rules.minimums().copyStopsWrites(partition.topic(), replicas);
         group.hasFailed = contract >= 3 && disks.hasFailed(partition, replicas);
         for (Integer replica : replicas) {
             Long lag = null;

@@ -120,12 +120,21 @@ final class Minimums {
      * more replicas than the partition has.
      */
     Integer needs(String topic, List<Integer> replicas) {
-        ConfigEntry entry = topics.get(topic);
-        if (entry == null) return null;
+        if (!topics.containsKey(topic)) return null;
+        int minimum = configured(topics.get(topic), replicas);
+        return IS_CAPPED ? Math.min(minimum, replicas.size()) : minimum;
+    }
+
+    /** Whether a further replica raises the partition's minimum, so that it takes no writes until that one is in the ISR. */
+    boolean copyStopsWrites(String topic, List<Integer> replicas) {
+        return IS_CAPPED && topics.containsKey(topic) && configured(topics.get(topic), replicas) > replicas.size();
+    }
+
+    private int configured(ConfigEntry entry, List<Integer> replicas) {
         boolean isOwn = entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG;
         int minimum = 1;
         for (Integer replica : replicas) minimum = Math.max(minimum, isOwn ? number(entry) : brokers.getOrDefault(replica, number(entry)));
-        return IS_CAPPED ? Math.min(minimum, replicas.size()) : minimum;
+        return minimum;
     }
 
     private static int number(ConfigEntry entry) { return Integer.parseInt(entry.value().trim()); }
