@@ -120,7 +120,9 @@ extension Coordinator {
             if let refusal { goal.wait = .refused(by: step.leader, refusal) }
             guard !goal.isGoingBack else { return nil }
             let patience = goal.move.patienceWithRefusals
-            if situation.refusedTargets.note(step, refusal: refusal, configuration, patience: patience, at: situation.now) {
+            if situation.refusedTargets.note(
+                step, refusal: refusal, configuration, patience: patience, at: situation.now)
+            {
                 return .failed
             }
         case .wait(let state):

@@ -29,7 +29,8 @@ struct Overview {
         }
         guard !census.reports.isEmpty else { throw Failure("no server has JetStream") }
         var limits = Limits()
-        let limited = contract >= 5 ? limits.mark(&streams, by: census, servers: servers) : .absent
+        let limited =
+            contract >= 5 ? limits.mark(&streams, by: census, servers: servers, greeting: connection.greeting) : .absent
         let meta = WatchedGroup.meta(in: census, own: own, known: [], names: &names)
         let consumers = WatchedGroup.consumers(
             in: census, own: own, isForAll: true, users: servers.users, names: &names)
