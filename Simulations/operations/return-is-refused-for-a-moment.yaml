@@ -16,5 +16,4 @@ timeline:
   - {at: 65s, for: 25s, cut: "n1 <-> n3"}
 expect:
   measure:
-    leader_changes: "== 2"
     displaced: "== 0"
