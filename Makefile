@@ -193,7 +193,7 @@ torture: setup
 	$(if $(filter nats,$(BROKER)),$(TESTED) --product muster-nats)
 	@$(if $(filter nats,$(BROKER)),$(WITH_NATS)) \
 		/usr/bin/python3 -B Tests/Integration/Torture $(BROKER) --seed $(SEED) $(if $(ROUNDS),--rounds $(ROUNDS)) \
-		$(if $(GROUPS),--groups $(GROUPS)) $(if $(DAY),--day $(DAY)) $(if $(SET_UP),--set-up $(SET_UP))
+		$(if $(GROUPS),--groups $(GROUPS)) $(if $(DAY),--day $(DAY)) $(if $(SET_UP),--set-up $(SET_UP)) $(TASKS:%=--task %)
 
 # Tests the judge, and runs one round with NATS: a broker hangs beside its agent. If this machine was too busy for a verdict
 # (status 6), the round runs once more.

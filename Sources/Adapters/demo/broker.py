@@ -30,6 +30,8 @@ class View:
     """Grows with each election, if the broker tells it."""
     prefers: str | None = None
     """The member to which the broker gives the lead back by itself."""
+    order: list[str] | None = None
+    """The members in the order of failover, if the broker has one."""
 
 
 @dataclass(frozen=True)

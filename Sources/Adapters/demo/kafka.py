@@ -186,7 +186,7 @@ class Kafka(Broker):
                 if name in members:
                     views[topic, str(index)] = View(
                         self.node(leader) if leader >= 0 else None, sorted(members), sorted(in_sync), self.factor(topic),
-                        self.needs(topic), epoch, members[0])
+                        self.needs(topic), epoch, members[0], members)
         return Report(views, name in self.controllers and self.leads_quorum(name))
 
     def leads_quorum(self, name: str) -> bool:

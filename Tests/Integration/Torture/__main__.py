@@ -53,11 +53,11 @@ def tasks(options: argparse.Namespace) -> list[str]:
 
 def repetition(options: argparse.Namespace) -> str:
     """The command that draws the same faults again."""
-    if options.adapters or options.no_modes or options.task or not options.muster.resolve().is_relative_to(ROOT / ".build"):
+    if options.adapters or options.no_modes or not options.muster.resolve().is_relative_to(ROOT / ".build"):
         return shlex.join([sys.executable, "-B", *(word for word in sys.argv if word != "--isolated")])
     words = [f"BROKER={options.broker}", f"SEED={options.seed}"] + [f"ROUNDS={options.rounds}"] * (options.rounds != ROUNDS)
     words += [f"GROUPS={options.groups}"] * (options.groups > 0) + ["DAY=ordinary"] * (options.day == "ordinary")
-    words += [f"SET_UP={options.set_up}"] * bool(options.set_up)
+    words += [f"SET_UP={options.set_up}"] * bool(options.set_up) + [f"TASKS={' '.join(options.task or [])}"] * bool(options.task)
     if options.broker == "kafka" and "KAFKA_HOME" in os.environ:
         words.append(f"KAFKA_HOME={os.environ['KAFKA_HOME']}")
     return shlex.join(["make", "torture", *words])

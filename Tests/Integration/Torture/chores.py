@@ -8,8 +8,9 @@ from collections.abc import Callable
 from functools import partial
 
 from cluster import Cluster
-from history import NEVER, Answer, Chore, Stop
+from history import NEVER, Answer, Chore
 from plan import JOINER, NODES
+from restarts import MANNERS, RestartCommand, restart
 from witness import Witness
 
 # As the manual prints them. The operator puts other names in place of n3 and n4, and another command after --exec.
@@ -20,31 +21,36 @@ RECIPES = {
     "leave": "leave", "factor": "topics set orders --replicas 3 --wait"}
 # No command takes this long, unless it hangs.
 PATIENCE = 900
+ROLL_TIMEOUT = "150s"
 
 
 class Routine:
     """Each task returns whether its last command has succeeded."""
 
-    def __init__(self, cluster: Cluster, witness: Witness, chance: random.Random) -> None:
+    def __init__(self, cluster: Cluster, witness: Witness, chance: random.Random, token: str) -> None:
+        self.token = token
         self.cluster = cluster
         self.witness = witness
         self.chance = chance
-        self.asked = cluster.agents.directory / "restart"
-        """A roll's command writes a name into this file, and ends once the file is gone."""
+        self.restarts = RestartCommand(cluster, witness, MANNERS)
 
     def type(self, recipe: str, at: str = NODES[0], **names: str) -> bool:
         """Runs a recipe. Where an answer says how to go on, the operator does that."""
         command = " ".join(names.get(word, word) for word in RECIPES[recipe].split(" "))
-        restart = f"echo {{node}} > {self.asked}; while [ -e {self.asked} ]; do sleep 0.2; done"
-        command = command.replace("ssh {node} systemctl restart kafka", restart)
+        if recipe == "roll":
+            command = command.replace("ssh {node} systemctl restart kafka", self.restarts.text) + f" --timeout {ROLL_TIMEOUT}"
+            command += "".join(f" --address {self.cluster.network.address(node)}" for node in NODES[:3])
         is_impatient = recipe in ("roll", "drain", "replace", "factor") and self.chance.random() < 0.5
         interruption = self.chance.uniform(2, 25) if is_impatient else NEVER
-        for _ in range(3):
+        for _ in range(5):
             answer = self.run(command, at, interruption)
             if self.cluster.note(answer):
                 return True
             if answer.status in (130, -signal.SIGINT):
                 command, interruption = command + " --resume" * ("--resume" in answer.text), NEVER
+            elif answer.status == 4 and recipe == "roll" and self.restarts.excuses:
+                self.restarts.excuses -= 1
+                command += " --resume"
             elif "--accept-stalls allows that" in answer.text:
                 command += " --accept-stalls"
             else:
@@ -54,43 +60,50 @@ class Routine:
     def run(self, command: str, at: str, interruption: float) -> Answer:
         """Runs `muster`, restarts the brokers that it names, and presses Ctrl-C after some seconds."""
         cluster, begin = self.cluster, self.cluster.now()
+        place = ["--socket", cluster.agents.path(at)] * ("--address" not in command)
         with tempfile.TemporaryFile("w+") as output, subprocess.Popen(
-            [cluster.agents.program, *cluster.words(command), "--socket", cluster.agents.path(at)], stdin=subprocess.DEVNULL,
-            stdout=output, stderr=output, start_new_session=True,
+            [cluster.agents.program, *cluster.words(command), *place], env=os.environ | {"MUSTER_API_TOKEN": self.token},
+            stdin=subprocess.DEVNULL, stdout=output, stderr=output, start_new_session=True,
         ) as process:
             while not cluster.wait(lambda: process.poll() is not None, 0.2):
-                name = self.asked.read_text().strip() if self.asked.exists() else ""
+                is_asked = bool(self.restarts.waiting())
                 # Ctrl-C may come amid a restart, too.
-                if cluster.now() - begin + 10 * bool(name) > min(interruption, PATIENCE):
+                if cluster.now() - begin + 10 * is_asked > min(interruption, PATIENCE):
                     os.killpg(process.pid, signal.SIGINT if interruption < PATIENCE else signal.SIGKILL)
                     interruption = NEVER
-                if name:
-                    self.restart(cluster.shortened(name))
-                    self.asked.unlink()
-            self.asked.unlink(missing_ok=True)
+                if is_asked:
+                    self.restarts.serve(process)
             output.seek(0)
             return Answer(command, at, begin, cluster.now(), process.returncode, cluster.shortened(output.read()))
 
     def restart(self, node: str, part: str = "broker") -> None:
-        """As `systemctl restart` does. It returns once the process runs."""
-        cluster = self.cluster
-        look = self.witness.look()
-        fault = cluster.fault("stop", part, node, is_drawn=False)
-        if part == "broker":
-            cluster.history.stops.append(Stop(node, fault.begin, look))
-        cluster.end(part, node)
-        cluster.start(part, node)
-        if part == "broker":
-            cluster.wait(partial(cluster.broker.is_up, node), 120)
-        else:
-            cluster.agents.wait(node)
-        fault.end = cluster.now()
+        restart(self.cluster, self.witness, node, part)
 
     def some_nodes(self, count: int) -> list[str]:
         return self.chance.sample(self.cluster.working("agent"), count)
 
     def roll(self, chore: Chore) -> bool:
-        return self.type("roll")
+        """The command behaves in another way on each node."""
+        return self.roll_with(self.chance.sample(MANNERS, len(MANNERS)))
+
+    def reboot_hosts(self, chore: Chore) -> bool:
+        """As with `shutdown -r +1`: the command returns at once, and agent and broker go down later."""
+        return self.roll_with(["reboots"])
+
+    def roll_with(self, manners: list[str]) -> bool:
+        self.restarts = RestartCommand(self.cluster, self.witness, manners)
+        # Only the roll keeps the replicas of a slow broker in their place.
+        if not (self.set_recover_after("20s") and self.type("roll")):
+            return False
+        self.restarts.check_end(self.cluster.working("broker"))
+        return self.set_recover_after("15m")
+
+    def set_recover_after(self, time: str) -> bool:
+        cluster = self.cluster
+        cluster.agents.settings["placement"]["recover_after"] = time
+        for node in cluster.working("agent"):
+            cluster.agents.configure(node)
+        return all(cluster.order("reload", node) for node in cluster.working("agent"))
 
     def restart_by_hand(self, chore: Chore) -> bool:
         for node in self.some_nodes(2):
@@ -153,4 +166,4 @@ class Routine:
 CHORES: dict[str, Callable[[Routine, Chore], bool]] = {
     "roll": Routine.roll, "restart-by-hand": Routine.restart_by_hand, "restart-agents": Routine.restart_agents,
     "maintenance": Routine.maintenance, "drain": Routine.drain, "replace-a-voter": Routine.replace_a_voter,
-    "raise-factor": Routine.raise_factor}
+    "raise-factor": Routine.raise_factor, "reboot-hosts": Routine.reboot_hosts}

@@ -75,9 +75,11 @@ class Director:
             time.sleep(round.delay)
             operator.carry_out(round)
             time.sleep(max(0, deadline - cluster.now()))
+            operator.debts += [(f"remove {blow.nodes[0]}", None) for blow in round.blows if blow.kind == "lose"]
+            operator.take_advice(self.chance)
             self.heal()
             operator.allow(acting(round))
-            operator.debts += [(f"remove {blow.nodes[0]}", None) for blow in round.blows if blow.kind == "lose"]
+            operator.take_advice(self.chance)
             cluster.wait(operator.pay, 5)
             # The next faults may meet Muster's moves, but no group that is still short of replicas.
             cluster.wait(self.is_whole, 60)

@@ -356,7 +356,7 @@ class Judge:
         for chore in self.history.chores:
             looks = self.looks(chore.begin, chore.end)
             found: dict[str, list[str]] = {"other settings": list(chore.settings), "another number of replicas": [], "other members": [],
-                "another preferred leader": [], "another leader": []}
+                "another preferred leader": [], "another order of replicas": [], "another leader": []}
             for name in sorted(self.history.messages.keys() & looks[0].groups.keys() & looks[-1].groups.keys()):
                 before, after = looks[0].groups[name], looks[-1].groups[name]
                 if len(after.members) != chore.replicas.get(name, len(before.members)):
@@ -365,6 +365,8 @@ class Judge:
                     found["other members"].append(name)
                 elif not chore.moves and after.prefers != before.prefers:
                     found["another preferred leader"].append(name)
+                elif not chore.moves and name not in chore.replicas and after.order != before.order:
+                    found["another order of replicas"].append(name)
                 # A group that needs all its members elects anew after any restart.
                 elif not chore.moves and after.leader != before.leader and before.needs < before.wants and not self.is_won(name, chore):
                     found["another leader"].append(name)

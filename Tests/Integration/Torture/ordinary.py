@@ -1,5 +1,6 @@
 """A day without any fault: the operator does some tasks of the manual, while applications write, create and delete."""
 import random
+import secrets
 import threading
 import time
 
@@ -27,6 +28,10 @@ class OrdinaryDay(Director):
         cluster, agents = self.cluster, self.cluster.agents
         # As `muster init` chooses them.
         agents.settings["placement"] = {"act": "on-events", "recover_after": "15m"}
+        token = agents.directory / "api.token"
+        token.touch(0o600)
+        token.write_text(secrets.token_hex())
+        agents.settings["api"] = {"listen": "0.0.0.0", "token_file": str(token)}        # each host has a network of its own
         agents.voters, agents.racks = NODES[::2], RACKS
         self.broker.racks = RACKS
         agents.titles = {node: f"ip-10-0-{number}-{40 + number}.eu-west-1.compute.internal" for number, node in enumerate(NODES, 1)}
@@ -38,7 +43,7 @@ class OrdinaryDay(Director):
         alerts = Alerts()
         scrape = lambda: alerts.note(self.scrapes(witness), cluster.now())  # noqa: E731
         threading.Thread(target=witness.repeat, args=(scrape, SCRAPE_INTERVAL), daemon=True).start()
-        routine = Routine(cluster, witness, self.chance)
+        routine = Routine(cluster, witness, self.chance, token.read_text())
         for name in names:
             self.carry_out(name, routine, witness, alerts)
         return self.end(witness, lambda: True)

@@ -1,8 +1,10 @@
 """The operator, who does what the manual says and believes every answer."""
+import random
 import time
 from collections.abc import Callable
 from functools import partial
 
+import remedies
 from cluster import Cluster
 from history import Stop
 from judge import HICCUP
@@ -52,6 +54,13 @@ class Operator:
                 if self.say("plan approve"):
                     return
                 time.sleep(2)
+
+    def take_advice(self, chance: random.Random) -> None:
+        """Sometimes does what `status` recommends on some node."""
+        nodes = self.cluster.working("agent")
+        if nodes and chance.random() < 0.7:
+            command = remedies.follow(self.cluster, chance.choice(nodes))
+            self.debts = [debt for debt in self.debts if debt[0] != command]
 
     def pay(self) -> bool:
         """Undoes the orders. Returns whether none is left."""

@@ -5,6 +5,7 @@ import tempfile
 import unittest
 from dataclasses import replace
 from pathlib import Path
+from unittest import mock
 
 sys.path.insert(1, str(Path(__file__).resolve().parents[3] / "Sources/Adapters/demo"))
 
@@ -14,6 +15,8 @@ import features  # noqa: E402
 import nats_accounts  # noqa: E402
 import page  # noqa: E402
 import plan  # noqa: E402
+import remedies  # noqa: E402
+import restarts  # noqa: E402
 from broker import Report, View  # noqa: E402
 from history import Answer, Chore, Damage, Event, Fault, Habits, History, Look, Messages, Stop  # noqa: E402
 from judge import ALARM, CAN_STOP, ENDS, GREEN, HARM, LOST, TRACE, breaches, is_conclusive  # noqa: E402
@@ -477,6 +480,10 @@ class OrdinaryDay(Day):
         self.group(70, 201, prefers="n2")
         self.expect((TRACE, 100, "orders"))
 
+    def test_another_order_of_replicas_is_a_trace(self):
+        self.group(70, 201, order=["n1", "n3", "n2"])
+        self.expect((TRACE, 100, "orders"))
+
     def test_only_a_broker_that_is_starting_may_take_the_lead_by_itself(self):
         self.history.habits = replace(self.history.habits, starters_win=True)
         self.group(70, 201, leader="n2")
@@ -504,6 +511,41 @@ class OrdinaryDay(Day):
             wait = re.search(r"for: (\d+)([mh])", rule)
             waits[rule.split()[0]] = int(wait[1]) * {"m": 60, "h": 3600}[wait[2]] if wait else 0
         self.assertEqual(alerts.WAITS | {"MusterAgentStarved": 600}, waits)
+
+
+class Operations(unittest.TestCase):
+    """The checks that the operator makes, with a mock for the cluster."""
+
+    def setUp(self):
+        self.cluster = mock.Mock(history=History(None, gone=["n4"]), wait=lambda condition, _: condition(), shortened=str)
+        self.cluster.agents.directory = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def damages(self):
+        return [damage.text for damage in self.cluster.history.damages]
+
+    def follow(self, node, is_accepted, is_cleared):
+        status = {"remedies": [{"rule": "lost", "command": ["remove", node], "condition": "nodes-lost", "nodes": [node]}]}
+        self.cluster.agents.status.side_effect = [status, {} if is_cleared else status]
+        self.cluster.order.return_value = is_accepted
+        return remedies.follow(self.cluster, "n1")
+
+    def test_a_remedy_runs_only_if_its_condition_is_true(self):
+        self.assertEqual([self.follow("n3", True, False), self.follow("n4", True, True)], [None, "remove n4"])
+        self.assertEqual(self.damages(), [])
+
+    def test_a_remedy_must_be_accepted_and_clear_its_fault(self):
+        self.follow("n4", False, False)
+        self.follow("n4", True, False)
+        self.assertEqual([text.partition("and that ")[2] for text in self.damages()], ["is refused", "does not clear it"])
+
+    def test_a_roll_must_wait_for_each_restart(self):
+        command = restarts.RestartCommand(self.cluster, None, restarts.MANNERS)
+        command.stay_down("n1", 0, mock.Mock(poll=lambda: None))
+        self.assertEqual(self.damages(), [])
+        command.asked.write_text("n2\n")
+        command.stay_down("n1", 0, mock.Mock(poll=lambda: 0))
+        command.check_end(["n1"])
+        self.assertEqual(len(self.damages()), 3)
 
 
 if __name__ == "__main__":
