@@ -50,6 +50,7 @@ extension ClusterNode {
         replication.noteBrokerAbsent(at: now)
         witness.noteBrokerAbsent()
         noteBroker(isPresent: false, at: now)
+        noteAbsenceForRoll(at: now)
         publishAgentless(at: now)
     }
 

@@ -58,7 +58,7 @@ extension ClusterNode {
     mutating func publishDirectives(at now: Instant, force: Bool = false) {
         guard !isSilent else { return }
         let needed = Mutant.keepsTopics.isActive ? NodeAttributes.firstProtocolVersion : orders.directives.firstVersion
-        let version = [ClusterNode.standingVersion, ClusterNode.evidenceVersion, ClusterNode.topicVersion].first {
+        let version = [Self.restartVersion, Self.standingVersion, Self.evidenceVersion, Self.topicVersion].first {
             $0 <= needed && everybodyReads(version: $0)
         }
         let pages = orders.takePages(

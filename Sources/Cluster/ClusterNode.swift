@@ -58,6 +58,8 @@ public struct ClusterNode: ~Copyable {
     var witness: Witness
     var stopRequest: StopRequest?
     var rollTurn: RollTurn?
+    /// A digest of the last ``BrokerRules/run`` that the local broker has reported.
+    var brokerRun: UInt64?
     /// The ledger of the local broker, if that does not know Muster.
     var foreign: ForeignBroker?
     /// The local broker's groups with a member that has no agent.

@@ -8,10 +8,10 @@ public struct RollRecord: Hashable, Codable, Sendable {
     public var node: String
     /// Whether the node may stop although groups then refuse writes, or lose their messages.
     public var acceptsStalls: Bool
-    /// Whether the node's restart has ended.
+    /// Whether the node's restart command has ended.
     public var restarted: Bool
-    /// In answers: `handing-over`, `may-restart`, `recovering`, `returning` or `done`. Once the roll has ended: `finished`, or `over`
-    /// if it has stopped early.
+    /// In answers: `handing-over`, `may-restart`, `awaiting-restart`, `recovering`, `returning` or `done`. Once the roll has ended:
+    /// `finished`, or `over` if it has stopped early.
     public var stage: String?
 
     /// Creates a record.

@@ -25,6 +25,8 @@ public struct StopRecord: Hashable, Codable, Sendable {
     public var unavailable: String?
     /// The groups that only the member's memory holds, in words; nil if there are none. A stop loses their messages.
     public var loses: String?
+    /// Why a roll does not begin with this member while the cluster is unhealthy; nil if nothing is against that.
+    public var rollObstacle: String?
 
     /// Creates a record.
     public init(

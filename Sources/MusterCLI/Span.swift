@@ -5,7 +5,7 @@ import InputDiagnostics
 struct Span: ExpressibleByArgument, Hashable, CustomStringConvertible {
     private static let range: ClosedRange<UInt64> = 1_000_000...100 * 86_400_000_000_000
 
-    private let nanoseconds: UInt64
+    let nanoseconds: UInt64
 
     var seconds: Double { Double(nanoseconds) / 1e9 }
 

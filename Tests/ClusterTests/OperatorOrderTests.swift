@@ -107,23 +107,6 @@ import Testing
         #expect(give(turn(2), harness) == "paused")
     }
 
-    @Test func aConductorRestartsEachNodeOnceAndResumes() throws {
-        var conductor = try #require(RollConductor(nodes: ["a", "b", "c"], token: 1, acceptsStalls: false))
-        #expect(conductor.next(after: nil, at: 0) == .give)
-        conductor.noteGiven(at: 0)
-        var rival = conductor.turn
-        rival.token = 2
-        #expect(conductor.next(after: (rival, .mayRestart), at: 1) == .wait)
-        #expect(conductor.next(after: (conductor.turn, .mayRestart), at: 2) == .restart)
-        #expect(conductor.next(after: (conductor.turn, .mayRestart), at: .seconds(11)) == .give)
-        conductor.noteRestarted()
-        #expect(conductor.next(after: (conductor.turn, .done), at: .seconds(12)) == .give && conductor.turn.node == "b")
-        conductor.noteRestarted()
-        let resumed = RollConductor(nodes: ["a", "b", "c"], token: 3, acceptsStalls: false, resuming: conductor.turn)
-        #expect(
-            resumed?.turn.node == "b" && resumed?.turn.isRestarted == true && resumed?.turn.list == conductor.turn.list)
-    }
-
     @Test(arguments: [
         DirectiveEntry.Content.voters(["a", "b", "c"]),
         .roll(Roll(token: .max, list: 7, node: "a", acceptsStalls: true)),

@@ -26,12 +26,64 @@ extension SystemTests {
         }
     }
 
+    /// Restarts each agent whose name is appended to a file. Its broker is part of it.
+    private static func restartAgents(namedIn file: String, of cluster: LocalCluster) async throws {
+        func names() -> [Substring] {
+            ((try? String(contentsOfFile: file, encoding: .utf8)) ?? "").split(separator: "\n")
+        }
+        var done = names().count
+        while true {
+            try await Task.sleep(for: .milliseconds(100))
+            for name in names().dropFirst(done) {
+                try cluster.restart(String(name))
+                done += 1
+            }
+        }
+    }
+
+    @Test func aRollFailsIfItsCommandDoesNothingOrHangs() async throws {
+        try await Self.withCluster(["a", "b", "c"]) { cluster in
+            func roll(_ command: String, _ words: String...) async throws -> Program.Result {
+                let options = ["--accept-stalls", "--timeout", "8s", "--socket", cluster.path("n1.sock")]
+                return try await Program.run(["roll", "n2", "--exec", command] + options + words)
+            }
+            let idle = try await roll("true")
+            #expect(idle.status == 4 && idle.errors.contains("n2 has not restarted"), "\(idle)")
+            let file = cluster.path("grandchild")
+            let hung = try await roll("trap '' TERM; sleep 100 >/dev/null 2>&1 & printf $! > \(file); wait", "--resume")
+            #expect(hung.status == 4 && hung.errors.contains("was killed"), "\(hung)")
+            let process = try String(contentsOfFile: file, encoding: .utf8)
+            #expect(!FileManager.default.fileExists(atPath: "/proc/\(process)/exe"))
+        }
+    }
+
+    @Test func aRollLeavesOutMembersWithoutABroker() async throws {
+        try await LocalCluster.with { cluster in
+            try cluster.start([("n1", "a"), ("gateway", "a")], cluster: "orders") { agent in
+                agent.voters = ["n1"]
+                if agent.name == "n1" { agent.more = "driver: {directory: {root: replicas}}\n" }
+            }
+            try await cluster.wait(for: "the gateway", within: .seconds(60)) {
+                (try? await cluster.agent("n1").client.setup())?.brokerless == ["gateway"]
+            }
+            for choice in [[], ["--rack", "a"]] {
+                let dry = try await Program.run(
+                    ["roll", "--dry-run", "--exec", "echo {node}", "--socket", cluster.path("n1.sock")] + choice)
+                #expect(dry.output == "n1: echo n1\n", "\(dry)")
+            }
+        }
+    }
+
     @Test func aRollStopsAtAFailureAndResumes() async throws {
         try await Self.withCluster(["a", "b", "c"]) { cluster in
             let (log, obstacle) = (cluster.path("restarts"), cluster.path("broken-n2"))
             func roll(_ words: String...) async throws -> Program.Result {
                 let restart = "[ ! -e \(cluster.path("broken-")){node} ] && echo {node} >> \(log)"
-                return try await Program.run(["roll", "--exec", restart, "--socket", cluster.path("n1.sock")] + words)
+                let arguments =
+                    ["roll", "--exec", restart, "--timeout", "60s", "--socket", cluster.path("n1.sock")] + words
+                let restarts = Task { try await Self.restartAgents(namedIn: log, of: cluster) }
+                defer { restarts.cancel() }
+                return try await Program.run(arguments)
             }
             let leaders = try await cluster.agent("n1").client.partitions().map(\.leader)
 

@@ -43,7 +43,7 @@ extension Coordinator {
             case .approval, .resize: endIfTakenBack(record)
             case .roll: if record.isLapsed(at: situation.now) { end(record, "void", "its command has not renewed it") }
             case .rivalry: if isResumed(since: record) { end(record, "resumed", "plans were resumed") }
-            case .topic, .claim, .voters, .loan: break
+            case .topic, .claim, .voters, .loan, .restart: break
             }
         }
         directiveProgress.cancelled.removeAll { item in

@@ -9,9 +9,7 @@ extension Situation {
     /// When a member's replicas are placed elsewhere; nil: not unless something else changes.
     func recoverAt(_ entry: Roster.Entry) -> Instant? {
         guard let time = givenUpAt(entry) else { return nil }
-        // During maintenance an operator expects it back.
-        guard let window = directives.window(of: entry.name, at: now) else { return time }
-        return max(time, now + (window.remaining(at: now) ?? 0))
+        return max(time, directives.maintenanceEnd(of: entry.name, at: now) ?? time)
     }
 
     /// Every member has the same time to return, whether its node died, its broker died beside a living agent, or its
@@ -85,8 +83,8 @@ extension Situation {
                 guard let until = entry.probation, until > now else { return [] }
                 return [.flapping(name: entry.name, until: until)]
             }
-            if let window = directives.window(of: entry.name, at: now) {
-                return [.maintenance(name: entry.name, until: now + (window.remaining(at: now) ?? 0))]
+            if let end = directives.maintenanceEnd(of: entry.name, at: now) {
+                return [.maintenance(name: entry.name, until: end)]
             }
             if entry.isBrokerSeen, recoverAt(entry) == nil { return [.agentMissing(name: entry.name)] }
             // Until the delay is over, other voters may still confirm the death.

@@ -49,7 +49,7 @@ extension Situation {
     private func isCounted(_ entry: Roster.Entry) -> Bool {
         guard entry.isWitnessed || Mutant.countsStrangers.isActive else { return false }
         // Maintenance may also pause its process, which makes it suspect.
-        if entry.state != .alive, case .maintenance? = directives.order(for: entry.name, at: now) { return false }
+        if entry.state != .alive, directives.maintenanceEnd(of: entry.name, at: now) != nil { return false }
         if entry.isPresent { return true }
         // A loss that the node has confirmed itself, by leaving for good, still counts: one mistake may make many nodes
         // leave.

@@ -137,7 +137,10 @@ extension ClusterNode {
 
     /// Publishes what follows from a look, whether it has succeeded or not.
     private mutating func noteLook(at now: Instant, _ output: inout ForeignOutput) {
-        guard foreign?.isAnswering == true else { return noteBrokerAbsent(at: now) }
+        guard foreign?.isAnswering == true else {
+            noteBrokerAbsent(at: now)
+            return followRoll(hasLooked: true, at: now)
+        }
         guard let look = foreign?.look, let groups = foreign?.groupsWithStrangers else { return }
         for group in groups where group.member(look.heading.node) != nil {
             output.unreported.append((group.partition, foreign?.stranger(in: group) ?? ""))
@@ -154,6 +157,7 @@ extension ClusterNode {
         describe(look, unreported: output.unreported.count + look.heading.hidden, at: now)
         followRoll(hasLooked: true, at: now)
         output.needsFreshLook = needsFreshLook
+        if watchesForAbsence { output.isPaced = true }
     }
 
     private mutating func takeThrottle() -> Throttle? {

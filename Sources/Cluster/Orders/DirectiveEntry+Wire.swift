@@ -25,6 +25,8 @@ extension DirectiveEntry {
         case loan = 15
         case resize = 16
         case rivalry = 17
+        /// Only for members that speak version 7.
+        case restart = 18
     }
 
     /// The longest rule and text of an ending, in bytes.
@@ -55,6 +57,7 @@ extension DirectiveEntry {
         case .loan(let loan): loan.write(to: &writer, isOver: !isActive)
         case .resize(let resize): resize.write(to: &writer)
         case .rivalry(let partition): writer.write(partition)
+        case .restart(let record): record.write(to: &writer)
         }
         return writer.bytes
     }
@@ -103,6 +106,7 @@ extension DirectiveEntry {
         case .loan: .loan
         case .resize: .resize
         case .rivalry: .rivalry
+        case .restart: .restart
         }
     }
 
@@ -164,6 +168,8 @@ extension DirectiveEntry {
             return .resize(try Resize(from: &reader))
         case .rivalry:
             return .rivalry(try reader.readPartition())
+        case .restart:
+            return .restart(try RestartRecord(from: &reader))
         }
     }
 

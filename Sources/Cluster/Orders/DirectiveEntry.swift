@@ -24,6 +24,8 @@ struct DirectiveEntry: Hashable {
         case resize(Resize)
         /// Another balancer undoes Muster's moves, such as that of this partition.
         case rivalry(PartitionID)
+        /// A node's last restart by a roll. That node makes such records. They order nothing, so they end at once.
+        case restart(RestartRecord)
     }
 
     let content: Content
@@ -53,7 +55,7 @@ struct DirectiveEntry: Hashable {
         switch content {
         case .directive(let directive): directive
         case .loss: .confirm
-        case .topic, .claim, .approval, .voters, .roll, .loan, .resize, .rivalry: nil
+        case .topic, .claim, .approval, .voters, .roll, .loan, .resize, .rivalry, .restart: nil
         }
     }
 
@@ -64,6 +66,7 @@ struct DirectiveEntry: Hashable {
         case .topic: ClusterNode.topicVersion
         case .claim, .approval: ClusterNode.evidenceVersion
         case .voters, .roll, .loan, .resize, .rivalry: ClusterNode.standingVersion
+        case .restart: ClusterNode.restartVersion
         }
     }
 
@@ -114,6 +117,7 @@ struct DirectiveEntry: Hashable {
         case .loan(let loan): .loan(loan.node, page: loan.page)
         case .resize(let resize): .resize(resize.pattern)
         case .rivalry: .rivalry
+        case .restart(let record): .restart(record.node)
         }
     }
 

@@ -100,9 +100,11 @@ struct DirectiveRegister: Codable {
         records[position(of: .resize(""))..<position(of: .rivalry)].filter(\.isActive).sorted { $0.isNewer(than: $1) }
     }
 
-    /// Equal for registers with the same records.
+    /// Equal for registers with the same orders. Restarts are left out, because members of 0.4.0 do not get them.
     var digest: UInt64 {
-        records.reduce(0) { RandomGenerator.mix($0 ^ $1.author.low &+ 2 &* $1.stamp &+ ($1.isActive ? 1 : 0)) }
+        records[..<position(of: .restart(""))].reduce(0) {
+            RandomGenerator.mix($0 ^ $1.author.low &+ 2 &* $1.stamp &+ ($1.isActive ? 1 : 0))
+        }
     }
 
     private func position(of subject: DirectiveSubject) -> Int {
@@ -163,7 +165,8 @@ struct DirectiveRegister: Codable {
         let node: String
         switch record.subject {
         case .node(let name), .window(let name): node = name
-        case .flow, .cancellation, .loss, .topic, .claim, .approval, .voters, .roll, .loan, .resize, .rivalry: return
+        case .flow, .cancellation, .loss, .topic, .claim, .approval, .voters, .roll, .loan, .resize, .rivalry, .restart:
+            return
         }
         guard let order = self[.node(node)], let window = self[.window(node)], order.isNewer(than: window) else {
             return

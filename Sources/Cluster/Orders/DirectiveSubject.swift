@@ -30,6 +30,8 @@ enum DirectiveSubject: Hashable {
     case resize(String)
     /// Whether another balancer is at work.
     case rivalry
+    /// The last restart of a node by a roll.
+    case restart(String)
 
     /// Subjects that only later releases read come last.
     private var rank: Int {
@@ -47,6 +49,7 @@ enum DirectiveSubject: Hashable {
         case .loan: 10
         case .resize: 11
         case .rivalry: 12
+        case .restart: 13
         }
     }
 }
@@ -56,7 +59,7 @@ extension DirectiveSubject: Comparable {
         switch (lhs, rhs) {
         case (.node(let first), .node(let second)), (.window(let first), .window(let second)),
             (.topic(let first), .topic(let second)), (.claim(let first), .claim(let second)),
-            (.resize(let first), .resize(let second)):
+            (.resize(let first), .resize(let second)), (.restart(let first), .restart(let second)):
             first.utf8.lexicographicallyPrecedes(second.utf8)
         case (.loan(let first, let page), .loan(let second, let otherPage)):
             first == second ? page < otherPage : first.utf8.lexicographicallyPrecedes(second.utf8)

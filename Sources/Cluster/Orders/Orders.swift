@@ -97,6 +97,12 @@ struct Orders: ~Copyable {
         }
     }
 
+    /// Records this node's restart, and has it saved at once.
+    mutating func keep(_ record: RestartRecord, isInformed: Bool, at now: Instant) {
+        take([.restart(record)], ending: Reason(rule: "done", text: ""), isInformed: isInformed, at: now)
+        saveAt = now
+    }
+
     /// Merges the orders that other nodes have published, dead or alive. Returns whether any of them is new.
     mutating func adopt(from state: ReplicatedState, at now: Instant) -> Bool {
         var isNew = false

@@ -59,6 +59,7 @@ extension ClusterNode {
         try parts.exchange(&trafficMeter)
         try parts.exchange(&listKeeper)
         try parts.exchange(&rollTurn)
+        try parts.exchange(&brokerRun)
         guard foreign?.entries.count ?? 0 == foreign?.look?.groups.count ?? 0 else {
             throw CheckpointError("the broker's ledger contradicts itself")
         }

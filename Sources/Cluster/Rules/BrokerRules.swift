@@ -59,6 +59,8 @@ package struct BrokerRules: Hashable, Codable, Sendable {
     package var forgetEach: [Removal] = []
     /// The broker's program for topics, with the options that reach this node. It is only shown.
     package var tool: String?
+    /// Changes exactly when the node's broker restarts. It is only compared, and need not be printable.
+    package var run: String?
     package var rack: String?
     /// The node's tags, which groups can require. Nil: the look does not tell; empty: the node has none.
     package var tags: [String]?

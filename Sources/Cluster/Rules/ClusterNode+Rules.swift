@@ -26,6 +26,7 @@ extension ClusterNode {
     /// Handles the broker's rules after the report of its replicas, and returns what the node publishes of them. A
     /// capacity in its settings overrides the broker's room.
     mutating func takeFacts(from rules: BrokerRules, at now: Instant) -> BrokerFacts {
+        if let run = rules.run { brokerRun = run.digest }
         // A broker that does not tell its room this time has not got more.
         if let room = rules.room { roomWatch.note(room, held: replication.hostedBytes, at: now) }
         let isOverridden = configuration.attributes.capacity != nil || Mutant.ignoresRoom.isActive

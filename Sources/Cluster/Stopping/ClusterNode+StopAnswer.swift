@@ -33,6 +33,7 @@ extension ClusterNode {
         (answer.keepsLeaders, answer.isFirst) = (act == .never, stop.earlier.isEmpty)
         answer.isCoordinated = coordinationView(at: now).coordinator != nil
         answer.seesOthers = membership.presentCount > 1 || foreign != nil
+        answer.isLastVoter = isLastVoter(id)
         let judged = judgePartitions(stop, into: &answer)
         judgeWatchedGroups(stop, into: &answer)
         if let request {
@@ -83,6 +84,7 @@ extension ClusterNode {
                 }
             }
             standing = standing.limited { isCountedOn($0, stop) ? .inSync : .unknown }
+            if standing.isUnderReplicated, standing[stop.node] == .inSync { answer.weakened.append(row.id) }
             if standing.without([stop.node]).inSync == 0 { answer.onlyCopies.append(row.id) }
             let harm = standing.without(stop.earlier).harm(
                 ofStopping: stop.node, isDown: stop.isBrokerDown, isVolatile: isVolatile)

@@ -4,6 +4,8 @@ package import SWIM
 package struct Roll: Hashable, Codable, Sendable {
     /// For how long a turn lasts after its last renewal.
     package static let lease: Nanoseconds = .seconds(30)
+    /// The first protocol version in which nodes verify their restarts.
+    package static let verifyingVersion = ClusterNode.restartVersion
 
     /// Tells one run of the command from all others.
     package var token: UInt64
@@ -12,7 +14,7 @@ package struct Roll: Hashable, Codable, Sendable {
     package var node: String
     /// Whether the node may stop although groups then refuse writes, or lose their messages.
     package var acceptsStalls: Bool
-    /// Whether the restart has ended.
+    /// Whether the restart command has ended. The restart itself may come later, or never.
     package var isRestarted = false
 
     package init(token: UInt64, list: UInt64, node: String, acceptsStalls: Bool) {
@@ -21,6 +23,16 @@ package struct Roll: Hashable, Codable, Sendable {
 
     /// ``list`` for some nodes, in their order.
     package static func list(of nodes: [String]) -> UInt64 { nodes.reduce(0) { RandomGenerator.mix($0 ^ $1.digest) } }
+
+    /// The nodes of this roll, if they lack only ``node``: that has left the member list while its host reboots.
+    package func completing(_ nodes: [String]) -> [String] {
+        for place in 0...nodes.count {
+            var completed = nodes
+            completed.insert(node, at: place)
+            if Roll.list(of: completed) == list { return completed }
+        }
+        return nodes
+    }
 }
 
 extension Roll {
@@ -48,24 +60,49 @@ extension DirectiveEntry {
     }
 }
 
-/// What a node says of its turn. Before it may restart, it says nothing.
+extension DirectiveRegister {
+    /// The turn that lasts; nil if there is none.
+    func presentRoll(at now: Instant) -> Roll? {
+        active(.roll).flatMap { $0.isLapsed(at: now) ? nil : $0.roll }
+    }
+
+    /// Until when a node is expected back, because it is in maintenance or a roll waits for it; nil if it is not.
+    func maintenanceEnd(of node: String, at now: Instant) -> Instant? {
+        let end = window(of: node, at: now).map { now + ($0.remaining(at: now) ?? 0) }
+        guard let turn = active(.roll), turn.roll?.node == node, turn.age(at: now) < Roll.lease,
+            !Mutant.rebuildsRolledBrokers.isActive
+        else { return end }
+        return max(end ?? now, now + (Roll.lease - turn.age(at: now)))
+    }
+}
+
+/// What a node says of its turn. Before it may restart, and while its broker is away, it says nothing.
 struct RollProgress: Hashable, Codable {
+    enum State: String, Codable {
+        /// It may restart, and has not.
+        case ready
+        /// It has restarted. The comma makes agents of 0.4.0 ignore this; they take any single word for ``ready``.
+        case restarted = "seen,restart"
+        /// Its broker is well again.
+        case back
+    }
+
     static let key = "muster.roll"
 
     var token: UInt64
-    /// False: it may restart. True: its broker is well again.
-    var isBack: Bool
+    var state: State
 
-    init(token: UInt64, isBack: Bool) { (self.token, self.isBack) = (token, isBack) }
+    var text: String { "\(String(token, radix: 16)),\(state.rawValue)" }
+}
 
+extension RollProgress {
     /// Reads ``text``.
     init?(_ text: String) {
-        let words = text.split(separator: ",")
-        guard words.count == 2, let token = UInt64(words[0], radix: 16) else { return nil }
-        self.init(token: token, isBack: words[1] == "back")
+        let words = text.split(separator: ",", maxSplits: 1)
+        guard words.count == 2, let token = UInt64(words[0], radix: 16), let state = State(rawValue: String(words[1]))
+        else { return nil }
+        self.init(token: token, state: state)
     }
-
-    var text: String { String(token, radix: 16) + (isBack ? ",back" : ",ready") }
 }
 
 /// The last rolling restart, and how far its node is.
@@ -74,7 +111,9 @@ package struct RollView: Hashable, Sendable {
         /// The node gives its leaders away, and waits until no group needs it.
         case handingOver = "handing-over"
         case mayRestart = "may-restart"
-        /// The restart has ended, and the broker or the cluster is not well yet.
+        /// The restart command has ended, and the broker runs as before.
+        case awaitingRestart = "awaiting-restart"
+        /// The node is away or has restarted, and its broker or the cluster is not well yet.
         case recovering
         /// Its leaders are on their way back.
         case returning
@@ -88,13 +127,28 @@ package struct RollView: Hashable, Sendable {
     package var roll: Roll
     /// Without regard to the cluster's health; see ``ClusterView/rollStage``.
     var stage: Stage
+    /// ``RestartRecord/faults``
+    var oldFaults = FaultCounts()
 }
 
 extension ClusterView {
-    /// How far the node of ``roll`` is. Its turn is done only while the whole cluster is healthy.
+    /// How far the node of ``roll`` is. Its turn is done only while the cluster is no worse than before the roll.
     ///
     /// - Complexity: O(members + replicas)
     package var rollStage: RollView.Stage? {
-        roll.map { $0.stage == .done && !ClusterHealth(self).isGreen ? .recovering : $0.stage }
+        guard let roll, roll.stage == .done else { return roll?.stage }
+        let faults = FaultCounts(self)
+        guard !faults.isEmpty else { return .done }
+        guard !Mutant.rollsOnlyInHealth.isActive else { return .recovering }
+        guard !faults.isWorse(than: roll.oldFaults) || Mutant.rollsPastNewFaults.isActive else { return .recovering }
+        return isInSync(roll.roll.node) ? .done : .recovering
+    }
+
+    private func isInSync(_ node: String) -> Bool {
+        guard let own = members.first(where: { $0.member.name == node && $0.member.state == .alive }) else {
+            return false
+        }
+        return !own.isBrokerAbsent
+            && partitions.indices.allSatisfy { partitions[$0].standing[own.member.id] ?? .inSync == .inSync }
     }
 }

@@ -1,55 +1,128 @@
 package import SWIM
 
-/// The operator's side of a rolling restart: whose turn it is, and when its restart may run.
+/// The operator's side of a rolling restart: whose turn it is, when its restart command may run, and when to give up.
+///
+/// All that it knows of the cluster comes with each answer, so any agent can give the next one.
 package struct RollConductor: Sendable {
     /// What the command does next.
     package enum Next: Hashable, Sendable {
         /// It gives ``turn`` to an agent, and calls ``noteGiven(at:)`` if that has taken it.
         case give
-        /// It begins the restart of the node, and calls ``noteRestarted()`` when that has ended.
+        /// It starts the restart command, and calls ``noteCommandEnded(isInDoubt:at:)`` unless that fails.
         case restart
         case wait
         /// All nodes are back.
         case end
+        /// It ends a restart command that still runs, gives ``turn`` a last time, and ends the roll.
+        case fail(Failure)
+    }
+
+    package enum Failure: Hashable, Sendable {
+        case cannotStop
+        /// Something else has restarted the node, so the command's restart could not be told from that one.
+        case restartedEarly
+        case commandHangs
+        /// The command has lost its connection, and the broker runs as before.
+        case commandFailed
+        /// The command has succeeded, and the broker runs as before.
+        case notRestarted
+        case notBack
+    }
+
+    private enum Phase: Equatable {
+        case handingOver
+        case running
+        case verifying(isInDoubt: Bool)
     }
 
     /// Two renewals may fail before a turn lapses.
     private static let renewal: Nanoseconds = Roll.lease / 3
+    /// How soon a turn is given again if the agent does not show it. The one that took it may have gone down with it.
+    private static let repetition: Nanoseconds = .seconds(2)
+    /// A host that has closed the command's connection in order to reboot is down within this time.
+    private static let shutdownTime: Nanoseconds = .seconds(60)
 
     package private(set) var turn: Roll
+    /// How long each phase may last.
+    private let timeout: Nanoseconds
     /// The nodes after the present one.
     private var later: ArraySlice<String>
+    private var phase = Phase.handingOver
+    private var phaseBeganAt: Nanoseconds = 0
     private var givenAt: Nanoseconds?
-    private var isRestarting = false
+    /// The stage of ``turn`` in the last answer.
+    private var stage: RollView.Stage?
 
     /// Nil without nodes.
     ///
     /// - Parameter former: the last turn of a roll of the same nodes, to go on from there.
-    package init?(nodes: [String], token: UInt64, acceptsStalls: Bool, resuming former: Roll? = nil) {
+    package init?(
+        nodes: [String], token: UInt64, acceptsStalls: Bool, timeout: Nanoseconds, resuming former: Roll? = nil
+    ) {
+        self.timeout = timeout
         later = nodes.drop { name in former.map { $0.node != name } ?? false }
         guard let first = later.popFirst() else { return nil }
         turn = Roll(token: token, list: Roll.list(of: nodes), node: first, acceptsStalls: acceptsStalls)
-        turn.isRestarted = former?.isRestarted ?? false
+        if former?.isRestarted == true { noteCommandEnded(at: 0) }
     }
 
     /// - Parameters:
     ///   - shown: the turn that an agent shows, and its stage; nil if no agent answers.
     ///   - now: the time since the command began.
     package mutating func next(after shown: (turn: Roll, stage: RollView.Stage)?, at now: Nanoseconds) -> Next {
-        switch shown?.turn == turn ? shown?.stage : nil {
-        case .mayRestart where !isRestarting:
-            isRestarting = true
+        stage = shown?.turn == turn ? shown?.stage : nil
+        switch (phase, stage) {
+        case (.handingOver, .mayRestart):
+            begin(.running, at: now)
             return .restart
-        case .done:
+        case (.handingOver, .recovering):
+            return .fail(.restartedEarly)
+        case (.verifying, .done):
             guard let node = later.popFirst() else { return .end }
-            (turn.node, turn.isRestarted, givenAt) = (node, false, nil)
+            turn.node = node
+            turn.isRestarted = false
+            givenAt = nil
+            begin(.handingOver, at: now)
             return .give
         default:
-            return givenAt.map { now - $0 < Self.renewal } ?? false ? .wait : .give
+            break
         }
+        if let failure = failure(at: now) {
+            // A resumed roll has to run the command again.
+            if stage == .awaitingRestart { turn.isRestarted = false }
+            return .fail(failure)
+        }
+        guard let givenAt else { return .give }
+        return now - givenAt < (stage == nil ? Self.repetition : Self.renewal) ? .wait : .give
     }
 
     package mutating func noteGiven(at now: Nanoseconds) { givenAt = now }
 
-    package mutating func noteRestarted() { (turn.isRestarted, isRestarting, givenAt) = (true, false, nil) }
+    /// - Parameter isInDoubt: whether the command has lost its connection, as it does if the host reboots.
+    package mutating func noteCommandEnded(isInDoubt: Bool = false, at now: Nanoseconds) {
+        turn.isRestarted = true
+        givenAt = nil
+        begin(.verifying(isInDoubt: isInDoubt), at: now)
+    }
+
+    /// The restart command was killed. If it has worked, a resumed roll does not run it again.
+    package mutating func noteCommandKilled() { turn.isRestarted = stage == .recovering }
+
+    private mutating func begin(_ next: Phase, at now: Nanoseconds) {
+        phase = next
+        phaseBeganAt = now
+    }
+
+    private func failure(at now: Nanoseconds) -> Failure? {
+        let waited = now - phaseBeganAt
+        if phase == .verifying(isInDoubt: true), stage == .awaitingRestart, waited >= min(timeout, Self.shutdownTime) {
+            return .commandFailed
+        }
+        guard waited >= timeout else { return nil }
+        switch phase {
+        case .handingOver: return .cannotStop
+        case .running: return .commandHangs
+        case .verifying: return stage == .awaitingRestart ? .notRestarted : .notBack
+        }
+    }
 }

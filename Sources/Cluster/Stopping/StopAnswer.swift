@@ -17,6 +17,10 @@ package struct StopAnswer: Hashable, Sendable {
     package var lost: [PartitionID] = []
     /// The partitions of which no other node has a replica in sync.
     package var onlyCopies: [PartitionID] = []
+    /// The under-replicated partitions that would lose a replica in sync.
+    var weakened: [PartitionID] = []
+    /// Whether Muster lacks a voter, and needs this one for its majority.
+    var isLastVoter = false
     /// The same as ``led``, ``endangered``, ``unprotected`` and ``stalled`` for the groups that Muster only watches.
     package var ledWatched: [WatchedGroup.ID] = []
     package var endangeredWatched: [WatchedGroup.ID] = []

@@ -5,10 +5,12 @@ package import SWIM
 ///
 /// The encoding is the directives one after the other, then a byte with which no directive begins, then the
 /// observations. Agents of 0.1.0 read the directives and stop there. A voter list that a coordinator has written stands
-/// before that byte, after a mark of its own.
+/// before that byte, after a mark of its own. Records that 0.4.0 cannot read come last, so that it loses nothing else.
 struct RunningTimes {
     private static let separator: UInt8 = 0xFF
     private static let votersMark: UInt8 = 0xFE
+    /// Begins those records. It is no observation, so 0.4.0 stops here.
+    static let laterMark = [UInt8](repeating: 0xFF, count: 32)
 
     var directives: [DirectiveEntry] = []
     var voters: VoterList?
@@ -32,11 +34,13 @@ struct RunningTimes {
             voters = list
         }
         guard (try? reader.read()) == RunningTimes.separator else { return }
-        while reader.remaining > 0, observations.count < Witness.mostObservations,
-            let observation = try? Observation(from: &reader)
-        {
+        while !bytes[reader.offset...].starts(with: RunningTimes.laterMark) {
+            guard observations.count < Witness.mostObservations, let observation = try? Observation(from: &reader)
+            else { return }
             observations.append(observation)
         }
+        for _ in RunningTimes.laterMark { _ = try? reader.read(UInt8.self) }
+        while let record = try? DirectiveEntry(from: &reader) { directives.append(record) }
     }
 
     /// What is saved at the given time.
@@ -46,9 +50,12 @@ struct RunningTimes {
             writer.write(RunningTimes.votersMark)
             voters.write(to: &writer)
         }
-        let bytes = DirectivePages.persisted(directives, at: now) + writer.bytes
-        guard !observations.isEmpty else { return bytes }
-        return observations.reduce(into: bytes + [RunningTimes.separator]) { $0 += $1.bytes }
+        let released = directives.filter { $0.firstVersion <= ClusterNode.standingVersion }
+        let later = directives.filter { $0.firstVersion > ClusterNode.standingVersion }
+        let bytes = DirectivePages.persisted(released, at: now) + writer.bytes
+        var rest = observations.flatMap(\.bytes)
+        if !later.isEmpty { rest += RunningTimes.laterMark + DirectivePages.persisted(later, at: now) }
+        return rest.isEmpty ? bytes : bytes + [RunningTimes.separator] + rest
     }
 }
 

@@ -19,7 +19,10 @@ extension AgentQueries {
         guard let answer else {
             throw Problem(type: "not-serving", title: "the node is not running", status: 503)
         }
-        return StopRecord(
-            answer, of: member?.name ?? source.localMember.name, names: AgentQueries.names(source.view), words: words)
+        let view = source.view
+        var record = StopRecord(
+            answer, of: member?.name ?? source.localMember.name, names: AgentQueries.names(view), words: words)
+        record.rollObstacle = RollObstacle(toRestarting: record.node, answer, in: view)?.text(words: words)
+        return record
     }
 }

@@ -46,7 +46,7 @@ extension OperatorOrder {
         case .directives(let directives): directives.map { "\($0)" }.joined(separator: ", ")
         case .voters(let names, let isForced): "voters \(names.joined(separator: " "))" + (isForced ? ", forced" : "")
         case .resize(let resize): "\(resize.replicas) replicas for \(resize.pattern)"
-        case .roll(let roll): roll.isRestarted ? "roll has restarted \(roll.node)" : "roll restarts \(roll.node)"
+        case .roll(let roll): roll.isRestarted ? "roll waits for \(roll.node)" : "roll restarts \(roll.node)"
         case .endRoll: "end of the roll"
         }
     }

@@ -24,6 +24,19 @@ extension StopRecord {
     }
 }
 
+extension RollObstacle {
+    func text(words: BrokerWords) -> String {
+        switch self {
+        case .agentMissing: "its agent does not answer"
+        case .weakens(let partitions, let watched):
+            "\(StopWords(answer: StopAnswer(), words: words).list(partitions, watched) ?? "a group") would lose another replica"
+        case .lastVoter: "a Muster voter is missing, and the others have no majority without it"
+        case .uncoordinated: "no coordinator can transfer its leaderships"
+        case .unknown: "this agent cannot tell how its groups are"
+        }
+    }
+}
+
 private struct StopWords {
     let answer: StopAnswer
     let words: BrokerWords

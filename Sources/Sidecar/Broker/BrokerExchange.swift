@@ -30,6 +30,22 @@ final class BrokerExchange: Sendable {
         var troubles: Set<Trouble> = []
         /// The broker's groups that are not reported, each with the name of an unknown member.
         var unreported: [PartitionID: String] = [:]
+        /// What the broker has last said about its node.
+        var rules = BrokerRules()
+        /// How often a command has reported again after a failure.
+        var returns: UInt64 = 0
+
+        /// Tells the node what has come with a report.
+        ///
+        /// - Parameter run: a number that changes when the broker restarts. Each agent counts from the beginning.
+        mutating func announce(_ told: BrokerRules?, run: UInt64) {
+            guard let node else { return }
+            let run = "\(node.envelope.incarnation) \(run)"
+            guard told != nil || run != rules.run else { return }
+            rules = told ?? rules
+            rules.run = run
+            node.context.announce(rules)
+        }
 
         mutating func note(_ problem: String, _ trouble: Trouble, at now: Time) {
             lastProblem = (problem, now, trouble)
@@ -257,7 +273,7 @@ final class BrokerExchange: Sendable {
                 at: now())
             // This is called under the lock, so that reports arrive in order.
             state.node?.context.report(state.machine.reports)
-            if let rules { state.node?.context.announce(rules) }
+            state.announce(rules, run: report.session)
         }
     }
 
@@ -307,10 +323,10 @@ final class BrokerExchange: Sendable {
                 for ack in acks { words.append(try ack.get()) }
                 state.machine.account.replace(with: replicas, at: now())
                 state.machine.count("reports")
-                state.troubles.remove(.look)
+                if state.troubles.remove(.look) != nil { state.returns += 1 }
                 for (partition, word) in words { state.machine.acknowledge(word, on: partition) }
                 state.node?.context.report(state.machine.reports)
-                if let rules { state.node?.context.announce(rules) }
+                state.announce(rules, run: state.returns)
                 return .success(())
             } catch {
                 return .failure(error)

@@ -120,8 +120,6 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
     package var relays = false
     /// Whether ``groups`` and ``watched`` list those of the whole cluster.
     package var showsAll = false
-    /// A text that changes exactly when the broker restarts; nil if the adapter cannot tell.
-    package var run: String?
     /// Whether the broker slows its copies down to a rate. False: it could, but the adapter may not ask it to.
     package var throttles: Bool?
     /// Whether the adapter understands ``AdapterRequest/check``.
@@ -166,7 +164,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         takesOver = try container.decodeIfPresent(Bool.self, forKey: .takesOver) ?? false
         relays = try container.decodeIfPresent(Bool.self, forKey: .relays) ?? false
         showsAll = try container.decodeIfPresent(Bool.self, forKey: .showsAll) ?? false
-        run = try container.decodeIfPresent(String.self, forKey: .run)
+        rules.run = try container.decodeIfPresent(String.self, forKey: .run)
         mark = try container.decodeNumberIfPresent(forKey: .mark)
         since = try container.decodeNumberIfPresent(forKey: .since)
         gone = try container.decodeIfPresent([AdapterRequest.GroupName].self, forKey: .gone) ?? []

@@ -21,6 +21,7 @@ extension SimulatedBrokers {
         if model.throttles == true, !processes[node].throttle.groups.isEmpty {
             rules.flow = BrokerRules.Flow(copied: processes[node].sent, written: 0)
         }
+        if model.tellsRuns { rules.run = "\(processes[node].starts)" }
         rules.limits = limits
         if faults.contains(.alarm) {
             rules.alarms = ["disk"]

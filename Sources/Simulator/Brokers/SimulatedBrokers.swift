@@ -12,6 +12,8 @@ struct SimulatedBrokers {
 
     /// The state of one node's broker.
     struct Process {
+        /// How often it was started.
+        var starts: UInt64 = 0
         /// The factor by which it copies slower than usual, in thousandths.
         var slowness: UInt64 = 1_000
         /// How it lies, if it does.

@@ -27,7 +27,7 @@ struct PromiseWatch {
     /// When a line of the timeline last began or ended.
     var lineAt: UInt64 = 0
     /// The node that a roll has stopped last, and when its broker starts again.
-    var rolled: (node: Int, until: UInt64)?
+    var rolled: RolledNode?
     /// When two looks of one agent in a row last showed a group without a leader.
     var lackShownAt: UInt64?
     /// Since when two nodes have each had a majority of the voters.

@@ -44,6 +44,7 @@ extension Engine {
         guard !brokers.groups.isEmpty, hasBroker(node) else { return }
         if !keepsDisk { brokers.loseData(of: node, at: now, brokerReach) }
         settleBrokers()
+        if !hosts[node].isBrokerUp { brokers.processes[node].starts += 1 }
         (hosts[node].isBrokerUp, hosts[node].brokerCrashedAt) = (true, nil)
         brokers.processes[node].hasJoined = true
         unsettleBrokers()
@@ -99,6 +100,7 @@ extension Engine {
             reports[node].last = brokers.reports(of: node, at: now, reach: brokerReach)
         }
         command(.report(reports[node].last), node: node)
+        announceSession(of: node)
     }
 
     /// Begins a line of the timeline about brokers.

@@ -61,8 +61,8 @@ extension Engine {
             }
         case .order(let order, let through):
             if let node = through ?? operatorsAgent, hosts[node].isUp { give(order, through: node) }
-        case .roll(let selector, _, let acceptsStalls, _):
-            beginRoll(of: touch(selector, &stream), acceptsStalls: acceptsStalls, fault: index)
+        case .roll(let selector, let options):
+            beginRoll(of: touch(selector, &stream), options, fault: index)
         case .declare(let name, let through):
             guard let node = through ?? operatorsAgent, hosts[node].isUp else { break }
             let topics = scenario.configuration.topics.filter { $0.name == name }
@@ -196,6 +196,10 @@ extension Engine {
             askToStop(node, of: index)
         case .roll:
             conductRoll(of: index)
+        case .beginRestart(let node):
+            if !isQuiet { beginRestart(of: node, fault: index) }
+        case .stopBroker(let node):
+            stopBroker(node)
         case .startAgent(let node) where hosts[node].isUp && nodes[node].isLeaving:
             // A pause has delayed the end of the former process.
             act(.step(fault: index, step), at: now + 1_000_000_000)

@@ -1,78 +1,139 @@
 import BasicContainers
 import Cluster
+import Placement
 import SWIM
 
 /// A run of `muster roll`.
 struct SimulatedRoll {
     /// Its line of the timeline.
     let fault: Int
+    let options: RollOptions
+    let beganAt: UInt64
     var conductor: RollConductor
+    /// When the restart command ends; nil if none runs.
+    var commandEndsAt: UInt64?
 }
 
-/// Operators that restart brokers with `muster roll`. The restart's command ends as soon as its broker has stopped.
+/// Operators that restart brokers with `muster roll`.
 extension Engine {
     /// How often the command asks its agent, in nanoseconds.
     private static let rollInterval: UInt64 = 500_000_000
+    /// How long a broker survives its agent when their host shuts down.
+    private static let brokerStopTime: UInt64 = 2_000_000_000
 
-    mutating func beginRoll(of members: [Int], acceptsStalls: Bool, fault: Int) {
-        let names = members.map { hosts[$0].name }
-        guard let conductor = RollConductor(nodes: names, token: faultKey(fault), acceptsStalls: acceptsStalls) else {
-            return
-        }
-        rolls.append(SimulatedRoll(fault: fault, conductor: conductor))
+    mutating func beginRoll(of members: [Int], _ options: RollOptions, fault: Int) {
+        let former = options.resumes ? agent(for: options).flatMap { shownTurn(at: $0) }?.turn : nil
+        let conductor = RollConductor(
+            nodes: members.map { hosts[$0].name }, token: faultKey(fault), acceptsStalls: options.acceptsStalls,
+            timeout: options.timeout, resuming: former)
+        guard let conductor else { return }
+        rolls.append(SimulatedRoll(fault: fault, options: options, beganAt: now, conductor: conductor))
         conductRoll(of: fault)
     }
 
-    /// The command asks its agent, and does what is due.
+    /// The command asks an agent, and does what is due.
     mutating func conductRoll(of fault: Int) {
-        guard let place = rolls.firstIndex(where: { $0.fault == fault }),
-            case .roll(_, let down, _, let through) = scenario.timeline[fault].action
-        else { return }
+        guard let place = rolls.firstIndex(where: { $0.fault == fault }) else { return }
         act(.step(fault: fault, .roll), at: now + Engine.rollInterval)
-        guard let agent = through ?? operatorsAgent, hosts[agent].isUp, hosts[agent].pausedUntil <= now else { return }
-        let view = nodes[agent].view(at: hosts[agent].clock(at: now))
-        let shown = view.roll.flatMap { last in view.rollStage.map { (turn: last.roll, stage: $0) } }
-        let next = rolls[place].conductor.next(after: shown, at: now)
-        let turn = rolls[place].conductor.turn
-        switch next {
-        case .wait: break
+        var roll = rolls.remove(at: place)
+        if advance(&roll) { rolls.append(roll) }
+    }
+
+    /// Returns whether the roll goes on.
+    private mutating func advance(_ roll: inout SimulatedRoll) -> Bool {
+        let elapsed = now - roll.beganAt
+        if let end = roll.commandEndsAt, end <= now {
+            roll.commandEndsAt = nil
+            roll.conductor.noteCommandEnded(isInDoubt: roll.options.ending == .disconnected, at: elapsed)
+        }
+        guard let agent = agent(for: roll.options) else { return true }
+        switch roll.conductor.next(after: shownTurn(at: agent), at: elapsed) {
+        case .wait:
+            return true
         case .give:
-            if give(.roll(turn), through: agent) {
-                rolls[place].conductor.noteGiven(at: now)
-            } else {
-                rolls.remove(at: place)
+            guard let refusal = send(.roll(roll.conductor.turn), to: agent) else {
+                roll.conductor.noteGiven(at: elapsed)
+                return true
             }
+            guard refusal.rule != "not-serving" else { return true }
+            observer.evidence.add(.objections)
         case .restart:
-            guard let node = hosts.firstIndex(where: { $0.name == turn.node }) else { return }
-            restartBroker(of: node, in: turn, down: down, fault: fault)
-            rolls[place].conductor.noteRestarted()
+            startCommand(of: &roll)
+            return true
         case .end:
-            give(.endRoll(token: turn.token, isFinished: true), through: agent)
-            rolls.remove(at: place)
+            watchEnd(of: roll)
+            send(.endRoll(token: roll.conductor.turn.token, isFinished: true), to: agent)
+        case .fail:
+            observer.evidence.add(.objections)
+            if roll.commandEndsAt != nil { roll.conductor.noteCommandKilled() }
+            send(.roll(roll.conductor.turn), to: agent)
+            send(.endRoll(token: roll.conductor.turn.token, isFinished: false), to: agent)
+        }
+        return false
+    }
+
+    /// The first address that answers, even if its agent has just started.
+    private func agent(for options: RollOptions) -> Int? {
+        let addresses = options.through.map { $0..<$0 + 1 } ?? hosts.indices
+        return addresses.first { hosts[$0].isUp && hosts[$0].pausedUntil <= now }
+    }
+
+    private func shownTurn(at agent: Int) -> (turn: Roll, stage: RollView.Stage)? {
+        let view = nodes[agent].view(at: hosts[agent].clock(at: now))
+        return view.roll.flatMap { last in view.rollStage.map { (turn: last.roll, stage: $0) } }
+    }
+
+    /// Returns the refusal.
+    @discardableResult
+    private mutating func send(_ order: OperatorOrder, to agent: Int) -> Reason? {
+        defer { drain(agent) }
+        return nodes[agent].accept(order, at: hosts[agent].clock(at: now), into: &effects)
+    }
+
+    // MARK: - The restart command
+
+    private mutating func startCommand(of roll: inout SimulatedRoll) {
+        let options = roll.options
+        switch options.ending {
+        case .atOnce: roll.commandEndsAt = now
+        case .disconnected: roll.commandEndsAt = now + options.delay
+        case .whenUp: roll.commandEndsAt = now + options.delay + options.down
+        case .never: roll.commandEndsAt = .max
+        }
+        guard let node = hosts.firstIndex(where: { $0.name == roll.conductor.turn.node }) else { return }
+        watchCommand(for: node, of: roll)
+        guard options.delay > 0 else { return beginRestart(of: node, fault: roll.fault) }
+        act(.step(fault: roll.fault, .beginRestart(node: node)), at: now + options.delay)
+    }
+
+    mutating func beginRestart(of node: Int, fault: Int) {
+        guard case .roll(_, let options) = scenario.timeline[fault].action else { return }
+        switch options.target {
+        case .nothing:
+            break
+        case .broker:
+            stopBroker(node)
+            act(.step(fault: fault, .startBroker(node: node)), at: now + options.down)
+        case .agent, .host:
+            guard hosts[node].isUp else { return }
+            hosts[node].keepsBroker = true
+            nodes[node].stop(at: hosts[node].clock(at: now), into: &effects)
+            drain(node)
+            if options.target == .host {
+                act(.step(fault: fault, .stopBroker(node: node)), at: now + Engine.brokerStopTime)
+            }
+            act(.step(fault: fault, .startAgent(node: node)), at: now + Engine.brokerStopTime + options.down)
         }
     }
 
-    private mutating func restartBroker(of node: Int, in turn: Roll, down: UInt64, fault: Int) {
-        settleBrokers()
-        if let other = promises.rolled, other.until > now {
-            observer.violate(
-                .stopsUnnoticed, "a roll stops \(turn.node) while it has \(hosts[other.node].name) down", at: now)
-        }
-        if !turn.acceptsStalls, now - promises.lineAt > newsTime, isHarmKnown(ofStopping: node),
-            let loss = loss(without: node)
-        {
-            observer.violate(.stopsUnnoticed, "a roll stops \(turn.node), and \(loss)", at: now)
-        }
-        observer.evidence.add(.rolled)
-        promises.rolled = (node, now + down)
-        stopBroker(node)
-        act(.step(fault: fault, .startBroker(node: node)), at: now + down)
-    }
-
-    /// No program can know more than foreign brokers do.
-    private func isHarmKnown(ofStopping node: Int) -> Bool {
-        guard scenario.brokers.areForeign else { return true }
-        guard let look = brokers.look(from: node, at: now, brokerReach) else { return false }
-        return stopObjection(to: node, by: look, askedThrough: node) != nil
+    /// A broker that was written for Muster opens a new session after its own start, and after its agent's.
+    mutating func announceSession(of node: Int) {
+        let session = hosts[node].boots + brokers.processes[node].starts
+        guard hosts[node].isUp, hosts[node].session != session else { return }
+        hosts[node].session = session
+        var rules = BrokerRules()
+        rules.run = "\(session)"
+        nodes[node].announce(rules, at: hosts[node].clock(at: now), into: &effects)
+        drain(node)
     }
 }

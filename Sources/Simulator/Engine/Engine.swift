@@ -35,6 +35,9 @@ struct Engine: ~Copyable {
         case askToStop(node: Int)
         /// The command of a rolling restart asks its agent again.
         case roll
+        /// The restart command of a roll takes effect.
+        case beginRestart(node: Int)
+        case stopBroker(node: Int)
         /// The agent of a stopped node starts. Its broker follows some seconds later.
         case startAgent(node: Int)
         /// An operator approves a proposal that they have read.

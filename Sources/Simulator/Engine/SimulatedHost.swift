@@ -102,6 +102,8 @@ struct SimulatedHost {
     var act: ClusterConfiguration.Act?
     /// The number of the valid broker event.
     var brokerNumber: UInt32 = 0
+    /// The last session of its broker that the agent has seen.
+    var session: UInt64 = 0
 
     init(index: Int, name: String, seed: UInt64) {
         self.name = name

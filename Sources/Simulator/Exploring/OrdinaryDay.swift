@@ -48,8 +48,11 @@ struct OrdinaryDay {
         let three = "[n\(first), n\(first + 1), n\(first + 2)]"
         switch pick(0...(kind == .kafka ? 4 : 3)) {
         case 0:
+            let command =
+                "restarts: \(pick(["broker", "host", "agent"])), ends: \(pick(["at-once", "when-up", "disconnected"])), "
+                + "after: \(pick([0, 8]))s, down: \(pick(2...15))s"
             return (
-                [(at, "roll: {nodes: \(three), down: \(pick(2...15))s}")], [.rolled: 3, .displaced: 0, .resized: 0]
+                [(at, "roll: {nodes: \(three), \(command)}")], [.rolled: 3, .displaced: 0, .resized: 0]
             )
         case 1:
             return (

@@ -114,6 +114,15 @@ package struct ScenarioDraw {
         return lines.enumerated().sorted { ($0.1.at, $0.0) < ($1.1.at, $1.0) }.map(\.1)
     }
 
+    /// A roll with any kind of restart command.
+    private mutating func roll(of nodes: [String]) -> String {
+        let target = pick([.broker, .host] + RollOptions.Target.allCases)
+        let ending = pick([.atOnce] + RollOptions.Ending.allCases)
+        return
+            "for: 40s, roll: {nodes: [\(nodes.joined(separator: ", "))], restarts: \(target.rawValue), ends: \(ending.rawValue), "
+            + "after: \(pick([0, 0, 3, 12]))s, down: \(pick([200, 5_000, 5_000, 25_000]))ms, timeout: 30s}"
+    }
+
     /// A roll, other voters or another number of replicas, and a fault in the midst of it.
     private mutating func command(under act: String) -> [Line] {
         swap(&stream, &commands)
@@ -124,7 +133,7 @@ package struct ScenarioDraw {
             names.remove(at: number(0...names.count - 1))
         }
         let change = "change-voters: [\(voters.joined(separator: ", "))]"
-        var orders = [change, change, "for: 40s, roll: {nodes: [\(voters.joined(separator: ", "))], down: 5s}"]
+        var orders = [change, change, roll(of: voters)]
         if kind == .kafka { orders.append("resize: {topic: orders, replicas: \(number(2...3)), lower: true}") }
         var faults = [
             "crash: \(node)", "crash: coordinator", "split: majority", "split: minority-third",

@@ -205,6 +205,8 @@ public struct Scenario: Sendable {
         var consumers: [Int] = []
         /// Whether each adapter shows all groups, or only those of its own node.
         var showsAll = true
+        /// Whether each adapter reports the run of its broker.
+        var tellsRuns = true
         /// Whether each adapter shows a group as its leader sees it.
         var relays = true
         /// Whether applications spread new groups over all brokers. Otherwise the first ones get them.

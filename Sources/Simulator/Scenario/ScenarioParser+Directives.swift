@@ -58,12 +58,21 @@ extension ScenarioParser {
     /// Reads `{nodes: all, down: 5s}`.
     func roll(_ value: ScenarioNode) throws(ScenarioError) -> Fault.Action {
         let reader = try MappingReader(
-            value, name: "roll", allowed: ["nodes", "down", "accept_stalls", "through"], file: file)
-        return .roll(
-            try selector(try reader.required("nodes"), name: "roll", allowing: [.picked]),
-            down: try reader.duration("down") ?? 5_000_000_000,
-            acceptsStalls: try reader.flag("accept_stalls") ?? false,
-            through: try through(reader))
+            value, name: "roll",
+            allowed: ["nodes", "down", "accept_stalls", "through", "restarts", "ends", "after", "timeout", "resume"],
+            file: file)
+        var roll = RollOptions()
+        roll.target =
+            try reader.value("restarts", "broker, agent, host or nothing", RollOptions.Target.init) ?? roll.target
+        roll.ending =
+            try reader.value("ends", "at-once, when-up, disconnected or never", RollOptions.Ending.init) ?? roll.ending
+        roll.delay = try reader.duration("after") ?? roll.delay
+        roll.down = try reader.duration("down") ?? roll.down
+        roll.timeout = try reader.duration("timeout") ?? roll.timeout
+        roll.acceptsStalls = try reader.flag("accept_stalls") ?? false
+        roll.resumes = try reader.flag("resume") ?? false
+        roll.through = try through(reader)
+        return .roll(try selector(try reader.required("nodes"), name: "roll", allowing: [.picked]), roll)
     }
 
     /// Reads `[n4, n5, n6]`, or `{to: [n4, n5, n6], through: n2}`.

@@ -5,8 +5,7 @@ extension ScenarioParser {
     static let foreignKeys = [
         "like", "cancels", "agentless", "hidden", "stray_steps", "needs", "quorum", "disk", "tell_racks", "tag",
         "throttles", "spare", "journal", "consumers", "shows_all", "relays", "spread", "in_memory", "declared",
-        "account",
-        "reserves", "needs_quorum",
+        "account", "tell_runs", "reserves", "needs_quorum",
     ]
 
     /// Reads `like`, which also sets the times of that broker and of its adapter.
@@ -53,6 +52,7 @@ extension ScenarioParser {
             scenario.brokers.journal = try selector(node, name: "journal", allowing: .fixed).fixedNodes ?? []
         }
         scenario.brokers.showsAll = try reader.flag("shows_all") ?? true
+        scenario.brokers.tellsRuns = try reader.flag("tell_runs") ?? true
         scenario.brokers.relays = try reader.flag("relays") ?? true
         scenario.brokers.spreads = try reader.flag("spread") ?? false
         scenario.brokers.disk = try reader.size("disk")

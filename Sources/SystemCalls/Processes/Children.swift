@@ -80,7 +80,7 @@ package enum Children {
     }
 
     /// The numbers of all processes that this one can see.
-    private static func running() -> [Int32] {
+    static func running() -> [Int32] {
         guard let directory = opendir("/proc") else { return [] }
         defer { closedir(directory) }
         var processes: [Int32] = []

@@ -59,6 +59,26 @@ import Testing
         #expect(node.all == [.report([F.partition(1)]), .rules(rules)])
     }
 
+    @Test func aNewSessionIsANewRun() throws {
+        let exchange = exchange()
+        for session in [1, 2] as [UInt64] {
+            _ = try exchange.open(since: nil, incarnation: nil, session: nil)
+            _ = try exchange.report(F.report([], session: session, sequence: 1))
+            _ = try exchange.report(F.report([], session: session, sequence: 2))
+            #expect(node.runCount == Int(session))
+        }
+    }
+
+    @Test func aReplyAfterAFailedCommandIsANewRun() throws {
+        let exchange = exchange()
+        let reply = ExecReply(envelope: F.envelope, replicas: [], acks: nil)
+        for _ in 0..<2 { try exchange.accept(reply) }
+        #expect(node.runCount == 1)
+        exchange.noteFailure("status", "the broker is down")
+        try exchange.accept(reply)
+        #expect(node.runCount == 2)
+    }
+
     @Test func whatIsRefusedChangesNothingAndIsCounted() throws {
         let exchange = exchange()
         _ = try exchange.open(since: nil, incarnation: nil, session: nil)

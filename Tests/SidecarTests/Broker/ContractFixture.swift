@@ -63,8 +63,10 @@ final class ReportingNode: Sendable {
     }
 
     private let events = Mutex<[Event]>([])
+    private let runs = Mutex<Set<String?>>([])
     let desired = DesiredSteps()
 
+    var runCount: Int { runs.withLock { $0.count } }
     var all: [Event] { events.withLock { $0 } }
 
     var context: BrokerContext {
@@ -75,7 +77,14 @@ final class ReportingNode: Sendable {
             report: { reports in self.events.withLock { $0.append(.report(reports.map(\.partition))) } },
             reportAbsence: { self.events.withLock { $0.append(.absence) } },
             name: { $0 == ContractFixture.a ? "n1" : $0 == ContractFixture.b ? "n2" : nil },
-            announce: { rules in self.events.withLock { $0.append(.rules(rules)) } })
+            announce: { self.note($0) })
+    }
+
+    private func note(_ announced: BrokerRules) {
+        var rules = announced
+        let run = rules.run.take()
+        runs.withLock { _ = $0.insert(run) }
+        if rules != BrokerRules() { events.withLock { $0.append(.rules(rules)) } }
     }
 }
 

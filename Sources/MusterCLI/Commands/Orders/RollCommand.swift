@@ -13,7 +13,8 @@ struct RollCommand: AsyncParsableCommand {
         abstract: "Restart brokers one after the other.",
         discussion: """
             Each node hands its leaders over. Once no group needs it, your command runs on this host, with the node's name for {node}. \
-            The next node begins once the broker is in sync, the same leaders are back, and the cluster is healthy.
+            The next node begins once the broker (or only its agent) is seen to have restarted, it is in sync, the same leaders are back, \
+            and the cluster has no new fault. So your command may return early, or reboot the host.
 
             The roll first lists the groups that a restart makes unavailable, or whose messages it loses. If there are any, it needs \
             --accept-stalls. It stops at the first failure. Only one roll runs at a time. Ctrl-C lets a restart under way end; a \
@@ -23,12 +24,13 @@ struct RollCommand: AsyncParsableCommand {
               muster roll --exec 'ssh {node} systemctl restart kafka'
               muster roll n4 n5 --exec 'ssh {node} systemctl restart kafka' --dry-run
               muster roll --exec 'ssh {node} systemctl restart kafka' --resume
+              muster roll --exec 'ssh {node} reboot' --address n1 --address n2
 
             EXIT STATUS
               0 all brokers are back
               1 your command has failed
-              4 a node has not handed over, or is not back, within --timeout
-              5 the cluster is not healthy; nothing was restarted
+              4 a node has not handed over, restarted or come back within --timeout, or your command hangs
+              5 the first restart would make a fault worse; nothing was restarted
               7 refused
             """)
 
@@ -49,7 +51,8 @@ struct RollCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "How long a node may take to hand over, and again to be back. (default: 30m)", valueName: "time"),
+            "How long a node may take to hand over, your command to end, and the node to be back, each. (default: 30m)",
+            valueName: "time"),
         transform: PlainNumber.read)
     var timeout = Span(argument: "30m")!
 
@@ -62,12 +65,14 @@ struct RollCommand: AsyncParsableCommand {
         var command: String
         var unavailable: String?
         var loses: String?
+        var obstacle: String?
 
         var needsConsent: Bool { unavailable != nil || loses != nil }
 
         var text: String {
             "\(node): \(command)" + (unavailable.map { "\n  unavailable meanwhile: \($0)" } ?? "")
                 + (loses.map { "\n  loses its messages: \($0)" } ?? "")
+                + (obstacle.map { "\n  cannot restart now: \($0)" } ?? "")
         }
     }
 
@@ -87,34 +92,57 @@ struct RollCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await options.place.withClient { client in
+            try await client.checkAccess()
             let last = try await MusterClient.ordering { try await client.roll() }
-            let nodes = try await nodes(client)
+            let members = try await client.members().filter { $0.state != .left }
+            let nodes = try await nodes(among: members, resuming: resume ? last : nil, client)
             let former = resume ? try Self.turn(toResume: last, of: nodes) : nil
             guard
                 let conductor = RollConductor(
-                    nodes: nodes, token: .random(in: 1 ... .max), acceptsStalls: acceptStalls, resuming: former)
+                    nodes: nodes, token: .random(in: 1 ... .max), acceptsStalls: acceptStalls,
+                    timeout: timeout.nanoseconds, resuming: former)
             else { throw CommandFailure("there is no broker to restart", status: Exit.notFound) }
             let left = nodes.drop { $0 != conductor.turn.node }.dropFirst(conductor.turn.isRestarted ? 1 : 0)
             if resume {
                 Terminal.say("the last roll has restarted \(nodes.count - left.count) of these \(nodes.count) brokers")
             }
             let previews = try await preview(Array(left), client)
-            try await check(previews, needsHealth: !conductor.turn.isRestarted, client)
+            let older = members.first { $0.state == .alive && $0.protocolVersion ?? .max < Roll.verifyingVersion }
+            if !conductor.turn.isRestarted {
+                try await checkHealth(before: previews.first, isVerified: older == nil, client)
+            }
+            guard acceptStalls || !previews.contains(where: \.needsConsent) else {
+                throw CommandFailure(
+                    "nothing is restarted, because groups would suffer; --accept-stalls allows that",
+                    status: Exit.refused)
+            }
+            if let older {
+                Terminal.say(
+                    "warning: \(older.name) runs an earlier release, which does not verify restarts: "
+                        + "your command must not return before the broker has stopped")
+            }
             guard !dryRun else { return }
             let commands = Dictionary(previews.map { ($0.node, $0.command) }) { first, _ in first }
             try await Rolling(
-                client: client, conductor: conductor, commands: commands, limit: timeout, isJSON: options.isJSON
+                client: client, conductor: conductor, commands: commands, limit: timeout, isVerified: older == nil,
+                isJSON: options.isJSON
             ).run()
             if !options.isJSON { Terminal.say("\(Units.count(left.count, "broker")) restarted") }
         }
     }
 
     /// The chosen nodes, or else all that have a broker.
-    private func nodes(_ client: MusterClient) async throws -> [String] {
-        guard choice.isEmpty else { return try await choice.names(client) }
-        let members = try await client.members().filter { $0.state != .left }
-        let withAdapters = members.filter { $0.broker != nil }
-        return NodeChoice.names(of: withAdapters.isEmpty ? members : withAdapters)
+    private func nodes(among members: [MemberRecord], resuming last: RollRecord?, _ client: MusterClient) async throws
+        -> [String]
+    {
+        let brokerless = try await client.setup()?.brokerless ?? []
+        let brokers = members.filter { !brokerless.contains($0.name) }
+        let withAdapters = brokers.filter { $0.broker != nil }
+        let names =
+            choice.isEmpty
+            ? NodeChoice.names(of: withAdapters.isEmpty ? brokers : withAdapters)
+            : try await choice.names(client) { !brokerless.contains($0.name) }
+        return last.flatMap(Roll.init).map { $0.completing(names) } ?? names
     }
 
     static func turn(toResume last: RollRecord?, of nodes: [String]) throws(CommandFailure) -> Roll {
@@ -135,12 +163,12 @@ struct RollCommand: AsyncParsableCommand {
             let record = try await client.stopRecord(of: node)
             let preview = Preview(
                 node: node, command: try Self.command(exec, for: node), unavailable: record.unavailable,
-                loses: record.loses)
+                loses: record.loses, obstacle: record.rollObstacle)
             if options.isJSON {
                 Terminal.print(try OutputFormat.json(preview, isPretty: false))
             } else if dryRun {
                 Terminal.print(preview.text)
-            } else if preview.needsConsent {
+            } else if preview.needsConsent || preview.obstacle != nil {
                 Terminal.say(preview.text)
             }
             previews.append(preview)
@@ -148,15 +176,18 @@ struct RollCommand: AsyncParsableCommand {
         return previews
     }
 
-    /// - Parameter needsHealth: false if the roll begins by waiting for a broker that it has restarted.
-    private func check(_ previews: [Preview], needsHealth: Bool, _ client: MusterClient) async throws {
-        let status = try await client.status()
-        guard status.isHealthy || !needsHealth else {
-            throw CommandFailure("nothing is restarted: \(StatusTable.headline(status).text)", status: Exit.unhealthy)
-        }
-        guard acceptStalls || !previews.contains(where: \.needsConsent) else {
+    /// Only the first node counts, because its restart may end the fault. Later ones wait in their turn.
+    private func checkHealth(before first: Preview?, isVerified: Bool, _ client: MusterClient) async throws {
+        if let first, let obstacle = first.obstacle {
             throw CommandFailure(
-                "nothing is restarted, because groups would suffer; --accept-stalls allows that", status: Exit.refused)
+                "nothing is restarted: the cluster is not healthy, and \(first.node) cannot restart: \(obstacle); "
+                    + "if the restart of another node ends the fault, name that node first", status: Exit.unhealthy)
+        }
+        // Agents of 0.4.0 end a turn only in a healthy cluster.
+        guard !isVerified else { return }
+        let status = try await client.status()
+        guard status.isHealthy else {
+            throw CommandFailure("nothing is restarted: \(StatusTable.headline(status).text)", status: Exit.unhealthy)
         }
     }
 }

@@ -13,28 +13,37 @@ import SystemCalls
 struct Rolling: Sendable {
     /// How long a stage lasts before the agent is asked what it waits for.
     private static let explanationPause = Duration.seconds(5)
+    /// The status with which ssh exits if it loses its connection, or gets none.
+    private static let disconnected = BoundedCommand.Failure.exited(status: 255)
 
-    let client: MusterClient
-    var conductor: RollConductor
+    private let client: MusterClient
+    private var conductor: RollConductor
     /// By node.
-    let commands: [String: String]
-    /// How long a node may take before its restart, and after it.
-    let limit: Span
-    let isJSON: Bool
+    private let commands: [String: String]
+    /// The conductor's timeout, for messages.
+    private let limit: Span
+    /// Whether all agents verify restarts. Those of 0.4.0 believe the command.
+    private let isVerified: Bool
+    private let isJSON: Bool
 
     private let began = ContinuousClock.now
-    /// When the present wait began.
-    private var since = ContinuousClock.now
     private var explainedAt = ContinuousClock.now
     /// The process of the operator's command, while it runs.
     private var restart: Int32?
+    private var hasGiven = false
     private var shown: RollRecord?
     private var reason: String?
 
-    init(client: MusterClient, conductor: RollConductor, commands: [String: String], limit: Span, isJSON: Bool) {
-        (self.client, self.conductor, self.commands, self.limit, self.isJSON) = (
-            client, conductor, commands, limit, isJSON
-        )
+    init(
+        client: MusterClient, conductor: RollConductor, commands: [String: String], limit: Span, isVerified: Bool,
+        isJSON: Bool
+    ) {
+        self.client = client
+        self.conductor = conductor
+        self.commands = commands
+        self.limit = limit
+        self.isVerified = isVerified
+        self.isJSON = isJSON
     }
 
     private var node: String { conductor.turn.node }
@@ -59,30 +68,30 @@ struct Rolling: Sendable {
     }
 
     private mutating func conduct() async throws {
-        while true {
-            try noteEndOfRestart()
-            let record = try await MusterClient.unlessAway { [client] in try await client.roll() } ?? nil
-            let stage = record?.stage.flatMap(RollView.Stage.init)
-            let turn = record.flatMap(Roll.init).flatMap { turn in stage.map { (turn: turn, stage: $0) } }
-            if turn?.turn == conductor.turn, let record { try await show(record) }
-            let former = node
-            switch conductor.next(after: turn, at: elapsed) {
-            case .give: try await give()
-            case .restart: try startRestart()
-            case .wait: break
-            case .end:
-                // Otherwise the turn lapses.
-                try? await client.endRoll(token: RollRecord(conductor.turn).token, isFinished: true)
-                return
-            }
-            if node != former { since = .now }
-            guard restart != nil || since.duration(to: .now) < limit.duration else {
-                let what = conductor.turn.isRestarted ? "is not back" : "cannot stop"
-                throw CommandFailure(
-                    "\(node) \(what) after \(limit)" + (reason.map { ": \($0)" } ?? ""), status: Exit.timedOut)
-            }
+        while try await advance() {
             try await Task.sleep(for: Directing.interval)
         }
+        await insist { try await client.endRoll(token: RollRecord(conductor.turn).token, isFinished: true) }
+    }
+
+    /// Asks an agent, and does what is due. Returns false once all nodes are back.
+    private mutating func advance() async throws -> Bool {
+        try noteEndOfRestart()
+        let record = try await MusterClient.unlessAway { [client] in try await client.roll() } ?? nil
+        let stage = record?.stage.flatMap(RollView.Stage.init)
+        let turn = record.flatMap(Roll.init).flatMap { turn in stage.map { (turn: turn, stage: $0) } }
+        if turn?.turn == conductor.turn, let record { try show(record) }
+        switch conductor.next(after: turn, at: elapsed) {
+        case .give: try await give()
+        case .restart: try startRestart()
+        case .wait: break
+        case .end: return false
+        case .fail(let failure):
+            killRestart()
+            throw error(for: failure)
+        }
+        try await explain(stage)
+        return true
     }
 
     private mutating func give() async throws {
@@ -90,36 +99,69 @@ struct Rolling: Sendable {
         let isGiven = try await MusterClient.ordering {
             try await MusterClient.unlessAway { try await client.give(record) } != nil
         }
-        if isGiven { conductor.noteGiven(at: elapsed) }
+        guard isGiven else { return }
+        hasGiven = true
+        conductor.noteGiven(at: elapsed)
     }
 
-    /// Lets a restart under way end, notes how far the roll has come, and ends it.
-    private func giveUp() async {
-        if let restart {
-            Terminal.say("waiting for the end of the command for \(node); another Ctrl-C ends it")
-            do {
-                try await Interruption.ending { [self] in
-                    var rolling = self
-                    try await rolling.awaitRestart()
-                }
-            } catch is Interruption {
-                kill(restart, SIGTERM)
-            } catch {
-                Terminal.say("muster: \(error)")
+    /// Repeats one of the last requests for a moment while no agent answers. Without them the turn lapses.
+    private func insist(_ request: () async throws -> Void) async {
+        let deadline = ContinuousClock.now + .seconds(3)
+        do {
+            while try await MusterClient.unlessAway(request) == nil, ContinuousClock.now < deadline {
+                try await Task.sleep(for: Directing.interval)
             }
+        } catch {
+            // A refusal means that the turn is not this roll's any more.
         }
-        let own = RollRecord(conductor.turn)
-        guard (try? await client.roll())?.token == own.token else { return }
-        try? await client.endRoll(token: own.token, isFinished: false)
-        Terminal.say("the roll has stopped at \(node); the same command with --resume goes on from there")
     }
 
-    /// Keeps the turn until the operator's command has ended, and tells the agent of that end.
-    private mutating func awaitRestart() async throws {
-        while restart != nil {
-            try await Task.sleep(for: Directing.interval)
-            try noteEndOfRestart()
-            if conductor.next(after: nil, at: elapsed) == .give { try? await give() }
+    /// Lets a restart command end, notes how far the roll has come, and ends it.
+    private func giveUp() async {
+        guard restart != nil else { return await endEarly() }
+        Terminal.say("waiting for the end of the command for \(node); another Ctrl-C ends it")
+        try? await Interruption.ending { [self] in
+            var rolling = self
+            await rolling.awaitRestart()
+            await Task { [rolling] in await rolling.endEarly() }.value
+        }
+    }
+
+    /// Keeps the turn until the operator's command has ended. Ends that command if the task is cancelled.
+    private mutating func awaitRestart() async {
+        do {
+            while restart != nil, try await advance() {
+                try await Task.sleep(for: Directing.interval)
+            }
+        } catch {
+            if !Task.isCancelled { Terminal.say("muster: \(error)") }
+            killRestart()
+        }
+    }
+
+    private func endEarly() async {
+        let own = RollRecord(conductor.turn)
+        if hasGiven { await insist { try await client.give(own) } }
+        await insist { try await client.endRoll(token: own.token, isFinished: false) }
+        guard hasGiven else { return }
+        let next = own.restarted ? "waits for it, and goes on" : "restarts it, and goes on"
+        Terminal.say("the roll has stopped at \(node); the same command with --resume \(next)")
+    }
+
+    private func error(for failure: RollConductor.Failure) -> CommandFailure {
+        let why = reason.map { ": \($0)" } ?? ""
+        return switch failure {
+        case .cannotStop: CommandFailure("\(node) cannot stop after \(limit)\(why)", status: Exit.timedOut)
+        case .restartedEarly: CommandFailure("\(node) has restarted before its command was run")
+        case .commandHangs:
+            CommandFailure(
+                "the command for \(node) has not ended after \(limit), and was killed", status: Exit.timedOut)
+        case .commandFailed: CommandFailure("the restart of \(node) has failed: \(Self.disconnected)")
+        case .notRestarted:
+            CommandFailure(
+                "\(node) has not restarted within \(limit) after its command; if a reboot is still scheduled there, cancel it",
+                status: Exit.timedOut)
+        case .notBack: CommandFailure("\(node) is not back after \(limit)\(why)", status: Exit.timedOut)
         }
     }
 
@@ -128,10 +170,11 @@ struct Rolling: Sendable {
     private mutating func startRestart() throws {
         guard let command = commands[node] else { return }
         if !isJSON { Terminal.say("\(node): \(command)") }
+        let environment = ProcessInfo.processInfo.environment.filter { $0.key != RemoteOptions.tokenVariable }
         // It stays in this group of processes, so that it can ask for a password. Ctrl-C must not leave a broker half
         // restarted. Standard output is for records.
         restart = try ProcessGroup.start(
-            "/bin/sh", arguments: ["-c", "trap '' INT\n" + command], environment: ProcessInfo.processInfo.environment,
+            "/bin/sh", arguments: ["-c", "trap '' INT\n" + command], environment: environment,
             group: getpgrp()
         ) { posix_spawn_file_actions_adddup2(&$0, STDERR_FILENO, STDOUT_FILENO) }
     }
@@ -139,32 +182,48 @@ struct Rolling: Sendable {
     private mutating func noteEndOfRestart() throws(CommandFailure) {
         guard let status = restart.flatMap({ Children.reap($0, waits: false) }) else { return }
         restart = nil
-        if let failure = BoundedCommand.Failure(status: status) {
+        guard let failure = BoundedCommand.Failure(status: status) else {
+            return conductor.noteCommandEnded(at: elapsed)
+        }
+        guard failure == Self.disconnected, isVerified else {
             throw CommandFailure("the restart of \(node) has failed: \(failure)")
         }
-        conductor.noteRestarted()
-        since = .now
+        Terminal.say("\(node): the command has exited with 255, as ssh does if the host reboots")
+        conductor.noteCommandEnded(isInDoubt: true, at: elapsed)
+    }
+
+    private mutating func killRestart() {
+        guard let process = restart.take() else { return }
+        ProcessTree.end(process)
+        conductor.noteCommandKilled()
     }
 
     // MARK: - Progress
 
-    /// Prints each new stage, and what it waits for if it lasts.
-    private mutating func show(_ record: RollRecord) async throws {
-        let stage = record.stage.flatMap(RollView.Stage.init)
-        if record != shown {
-            (shown, reason, explainedAt) = (record, nil, .now)
-            if isJSON { return Terminal.print(try OutputFormat.json(record, isPretty: false)) }
-            if let text = stage.flatMap(Self.text) { Terminal.say("\(node): \(text)") }
-        }
+    /// Prints each new stage.
+    private mutating func show(_ record: RollRecord) throws {
+        guard record != shown else { return }
+        shown = record
+        reason = nil
+        explainedAt = .now
+        if isJSON { return Terminal.print(try OutputFormat.json(record, isPretty: false)) }
+        guard restart == nil, let text = record.stage.flatMap(RollView.Stage.init).flatMap(Self.text) else { return }
+        Terminal.say("\(node): \(text)")
+    }
+
+    /// Prints what a stage waits for, if it lasts.
+    private mutating func explain(_ stage: RollView.Stage?) async throws {
         guard restart == nil, explainedAt.duration(to: .now) >= Self.explanationPause else { return }
         let latest = try await stage == .handingOver ? objectionToStop() : fault()
         if let latest, latest != reason { Terminal.say("\(node): waits: \(latest)") }
-        (reason, explainedAt) = (latest ?? reason, .now)
+        reason = latest ?? reason
+        explainedAt = .now
     }
 
     private static func text(of stage: RollView.Stage) -> String? {
         switch stage {
         case .handingOver: "hands its leaders over"
+        case .awaitingRestart: "waits until its broker or its agent is seen to restart"
         case .recovering: "waits until its broker is in sync"
         case .returning: "takes its leaders back"
         case .done: "is back"
@@ -173,7 +232,9 @@ struct Rolling: Sendable {
     }
 
     private func objectionToStop() async throws(CommandFailure) -> String? {
-        guard let record = try? await client.stopRecord(of: node), !record.safe else { return await fault() }
+        guard let record = try? await client.stopRecord(of: node) else { return await fault() }
+        if let obstacle = record.rollObstacle { return obstacle }
+        guard !record.safe else { return await fault() }
         // Such a group has come since the roll began.
         guard record.onlyStalls != true || conductor.turn.acceptsStalls else {
             throw CommandFailure(StopText.line(record), status: Exit.refused)

@@ -1,0 +1,66 @@
+import Placement
+import SWIM
+
+/// What any agent tells the command of a rolling restart.
+extension ClusterNode {
+    /// Why a turn is refused; nil if it is not.
+    func objection(to roll: Roll, at now: Instant) -> Reason? {
+        guard let objection = knownObjection(to: roll, at: now) else { return nil }
+        // The roll itself may have rebooted this agent, which then knows neither the members nor the latest orders.
+        let isInformed = !isCatchingUp || coordinator != nil
+        return isInformed ? objection : Reason(rule: "not-serving", text: "the agent has just started")
+    }
+
+    private func knownObjection(to roll: Roll, at now: Instant) -> Reason? {
+        let present = orders.directives.presentRoll(at: now)
+        if let present, present.token != roll.token, !Mutant.rollsTogether.isActive {
+            return Reason(
+                rule: "roll-under-way",
+                text: "another roll is restarting \(present.node); if its command was killed, it ends within 30 s")
+        }
+        // A turn is renewed while its node is away, too.
+        guard present?.node != roll.node else { return nil }
+        guard orders.directives.active(.flow) == nil, orders.directives.active(.cancellation(nil)) == nil else {
+            return Reason(
+                rule: "paused",
+                text: "plans are paused or cancelled, so no leader would come back: run 'muster plan resume'")
+        }
+        return objection(toNaming: roll.node)?.reason
+    }
+
+    /// The last rolling restart.
+    func rollView(plan: PlanView?, at now: Instant) -> RollView? {
+        guard let record = orders.directives[.roll], let roll = record.roll else { return nil }
+        guard orders.directives.presentRoll(at: now) != nil else {
+            return RollView(roll: roll, stage: record.ending?.rule == "done" ? .finished : .over)
+        }
+        var view = RollView(roll: roll, stage: stage(of: roll, plan: plan, at: now))
+        if let restart = orders.directives[.restart(roll.node)]?.restart { view.oldFaults = restart.faults }
+        return view
+    }
+
+    private func stage(of roll: Roll, plan: PlanView?, at now: Instant) -> RollView.Stage {
+        guard let attributes = membership.presentMember(named: roll.node).flatMap(replication.state.attributes(of:)),
+            let progress = attributes.rolling, progress.token == roll.token
+        else { return roll.isRestarted ? .recovering : .handingOver }
+        guard roll.isRestarted else { return progress.state == .ready ? .mayRestart : .recovering }
+        switch progress.state {
+        case .ready:
+            // An agent of 0.4.0 says this until its broker is well.
+            return attributes.protocolVersion ?? 0 >= ClusterNode.restartVersion ? .awaitingRestart : .recovering
+        case .restarted:
+            return .recovering
+        case .back:
+            return !attributes.troubles.isAlarmed && areLeadersOwed(to: roll.node, plan: plan, at: now)
+                ? .returning : .done
+        }
+    }
+
+    private func areLeadersOwed(to node: String, plan: PlanView?, at now: Instant) -> Bool {
+        // A node in maintenance gets its leaders back only afterwards.
+        let isAway = orders.directives.window(of: node, at: now) != nil && !Mutant.rollsWaitForMaintenance.isActive
+        if !isAway, orders.directives.loans.contains(where: { $0.loan?.node == node }) { return true }
+        return plan?.moves.contains { !$0.state.isOver && $0.move.class == .leader && $0.move.leaderAfter == node }
+            ?? false
+    }
+}

@@ -1,0 +1,31 @@
+/// How an operator runs `muster roll`, and what its restart command does. Times are nanoseconds.
+struct RollOptions: Hashable, Sendable {
+    /// What the command restarts.
+    enum Target: String, CaseIterable {
+        case broker
+        case agent
+        /// The agent stops before its broker, and starts before it.
+        case host
+        case nothing
+    }
+
+    /// When the command ends.
+    enum Ending: String, CaseIterable {
+        case atOnce = "at-once"
+        case whenUp = "when-up"
+        /// With ssh's status 255, as the restart begins.
+        case disconnected
+        case never
+    }
+
+    var target = Target.broker
+    var ending = Ending.atOnce
+    /// From the start of the command until the restart begins.
+    var delay: UInt64 = 0
+    var down: UInt64 = 5_000_000_000
+    var timeout: UInt64 = 1_800_000_000_000
+    var acceptsStalls = false
+    var resumes = false
+    /// The only agent that is asked; nil: any that is up.
+    var through: Int?
+}

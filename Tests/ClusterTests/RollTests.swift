@@ -1,0 +1,88 @@
+import Placement
+import SWIM
+import Testing
+
+@testable import Cluster
+
+/// The conductor, formats and refusals of a rolling restart. The scenarios `roll-…` test its course.
+@Suite struct RollTests {
+    private func conductor(resuming former: Roll? = nil) throws -> RollConductor {
+        try #require(
+            RollConductor(
+                nodes: ["a", "b", "c"], token: 1, acceptsStalls: false, timeout: .seconds(100), resuming: former))
+    }
+
+    @Test func aConductorRestartsEachNodeOnceAndResumes() throws {
+        var conductor = try conductor()
+        #expect(conductor.next(after: nil, at: 0) == .give)
+        conductor.noteGiven(at: 0)
+        var rival = conductor.turn
+        rival.token = 2
+        #expect(conductor.next(after: (rival, .mayRestart), at: 1) == .wait)
+        #expect(conductor.next(after: (conductor.turn, .mayRestart), at: 2) == .restart)
+        #expect(conductor.next(after: (conductor.turn, .mayRestart), at: .seconds(11)) == .give)
+        conductor.noteCommandEnded(at: .seconds(11))
+        #expect(conductor.next(after: (conductor.turn, .done), at: .seconds(12)) == .give && conductor.turn.node == "b")
+        conductor.noteCommandEnded(at: .seconds(13))
+        #expect(try self.conductor(resuming: conductor.turn).turn == conductor.turn)
+        #expect(conductor.turn.completing(["a", "c"]) == ["a", "b", "c"] && conductor.turn.completing(["a"]) == ["a"])
+    }
+
+    @Test func aTurnIsRepeatedToAnAgentThatHasMissedIt() throws {
+        var conductor = try conductor()
+        let former = conductor.turn
+        conductor.noteCommandEnded(at: 0)
+        conductor.noteGiven(at: 0)
+        #expect(conductor.next(after: (conductor.turn, .recovering), at: .seconds(3)) == .wait)
+        #expect(conductor.next(after: (former, .mayRestart), at: .seconds(3)) == .give)
+    }
+
+    @Test func aLostConnectionIsAFailureOnlyIfTheBrokerStaysUp() throws {
+        var conductor = try conductor()
+        conductor.noteCommandEnded(isInDoubt: true, at: 0)
+        #expect(conductor.next(after: (conductor.turn, .recovering), at: .seconds(70)) == .give)
+        #expect(conductor.next(after: (conductor.turn, .awaitingRestart), at: .seconds(70)) == .fail(.commandFailed))
+        #expect(!conductor.turn.isRestarted)
+    }
+
+    @Test func aRestartBeforeTheCommandIsNoEvidence() throws {
+        var conductor = try conductor()
+        #expect(conductor.next(after: (conductor.turn, .recovering), at: 0) == .fail(.restartedEarly))
+    }
+
+    @Test func restartRecordsHideNothingFromTheLastRelease() {
+        let now = Instant(nanoseconds: 0)
+        let restart = RestartRecord(node: "a", token: .max, bootEpoch: 7, run: 9, evidence: .newRun)
+        let record = DirectiveEntry(
+            .restart(restart), stamp: 3, author: MemberID(high: 1, low: 2), elapsed: 0, asOf: now)
+        let voters = VoterList(["a", "b", "c"]).written(in: 4)
+        let bytes = RunningTimes(directives: [record], voters: voters, observations: []).bytes(at: now)
+        #expect(RunningTimes(restored: bytes).directives.map(\.restart) == [restart])
+        #expect(bytes.starts(with: RunningTimes(directives: [], voters: voters, observations: []).bytes(at: now)))
+        let mark = RunningTimes.laterMark
+        var reader = PacketReader(mark.span.bytes)
+        let observation = try? Observation(from: &reader)
+        #expect(observation == nil)
+        // New voters compare this digest with that of the former ones.
+        #expect(DirectiveRegister(restored: [record]).digest == DirectiveRegister().digest)
+    }
+
+    @Test func onlyARestartThatWorsensAFaultHasAnObstacle() throws {
+        let harness = try ReplacementTests.settled(seed: 307)
+        func obstacle(_ index: Int, _ name: String) -> RollObstacle? {
+            let answer = harness.nodes[0].brain.stopAnswer(for: harness.nodes[index].id, at: harness.now)
+            return RollObstacle(toRestarting: name, answer, in: harness.view(of: 0))
+        }
+        #expect(obstacle(3, "d") == nil)
+        harness.command(.direct(.pause), 0)
+        harness.crashBroker(2)
+        harness.command(.brokerAbsent, 2)
+        harness.run(for: .seconds(3))
+        #expect(obstacle(2, "c") == nil && obstacle(3, "d") != nil)
+        harness.crash(2)
+        harness.run(for: .seconds(20))
+        #expect(obstacle(2, "c") == .agentMissing)
+        let needed = [1, 3].map { harness.nodes[0].brain.isLastVoter(harness.nodes[$0].id) }
+        #expect(needed == [true, false])
+    }
+}
