@@ -36,6 +36,8 @@ public struct Status: Hashable, Codable, Sendable {
         public var leaderUnknown: Int?
         /// Partitions that accept no writes. Nil from agents before 0.4.0.
         public var unavailable: Int?
+        /// Partitions that the broker is reassigning, for Muster, an operator or another tool. Nil if there are none.
+        public var reassigning: Int?
 
         /// Creates counts.
         public init(

@@ -43,6 +43,15 @@ struct GroupStandingTests {
         #expect(harm(group([0, 0, nil], votes: false, needs: 3)) == .stalls(isEndangered: true))
     }
 
+    @Test func aReassignmentRaisesOnlyARaftQuorum() {
+        func harm(_ group: GroupStanding<String>) -> StopHarm { group.harm(ofStopping: "r1", isDown: false) }
+        #expect(harm(group([0, 0, 0, 7, 7, 7], votes: false, needs: 2, wants: 3)) == .none)
+        #expect(harm(group([0, 0, 7], votes: false, wants: 2)) == .none)
+        #expect(harm(group([0, 0, nil, 7], votes: false, wants: 3)) == .endangers)
+        #expect(harm(group([0, 0, 0, 7], votes: false, needs: 3, wants: 3)) == .endangers)
+        #expect(harm(group([0, 0, 0, 7], wants: 3)) == .endangers)
+    }
+
     /// The check before a change counted a suspect member, although health and stops did not.
     @Test func noReplicaIsDroppedBesideASuspectMember() {
         var bench = LedgerBench()

@@ -25,6 +25,11 @@ import Testing
         return line
     }
 
+    @Test func aReassignmentIsShownAndIsNoProblem() {
+        let text = StatusTable.render(status { $0.partitions.reassigning = 3 }, isColoured: false)
+        #expect(text.hasPrefix("healthy") && text.contains("3 being reassigned by the broker"))
+    }
+
     private static func dead(_ status: inout Status) {
         status.members = .init(alive: 2, suspect: 0, dead: 1, left: 0)
         status.absent = ["n3"]

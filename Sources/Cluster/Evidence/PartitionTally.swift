@@ -23,6 +23,8 @@ package struct PartitionTally {
     package private(set) var belowMinimum = 0
     /// Partitions whose broker wants more replicas than there are nodes.
     package private(set) var excessive = 0
+    /// Partitions that their broker is reassigning.
+    package private(set) var reassigning = 0
     /// Members that are voters of partitions and whose agents are missing.
     package private(set) var away: Set<MemberID> = []
     /// Members with a replica that its broker or its leader does not reach.
@@ -38,6 +40,7 @@ package struct PartitionTally {
         for index in view.partitions.indices {
             let (group, factor) = (view.partitions[index].standing, view.partitions[index].replicationFactor)
             if factor > 0, (view.partitions[index].brokerDemand ?? 0) > factor { excessive += 1 }
+            if view.partitions[index].isReassigning { reassigning += 1 }
             for voter in group.voters {
                 if !accounted.contains(voter.node) { away.insert(voter.node) }
                 if voter.condition == .unreached { unreached.insert(voter.node) }

@@ -140,6 +140,8 @@ public struct PartitionView: Hashable, Sendable {
     public var leftovers: [Replica] = []
     /// How many replicas its broker wants; nil if the broker does not say.
     package var brokerDemand: Int?
+    /// Whether its broker is reassigning it, at the request of Muster or of anyone else.
+    package var isReassigning = false
     /// How its group decides.
     package var voting = ReplicaReport.Voting.promoted
     /// ``GroupStanding/minInSync``

@@ -112,6 +112,7 @@ package struct PartitionSurvey: Sendable {
             : row.replicationFactor
         (view.voting, view.traffic) = (row.voting, row.traffic)
         if let group { (view.minInSync, view.phase) = (row.minInSync(of: group), evidence.phase(of: group, row)) }
+        view.isReassigning = group.flatMap(row.report(on:))?.upcomingVoters.isEmpty == false
         view.noteBeginnings { evidence.standing(of: $0).agent == .alive }
         for owner in row.holders.indices.lazy.map({ row.holders[$0].owner }) {
             guard !replicas.contains(where: { $0.member == owner }), evidence.standing(of: owner).isPresent else {

@@ -32,7 +32,9 @@ extension GroupStanding {
     func harm(ofStopping node: Node, isDown: Bool, isVital: Bool = false, isVolatile: Bool = false) -> StopHarm {
         // A group that is being repaired has fewer voters than it should have.
         let size = max(Mutant.overlooksAbsentVoters.isActive ? 0 : voters.count, replicationFactor)
-        let margin = voting == .none ? min(size - 1, size.majority) : size.majority
+        // Without votes, the replicas that a reassignment is adding make no further replica necessary.
+        let factor = Mutant.countsJoinersForStops.isActive ? size : replicationFactor
+        let margin = voting == .none ? min(factor - 1, factor.majority) : size.majority
         let staying = without([node]).inSync
         let wasMeantToLast = isVital || (size > 1 && (minInSync ?? 0) >= size)
         let needed = max(margin, minInSync ?? 0, 1)

@@ -89,8 +89,9 @@ enum StatusTable {
     private static func counts(_ status: Status) -> String {
         let partitions = status.partitions
         let unknown = min(partitions.leaderUnknown ?? 0, partitions.leaderless)
+        let reassigning = partitions.reassigning.map { ", \($0) being reassigned by the broker" } ?? ""
         return "\(partitions.total), \(partitions.underReplicated) under-replicated, "
-            + "\(partitions.leaderless - unknown) leaderless"
+            + "\(partitions.leaderless - unknown) leaderless\(reassigning)"
             + (unknown == 0 ? "" : ", \(unknown) whose leader is not known: \(absentAgents(status))")
     }
 

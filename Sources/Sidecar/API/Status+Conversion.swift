@@ -30,6 +30,7 @@ extension Status {
         proposal = view.proposal.map { ProposalRecord($0.summary) }
         if tally.leaderUnknown > 0 { partitions.leaderUnknown = tally.leaderUnknown }
         partitions.unavailable = tally.unavailable
+        partitions.reassigning = tally.reassigning > 0 ? tally.reassigning : nil
         let missed = AgentQueries.missedMembers(current, voters: tally.away).prefix(10)
         if !missed.isEmpty { absent = Array(missed) }
         let present = Set(view.members.lazy.filter { $0.member.state.isPresent }.map(\.member.name))
