@@ -4,7 +4,8 @@ extension ClusterNode {
     /// Stands for election, asks voters or renews the majority, if that is due.
     mutating func advanceElection(at now: Instant, into effects: inout ClusterEffects) {
         guard election.isVoter else { return }
-        let outcome = election.advance(to: now, membership)
+        let abstains = abstains(at: now)
+        let outcome = election.advance(to: now, membership, abstains: abstains)
         follow(outcome, at: now, into: &effects)
         guard let request = outcome.request else { return }
         for id in outcome.asked {
@@ -19,7 +20,8 @@ extension ClusterNode {
     ) {
         guard hasPresentVoters(member.id) else { return }
         var outcome = Election.Outcome()
-        let reply = election.receive(request, from: member.id, membership, at: now, &outcome)
+        let abstains = abstains(at: now)
+        let reply = election.receive(request, from: member.id, membership, abstains: abstains, at: now, &outcome)
         follow(outcome, at: now, into: &effects)
         guard let reply else { return }
         effects.send(.promiseReply, to: member, counting: &statistics) { reply.write(to: &$0) }

@@ -18,11 +18,13 @@ extension ClusterNode {
     mutating func advanceWitness(at now: Instant, into effects: inout ClusterEffects) {
         guard let deadline = witness.deadline, deadline <= now else { return }
         let creators = plannedCreators
-        let mustPersist = witness.remember(replication.state, membership, creators: creators, at: now)
+        let described = describedAbsentees
+        let mustPersist = witness.remember(
+            replication.state, membership, creators: creators, described: described, at: now)
         if !configuration.confirmsSaves { witness.noteSaved() }
         publishMemory(at: now)
         publishAgentless(at: now)
-        let pages = witness.takePages(from: replication.state, membership, at: now)
+        let pages = takeObservationPages(at: now)
         replication.publish(pages, at: now)
         if mustPersist || !pages.isEmpty { effects.persisted = persistedState(at: now) }
     }
@@ -32,8 +34,8 @@ extension ClusterNode {
         coordinator?.creators ?? highestTenure().map { replication.state.creators(rememberedBy: $0.owner) } ?? []
     }
 
-    /// Whether something is published only after ``noteSaved(at:into:)``.
-    package var awaitsSave: Bool { witness.memory.hasUnsavedCreators || listKeeper.saving != nil }
+    /// Whether something waits for ``noteSaved(at:into:)``.
+    package var awaitsSave: Bool { witness.memory.hasUnsavedCreators || listKeeper.saving != nil || !canSave }
 
     /// Everything that ``ClusterEffects/persisted`` has asked for is on disk. See
     /// ``ClusterConfiguration/confirmsSaves``.
@@ -41,6 +43,7 @@ extension ClusterNode {
         if isRecorded { record(.saved, at: now) }
         defer { if isRecorded { record(effects) } }
         firstEvent = effects.network.events.count
+        listKeeper.disk = .working
         witness.noteSaved()
         if !isSilent { publishMemory(at: now) }
         publishVoters(at: now)
@@ -70,7 +73,8 @@ extension ClusterNode {
     private mutating func republishIfDue(at now: Instant) {
         guard let isOfTenure = replication.republish(at: now) else { return }
         publishDirectives(at: now, force: true)
-        replication.publish(witness.takePages(from: replication.state, membership, force: true, at: now), at: now)
+        let pages = takeObservationPages(force: true, at: now)
+        replication.publish(pages, at: now)
         publishAgentless(at: now, force: true)
         publishMemory(force: true, at: now)
         if coordinator != nil {

@@ -27,7 +27,7 @@ extension ClusterNode {
         guard statement != listKeeper.saving ?? listKeeper.told else { return }
         listKeeper.saving = statement
         effects.persisted = persistedState(at: now)
-        if !configuration.confirmsSaves { publishVoters(at: now) }
+        if !configuration.confirmsSaves, canSave { publishVoters(at: now) }
     }
 
     /// Publishes the list that has reached the disk.
@@ -75,13 +75,17 @@ extension ClusterNode {
 
     // MARK: - The way back
 
-    /// Whether so many voters are away that no coordinator can be elected. A node that has just started cannot tell.
-    var isMajorityLost: Bool {
-        !isCatchingUp && election.list.electorates.contains { !isMajorityPresent($0) }
+    /// Whether this node misses so many voters that no coordinator can be elected.
+    var isMajorityLost: Bool { election.list.electorates.contains { !isMajorityPresent($0) } }
+
+    /// Whether this node has started too recently to have found the voters. That has a time limit, because a sole
+    /// survivor never catches up.
+    private func isLookingForVoters(at now: Instant) -> Bool {
+        isCatchingUp && (hasJustStarted(at: now) || Mutant.waitsAloneForEver.isActive)
     }
 
-    private func isMajorityPresent(_ names: [String]) -> Bool {
-        names.count { membership.presentMember(named: $0) != nil } >= names.count.majority
+    func isMajorityPresent(_ names: [String], without excluded: String? = nil) -> Bool {
+        names.count { $0 != excluded && membership.presentMember(named: $0) != nil } >= names.count.majority
     }
 
     /// Writes a list without any majority. It is later than all that this node has heard of, so every member adopts it.
@@ -97,11 +101,14 @@ extension ClusterNode {
     private mutating func advanceChange(at now: Instant, into effects: inout ClusterEffects) {
         guard let epoch = election.candidate.epoch, election.candidate.hasQuorum(at: now), let wanted = nextVoters
         else { return }
+        guard canSave else { return offerResignation(at: now) }
         let list = election.list
         // First a list of this epoch has to overrule whatever a former coordinator has begun.
         guard list.stamp.epoch == epoch else { return adopt(list.written(in: epoch), at: now, into: &effects) }
         guard list.electorates.allSatisfy({ haveConfirmed($0) }) else { return }
-        if list.isJoint || (wanted != list.voters && mayJoin(wanted)) {
+        if orders.commitVoters(at: now) {
+            keepDirectives(isOwn: true, at: now, into: &effects)
+        } else if list.isJoint || (wanted != list.voters && mayJoin(wanted)) {
             adopt(list.step(towards: wanted).written(in: epoch), at: now, into: &effects)
         } else if let record = orders.directives.active(.voters), let ending = ending(of: record, at: now) {
             _ = orders.end(record, because: ending, at: now)
@@ -147,11 +154,31 @@ extension ClusterNode {
             return Reason(rule: "bad-voters", text: "the names of the voters may have 250 bytes together")
         }
         guard !isMajorityLost else {
+            guard !isLookingForVoters(at: now) else {
+                return Reason(
+                    rule: "voter-joining",
+                    text: "this agent has just started, and still looks for the voters: try again")
+            }
             let text = "most voters are away: start them, or give --force if they are lost for good"
             return isForced ? nil : Reason(rule: "no-quorum", text: text)
         }
+        guard isForced || !liftsActNever(names) else {
+            return Reason(
+                rule: "voter-unfit",
+                text:
+                    "placement.act is never on a present voter but on none of the new ones, so Muster would start to move "
+                    + "replicas: set it there and run 'muster reload', or give --force")
+        }
         guard coordinationView(at: now).coordinator == nil else { return nil }
         return Reason(rule: "no-coordinator", text: "the voters have not elected a coordinator yet")
+    }
+
+    /// Whether Muster only observes now, and would act with these voters.
+    func liftsActNever(_ names: [String]) -> Bool {
+        guard act == .never, !Mutant.acceptsBolderVoters.isActive else { return false }
+        return !names.contains { name in
+            membership.presentMember(named: name).flatMap(replication.state.attributes(of:))?.shared.act == .never
+        }
     }
 
     private func objection(toVoter name: String) -> Reason? {

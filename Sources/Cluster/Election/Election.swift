@@ -191,7 +191,9 @@ struct Election: ~Copyable {
     // MARK: - Promises
 
     /// Stands for election, asks or renews, if that is due.
-    mutating func advance(to now: Instant, _ membership: borrowing Membership) -> Outcome {
+    ///
+    /// - Parameter abstains: whether this node must not stand now.
+    mutating func advance(to now: Instant, _ membership: borrowing Membership, abstains: Bool = false) -> Outcome {
         var outcome = Outcome()
         guard isVoter else { return outcome }
         // A follower checks at every opportunity whether the coordinator is still there.
@@ -203,8 +205,10 @@ struct Election: ~Copyable {
             isCoordinatorPresent = mayRenew(knownCoordinator.id, membership)
         }
         let epoch = candidate.epoch
+        // No node stands without a majority in sight.
+        let present = ownElectorate.map { $0 != nil && !abstains }
         let action = candidate.advance(
-            to: now, present: ownElectorate.map { $0 != nil }, isCoordinatorPresent: isCoordinatorPresent,
+            to: now, present: present, isCoordinatorPresent: isCoordinatorPresent,
             random: &random)
         if candidate.epoch == nil { outcome.endedTenure = epoch }
         guard case .ask(let voters, let request) = action else { return outcome }
@@ -217,21 +221,25 @@ struct Election: ~Copyable {
     }
 
     /// A candidate asks, or a coordinator renews. Returns the answer, if there is one.
+    ///
+    /// - Parameter abstains: whether this node answers only renewals.
     mutating func receive(
-        _ request: PromiseRequest, from id: MemberID, _ membership: borrowing Membership, at now: Instant,
+        _ request: PromiseRequest, from id: MemberID, _ membership: borrowing Membership, abstains: Bool = false,
+        at now: Instant,
         _ outcome: inout Outcome
     ) -> PromiseReply? {
         // A node that is in no voter list has nothing to promise, and only voters may stand.
         guard candidate.isAsked, electorate.contains(id) else { return nil }
         // An epoch that is too high is refused with an answer, so that the candidate hears of the highest epoch here.
         if request.epoch > candidate.epochLimit { outcome.implausibleEpochs += 1 }
-        let isGranted = decide(request, for: id, membership, at: now, &outcome)
+        let answers = !abstains || isRenewal(request, for: id)
+        let isGranted = answers && decide(request, for: id, membership, at: now, &outcome)
         if isGranted || request.epoch == candidate.highestEpoch {
             notice(request.epoch, &outcome)
             knownCoordinator = KnownCoordinator(id: id, epoch: request.epoch)
             candidate.noticeCoordinator(of: request.epoch, at: now)
         }
-        return reply(to: request, isGranted: isGranted)
+        return answers ? reply(to: request, isGranted: isGranted) : nil
     }
 
     /// A voter answers.
@@ -268,12 +276,15 @@ struct Election: ~Copyable {
             promisedEpoch: isGranted ? promised : max(promised, candidate.claim?.epoch ?? 0))
     }
 
+    private func isRenewal(_ request: PromiseRequest, for id: MemberID) -> Bool {
+        request.epoch == voter.promise.promisedEpoch && id == voter.promise.promisedTo
+    }
+
     private mutating func decide(
         _ request: PromiseRequest, for id: MemberID, _ membership: borrowing Membership, at now: Instant,
         _ outcome: inout Outcome
     ) -> Bool {
-        let isRenewal = request.epoch == voter.promise.promisedEpoch && id == voter.promise.promisedTo
-        guard isRenewal || !candidate.isClaimed(request.epoch, except: id) else { return false }
+        guard isRenewal(request, for: id) || !candidate.isClaimed(request.epoch, except: id) else { return false }
         var isHolderPresent = false
         if let holder = voter.promise.promisedTo { isHolderPresent = mayRenew(holder, membership) }
         let decision = voter.decide(
@@ -314,6 +325,9 @@ struct Election: ~Copyable {
         }
         return outcome
     }
+
+    /// ``EpochCandidate/suspendRenewals(at:)``
+    mutating func suspendRenewals(at now: Instant) { candidate.suspendRenewals(at: now) }
 
     /// This node leaves.
     mutating func resign() { candidate.becomeFollower() }

@@ -281,6 +281,14 @@ struct EpochCandidate: Codable {
         }
     }
 
+    /// Stops renewing for long enough that the other voters can elect a successor. If their disks are full, too, they
+    /// cannot. Then this tenure continues, because a cluster with full disks needs its coordinator.
+    mutating func suspendRenewals(at now: Instant) {
+        beginRound(at: now)
+        majorityAt = nil
+        nextAsk = now + lapse.multipliedSaturating(by: 3)
+    }
+
     /// Gives up this node's candidacy or tenure.
     mutating func becomeFollower() {
         role = .follower

@@ -2,6 +2,14 @@ import SWIM
 
 /// Follows a voter list from when a node hears of it until that node has saved and published it.
 struct ListKeeper: Codable {
+    /// Whether this node can save a list.
+    enum Disk: Equatable, Codable {
+        case working
+        case failing
+        /// It fails, and this coordinator has offered to resign, once for the request with this stamp.
+        case resigned(request: UInt64?)
+    }
+
     /// The voters in this node's file, sorted. They count until a coordinator has written a list.
     let filed: [String]
     /// The latest list that other members have told of, until this node has adopted it.
@@ -12,6 +20,7 @@ struct ListKeeper: Codable {
     var saving: VoterStatement?
     /// Until when it is no fault that the new voters have not elected a coordinator yet.
     var handsOverUntil: Instant?
+    var disk = Disk.working
 
     init(filed: [String]) { self.filed = VoterList(filed).voters }
 

@@ -6,6 +6,10 @@ import SWIM
 /// Voters keep and publish all orders, so an order is safe as soon as a voter has heard of it. Other nodes keep only
 /// the orders that they took themselves.
 struct Orders: ~Copyable {
+    /// The stamp of a committed request for other voters is a multiple of this. It is far below
+    /// ``DirectiveRegister/largestJump``, so that a node can miss many changes.
+    private static let commitStride: UInt64 = 1 << 11
+
     private let inPlace = InPlace()
     private let local: MemberID
     var isVoter: Bool
@@ -101,6 +105,18 @@ struct Orders: ~Copyable {
     mutating func keep(_ record: RestartRecord, isInformed: Bool, at now: Instant) {
         take([.restart(record)], ending: Reason(rule: "done", text: ""), isInformed: isInformed, at: now)
         saveAt = now
+    }
+
+    /// Commits the request for other voters, which a majority has saved. Returns false if there is nothing to commit.
+    ///
+    /// A node that was cut off may hold an earlier request with an equal or higher stamp. So the request skips more
+    /// stamps than that node can have used, and only a node that has heard of it can override it.
+    mutating func commitVoters(at now: Instant) -> Bool {
+        guard var record = directives.active(.voters), !Mutant.obeysStaleVoterChanges.isActive else { return false }
+        guard !record.stamp.isMultiple(of: Self.commitStride) else { return false }
+        record.stamp = (directives.highestStamp / Self.commitStride + 2) * Self.commitStride
+        record.elapsed = record.age(at: now)
+        return directives.merge(record, at: now)
     }
 
     /// Merges the orders that other nodes have published, dead or alive. Returns whether any of them is new.

@@ -24,6 +24,8 @@ package enum NodeInput: Codable, Sendable {
     case announceRules(BrokerRules)
     case approve(proposal: UInt32)
     case order(OperatorOrder)
+    /// ``ClusterNode/noteSaveFailed(at:into:)``
+    case saveFailed
 }
 
 extension NodeInput {
@@ -55,6 +57,7 @@ extension NodeInput {
         case .foreign(.focus): "the request for the groups that move"
         case .tickEnded: "the end of the coordinator's work"
         case .saved: "the end of a write"
+        case .saveFailed: "a failed write"
         case .announceRules: "the broker's rules"
         case .approve: "the approval of a proposal"
         case .order: "an operator's order"
@@ -82,6 +85,7 @@ extension ClusterNode {
         case .foreign(let input): take(input, at: now, into: &effects)
         case .tickEnded: endTick(at: now, into: &effects)
         case .saved: noteSaved(at: now, into: &effects)
+        case .saveFailed: noteSaveFailed(at: now, into: &effects)
         case .announceRules(let rules): announce(rules, at: now, into: &effects)
         case .approve(let proposal): _ = approve(proposal, at: now, into: &effects)
         case .order(let order): _ = accept(order, at: now, into: &effects)

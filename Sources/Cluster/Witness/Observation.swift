@@ -8,8 +8,7 @@ struct Observation: Hashable, Codable {
     var absence: Nanoseconds?
     /// How much longer it gets no new replicas because it came and went too often; 0 if it is not on probation.
     var probation: Nanoseconds = 0
-    /// The member's name and its last attributes. Only 0.1.0 (protocol 1) publishes these; since then every voter
-    /// remembers them.
+    /// The member's name and its last attributes. They are published for new voters, and by 0.1.0 (protocol 1).
     var name = ""
     var attributes: NodeAttributes?
 
@@ -52,5 +51,19 @@ struct Observation: Hashable, Codable {
             name = try reader.readText()
             attributes = try NodeAttributes(placementFrom: &reader)
         }
+    }
+}
+
+extension [Observation] {
+    /// These sorted observations with the names and attributes of some members, which need not be dead.
+    func describing(_ members: [RememberedMember]) -> [Observation] {
+        var all = self
+        for member in members where member.attributes != nil {
+            let place = all.partitioningIndex { $0.member >= member.id }
+            if place == all.count || all[place].member != member.id { all.insert(Observation(member.id), at: place) }
+            all[place].name = member.name
+            all[place].attributes = member.attributes
+        }
+        return all
     }
 }

@@ -99,6 +99,15 @@ struct VoterMemory: Codable {
         agentless = missing.map { AgentlessBroker($0.id, node: $0.name, name: $0.attributes?.brokerName ?? "") }
     }
 
+    /// The members that groups name and that are not present.
+    var absentees: [RememberedMember] {
+        let missing = Set(agentless.map(\.member))
+        return members.filter { missing.contains($0.id) }
+    }
+
+    /// Whether this voter has never heard the attributes of an absent member.
+    var lacksDescriptions: Bool { !agentless.isEmpty && absentees.contains { $0.attributes == nil } }
+
     private static func affordable(_ ranges: [PartitionRange]) -> [PartitionRange] {
         var size = 0
         return Array(

@@ -116,7 +116,9 @@ struct Witness: ~Copyable {
     ///
     /// - Parameter count: how many partitions there are.
     mutating func note(_ changes: StateChanges, partitions count: Int, at now: Instant) {
-        guard isVoter, !changes.isDisjoint(with: [.presence, .attributes, .groups]) else { return }
+        guard isVoter else { return }
+        let mayDescribe = changes.contains(.observations) && memory.lacksDescriptions
+        guard mayDescribe || !changes.isDisjoint(with: [.presence, .attributes, .groups]) else { return }
         memory.noteChange(partitions: count, at: now)
     }
 
@@ -197,16 +199,20 @@ struct Witness: ~Copyable {
 
     /// Checks what there is to remember, if that is due. Returns whether it has to be saved.
     ///
-    /// - Parameter creators: the members on which the coordinator creates partitions.
+    /// - Parameters:
+    ///   - creators: the members on which the coordinator creates partitions.
+    ///   - described: what other voters remember. It counts only where this one knows nothing.
     /// - Complexity: O(replicas)
     mutating func remember(
-        _ state: ReplicatedState, _ membership: borrowing Membership, creators: [MemberID] = [], at now: Instant
+        _ state: ReplicatedState, _ membership: borrowing Membership, creators: [MemberID] = [],
+        described: [RememberedMember] = [], at now: Instant
     ) -> Bool {
         guard let lookAt = memory.lookAt, lookAt <= now else { return false }
         let (strangers, voterObservations) = (memory.strangers.map(\.id), voterObservations)
         let ids = NodeStandings(membership, state, voterObservations.agentless).namedMembers(in: state.partitions)
         let counted = ids.map { id in
             var attributes = state.attributes(of: id) ?? voterObservations.attributes(of: id)
+            if attributes == nil, let member = described.first(where: { $0.id == id }) { return member }
             attributes?.tags = []
             return RememberedMember(
                 id, name: membership.member(id)?.name ?? voterObservations.name(of: id) ?? "", attributes: attributes)
@@ -255,24 +261,29 @@ struct Witness: ~Copyable {
 
     /// The pages with the members that this voter misses, if they are due and anything in them is new.
     ///
-    /// - Parameter force: all pages at once, because other members hold versions that this process has not made.
+    /// - Parameters:
+    ///   - absentees: the members whose names and attributes are published, too.
+    ///   - force: all pages at once, because other members hold versions that this process has not made.
     /// - Complexity: O(members)
     mutating func takePages(
-        from state: ReplicatedState, _ membership: borrowing Membership, force: Bool = false, at now: Instant
+        from state: ReplicatedState, _ membership: borrowing Membership, describing absentees: [RememberedMember] = [],
+        force: Bool = false, at now: Instant
     ) -> [Publication] {
         if !force {
             guard let observeAt, observeAt <= now else { return [] }
             self.observeAt = nil
         }
         guard isVoter else { return [] }
-        let (observations, recoverAfter) = (observations(membership, at: now), recoverAfter)
+        let observations = observations(membership, at: now).describing(absentees)
+        let recoverAfter = recoverAfter
         let elements = observations.map { observation in
             let bytes = observation.bytes
             // The approximate time of death, and whether the member is on probation. Durations are left out, because
             // they change all the time.
             let meaning = Observation(
                 observation.member, absence: observation.absence.map { Witness.roughly(now.earlier(by: $0)) },
-                probation: observation.probation > 0 ? .milliseconds(1) : 0
+                probation: observation.probation > 0 ? .milliseconds(1) : 0, name: observation.name,
+                attributes: observation.attributes
             ).bytes
             return PackedPages.Element(bytes: bytes, meaning: meaning)
         }

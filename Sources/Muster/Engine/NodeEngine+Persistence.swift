@@ -35,6 +35,7 @@ extension NodeEngine {
                 packet.bytes.withUnsafeBytes { send($0.bytes, to: packet.endpoint, packet.receiver, at: now) }
             }
         }
+        reportDiskFault(at: now)
         if durability.isComplete, node.awaitsSave, !isFinished {
             node.noteSaved(at: now, into: &effects)
             perform(at: now)
@@ -44,6 +45,12 @@ extension NodeEngine {
         answerOperators(at: now, isOver: durability.isComplete || failure != nil)
         publishing.areStatisticsStale = true
         completeRound()
+    }
+
+    /// Tells the node that a write has failed or hangs, unless it knows.
+    func reportDiskFault(at now: Instant) {
+        guard durability.fault(at: now) != nil, node.canSave, !isFinished else { return }
+        node.noteSaveFailed(at: now, into: &effects)
     }
 
     /// Writes the remaining changes when the node ends. No caller waits for them.

@@ -388,6 +388,7 @@ extension NodeEngine {
             return
         }
         if let again = durability.retryAt, again <= now { save(at: now) }
+        reportDiskFault(at: now)
         answerOperators(at: now)
         if let deadline = node.nextDeadline, deadline <= now {
             node.advance(to: now, into: &effects)

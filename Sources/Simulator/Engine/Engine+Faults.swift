@@ -32,6 +32,9 @@ extension Engine {
                 hosts[node].keepsBroker = true
                 command(.leave, node: node)
             }
+        case .savesFail(let selector):
+            picks[index] = touch(selector, &stream, index).filter { hosts[$0].isUp }
+            for node in picks[index] { nodes[node].noteSaveFailed(at: hosts[node].clock(at: now), into: &effects) }
         case .setWeight(let selector, let weight):
             for node in touch(selector, &stream, index) {
                 hosts[node].weight = weight
@@ -152,6 +155,7 @@ extension Engine {
             endOnBrokers(scenario.timeline[index].action, index)
         case .crash, .agentCrash, .agentStop:
             for node in picks[index] where !hosts[node].isUp { start(node, keepsState: true) }
+        case .savesFail: for node in picks[index] { resumeSaves(at: node) }
         case .slow: for node in picks[index] { setSlowness(1_000, of: node) }
         case .clock: for node in picks[index] { setClock(0, 0, of: node) }
         case .replay: replays.removeAll { $0.fault == index }
@@ -226,6 +230,7 @@ extension Engine {
         releaseJam(of: nil)
         for node in hosts.indices {
             resume(node)
+            resumeSaves(at: node)
             setSlowness(1_000, of: node)
             setClock(0, 0, of: node)
         }
@@ -273,6 +278,12 @@ extension Engine {
         hosts[node].act = act
         guard hosts[node].isUp else { return }
         nodes[node].reconfigure(configuration(of: node), at: hosts[node].clock(at: now), into: &effects)
+        drain(node)
+    }
+
+    private mutating func resumeSaves(at node: Int) {
+        guard hosts[node].isUp, !nodes[node].canSave else { return }
+        nodes[node].noteSaved(at: hosts[node].clock(at: now), into: &effects)
         drain(node)
     }
 

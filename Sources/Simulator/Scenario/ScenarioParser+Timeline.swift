@@ -4,7 +4,7 @@ extension ScenarioParser {
     static let verbs = [
         "crash", "restart", "leave", "pause", "join", "cut", "split", "heal", "loss", "latency", "duplicate", "reorder",
         "corrupt", "bandwidth", "mtu", "swizzle", "partial", "slow", "clock", "rolling-restart", "twin", "clone",
-        "namesake", "move", "stop-when-safe",
+        "namesake", "move", "stop-when-safe", "saves-fail",
         "inject", "stale-joiner", "replay", "rotate-key", "stranger", "agent-crash", "agent-stop", "agent-leave",
         "broker-crash",
         "broker-restart",
@@ -16,7 +16,7 @@ extension ScenarioParser {
     private static let lasting = [
         "crash", "pause", "cut", "split", "loss", "latency", "duplicate", "reorder", "corrupt", "bandwidth", "mtu",
         "partial", "slow", "clock", "replay", "agent-crash", "agent-stop", "broker-crash", "broker-slow", "broker-lie",
-        "flap", "broker-drain", "broker-fault", "answers-only", "roll",
+        "flap", "broker-drain", "broker-fault", "answers-only", "roll", "saves-fail",
     ]
 
     /// Reads one line of the timeline.
@@ -98,6 +98,7 @@ extension ScenarioParser {
         case "withdraw": return .withdraw(topic: try topic(value))
         case "remove": return .remove(try selector(value, name: verb, allowing: [.picked]))
         case "leave": return .leave(try selector(value, name: verb, allowing: [.picked]))
+        case "saves-fail": return .savesFail(try selector(value, name: verb, allowing: [.picked]))
         case "pause": return try pause(value)
         case "restart": return try restart(value)
         case "join": return .join(try reader.integer("join", in: 1...10_000) ?? 1)
