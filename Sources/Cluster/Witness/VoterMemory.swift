@@ -101,8 +101,8 @@ struct VoterMemory: Codable {
 
     /// The members that groups name and that are not present.
     var absentees: [RememberedMember] {
-        let missing = Set(agentless.map(\.member))
-        return members.filter { missing.contains($0.id) }
+        let absentIDs = Set(agentless.map(\.member))
+        return members.filter { absentIDs.contains($0.id) }
     }
 
     /// Whether this voter has never heard the attributes of an absent member.
