@@ -6,8 +6,8 @@ SWIFT ?= swift
 DOCC ?= $(SWIFT:%swift=%docc)
 # More options for `swift build`.
 BUILD_OPTIONS ?=
-# The build for the demonstration, the tests and the checks. Debug information and an index would only make it slower.
-TESTED := Tests/Tools/briefly $(SWIFT) build -debug-info-format none --disable-index-store $(BUILD_OPTIONS)
+# The build for the demonstration, the tests and the checks. Debug information would only make it slower.
+TESTED := Tests/Tools/briefly $(SWIFT) build -debug-info-format none $(BUILD_OPTIONS)
 # The build for installation. It is optimised and contains Swift's libraries, so that it runs on hosts without Swift. libsodium and OpenSSL are
 # linked dynamically, so that the system can update them.
 RELEASED := $(SWIFT) build $(BUILD_OPTIONS) -c release -debug-info-format none --static-swift-stdlib
@@ -41,6 +41,12 @@ WITH_NATS = $(if $(filter system,$(VERSION)),,nats=$$(python3 -B Tests/Integrati
 .PHONY: setup setup-lint setup-image build dist image demo test build-tests bench check-release check-package check-dist check-image \
 	check-kubernetes check-prometheus check-page check-api check-rabbitmq check-nats check-kafka check-pace check-rehearsal check-lint \
 	check-torture torture soak mutants fuzz fuzz-corpus lint format docs clean
+
+# The long tests, and the checks that simulate much or time real brokers, need the core modules optimised.
+ifeq ($(CI),true)
+export MUSTER_EXTRAS ?= optimised
+endif
+torture check-pace check-rehearsal check-page: export MUSTER_EXTRAS ?= optimised
 
 # Installs those of the given system packages that are missing.
 define install

@@ -19,9 +19,10 @@ let coreSettings =
     swiftSettings
     + (extras.contains("optimised")
         ? [
+            .define("OPTIMISED"),
             .unsafeFlags(
                 ["-O", "-whole-module-optimization", "-num-threads", "2", "-assert-config", "Debug"],
-                .when(configuration: .debug))
+                .when(configuration: .debug)),
         ] : [])
 
 func core(_ name: String, _ dependencies: [Target.Dependency] = [], exclude: [String] = []) -> Target {

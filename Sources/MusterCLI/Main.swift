@@ -12,6 +12,7 @@ enum Main {
             var command = try MusterCommand.parseAsRoot()
             // Before any other thread has a heap.
             if command is AgentCommand { Heap.share() }
+            SimCommand.adviseIfSlow(command)
             if var command = command as? any AsyncParsableCommand {
                 try await command.run()
             } else {

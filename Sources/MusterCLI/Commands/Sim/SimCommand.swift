@@ -1,4 +1,6 @@
 import ArgumentParser
+import Foundation
+import Simulator
 
 /// `muster sim`.
 struct SimCommand: AsyncParsableCommand {
@@ -20,4 +22,17 @@ struct SimCommand: AsyncParsableCommand {
             SimRun.self, SimReplay.self, SimShrink.self, SimExplore.self, SimInit.self, SimVerify.self, SimList.self,
             SimCheck.self, SimExperiment.self,
         ])
+
+    /// Says once how to get the fast program, if a simulation in an unoptimised one takes long.
+    static func adviseIfSlow(_ command: any ParsableCommand) {
+        guard !Simulation.isOptimised, configuration.subcommands.contains(where: { $0 == type(of: command) }) else {
+            return
+        }
+        // The runs may occupy every thread of the pools.
+        Thread.detachNewThread {
+            Thread.sleep(forTimeInterval: 10)
+            Terminal.say(
+                "note: this is a debug build; 'make build' makes .build/release/muster, which simulates much faster")
+        }
+    }
 }
