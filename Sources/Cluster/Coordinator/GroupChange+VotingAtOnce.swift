@@ -26,8 +26,11 @@ extension GroupChange {
         let isAboutLead =
             extra.isEmpty && target.count == group.voters.count && group.leader.map { !health.isAway($0) } ?? false
             && !Mutant.leadersWaitForTheGone.isActive
+        // Nor does a repair: there may be no node left that could replace that member, too.
+        let isRepair = isRepair(of: group, health)
         let isWhole = group.voters.allSatisfy { id in
-            !target.contains(id) || health[id] == .caughtUp || isAboutLead && !joiners.contains(id) && health.isAway(id)
+            guard target.contains(id), health[id] != .caughtUp else { return true }
+            return (isAboutLead || isRepair) && !joiners.contains(id) && health.isAway(id)
         }
         if let added = self.joiner(to: group, health) {
             guard !health.isAway(added) else { return .impossible }
@@ -54,6 +57,15 @@ extension GroupChange {
             return .done
         }
         return .step(.transferLeader(to: heir), .transferring)
+    }
+
+    /// Whether the change removes only lost replicas, and the group keeps its quorum while the next new one catches up.
+    private func isRepair(of group: GroupConfiguration, _ health: GroupHealth) -> Bool {
+        let leaving = group.voters.filter { !target.contains($0) }
+        let joining = target.filter { !group.voters.contains($0) }
+        guard !leaving.isEmpty || !joining.isEmpty, !Mutant.repairsAllOrNothing.isActive else { return false }
+        return leaving.allSatisfy { health.isAway($0) || health[$0] == .unreported }
+            && health.isOperable(group.voters + joining.prefix(1))
     }
 
     /// Whether the broker's change is a part of this one: it only removes members that are to go, and can end.
