@@ -75,15 +75,18 @@ extension ClusterNode {
         if due.persist { effects.persisted = persistedState(at: now) }
     }
 
-    /// Members that are suspect or dead, and members that groups name and that have left or are unknown. A member is
-    /// not missing if other members see its broker.
+    /// The members whose brokers are missing: those that are suspect or dead, and those that groups name and that have
+    /// left, are unknown or have lost their broker. A member is not missing if other members see its broker.
     var missing: [MemberID] {
-        let (rows, evidence) = (replication.state.partitions.rows, nodeStandings)
+        let table = replication.state.partitions
+        let agents = nodeStandings
+        let evidence = agents.noting(agents.contacts(of: agents.members, in: table), of: agents.members)
         var missing = ClusterNode.absentees(membership)
-        for row in rows {
+        for row in table.rows {
             guard let group = evidence.group(of: row) else { continue }
             missing += (group.voters + group.learners).filter { id in
-                membership.member(id).map { $0.state == .left } ?? true
+                if evidence.standing(of: id).isBrokerGone, !Mutant.confirmsOnlyAgents.isActive { return true }
+                return membership.member(id).map { $0.state == .left } ?? true
             }
         }
         let agentless = witness.voterObservations.agentless

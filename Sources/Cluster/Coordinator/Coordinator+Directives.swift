@@ -175,7 +175,8 @@ extension Coordinator {
         }
         // A node that leaves for good confirms its own loss while it is still alive.
         let isLeaving = record.author == id && record.age(at: situation.now) < Coordinator.farewell
-        if entry.state == .alive, !isLeaving { end(record, "node-back", "\(entry.name) is alive") }
+        let isBrokerGone = entry.standing.isBrokerGone || situation.absent.hasLostBroker(id)
+        if entry.state == .alive, !isBrokerGone, !isLeaving { end(record, "node-back", "\(entry.name) is alive") }
         if entry.state == .left, !situation.isNamed(id) {
             end(record, "node-gone", "no partition needs \(entry.name) any more")
         }

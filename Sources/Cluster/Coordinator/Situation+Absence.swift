@@ -18,7 +18,8 @@ extension Situation {
     /// however long its agent is missing.
     private func givenUpAt(_ entry: Roster.Entry) -> Instant? {
         guard !entry.isPresent else {
-            return absent.brokerGoneSince(entry.id).map { $0 + configuration.recoverAfter }
+            let delay = directives.isConfirmed(entry.id) ? 0 : configuration.recoverAfter
+            return absent.brokerGoneSince(entry.id).map { $0 + delay }
         }
         if successor(of: entry) != nil { return entry.since }
         if entry.state == .left, !entry.isBrokerSeen, directives.emptying(of: entry.name) != nil { return entry.since }

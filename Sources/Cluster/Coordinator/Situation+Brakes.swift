@@ -50,7 +50,7 @@ extension Situation {
         guard entry.isWitnessed || Mutant.countsStrangers.isActive else { return false }
         // Maintenance may also pause its process, which makes it suspect.
         if entry.state != .alive, directives.maintenanceEnd(of: entry.name, at: now) != nil { return false }
-        if entry.isPresent { return true }
+        if entry.isPresent { return !(directives.isConfirmed(entry.id) && absent.hasLostBroker(entry.id)) }
         // A loss that the node has confirmed itself, by leaving for good, still counts: one mistake may make many nodes
         // leave.
         if let loss = directives.active(.loss(entry.id)), loss.author != entry.id { return false }

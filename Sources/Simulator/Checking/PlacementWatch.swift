@@ -117,6 +117,7 @@ struct PlacementWatch {
 
     /// A node's broker started or stopped while its agent runs.
     mutating func brokerChanged(at node: Int, isUp: Bool, at time: UInt64) {
+        if isUp, downSince[node] == nil { isGivenUp[node] = false }
         brokerGoneSince[node] = isUp ? nil : brokerGoneSince[node] ?? time
     }
 
@@ -143,7 +144,9 @@ struct PlacementWatch {
         if case .cancel = directive { hasTakenBack = true }
         if directive == .rollback { hasTakenBack = true }
         guard directive == .confirm else { return }
-        for node in downSince.indices where downSince[node] != nil { isGivenUp[node] = true }
+        for node in downSince.indices where downSince[node] != nil || brokerGoneSince[node] != nil {
+            isGivenUp[node] = true
+        }
         disturb(at: time)
     }
 
@@ -316,7 +319,7 @@ struct PlacementWatch {
         guard !nodes.isEmpty, views.count > 0 else { return true }
         let delay = recoverAfter / 10 * 9
         return nodes.contains { node in
-            if let since = brokerGoneSince[node], since + delay <= time { return true }
+            if let since = brokerGoneSince[node], isGivenUp[node] || since + delay <= time { return true }
             if let since = downSince[node], isGivenUp[node] || since + delay <= time { return true }
             return (0..<views.count).contains { observer in
                 switch views.state(of: node, at: observer) {
