@@ -16,7 +16,8 @@ extension ClusterNode {
     /// The first protocol version in which members read a group's minimum in sync, and what watched groups lack.
     static let standingVersion = 6
 
-    /// The first protocol version in which members read the evidence that a broker has restarted.
+    /// The first protocol version in which members read the evidence that a broker has restarted, and which copies
+    /// would stop writes.
     static let restartVersion = 7
 
     /// Handles a report of the local broker.
@@ -38,9 +39,9 @@ extension ClusterNode {
 
     /// The reports as every member can read them.
     private func readable(_ reports: [ReplicaReport]) -> [ReplicaReport] {
-        let versions = [ClusterNode.standingVersion, ClusterNode.evidenceVersion, ClusterNode.votingVersion, 2]
+        let versions = [Self.restartVersion, Self.standingVersion, Self.evidenceVersion, Self.votingVersion, 2]
         let (version, local) = (versions.first { everybodyReads(version: $0) } ?? 1, local)
-        let isPlain = version == ClusterNode.standingVersion && reports.allSatisfy { $0.inSync.isEmpty }
+        let isPlain = version == Self.restartVersion && reports.allSatisfy { $0.inSync.isEmpty }
         return isPlain ? reports : reports.map { $0.readable(inVersion: version, of: local) }
     }
 

@@ -154,6 +154,9 @@ extension Coordinator {
                 placed = kept(factor, of: placed, row, group, in: table, dropped: &dropped)
             }
             append(row, placed: placed, group: group, to: &input)
+            if placed.count <= factor, row.copyStopsWrites(of: group) {
+                input.basis.constraints += pins(of: row.id, to: placed)
+            }
             if keepsSurplus(placed, of: row, lost: lost) {
                 input.basis.partitions[input.basis.partitions.count - 1].replicationFactor = placed.count
             }
@@ -170,6 +173,17 @@ extension Coordinator {
             situation.refusedRules(among: input.basis.partitions)
             + (input.basis.rooms.quotas?.rules(among: input.basis.partitions, on: input.basis.nodes) ?? [])
         return input
+    }
+
+    /// Rules that keep rebalancing away from a partition's replicas. A drain or a repair still moves them.
+    private func pins(of partition: PartitionID, to members: [MemberID]) -> [PlacementRule] {
+        guard !Mutant.rebalancingStopsWrites.isActive else { return [] }
+        return members.compactMap { id in
+            guard let entry = situation.roster[id], let node = situation.node(for: entry), node.weight > 0,
+                node.state != .draining, node.state != .dead
+            else { return nil }
+            return PlacementRule(topic: partition.topic, index: partition.index, .pin(node.id))
+        }
     }
 
     /// Whether a group has members that an operator has added, and one of its nodes is emptied. A drain keeps their number,

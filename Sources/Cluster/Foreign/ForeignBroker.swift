@@ -405,6 +405,7 @@ struct ForeignBroker: Codable {
         (report.wantedReplicas, report.written) = (group.wants, group.written)
         let standing = group.standing(isTold: look.heading.relays)
         (report.voting, report.minInSync) = (group.voting, standing.minInSync)
+        if group.copyStopsWrites == true { report.copyStopsWrites = true }
         report.preferredLeader = group.prefers.flatMap { names[$0] }
         report.upcomingVoters = group.becomes?.compactMap { names[$0] } ?? []
         var peers = ReplicaReport.Peers()

@@ -37,6 +37,8 @@ package struct Look: Hashable, Codable, Sendable {
         package var hasLeftover: Bool?
         /// True if its replicas keep their messages only in memory.
         package var isVolatile: Bool?
+        /// True if it takes no writes while a further replica catches up.
+        package var copyStopsWrites: Bool?
         /// The names of the limits that its replicas count against; nil if there are none.
         package var limits: [String]?
         /// What a replica takes of a node's limit even while it is smaller, in bytes.

@@ -36,6 +36,8 @@ public struct ReplicaReport: Hashable, Codable, Sendable {
     package var peers: Peers?
     /// How many replicas must be in sync for writes; nil if ``voting`` alone decides.
     package var minInSync: Int?
+    /// True if the group takes no writes while a further replica catches up.
+    package var copyStopsWrites: Bool?
 
     /// The other voters that are not in sync. Usually there are none, so this is cheaper to publish than ``inSync``.
     package struct Peers: Hashable, Codable, Sendable {

@@ -135,6 +135,7 @@ struct ReplicaPage: StatePage, Codable {
             if more & 8 != 0 { report.peers = try readPeers(more, among: members, from: &reader) }
             if more & 16 != 0 { report.traffic = UInt64(try reader.readNumber(upTo: Int(WriteAverage.largestRate))) }
             if more & 32 != 0 { report.minInSync = try reader.readNumber(upTo: largestGroup) }
+            if more & 64 != 0 { report.copyStopsWrites = true }
             guard more == report.moreFlags, (more == 0) == (flags & 128 == 0) else { throw .badValue }
             let isRepeated = reports.indices.contains {
                 reports[$0].partition.index == partition.index && reports[$0].partition.topic == partition.topic
@@ -175,7 +176,7 @@ extension ReplicaReport: PageElement {
         guard group == earlier.group, isCaughtUp == earlier.isCaughtUp, refusal == earlier.refusal,
             preferredLeader == earlier.preferredLeader, upcomingVoters == earlier.upcomingVoters,
             peers == earlier.peers,
-            minInSync == earlier.minInSync
+            minInSync == earlier.minInSync, copyStopsWrites == earlier.copyStopsWrites
         else { return .news }
         let isGrowth =
             isCaughtUp && wantedReplicas == earlier.wantedReplicas && (traffic == nil) == (earlier.traffic == nil)
@@ -185,6 +186,7 @@ extension ReplicaReport: PageElement {
 
     fileprivate var moreFlags: UInt8 {
         var flags: UInt8 = (traffic == nil ? 0 : 16) | (minInSync == nil ? 0 : 32)
+        if copyStopsWrites == true { flags |= 64 }
         guard let peers else { return flags }
         flags |= 8 | (peers.behind.isEmpty ? 0 : 1)
         return flags | (peers.unreached.isEmpty ? 0 : 2) | (peers.omitted.isEmpty ? 0 : 4)
@@ -210,6 +212,8 @@ extension ReplicaReport: PageElement {
             report.peers?.omitted = group.voters.filter { $0 != local && !inSync.contains($0) }
         }
         report.inSync = []
+        guard version < ClusterNode.restartVersion else { return report }
+        report.copyStopsWrites = nil
         guard version < ClusterNode.standingVersion else { return report }
         report.minInSync = nil
         guard version < ClusterNode.evidenceVersion else { return report }

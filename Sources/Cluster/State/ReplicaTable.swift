@@ -324,6 +324,11 @@ extension ReplicaTable.Row {
         return place.flatMap { holders[$0].report.minInSync }
     }
 
+    /// Whether the group takes no writes while a further replica catches up.
+    func copyStopsWrites(of group: GroupConfiguration) -> Bool {
+        holders.indices.contains { holders[$0].report.copyStopsWrites == true && holders[$0].report.group == group }
+    }
+
     /// The same holder, with this row's copy of the topic's name and of the voters.
     fileprivate func sharingMemory(_ holder: ReplicaTable.Holder) -> ReplicaTable.Holder {
         var shared = holder

@@ -110,6 +110,7 @@ extension Look.Group {
         needs = group.needs.map { Int(min($0, BrokerLook.largestFactor)) }
         (requires, failed, written) = (group.requires, group.failed, group.written)
         (hasLeftover, isVolatile) = (group.hasLeftover, group.isVolatile)
+        copyStopsWrites = group.copyStopsWrites
         (limits, reserves) = (group.limits.isEmpty ? nil : group.limits, group.reserves)
     }
 }

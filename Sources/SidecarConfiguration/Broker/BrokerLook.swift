@@ -40,6 +40,8 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         package var hasLeftover: Bool?
         /// True if its replicas keep their messages only in memory.
         package var isVolatile: Bool?
+        /// True if it takes no writes while a further replica catches up.
+        package var copyStopsWrites: Bool?
         /// The names of the limits that its replicas count against, sorted.
         package var limits: [String] = []
         /// What a replica takes of a node's limit even while it is smaller, in bytes.
@@ -74,7 +76,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
 
         private enum CodingKeys: String, CodingKey, CaseIterable {
             case key, partition, wants, leader, prefers, bytes, becomes, votes, members, needs, requires, failed, order
-            case written, traffic, leftover, volatile, limits, reserves
+            case written, traffic, leftover, volatile, limits, reserves, copyStopsWrites
         }
 
         /// Decodes a group; keys that it does not have are refused.
@@ -98,6 +100,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
             traffic = try container.decodeNumberIfPresent(forKey: .traffic)
             hasLeftover = try container.decodeIfPresent(Bool.self, forKey: .leftover)
             isVolatile = try container.decodeIfPresent(Bool.self, forKey: .volatile)
+            copyStopsWrites = try container.decodeIfPresent(Bool.self, forKey: .copyStopsWrites)
             limits = try container.decodeSetIfPresent(forKey: .limits) ?? []
             reserves = try container.decodeNumberIfPresent(forKey: .reserves)
         }
