@@ -40,7 +40,8 @@ extension ClusterNode {
 
     private func ownObjection(to directive: Directive) -> DirectiveObjection? {
         let (isSilent, hasVoters, directives) = (isSilent, !election.candidate.voters.isEmpty, orders.directives)
-        let (missing, published) = (missing, publishedMoves)
+        let missing = directive == .confirm ? missing : []
+        let published = publishedMoves
         if isSilent {
             return DirectiveObjection(.notServing, "this node is leaving, or another process has replaced it")
         }
@@ -72,11 +73,7 @@ extension ClusterNode {
             guard directives.active(.flow)?.directive == .pause else { return nil }
             return DirectiveObjection(.alreadyPaused, "plans are paused already")
         case .resume:
-            let isHeld = directives.records.contains { record in
-                if case .cancel = record.directive { return record.isActive }
-                return record.isActive && (record.subject == .flow || record.subject == .rivalry)
-            }
-            return isHeld ? nil : DirectiveObjection(.notPaused, "nothing is paused, cancelled or rolled back")
+            return isResumable ? nil : DirectiveObjection(.notPaused, "nothing is paused, cancelled or rolled back")
         case .cancel(let partition):
             return objection(toCancelling: partition)
         case .rollback:
@@ -95,6 +92,14 @@ extension ClusterNode {
                 .noPlan, "the plan has only created partitions, and a rollback deletes none")
         case .confirm:
             return missing.isEmpty ? DirectiveObjection(.nothingToConfirm, "no broker is missing") : nil
+        }
+    }
+
+    /// Whether anything is paused, cancelled or rolled back.
+    var isResumable: Bool {
+        orders.directives.records.contains { record in
+            if case .cancel = record.directive { return record.isActive }
+            return record.isActive && (record.subject == .flow || record.subject == .rivalry)
         }
     }
 

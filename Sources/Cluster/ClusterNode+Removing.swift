@@ -13,22 +13,26 @@ extension ClusterNode {
         defer { if isRecorded { record(effects) } }
         firstEvent = effects.network.events.count
         anchorDirectives(at: now)
-        let bearers = ClusterNode.members(named: name, in: membership)
-        let gone = bearers.filter { isForced ? $0.id != local : !$0.state.isPresent }
-        // Dead members are dropped from the list after some time, but groups may still name them.
-        let unlisted = bearers.isEmpty ? witness.voterObservations.agentless.members(called: name) : []
-        guard !gone.isEmpty || !unlisted.isEmpty else { return objection(toRemoving: name, bearers) }
-        let counted = counted(among: gone.map(\.id) + unlisted)
-        if !counted.isEmpty, let refusalToAct { return refusalToAct }
+        if let objection = objection(toRemoving: name, isForced: isForced) { return objection }
+        let gone = members(removedAs: name, isForced: isForced)
+        let counted = counted(among: gone)
         if !counted.isEmpty, !election.candidate.voters.isEmpty {
             orders.confirmLoss(of: counted, isInformed: replication.comparison.hasAgreed, at: now)
             keepDirectives(isOwn: true, at: now, into: &effects)
         }
-        for member in gone { membership.remove(member.id, at: now, into: &effects.network) }
+        for id in gone where membership.member(id) != nil { membership.remove(id, at: now, into: &effects.network) }
         effects.markViewChanged()
         settle(at: now, into: &effects)
         updateDeadline()
         return nil
+    }
+
+    /// The members that the removal of a name forgets.
+    func members(removedAs name: String, isForced: Bool) -> [MemberID] {
+        let bearers = ClusterNode.members(named: name, in: membership)
+        // Dead members are dropped from the list after some time, but groups may still name them.
+        guard !bearers.isEmpty else { return witness.voterObservations.agentless.members(called: name) }
+        return bearers.filter { isForced ? $0.id != local : !$0.state.isPresent }.map(\.id)
     }
 
     /// Those of some members that groups name.
@@ -37,8 +41,11 @@ extension ClusterNode {
         return ids.filter(named.contains)
     }
 
-    private func objection(toRemoving name: String, _ bearers: [Member]) -> Reason {
-        guard let bearer = bearers.first(where: \.state.isPresent) else {
+    /// Why no member of this name can be removed; nil if one can.
+    func objection(toRemoving name: String, isForced: Bool) -> Reason? {
+        let gone = members(removedAs: name, isForced: isForced)
+        guard gone.isEmpty else { return counted(among: gone).isEmpty ? nil : refusalToAct }
+        guard let bearer = ClusterNode.members(named: name, in: membership).first(where: \.state.isPresent) else {
             return Reason(rule: "unknown-node", text: "no member is called '\(name)'")
         }
         guard bearer.id != local else {

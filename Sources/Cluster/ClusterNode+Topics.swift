@@ -52,7 +52,7 @@ extension ClusterNode {
         updateDeadline()
     }
 
-    private func objection(toAgreeingOn topics: [TopicDeclaration]) -> Reason? {
+    func objection(toAgreeingOn topics: [TopicDeclaration]) -> Reason? {
         guard !isSilent else { return Reason(rule: "not-serving", text: "the node is leaving") }
         guard !election.candidate.voters.isEmpty else {
             return Reason(

@@ -31,6 +31,7 @@ extension ClusterNode {
         let agreed = Set(orders.directives.topics.map(\.name))
         view.topics = configuration.topics.map { TopicView(declaration: $0, isAgreed: agreed.contains($0.name)) }
         view.quotas = foreign?.quotas
+        view.isResumable = isResumable
         view.agentlessBrokers = witness.voterObservations.agentless.named
         view.plan = planView(roster: roster)
         dropOutdatedRefusals(in: &view)

@@ -192,20 +192,20 @@ public final class MusterNode: Service {
     ///
     /// - Returns: nil if every replica has another place, or if the directive empties no node.
     public func obstacle(to directive: Directive) async -> DirectiveObjection? {
-        await obstacle(toOrder: .directives([directive]))
+        await preflight(.order(.directives([directive]))).obstacle
     }
 
-    /// The same for any order.
-    package func obstacle(toOrder order: OperatorOrder) async -> DirectiveObjection? {
+    /// What an operation would do. It changes nothing.
+    package func preflight(_ operation: ClusterOperation) async -> Preflight {
         // A node that has just started first hears what the others hold. If it is alone, it never will: hence the
         // limit.
         let end = ContinuousClock.now + .seconds(3)
         while await ask({ $0.isCatchingUp }) ?? false, .now < end, !Task.isCancelled {
             try? await Task.sleep(for: .milliseconds(100))
         }
-        guard let trial = await ask({ $0.trial(of: order) }) ?? nil else { return nil }
+        guard let trial = await ask({ $0.trial(of: operation) }) ?? nil else { return Preflight() }
         // It costs as much as a plan.
-        return try? await NIOThreadPool.singleton.runIfActive { trial.obstacle }
+        return (try? await NIOThreadPool.singleton.runIfActive { trial.preflight }) ?? trial.preflight
     }
 
     /// Asks the engine on its loop; nil if the node does not run.

@@ -39,6 +39,8 @@ public enum APIPath {
     public static let roll = "/v1/roll"
     /// `GET`: the orders for other numbers of replicas, as an array of ``ResizeRecord``. `POST`: one, answered like a directive.
     public static let resizes = "/v1/resizes"
+    /// `POST`: a ``PreflightRequest``. The answer is a ``PreflightRecord``, and nothing has changed.
+    public static let preflight = "/v1/preflight"
     /// The last part of the path of a partition's ``ExplanationRecord``: `/v1/partitions/{topic}/{index}/explanation`.
     public static let explanation = "explanation"
     /// A stream of ``EventRecord``s, one JSON object per line; server-sent events for clients that accept `text/event-stream`. With
@@ -61,6 +63,8 @@ public enum APIPath {
     /// and nothing has changed.
     public static let reload = "/v1/reload"
     /// `POST`: leave the cluster and stop the agent. The answer has status 202, and comes before the agent has stopped.
+    /// It is refused with status 409 if the voters need the node, unless `?force` is given, and if data would be left
+    /// behind, unless `?now` is given.
     public static let leave = "/v1/leave"
     /// The ``BrokerRecord`` of the agent's broker; a ``Problem`` with status 404 if the agent's driver has no broker.
     public static let broker = "/v1/broker"

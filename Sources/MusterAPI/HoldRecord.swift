@@ -10,6 +10,8 @@ public struct HoldRecord: Hashable, Codable, Sendable {
     public var remainingSeconds: Double?
     /// What waits for the end of the hold, in words; nil for every new step.
     public var holdsUp: String?
+    /// What an operator can do to end the hold; nil if there is nothing.
+    public var remedy: String?
 
     /// Creates a record.
     public init(

@@ -181,6 +181,8 @@ public struct Status: Hashable, Codable, Sendable {
     public var replaced: [String]?
     /// Everything that keeps the cluster from being healthy. Nil from agents before 0.4.0.
     public var faults: [FaultRecord]?
+    /// What an operator can do about the faults and holds. Nil from agents before 0.5.0.
+    public var remedies: [RemedyRecord]?
     /// What the broker calls a partition: `partition`, `queue` or `stream`. Nil from agents before 0.4.0.
     public var noun: String?
     /// Members by state, including this one.

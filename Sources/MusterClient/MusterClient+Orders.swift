@@ -5,7 +5,7 @@ import NIOHTTP1
 /// Orders that agents know since 0.4.0. A refusal is ``MusterClientError/refused(_:)``, with its rule as the problem's type.
 extension MusterClient {
     /// How much longer an agent may take for an order that it first tries out with a plan.
-    private static let trialTime = TimeAmount.seconds(60)
+    static let trialTime = TimeAmount.seconds(60)
 
     /// Sends drains, cordons or their ends that take effect together, so that no replica is copied twice.
     public func direct(together requests: [DirectiveRequest]) async throws(MusterClientError) {

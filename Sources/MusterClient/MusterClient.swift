@@ -189,13 +189,15 @@ public final class MusterClient: Sendable {
     func post(_ request: some Encodable, to path: String, waiting extra: TimeAmount = .zero)
         async throws(MusterClientError)
     {
-        let body: Data
+        _ = try await send(path, method: .POST, body: try Self.encode(request), accepting: [202], waiting: extra)
+    }
+
+    static func encode(_ request: some Encodable) throws(MusterClientError) -> Data {
         do {
-            body = try JSONEncoder().encode(request)
+            return try JSONEncoder().encode(request)
         } catch {
             throw .unexpectedAnswer(status: 0, detail: "the request cannot be encoded: \(error)")
         }
-        _ = try await send(path, method: .POST, body: body, accepting: [202], waiting: extra)
     }
 
     /// The state of the agent's broker; nil if the agent's driver has none.
@@ -226,7 +228,7 @@ public final class MusterClient: Sendable {
     /// - Throws: ``MusterClientError/refused(_:)`` with the rule that forbids it as the problem's type.
     public func remove(_ name: String, force: Bool = false) async throws(MusterClientError) {
         let path = APIPath.members + "/" + MusterClient.escape(name) + (force ? "?force" : "")
-        _ = try await send(path, method: .DELETE, accepting: [200])
+        _ = try await send(path, method: .DELETE, accepting: [200], waiting: Self.trialTime)
     }
 
     /// Tests how the agent reaches the other members. Takes about a second.
@@ -265,7 +267,7 @@ public final class MusterClient: Sendable {
     ///   "replication_factor": 3}]}`.
     /// - Throws: ``MusterClientError/refused(_:)`` with the reason.
     public func declareTopics(_ document: String) async throws(MusterClientError) {
-        _ = try await send(APIPath.topics, method: .POST, body: Data(document.utf8), accepting: [200])
+        try await declareTopics(document, flags: [])
     }
 
     /// Ends the members' agreement on a topic, so that their files apply again. If no file declares the topic, its replicas stay, and
@@ -287,8 +289,7 @@ public final class MusterClient: Sendable {
 
     /// Asks the agent to leave the cluster and to stop. Returns before the agent has stopped.
     public func leave() async throws(MusterClientError) {
-        try requireOneAgent()
-        _ = try await send(APIPath.leave, method: .POST, accepting: [202])
+        try await leave(flags: [])
     }
 
     /// A snapshot, and then what changes: the members with their tags and failure domains, and on request each partition's leader and
@@ -367,7 +368,7 @@ public final class MusterClient: Sendable {
         return try MusterClient.decode(body, status: status)
     }
 
-    private static func decode<Value: Decodable>(
+    static func decode<Value: Decodable>(
         _ body: ByteBuffer, status: UInt
     ) throws(MusterClientError) -> Value {
         do {

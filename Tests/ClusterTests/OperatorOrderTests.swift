@@ -77,7 +77,8 @@ import Testing
         #expect(give(drains("e", "x"), harness) == "unknown-node")
         #expect(give(drains("a", "b", "c", "d", "e"), harness) == "nowhere-to-go")
         #expect(
-            harness.nodes[3].brain.trial(of: drains("c", "d", "e"), at: harness.now)?.obstacle?.rule == .nowhereToGo)
+            harness.nodes[3].brain.trial(of: .order(drains("c", "d", "e")), at: harness.now).preflight.obstacle?.rule
+                == .nowhereToGo)
         #expect(harness.view(of: 3).directives.isEmpty)
         #expect(give(drains("d", "e"), harness) == nil)
         #expect(harness.view(of: 3).directives.count == 2)

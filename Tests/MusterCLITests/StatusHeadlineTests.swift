@@ -118,11 +118,14 @@ import Testing
                 $0.coordination.holds = [
                     .init(rule: "recover-delay", text: "n3 is away", subject: "n3", remainingSeconds: 61)
                 ]
+                $0.coordination.holds[0].remedy = "confirm it"
             } == "not healthy: n3 is away: start it within 1m01s, or Muster rebuilds its replicas on nodes with room "
-                + "('muster plan confirm' starts that now)")
+                + "(confirm it)")
         #expect(
-            line(Self.dead)
-                == "not healthy: n3 is dead, but no partition lacks a replica: start it, or run 'muster remove n3'"
+            line {
+                Self.dead(&$0)
+                $0.remedies = [RemedyRecord(rule: "member-missing", text: "remove it", command: ["remove", "n3"])]
+            } == "not healthy: n3 is dead, but no partition lacks a replica: start it; remove it"
         )
         // Muster also waits for a member that was stopped in good order.
         #expect(
@@ -163,8 +166,9 @@ import Testing
             line {
                 Self.dead(&$0)
                 $0.coordination.holds = [.init(rule: "mass-failure", text: "no answer from n3")]
+                $0.coordination.holds[0].remedy = "confirm it"
                 $0.warnings = [.init(rule: "unknown-key", text: "1 packet dropped")]
-            } == "not healthy: no answer from n3 (if they are lost for good: muster plan confirm) (2 more below)")
+            } == "not healthy: no answer from n3 (confirm it) (2 more below)")
     }
 
     @Test func partitionsThatLackSomething() {

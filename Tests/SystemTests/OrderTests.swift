@@ -123,6 +123,16 @@ extension SystemTests {
                     refused.status == 7 && refused.errors.contains("first run 'muster voters set n1'"), "\(refused)")
             }
 
+            // The routes have the same guards as the commands.
+            await #expect(throws: MusterClientError.self) { try await cluster.agent("n3").client.leave() }
+            for line in ["drain n1", "replace n1 n2", "leave", "topics set t --replicas 2 --yes", "voters set n1"] {
+                let shown = try await muster(line + " --dry-run")
+                #expect(shown.status == 0 && shown.output.contains("to copy"), "\(shown)")
+            }
+            let hopeless = try await muster("remove n3 --dry-run")
+            #expect(hopeless.status == 7 && hopeless.output.contains("(voter-needed)"), "\(hopeless)")
+            #expect(try await cluster.agent("n4").client.directives().isEmpty)
+
             let impossible = try await muster("drain n3 --rack a")
             #expect(impossible.status == 7 && impossible.errors.contains("cannot be emptied"), "\(impossible)")
             let drained = try await muster("drain --rack a --wait --json")

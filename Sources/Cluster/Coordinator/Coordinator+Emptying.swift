@@ -3,31 +3,36 @@ import SWIM
 
 /// Predicts the outcome of an order before it is given. It asks the planner that would carry the order out.
 extension Coordinator {
-    /// The first of some nodes on which replicas would stay, and these, each with the reason. Nil if there is none, or if
-    /// that cannot be told now.
-    ///
-    /// - Complexity: that of a plan
-    func remainder(on names: [String], in table: ReplicaTable) -> (name: String, left: [Refusal])? {
-        let known = names.filter { name in
-            situation.roster.id(named: name).flatMap { situation.roster[$0] }.map { $0.isPresent && $0.hasSaidAll }
-                ?? false
-        }
-        guard !known.isEmpty, let (input, plan) = trialPlan(in: table) else { return nil }
-        return known.lazy.map { ($0, remainder(on: $0, input, plan, in: table)) }.first { !$0.1.isEmpty }
-    }
+    /// A plan that is not carried out, and its input.
+    typealias TrialPlan = (input: Input, plan: Plan)
 
-    /// The partitions that cannot get the replicas that an order asks for, each with the reason.
-    func shortfall(of resize: Resize, in table: ReplicaTable) -> [Refusal] {
-        guard let (input, plan) = trialPlan(in: table) else { return [] }
-        let cramped = input.basis.rooms.misfits(among: plan.moves).map { $0.refusal() }
-        return Coordinator.merged(plan.refused, with: cramped).filter { resize.covers($0.partition.topic) }
-    }
-
-    private func trialPlan(in table: ReplicaTable) -> (Input, Plan)? {
+    /// Nil if the planner refuses its input.
+    func trialPlan(in table: ReplicaTable) -> TrialPlan? {
         var trial = self
         trial.expectReports()
         let input = trial.input(from: table)
         return (try? trial.plan(input.basis, for: [.recover, .spread, .drain])).map { (input, $0) }
+    }
+
+    /// The first of some nodes on which replicas would stay, and these, each with the reason. Nil if there is none, or if
+    /// that cannot be told now.
+    func remainder(on names: [String], after trial: TrialPlan, in table: ReplicaTable) -> (
+        name: String, left: [Refusal]
+    )? {
+        for name in names {
+            guard let entry = situation.roster.id(named: name).flatMap({ situation.roster[$0] }), entry.isPresent,
+                entry.hasSaidAll
+            else { continue }
+            let left = remainder(on: name, trial.input, trial.plan, in: table)
+            if !left.isEmpty { return (name, left) }
+        }
+        return nil
+    }
+
+    /// The partitions that would not get all their replicas, each with the reason.
+    func shortfall(after trial: TrialPlan) -> [Refusal] {
+        let cramped = trial.input.basis.rooms.misfits(among: trial.plan.moves).map { $0.refusal() }
+        return Coordinator.merged(trial.plan.refused, with: cramped)
     }
 
     private func remainder(on name: String, _ input: Input, _ plan: Plan, in table: ReplicaTable) -> [Refusal] {

@@ -166,7 +166,7 @@ enum Hold: Hashable, Codable {
             return Reason(
                 rule: "agent-missing",
                 text: "the agent of \(name) is missing, but its broker is healthy, so its replicas stay: "
-                    + "start the agent, or move them with 'muster drain \(name)'")
+                    + "start the agent")
         case .refused(let name, let partition, let text, _):
             let isOwn = text.hasPrefix(MoveWait.ownObjection)
             let (who, why) = isOwn ? ("Muster", text.dropFirst(MoveWait.ownObjection.count)) : ("the broker", text[...])

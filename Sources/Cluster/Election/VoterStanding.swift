@@ -50,29 +50,45 @@ package struct VoterStanding: Sendable {
     /// The best voters without some members, with few changes. Empty if no member is left.
     package func best(without leaving: [String] = []) -> [Candidate] {
         let free = staying.filter { !leaving.contains($0.name) }
-        let count = min(voters.count, free.count.isMultiple(of: 2) ? max(0, free.count - 1) : free.count)
+        // A file may have any number of voters, but the command takes only these.
+        let count = [5, 3, 1].first { $0 <= min(voters.count | 1, free.count) } ?? 0
         return Self.spread(
             count, among: free.filter { voters.contains($0.name) } + free.filter { !voters.contains($0.name) })
     }
 
-    /// `muster voters set a b c`, with the best voters without some members; nil if no member is left.
-    package func command(without leaving: [String] = []) -> String? {
+    /// The change to the best voters without some members; nil if no member is left.
+    func change(without leaving: [String] = []) -> Remedy.Action? {
         let names = VoterList(best(without: leaving).map(\.name)).voters
-        return names.isEmpty
-            ? nil
-            : "muster voters set " + names.map(ShellWord.quoted).joined(separator: " ") + (spare < 0 ? " --force" : "")
+        return names.isEmpty ? nil : .setVoters(names, isForced: spare < 0)
     }
 
+    /// The same as a command line: `muster voters set a b c`.
+    package func command(without leaving: [String] = []) -> String? { change(without: leaving)?.commandLine }
+
+    /// The voters that are not present.
+    var absent: [String] { voters.filter { !present.contains($0) } }
+
     /// Whether the majority would be gone without a voter, and without those that are being emptied.
-    package func needs(_ name: String) -> Bool {
-        voters.contains(name) && !best(without: [name]).isEmpty
-            && staying.count { $0.name != name && voters.contains($0.name) } < voters.count.majority
+    package func needs(_ name: String) -> Bool { needs([name]) }
+
+    /// The same for several members together.
+    func needs(_ names: [String]) -> Bool {
+        names.contains(where: voters.contains) && !best(without: names).isEmpty
+            && staying.count { !names.contains($0.name) && voters.contains($0.name) } < voters.count.majority
+    }
+
+    /// The rack that has the majority of some voters, if the cluster has other racks.
+    func crowdedRack(of names: [String]) -> [String]? {
+        guard names.count > 1, let rack = crowded(domains.filter { names.contains($0.name) }, of: names.count) else {
+            return nil
+        }
+        return domains.contains { $0.domain != rack } ? rack : nil
     }
 
     /// A warning if one failure domain has the majority, and other voters would end that.
     package var warning: Reason? {
-        guard voters.count > 1, let domain = crowded(domains.filter { voters.contains($0.name) }),
-            best().count == voters.count, crowded(best()) == nil, let command = command()
+        guard let domain = crowdedRack(of: voters),
+            best().count == voters.count, crowded(best(), of: voters.count) == nil, let command = command()
         else { return nil }
         return Reason(
             rule: "voters-share-a-rack",
@@ -82,9 +98,9 @@ package struct VoterStanding: Sendable {
     }
 
     /// The innermost domain that has a majority of the voters.
-    private func crowded(_ members: [Candidate]) -> [String]? {
+    private func crowded(_ members: [Candidate], of count: Int) -> [String]? {
         members.lazy.map(\.domain).first { domain in
-            !domain.isEmpty && members.count { $0.domain == domain } >= voters.count.majority
+            !domain.isEmpty && members.count { $0.domain == domain } >= count.majority
         }
     }
 }

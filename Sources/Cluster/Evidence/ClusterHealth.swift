@@ -8,6 +8,8 @@ package struct ClusterHealth {
     package let partitions: PartitionTally
     /// The faults of brokers, members, groups and the plan, in this order.
     package private(set) var faults: [ClusterFault] = []
+    /// The members that do not answer and are missed.
+    private(set) var missing: [Member] = []
     /// Whether nothing is wrong, and nothing is unknown.
     package var isGreen: Bool { faults.isEmpty }
 
@@ -80,7 +82,7 @@ package struct ClusterHealth {
 
     private mutating func noteMembers(of view: ClusterView) {
         let presentNames = Set(view.members.lazy.filter { $0.member.state.isPresent }.map(\.member.name))
-        let missing = view.members.map(\.member).filter { member in
+        missing = view.members.map(\.member).filter { member in
             switch member.state {
             case .alive: false
             case .suspect: true

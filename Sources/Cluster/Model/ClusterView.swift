@@ -38,6 +38,8 @@ public struct ClusterView: Sendable {
     package var strangers: [BrokerIdentity] = []
     /// How much the coordinator may do.
     package var act = ClusterConfiguration.Act.always
+    /// Whether anything is paused, cancelled or rolled back that `plan resume` would end.
+    var isResumable = false
     /// What the coordinator proposes.
     package var proposal: ProposalView?
     package var approval: ApprovalView?

@@ -50,7 +50,7 @@ extension ClusterNode {
         return nil
     }
 
-    private func objection(to order: OperatorOrder, at now: Instant) -> Reason? {
+    func objection(to order: OperatorOrder, at now: Instant) -> Reason? {
         if case .directives(let directives) = order { return objection(toAll: directives)?.reason }
         guard !isSilent else { return Reason(rule: "not-serving", text: "the node is leaving") }
         guard !election.candidate.voters.isEmpty else {

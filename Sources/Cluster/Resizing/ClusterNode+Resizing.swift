@@ -19,7 +19,7 @@ extension ClusterNode {
         return declared.isEmpty ? [.resize(resize)] : declared
     }
 
-    /// Why an order is refused; nil if it is not. ``OrderTrial`` tells whether there is room.
+    /// Why an order is refused; nil if it is not. ``OperationTrial`` tells whether there is room.
     func objection(to resize: Resize) -> Reason? {
         guard PartitionID(topic: resize.pattern, index: 0).isReplicable,
             (1...ReplicaPage.largestGroup).contains(resize.replicas)
@@ -45,7 +45,10 @@ extension ClusterNode {
             return Reason(
                 rule: "few-nodes", text: "\(resize.replicas) replicas need as many nodes, and there are \(nodes)")
         }
-        return objection(toLowering: rows.filter { $0.replicationFactor > resize.replicas }, by: resize)
+        let lowered = rows.filter {
+            $0.replicationFactor > resize.replicas && ($0.isDeclared || !resize.sweepsUp($0.id.topic))
+        }
+        return objection(toLowering: lowered, by: resize)
     }
 
     private func objection(toLowering rows: [ReplicaTable.Row], by resize: Resize) -> Reason? {
@@ -104,7 +107,9 @@ extension ClusterNode {
             let left = partitions.count { partition in
                 partition.replicationFactor > 0 && partition.replicationFactor != resize.replicas
                     && resize.covers(partition.id.topic)
-                    && resize.mayChange(factor: partition.replicationFactor, minInSync: partition.standing.minInSync)
+                    && resize.mayChange(
+                        partition.id.topic, factor: partition.replicationFactor, minInSync: partition.standing.minInSync
+                    )
             }
             return ResizeView(resize: resize, left: left, ending: record.ending)
         }

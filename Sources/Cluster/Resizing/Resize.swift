@@ -16,9 +16,14 @@ package struct Resize: Hashable, Codable, Sendable {
 
     func covers(_ topic: String) -> Bool { pattern.matches(topic) }
 
+    /// Whether only a wildcard selects one of the broker's internal topics, such as Kafka's `__consumer_offsets`.
+    func sweepsUp(_ topic: String) -> Bool { topic.hasPrefix("__") && !pattern.hasPrefix("__") }
+
     /// Whether it may change a partition. Others may have created or grown that since the order was checked.
-    func mayChange(factor: Int, minInSync: Int?) -> Bool {
-        factor <= replicas || mayLower && minInSync ?? 0 <= replicas || Mutant.lowersUnasked.isActive
+    func mayChange(_ topic: String, factor: Int, minInSync: Int?) -> Bool {
+        guard factor > replicas, !Mutant.lowersUnasked.isActive else { return true }
+        guard !sweepsUp(topic) || Mutant.lowersInternalTopics.isActive else { return false }
+        return mayLower && minInSync ?? 0 <= replicas
     }
 }
 
@@ -51,7 +56,8 @@ struct Resizes {
         guard !records.isEmpty, row.replicationFactor > 0, row.voting == .none else { return nil }
         guard let record = records.first(where: { $0.resize?.covers(row.id.topic) == true }) else { return nil }
         let minimum = row.holders.lazy.compactMap(\.report.minInSync).max()
-        return record.resize?.mayChange(factor: row.replicationFactor, minInSync: minimum) == true ? record : nil
+        return record.resize?.mayChange(row.id.topic, factor: row.replicationFactor, minInSync: minimum) == true
+            ? record : nil
     }
 
     /// How many replicas a partition is to get; nil if no order says so.

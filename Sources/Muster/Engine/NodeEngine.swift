@@ -327,9 +327,9 @@ final class NodeEngine {
     /// Whether the node started so recently that other members know more of the cluster.
     var isCatchingUp: Bool { node.isCatchingUp }
 
-    /// The question whether all replicas that an order moves have a place.
-    func trial(of order: OperatorOrder) -> OrderTrial? {
-        isFinished || isLeaving ? nil : node.trial(of: order, at: .now())
+    /// Prepares the preflight of an operation.
+    func trial(of operation: ClusterOperation) -> OperationTrial? {
+        isFinished || isLeaving ? nil : node.trial(of: operation, at: .now())
     }
 
     /// Passes an operator's order to the logic. Returns why not, if it was not accepted.

@@ -81,17 +81,18 @@ package enum StatusHeadline {
             return "\(who) \(verb) away: start \(count == 1 ? "it" : "them"); \(progress(status))"
         }
         let delay = waits.filter { $0.rule == "recover-delay" }.compactMap(\.remainingSeconds).min()
+        let shortcut = waits.first { $0.rule == "recover-delay" }?.remedy.map { " (\($0))" } ?? ""
         if let replaced = status.replaced, replaced == status.absent {
             let names = replaced.joined(separator: ", ")
             return "\(names) \(verb) back without data, after a reinstallation or with an empty state directory; "
                 + (delay.map {
-                    "Muster replaces the lost replicas in \(Units.duration($0)) ('muster plan confirm' starts that now)"
+                    "Muster replaces the lost replicas in \(Units.duration($0))\(shortcut)"
                 } ?? progress(status))
         }
         if let delay {
             return
                 "\(who) \(verb) away: start \(count == 1 ? "it" : "them") within \(Units.duration(delay)), or Muster rebuilds "
-                + "\(count == 1 ? "its" : "their") replicas on nodes with room ('muster plan confirm' starts that now)"
+                + "\(count == 1 ? "its" : "their") replicas on nodes with room\(shortcut)"
         }
         if let hold = waits.first { return HoldText.plain(hold) }
         if status.members.dead == 0, let moves = status.moves, moves.waiting + moves.running > 0 {
@@ -99,9 +100,10 @@ package enum StatusHeadline {
         }
         if status.partitions.underReplicated == 0, status.partitions.leaderless == 0 {
             let them = count == 1 ? "it" : "them"
-            let name = count == 1 ? status.absent?.first ?? "NODE" : "NODE"
+            let remedy = status.remedies?.first { $0.rule == "member-missing" && $0.command != nil }
             return
-                "\(who) \(verb) dead, but no \(status.noun ?? "partition") lacks a replica: start \(them), or run 'muster remove \(name)'"
+                "\(who) \(verb) dead, but no \(status.noun ?? "partition") lacks a replica: start \(them)"
+                + (remedy.map { "; \($0.text)" } ?? "")
         }
         let state = status.members.dead > 0 ? "dead" : "away"
         let isMoving = status.moves.map { $0.waiting + $0.running > 0 } ?? false

@@ -35,6 +35,9 @@ struct LeaveCommand: AsyncParsableCommand {
         transform: PlainNumber.read)
     var within: Span?
 
+    @OptionGroup
+    var preflight: PreflightOptions
+
     @Flag(help: "Leave at once, without moving the replicas first.")
     var now = false
 
@@ -53,14 +56,19 @@ struct LeaveCommand: AsyncParsableCommand {
         try await agent.withClient { client in
             try client.requireOneAgent()
             let status = try await client.status()
-            try await client.checkVoters(without: status.name, isForced: force)
+            let flags = (force ? ["force"] : []) + (now ? ["now"] : [])
+            try await preflight.check(PreflightRequest(leave: now ? .immediately : .drained, flags: flags), client) {
+                Self.failure(of: status.name, $0)
+            }
             let aftermath = await Aftermath(of: status.name, client, namesArrivals: !now)
             let isEmpty = now ? false : try await empty(status, client)
-            // Another voter may have gone meanwhile.
-            try await client.checkVoters(without: status.name, isForced: force, advises: false)
+            // The drain may be unfinished, and another voter may have gone meanwhile.
+            let last = try await client.preflightIfKnown(PreflightRequest(leave: .immediately, flags: flags))
+            if let refusal = last?.findings.first(where: \.refuses) { throw Self.failure(of: status.name, refusal) }
+            if last == nil, !now, !isEmpty { throw Self.stay(of: status.name, because: "its drain goes on") }
             await aftermath?.tell(client)
             let deadline = ContinuousClock().now + .milliseconds(Int64(wait * 1000))
-            try await client.leave()
+            try await MusterClient.ordering { try await client.leave(flags: flags) }
             while ContinuousClock().now < deadline {
                 do throws(MusterClientError) {
                     _ = try await client.readiness()
@@ -86,7 +94,6 @@ struct LeaveCommand: AsyncParsableCommand {
     /// Moves the node's replicas to other nodes. Returns whether none is left.
     private func empty(_ status: Status, _ client: MusterClient) async throws -> Bool {
         let own = try await client.member(status.name)
-        try Self.checkSeen(own)
         // A broker that has not reported yet may hold anything.
         guard own.replicas > 0 || status.broker?.state == .waiting else { return true }
         let drain = Directing(client: client, request: DirectiveRequest(.drain, node: own.name))
@@ -98,23 +105,16 @@ struct LeaveCommand: AsyncParsableCommand {
         if let failure, failure.status != Exit.timedOut || within == nil {
             throw Self.stay(of: own.name, because: failure.message, status: failure.status)
         }
-        try Self.checkSeen(try await client.member(own.name))
         guard let failure else { return true }
-        try Self.checkCopies(try await client.stopRecord(of: own.name))
-        Terminal.say("\(own.name) leaves: \(failure.message)")
+        Terminal.say(failure.message)
         return false
     }
 
-    /// Refuses if Muster cannot tell whether the node is empty.
-    static func checkSeen(_ own: MemberRecord) throws(CommandFailure) {
-        guard let unseen = own.unseen else { return }
-        throw stay(of: own.name, because: "Muster cannot see or move \(unseen) there ('muster status' says why)")
-    }
-
-    /// Refuses if no other node has a partition in sync. Without this node's agent, no member might report it.
-    static func checkCopies(_ record: StopRecord) throws(CommandFailure) {
-        guard let only = record.onlyCopies else { return }
-        throw stay(of: record.node, because: "it has the only copy of \(only), and its drain goes on")
+    private static func failure(of node: String, _ refusal: PreflightRecord.Finding) -> CommandFailure {
+        guard refusal.flag == "now" else { return CommandFailure(refusal) }
+        let mayPass = ["only-copy", "not-seen"].contains(refusal.rule)
+        return stay(
+            of: node, because: "\(refusal.text) (\(refusal.rule))", status: mayPass ? Exit.timedOut : Exit.refused)
     }
 
     private static func stay(of node: String, because reason: String, status: Int32 = Exit.timedOut) -> CommandFailure {

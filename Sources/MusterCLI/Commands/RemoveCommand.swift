@@ -28,11 +28,14 @@ struct RemoveCommand: AsyncParsableCommand {
     var force = false
 
     @OptionGroup
+    var preflight: PreflightOptions
+
+    @OptionGroup
     var agent: SocketOptions
 
     func run() async throws {
         try await agent.withClient { client in
-            try await client.checkVoters(without: node, isForced: force)
+            try await preflight.check(PreflightRequest(remove: node, flags: force ? ["force"] : []), client)
             try await MusterClient.ordering { try await client.remove(node, force: force) }
         }
         Terminal.say("\(node) is forgotten; other nodes get its replicas")

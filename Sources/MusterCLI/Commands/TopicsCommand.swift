@@ -77,7 +77,7 @@ struct TopicsCommand: AsyncParsableCommand {
             help: "The file with topics, in place of a name.", completion: .file(extensions: ["yaml", "yml", "json"]))
         var file: String?
 
-        @Flag(help: "With --replicas alone: confirm that replicas are deleted.")
+        @Flag(help: "Confirm that replicas are deleted, or that writes stop during the copy.")
         var yes = false
 
         @Flag(help: "With --replicas alone: wait until it is done, and show the progress.")
@@ -87,6 +87,9 @@ struct TopicsCommand: AsyncParsableCommand {
         var json = false
 
         @OptionGroup
+        var preflight: PreflightOptions
+
+        @OptionGroup
         var agent: SocketOptions
 
         func validate() throws {
@@ -94,8 +97,8 @@ struct TopicsCommand: AsyncParsableCommand {
             else {
                 throw ValidationError("give a name with --partitions and --replicas, a name with --replicas, or --file")
             }
-            if yes || wait || json, file != nil || partitions != nil {
-                throw ValidationError("--yes, --wait and --json need a name with --replicas alone")
+            if wait || (json && !preflight.dryRun), file != nil || partitions != nil {
+                throw ValidationError("--wait and --json need a name with --replicas alone")
             }
         }
 
@@ -103,6 +106,7 @@ struct TopicsCommand: AsyncParsableCommand {
             if let name, let replicas, partitions == nil {
                 let order = ResizeRecord(topics: name, replicas: replicas, lower: yes ? true : nil)
                 return try await agent.withClient {
+                    try await preflight.check(PreflightRequest(resize: order), $0, isJSON: json)
                     try await Resizing(client: $0, order: order).run(waits: wait, isJSON: json)
                 }
             }
@@ -112,7 +116,11 @@ struct TopicsCommand: AsyncParsableCommand {
             if let note = AgentSettings.quotedNumber(inTopics: text, file: file ?? "topics") {
                 Terminal.say("warning: \(note)")
             }
-            try await MusterClient.ordering { try await agent.withClient { try await $0.declareTopics(text) } }
+            let flags = yes ? ["yes"] : []
+            try await agent.withClient { client in
+                try await preflight.check(PreflightRequest(topics: text, flags: flags), client, isJSON: json)
+                try await MusterClient.ordering { try await client.declareTopics(text, flags: flags) }
+            }
             Terminal.say("the members agree on \(name ?? Units.count(count, "topic"))")
         }
 

@@ -28,6 +28,10 @@ enum Notes {
             + directives.map { DirectiveText.watched($0) }
     }
 
+    static func lines(_ warnings: [ReasonRecord]) -> [WatchedLine] {
+        warnings.map { WatchedLine("warning: \($0.rule): \($0.text)", key: "warning \($0.rule)") }
+    }
+
     /// Renders rows without headings. Texts that are too long for the terminal continue on the next line.
     ///
     /// - Parameter width: the longest line, in characters; nil for no limit.
@@ -36,4 +40,9 @@ enum Notes {
         for row in rows { table.add(row) }
         return table.render(isColoured: isColoured, width: width)
     }
+}
+
+extension Status {
+    /// The warnings about replication traffic, which a command shows while it waits for moves.
+    var copyWarnings: [ReasonRecord] { warnings.filter { $0.rule.hasPrefix("copies-") } }
 }

@@ -43,7 +43,7 @@ enum StatusTable {
                 "\(members.alive) alive, \(members.suspect) suspect, \(members.dead) dead, \(members.left) left",
                 isWhole ? .green : .yellow),
         ])
-        for row in coordination(status) + consent(status) { table.add(row) }
+        for row in coordination(status) + remedies(status) + consent(status) { table.add(row) }
         if let names = status.coordination.voters, let spare = status.coordination.spareVoters {
             table.add(["voters", .init("\(names.joined(separator: " ")); \(VoterTable.margin(spare))")])
         }
@@ -72,6 +72,18 @@ enum StatusTable {
         rows.append(["coordinator", coordinator(status.coordination)])
         if let moves = status.moves { rows += MoveText.rows(moves, holds: holds) }
         return rows + Notes.rows(refused: status.refused, holds: holds, directives: status.directives)
+    }
+
+    /// The remedies that no warning or hold shows.
+    private static func remedies(_ status: Status) -> [[Table.Cell]] {
+        var shown = status.warnings.map(\.text) + status.coordination.holds.compactMap(\.remedy)
+        var rows: [[Table.Cell]] = []
+        for remedy in status.remedies ?? [] where rows.count < Notes.most {
+            guard !shown.contains(where: { $0.hasSuffix(remedy.text) }) else { continue }
+            shown.append(remedy.text)
+            rows.append(["remedy", "\(remedy.rule): \(remedy.text)"])
+        }
+        return rows
     }
 
     /// The rows about what Muster may do, and about what waits for an operator.
@@ -122,9 +134,7 @@ enum StatusTable {
             WatchedLine(
                 "members: \(members.alive) alive, \(members.suspect) suspect, \(members.dead) dead, \(members.left) left"
             ))
-        for warning in status.warnings {
-            lines.append(WatchedLine("warning: \(warning.rule): \(warning.text)", key: "warning \(warning.rule)"))
-        }
+        lines += Notes.lines(status.warnings)
         return lines + coordinationLines(status) + (status.proposal.map { [ProposalText.line($0)] } ?? [])
     }
 

@@ -15,16 +15,15 @@ extension APIRouter {
             if body.readableBytesView.first(where: { $0 > UInt8(ascii: " ") }) == UInt8(ascii: "[") {
                 let all = try Self.directives([DirectiveRequest].self, in: Data(body.readableBytesView))
                 guard !all.isEmpty else { throw Problem.badDirective("the list is empty") }
-                try await give(.directives(try all.map(Directive.init)), isForced: all.allSatisfy { $0.force == true })
+                try await give(
+                    .directives(try all.map(Directive.init)),
+                    despite: all.allSatisfy { $0.force == true } ? [.force] : [])
                 return try Self.answer(all, status: .accepted)
             }
             let wanted = try Self.directiveRequest(Data(body.readableBytesView))
             let directive = try Directive(wanted)
-            // An impossible order is refused before the first move.
-            var objection =
-                wanted.force ?? false ? nil : await queries.source.obstacle(toOrder: .directives([directive]))
-            if objection == nil { objection = await queries.source.direct(directive) }
-            if let objection {
+            try await check(.order(.directives([directive])), despite: wanted.force == true ? [.force] : [])
+            if let objection = await queries.source.direct(directive) {
                 logger.notice(
                     "directive refused",
                     metadata: [

@@ -1,3 +1,4 @@
+import Cluster
 import Hummingbird
 import Logging
 import MusterAPI
@@ -14,7 +15,9 @@ extension APIRouter {
         }
         router.delete(route(APIPath.members + "/:name")) { request, context in
             let name = Self.parameter("name", context)
-            let isForced = request.uri.query?.split(separator: "&").contains("force") ?? false
+            let overrides = Self.overrides(in: request)
+            let isForced = overrides.contains(.force)
+            try await check(.remove(node: name, isForced: isForced), despite: overrides)
             if let objection = await queries.source.remove(name, isForced: isForced) {
                 guard objection.rule == "unknown-node" else {
                     throw Problem(type: objection.rule, title: "not removed", status: 409, detail: objection.text)

@@ -19,7 +19,8 @@ extension APIRouter {
         router.post(route(APIPath.resizes)) { request, _ in
             let wish: ResizeRecord = try await Self.body(of: request, like: #"{"topics":"orders","replicas":3}"#)
             try await give(
-                .resize(Resize(pattern: wish.topics, replicas: wish.replicas, mayLower: wish.lower ?? false)))
+                .resize(Resize(pattern: wish.topics, replicas: wish.replicas, mayLower: wish.lower ?? false)),
+                despite: wish.lower == true ? [.yes] : [])
             return try Self.answer(wish, status: .accepted)
         }
         router.get(route(APIPath.roll)) { _, _ in
@@ -45,16 +46,12 @@ extension APIRouter {
         }
     }
 
-    /// Gives an order to the cluster. An impossible one is refused before the first move.
-    ///
-    /// - Parameter isForced: whether replicas without a place may stay where they are.
-    func give(_ order: OperatorOrder, isForced: Bool = false) async throws(Problem) {
+    /// Gives an order to the cluster, if it passes the preflight.
+    func give(_ order: OperatorOrder, despite overrides: [Preflight.Override] = []) async throws(Problem) {
         let source = queries.source
-        var objection =
-            isForced ? nil : await source.obstacle(toOrder: order).map { Reason(rule: $0.rule.rawValue, text: $0.text) }
+        try await check(.order(order), despite: overrides)
         let isRenewal = source.view.roll.map { order == .roll($0.roll) } ?? false
-        if objection == nil { objection = await source.accept(order) }
-        if let objection {
+        if let objection = await source.accept(order) {
             logger.notice(
                 "order refused",
                 metadata: ["event": "directive-refused", "directive": "\(order.summary)", "rule": "\(objection.rule)"])
@@ -67,15 +64,17 @@ extension APIRouter {
         }
     }
 
-    private static func body<Body: Decodable>(of request: Request, like example: String) async throws -> Body {
-        let bytes = try await request.body.collect(upTo: bodyLimit)
+    static func body<Body: Decodable>(of request: Request, like example: String, upTo limit: Int = bodyLimit)
+        async throws -> Body
+    {
+        let bytes = try await request.body.collect(upTo: limit)
         guard let body = try? JSONDecoder().decode(Body.self, from: Data(bytes.readableBytesView)) else {
             throw malformed(expecting: example)
         }
         return body
     }
 
-    private static func malformed(expecting example: String) -> Problem {
+    static func malformed(expecting example: String) -> Problem {
         Problem(type: "bad-order", title: "not an order", status: 400, detail: "expected something like \(example)")
     }
 }

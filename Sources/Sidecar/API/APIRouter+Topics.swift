@@ -7,7 +7,7 @@ import SidecarConfiguration
 
 extension APIRouter {
     /// The largest document with topics. It has room for all topics that members can agree on.
-    private static let topicsLimit = 4 << 20
+    static let topicsLimit = 4 << 20
 
     /// The routes for topics that the members agree on.
     func addTopics(to router: Router<ConnectionContext>) {
@@ -18,6 +18,7 @@ extension APIRouter {
         router.post(route(APIPath.topics)) { request, _ in
             let text = String(buffer: try await request.body.collect(upTo: Self.topicsLimit))
             let topics = try Self.topics(in: text)
+            try await check(.declare(topics), despite: Self.overrides(in: request))
             if let objection = await queries.source.declare(topics) { throw Self.problem(objection) }
             let names = topics.map(\.name)
             logger.notice("topics declared", metadata: ["event": "topics-declared", "topics": "\(names)"])
@@ -31,7 +32,7 @@ extension APIRouter {
         }
     }
 
-    private static func topics(in text: String) throws(Problem) -> [TopicDeclaration] {
+    static func topics(in text: String) throws(Problem) -> [TopicDeclaration] {
         do throws(ConfigurationError) {
             return try AgentSettings.topics(parsing: text, file: "topics")
         } catch {

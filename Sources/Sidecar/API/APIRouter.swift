@@ -1,3 +1,4 @@
+import Cluster
 import Foundation
 import Hummingbird
 import Logging
@@ -58,6 +59,7 @@ struct APIRouter: Sendable {
         addStreams(to: router)
         addDirectives(to: router)
         addOrders(to: router)
+        addPreflight(to: router)
         let (reload, leave, logger) = (reload, leave, logger)
         router.post(route(APIPath.reload)) { request, _ in
             _ = try await request.body.collect(upTo: Self.bodyLimit)
@@ -66,6 +68,7 @@ struct APIRouter: Sendable {
         router.post(route(APIPath.leave)) { request, _ in
             // The body has no meaning yet. It is read to limit its size, and to keep the connection usable.
             _ = try await request.body.collect(upTo: Self.bodyLimit)
+            try await check(.leave(drainsFirst: false), despite: Self.overrides(in: request))
             logger.info("leave requested over the API")
             leave()
             return try Self.answer(["leaving": true], status: .accepted)

@@ -38,7 +38,7 @@ extension AgentQueries {
         let involved = Set(planned.replicas + actual.replicas)
         // If a replica has no place, holds of nodes that get no replicas matter, too.
         let isShort = planned.replicas.count < planned.replicationFactor || !refusals.isEmpty
-        record.blockedBy = coordination(view).holds.filter { hold in
+        record.blockedBy = coordination(view, ClusterHealth(view)).holds.filter { hold in
             hold.subject.map { $0 == id.description || involved.contains($0) || isShort && !$0.contains("/") } ?? true
         }
         return record

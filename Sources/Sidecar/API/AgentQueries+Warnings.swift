@@ -76,8 +76,9 @@ extension AgentQueries {
 
     /// The coordinator and the holds. If a majority of the voters is missing, the hold also names voters that may be
     /// misspelt.
-    func coordination(_ view: ClusterView) -> Status.Coordination {
-        var coordination = Status.Coordination(view, name: AgentQueries.names(view))
+    func coordination(_ view: ClusterView, _ health: ClusterHealth) -> Status.Coordination {
+        var coordination = Status.Coordination(
+            view, remedies: view.remedies(for: health), name: AgentQueries.names(view))
         coordination.voters = voters
         if !view.voters.isEmpty { coordination.spareVoters = VoterStanding(view).spare }
         if let index = coordination.holds.firstIndex(where: { $0.rule == "no-quorum" }),
@@ -125,10 +126,9 @@ extension AgentQueries {
                     && candidate.filter { !$0.isNumber } != stranger.filter { !$0.isNumber }
             }
         }
-        let remedy = VoterStanding(view).command().map { "; if it is gone for good, run '\($0)'" } ?? ""
         let hint =
             meant.isEmpty
-            ? ": not started yet, or misspelt" + remedy : "; did you mean \(meant.joined(separator: ", "))?"
+            ? ": not started yet, or misspelt" : "; did you mean \(meant.joined(separator: ", "))?"
         return
             "\"cluster.voters\" names \(strangers.joined(separator: ", ")), but no such member has been seen\(hint)"
     }

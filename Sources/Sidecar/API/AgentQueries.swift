@@ -48,7 +48,7 @@ struct AgentQueries: Sendable {
         let local = source.localMember
         let statistics = source.statistics
         let health = ClusterHealth(view, words: words)
-        let coordination = coordination(view)
+        let coordination = coordination(view, health)
         var status = Status(view, health, coordination, statistics)
         let (seconds, attoseconds) = start.duration(to: ContinuousClock().now).components
         (status.cluster, status.name, status.id) = (cluster, local.name, local.id.description)
@@ -58,6 +58,7 @@ struct AgentQueries: Sendable {
         status.warnings += AgentQueries.warnings(statistics)
         status.warnings += AgentQueries.warnings(ofVotersIn: view, holds: coordination.holds)
         status.warnings += warnings(of: health.partitions) + versionWarnings + view.warnings.map(ReasonRecord.init)
+        if let warning = view.rackWarning { status.warnings.append(ReasonRecord(warning)) }
         status.refused += broker?.unmanaged ?? []
         (status.broker, status.noun) = (broker?.record(isDetailed: false), words.group)
         let faults = ownFaults(view, statistics) + health.faults
@@ -170,7 +171,7 @@ struct AgentQueries: Sendable {
         }
         let name = AgentQueries.names(view)
         var record = PlanRecord(
-            plan, holds: coordination(view).holds,
+            plan, holds: coordination(view, ClusterHealth(view)).holds,
             directives: view.directives.map { DirectiveRecord($0, name: name) })
         record.proposal = view.proposal.map { ProposalRecord($0) }
         let answers = broker?.words ?? [:]

@@ -21,8 +21,8 @@ protocol AgentSource: Sendable {
     func plannerNodes() async -> [PlannerNode]
     /// The settings in force, and the last look at the broker; nil if the node is not running.
     func setup() async -> (configuration: ClusterConfiguration, look: Look?)?
-    /// Why some replicas that an order moves have no place; nil if all have one.
-    func obstacle(toOrder order: OperatorOrder) async -> DirectiveObjection?
+    /// What an operation would do.
+    func preflight(_ operation: ClusterOperation) async -> Preflight
     /// Gives an operator's order to the cluster. Returns why it was refused; nil if it was accepted.
     func accept(_ order: OperatorOrder) async -> Reason?
     /// Gives an operator's directive to the cluster. Returns why it was refused; nil if it was accepted.
@@ -63,7 +63,7 @@ protocol AgentSource: Sendable {
 
 extension AgentSource {
     func setup() async -> (configuration: ClusterConfiguration, look: Look?)? { nil }
-    func obstacle(toOrder order: OperatorOrder) async -> DirectiveObjection? { nil }
+    func preflight(_ operation: ClusterOperation) async -> Preflight { Preflight() }
     func accept(_ order: OperatorOrder) async -> Reason? { nil }
     func remove(_ name: String, isForced: Bool) async -> Reason? { nil }
     func stopAnswer(for id: MemberID?, askedAt: Instant) async -> StopAnswer? { nil }

@@ -9,7 +9,7 @@ extension Status.Coordination {
     /// A coordinator that is gone or has lost its majority is shown as the last coordinator.
     ///
     /// - Parameter name: returns the name of a member, or its identity if the name is unknown.
-    init(_ view: ClusterView, name: (MemberID) -> String) {
+    init(_ view: ClusterView, remedies: [Remedy] = [], name: (MemberID) -> String) {
         let coordination = view.coordination
         let isPresent = view.members.contains {
             $0.member.id == coordination.coordinator && $0.member.state.isPresent
@@ -21,6 +21,10 @@ extension Status.Coordination {
             isLocal: coordination.isLocal && isInOffice,
             quorumLostSeconds: coordination.quorumLost.map { Double($0) / 1e9 },
             holds: coordination.holds.map { HoldRecord($0, in: view) })
+        for index in holds.indices {
+            let rule = holds[index].rule
+            holds[index].remedy = remedies.first { $0.rule == rule }?.text
+        }
     }
 }
 

@@ -29,6 +29,7 @@ extension Status {
         (act, approval) = (view.act.rawValue, view.approval.map(ApprovalRecord.init))
         proposal = view.proposal.map { ProposalRecord($0.summary) }
         if tally.leaderUnknown > 0 { partitions.leaderUnknown = tally.leaderUnknown }
+        remedies = view.remedies(for: health).map(RemedyRecord.init)
         partitions.unavailable = tally.unavailable
         partitions.reassigning = tally.reassigning > 0 ? tally.reassigning : nil
         let missed = AgentQueries.missedMembers(current, voters: tally.away).prefix(10)
@@ -42,7 +43,8 @@ extension ClusterView {
     /// The problems that `muster status` would name on a node with this view, the worst first.
     package func statusProblems(in words: BrokerWords) -> [String] {
         let health = ClusterHealth(self, words: words)
-        var status = Status(self, health, Status.Coordination(self, name: AgentQueries.names(self)), NodeStatistics())
+        let coordination = Status.Coordination(self, remedies: remedies(for: health), name: AgentQueries.names(self))
+        var status = Status(self, health, coordination, NodeStatistics())
         status.warnings += warnings.map(ReasonRecord.init)
         (status.noun, status.faults, status.healthy) = (
             words.group, health.faults.map(FaultRecord.init), health.isGreen

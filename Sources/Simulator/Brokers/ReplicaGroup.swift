@@ -32,8 +32,12 @@ struct ReplicaGroup {
     let partition: PartitionID
     /// How many replicas it should have.
     var replicationFactor: Int
-    /// How many replicas must be in sync for writes; nil: the brokers do not tell.
-    var needs: Int?
+    /// The configured minimum of replicas in sync; nil: the brokers do not tell.
+    var minimum: Int?
+    /// Whether writes need no more replicas than the group has, including those that are being added.
+    var capsMinimum = false
+    /// How many replicas must be in sync for writes now.
+    var needs: Int? { capsMinimum ? minimum.map { min($0, max(1, configuration.voters.count)) } : minimum }
     /// The only nodes that may hold it, as an index of ``Scenario/BrokerModel/confinements``.
     var confinement: Int?
     /// The numbers of replicas that operators have ordered.

@@ -44,6 +44,7 @@ extension SimulatedBrokers {
             group.partition, wants: group.replicationFactor, leader: leader.map { names[$0] }, members: members)
         (account.bytes, account.voting, account.written) = (group.size, model.voting, group.written)
         (account.needs, account.requires) = (group.needs, tags(requiredBy: group))
+        if group.needs != group.minimum { account.copyStopsWrites = true }
         account.failed = failed.filter { $0 == node }.map { names[$0] }
         if model.volatileTopics.contains(group.partition.topic) { account.isVolatile = true }
         (account.limits, account.reserves) = (limitNames, model.reservations?.each)

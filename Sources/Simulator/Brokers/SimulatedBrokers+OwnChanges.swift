@@ -125,7 +125,7 @@ extension SimulatedBrokers {
 
     /// An operator has ordered a number of replicas from Muster.
     mutating func permit(_ replicas: Int, of topic: String) {
-        for index in groups.indices where groups[index].partition.topic == topic {
+        for index in groups.indices where topic.matches(groups[index].partition.topic) {
             groups[index].orderedReplicas.append(replicas)
         }
     }

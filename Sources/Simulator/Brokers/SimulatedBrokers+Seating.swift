@@ -24,7 +24,7 @@ extension Scenario.BrokerModel {
 extension SimulatedBrokers {
     /// Gives a new group the members and the data with which the run begins.
     mutating func seat(_ placed: Scenario.BrokerModel.PlacedPartition, as index: Int) {
-        (groups[index].needs, groups[index].confinement) = (placed.needs ?? model.needs, placed.confinement)
+        (groups[index].minimum, groups[index].confinement) = (placed.needs ?? model.needs, placed.confinement)
         guard let leader = placed.nodes.first, groups[index].isWanted else { return }
         let voters = placed.nodes.map { ids[$0] }
         let configuration = GroupConfiguration(index: 1, epoch: 0, voters: voters, leader: ids[leader])

@@ -190,7 +190,8 @@ struct SimulatedBrokers {
     private mutating func add(_ partition: PartitionID, replicas: Int, size: UInt64, isWanted: Bool) {
         var group = ReplicaGroup(partition: partition, replicationFactor: replicas, size: size)
         (group.isWanted, group.isHidden) = (isWanted, model.hiddenTopics.contains(partition.topic))
-        group.needs = model.needs
+        group.minimum = model.needs
+        group.capsMinimum = model.capsNeeds
         groupIndices[partition] = groups.count
         groups.append(group)
     }

@@ -38,6 +38,7 @@ extension Engine {
         let reasons =
             health.faults.map(\.reason) + view.warnings + view.coordination.holds.map(\.reason)
             + (view.plan?.refused.map(\.reason) ?? []) + (view.plan?.moves.compactMap(\.wait) ?? [])
+        let advice = view.remedies(for: health).map(\.text) + [view.rackWarning?.text].compactMap(\.self)
         let consent = [view.proposal.map { "it proposes \($0.summary.copies) copies" }, view.approval?.ending?.text]
         let drains = view.directives.compactMap { order in
             if case .drain(let name, _) = order.directive { "the drain of \(name) is \(order.state)" } else { nil }
@@ -51,7 +52,7 @@ extension Engine {
         let green = health.isGreen ? ["it is healthy"] : []
         let said =
             reasons.map(\.text) + drains + traffic + green + [voters] + (consent + unmoved + name).compactMap(\.self)
-        return said.contains { $0.contains(text) }
+        return (said + advice).contains { $0.contains(text) }
     }
 
     // MARK: - Green is true

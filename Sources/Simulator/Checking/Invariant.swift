@@ -81,4 +81,6 @@ enum Invariant: String, CaseIterable, Sendable {
     case noHarm = "no-harm"
     /// Three minutes after the last fault every group is whole or copying, or the coordinator names the cause.
     case itEnds = "it-ends"
+    /// A recommended command is accepted and clears its fault, and a cluster that stays unhealthy has a remedy.
+    case remediesWork = "remedies-work"
 }

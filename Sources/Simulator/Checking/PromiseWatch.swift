@@ -30,6 +30,10 @@ struct PromiseWatch {
     var rolled: RolledNode?
     /// When two looks of one agent in a row last showed a group without a leader.
     var lackShownAt: UInt64?
+    /// The remedy that an operator has followed, and when, until it is no longer recommended.
+    var followed: (remedy: Remedy, at: UInt64)?
+    /// Since when that operator has seen an unhealthy cluster without a remedy, in which nothing is under way.
+    var helplessSince: UInt64?
     /// Since when two nodes have each had a majority of the voters.
     var rivalsSince: UInt64?
 

@@ -53,11 +53,13 @@ extension Engine {
                 break
             }
             act(.step(fault: index, .approve(proposal: id)), at: now + delay)
+        case .followRemedies:
+            followRemedies(of: index)
         case .direct(let directive, let through):
             if let node = through ?? operatorsAgent { direct(directive, through: node) }
         case .directCarefully(let directive, let through):
             guard let node = through ?? operatorsAgent, hosts[node].isUp else { break }
-            if nodes[node].obstacle(to: directive, at: hosts[node].clock(at: now)) == nil {
+            if preflight(.order(.directives([directive])), at: node).refusal() == nil {
                 direct(directive, through: node)
             } else {
                 observer.evidence.add(.objections)
@@ -196,6 +198,8 @@ extension Engine {
                 observer.evidence.add(.objections)
             }
             drain(node)
+        case .followRemedies:
+            followRemedies(of: index)
         case .askToStop(let node):
             askToStop(node, of: index)
         case .roll:
@@ -302,18 +306,23 @@ extension Engine {
     }
 
     /// An operator gives a directive to a node. Objections of the node are counted.
-    private mutating func direct(_ directive: Directive, through node: Int) {
+    mutating func direct(_ directive: Directive, through node: Int) {
         guard hosts[node].isUp else { return }
         if nodes[node].objection(to: directive) != nil { observer.evidence.add(.objections) }
         placement.ordered(directive, at: now)
         command(.direct(directive), node: node)
     }
 
-    /// An operator gives an order to a node, unless its trial fails. Returns whether the node has taken it.
+    func preflight(_ operation: ClusterOperation, at node: Int) -> Preflight {
+        nodes[node].trial(of: operation, at: hosts[node].clock(at: now)).preflight
+    }
+
+    /// An operator gives an order to a node, unless its preflight refuses it. Returns whether the node has taken it.
     @discardableResult
     mutating func give(_ order: OperatorOrder, through node: Int) -> Bool {
         let time = hosts[node].clock(at: now)
-        guard nodes[node].trial(of: order, at: time)?.obstacle == nil,
+        let isConfirmed = if case .resize(let resize) = order { resize.mayLower } else { false }
+        guard preflight(.order(order), at: node).refusal(despite: isConfirmed ? [.yes] : []) == nil,
             nodes[node].accept(order, at: time, into: &effects) == nil
         else {
             observer.evidence.add(.objections)

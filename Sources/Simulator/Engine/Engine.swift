@@ -42,6 +42,8 @@ struct Engine: ~Copyable {
         case startAgent(node: Int)
         /// An operator approves a proposal that they have read.
         case approve(proposal: UInt32)
+        /// An operator reads the remedies.
+        case followRemedies
         case startBroker(node: Int)
         case begin(SimulatedNetwork.Condition)
         case end(SimulatedNetwork.Condition)

@@ -14,9 +14,7 @@ struct OrdinaryDay {
         guard stream.below(Self.rarity) == 0 else { return nil }
     }
 
-    private mutating func pick<Value>(_ values: some Collection<Value>) -> Value {
-        Array(values)[Int(stream.below(UInt64(values.count)))]
-    }
+    private mutating func pick<Value>(_ values: some Collection<Value>) -> Value { stream.pick(values) }
 
     mutating func lines() -> [String] {
         let (kind, count) = (pick(Scenario.BrokerModel.Kind.allCases), pick([6, 6, 9]))

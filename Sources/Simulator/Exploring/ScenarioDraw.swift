@@ -1,7 +1,8 @@
 /// A whole scenario that a seed draws: the cluster, its kind of broker, its topics, its faults and its orders.
 ///
 /// The scenarios in files hold the faults that somebody has thought of. These hold the others. Every fault ends, except
-/// one death that the cluster can bear, and then every group must become whole. Some seeds draw an ``OrdinaryDay``.
+/// one death that the cluster can bear, and then every group must become whole. Some seeds draw an ``OrdinaryDay``
+/// or an ``Outage``.
 package struct ScenarioDraw {
     /// Faults begin before this second, and have ended by the next one. Then the cluster has until the last.
     private static let seconds = (faults: 90, quiet: 135, end: 300)
@@ -32,6 +33,7 @@ package struct ScenarioDraw {
     /// The scenario of a seed, as a file.
     package static func text(seed: UInt64) -> String {
         if var day = OrdinaryDay(seed: seed) { return day.lines().joined(separator: "\n") + "\n" }
+        if var outage = Outage(seed: seed) { return outage.lines().joined(separator: "\n") + "\n" }
         var draw = ScenarioDraw(seed: seed)
         return draw.lines().joined(separator: "\n") + "\n"
     }
@@ -111,6 +113,7 @@ package struct ScenarioDraw {
         if nodeCount > 3, topics.allSatisfy({ (least..<nodeCount).contains($0.replicas) }), number(0...3) == 0 {
             lines.append((number(30_000...ScenarioDraw.seconds.faults * 1_000), "crash: spare(n\(nodeCount))"))
         }
+        if modes.below(4) == 0 { lines.append((moment, "follow-remedies: {}")) }
         return lines.enumerated().sorted { ($0.1.at, $0.0) < ($1.1.at, $1.0) }.map(\.1)
     }
 

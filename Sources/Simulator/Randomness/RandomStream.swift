@@ -61,3 +61,10 @@ struct RandomStream: Hashable {
         return next().multipliedFullWidth(by: bound).high
     }
 }
+
+extension RandomStream {
+    /// One of some values, each as likely as the others.
+    mutating func pick<Value>(_ values: some Collection<Value>) -> Value {
+        values[values.index(values.startIndex, offsetBy: Int(below(UInt64(values.count))))]
+    }
+}

@@ -98,6 +98,8 @@ struct Fault: Hashable, Sendable {
         /// An operator approves the proposal that an agent shows, or with a delay the one that it showed so long
         /// before.
         case approve(readFor: UInt64)
+        /// From now on an operator runs what `status` recommends, and what the refusal of a node's `leave` recommends.
+        case followRemedies(leaving: Int?)
         /// An operator gives a directive to the node with this index, or to the first one that is up.
         case direct(Directive, through: Int?)
         /// The same, but the operator does not drain a node if some of its replicas have no other place.

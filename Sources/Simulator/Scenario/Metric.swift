@@ -12,6 +12,8 @@ enum Metric: String, CaseIterable, Sendable {
     case refusedSteps = "refused_steps"
     /// Directives that were rejected by the node that received them.
     case objections
+    /// Recommended commands that an operator has run.
+    case remedies
     /// The most learners that one node copied at the same time.
     case learnersInPeak = "learners_in_peak"
     /// The most learners that all nodes together copied at the same time.

@@ -195,6 +195,8 @@ public struct Scenario: Sendable {
         var declaredTopics: [TopicDeclaration] = []
         /// How many replicas of a group must be in sync for writes; nil: the brokers do not tell.
         var needs: Int?
+        /// Whether writes need no more replicas than a group has, as with Kafka since 3.7.
+        var capsNeeds = false
         /// The nodes that form the brokers' own quorum.
         var quorum: [Int] = []
         /// Whether the brokers change no group while that quorum lacks a majority.

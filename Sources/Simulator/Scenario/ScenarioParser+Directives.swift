@@ -88,8 +88,10 @@ extension ScenarioParser {
         let reader = try MappingReader(
             value, name: "resize", allowed: ["topic", "replicas", "lower", "through"], file: file)
         _ = try reader.required("replicas")
+        let name = try reader.required("topic")
+        let pattern = if case .scalar("*") = name.content { "*" } else { try topic(name) }
         let resize = Resize(
-            pattern: try topic(try reader.required("topic")), replicas: try reader.integer("replicas", in: 1...99) ?? 1,
+            pattern: pattern, replicas: try reader.integer("replicas", in: 1...99) ?? 1,
             mayLower: try reader.flag("lower") ?? false)
         return .order(.resize(resize), through: try through(reader))
     }

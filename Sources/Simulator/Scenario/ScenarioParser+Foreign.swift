@@ -5,7 +5,7 @@ extension ScenarioParser {
     static let foreignKeys = [
         "like", "cancels", "agentless", "hidden", "stray_steps", "needs", "quorum", "disk", "tell_racks", "tag",
         "throttles", "spare", "journal", "consumers", "shows_all", "relays", "spread", "in_memory", "declared",
-        "account", "tell_runs", "reserves", "needs_quorum",
+        "account", "tell_runs", "reserves", "needs_quorum", "caps_needs",
     ]
 
     /// Reads `like`, which also sets the times of that broker and of its adapter.
@@ -38,6 +38,7 @@ extension ScenarioParser {
         scenario.brokers.needs = try reader.value("needs", "a number from 1 to 64") { text in
             Int(text).flatMap { (1...64).contains($0) ? $0 : nil }
         }
+        scenario.brokers.capsNeeds = try reader.flag("caps_needs") ?? false
         if let node = reader["quorum"] {
             scenario.brokers.quorum = try selector(node, name: "quorum", allowing: .fixed).fixedNodes ?? []
         }

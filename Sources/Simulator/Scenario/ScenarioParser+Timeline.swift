@@ -10,7 +10,7 @@ extension ScenarioParser {
         "broker-restart",
         "broker-slow", "broker-lie", "append", "set-weight", "set-voters", "flap", "direct", "remove", "declare",
         "withdraw", "create", "delete", "reassign", "broker-drain", "broker-fault", "answers-only", "set-act",
-        "approve", "roll", "change-voters", "resize", "grow", "undo",
+        "approve", "roll", "change-voters", "resize", "grow", "undo", "follow-remedies",
     ]
     /// The verbs that accept `for`.
     private static let lasting = [
@@ -89,6 +89,10 @@ extension ScenarioParser {
         case "approve":
             let inner = try MappingReader(value, name: verb, allowed: ["after"], file: file)
             return .approve(readFor: try inner.duration("after") ?? 0)
+        case "follow-remedies":
+            let inner = try MappingReader(value, name: verb, allowed: ["leaving"], file: file)
+            return .followRemedies(
+                leaving: try inner["leaving"].map { node throws(ScenarioError) in try single(node, name: "leaving") })
         case "set-act":
             let inner = try MappingReader(value, name: verb, allowed: ["nodes", "act"], file: file)
             let nodes = try selector(try inner.required("nodes"), name: verb, allowing: [.picked])

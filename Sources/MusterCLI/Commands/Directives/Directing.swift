@@ -47,12 +47,7 @@ struct Directing: Sendable {
             aftermath = await Aftermath(of: node, client, namesArrivals: waiting?.wait ?? false)
         }
         let start = sentAt ?? .now
-        do {
-            if sentAt == nil { try await ask() }
-        } catch let failure as CommandFailure where failure.message.hasSuffix("(nowhere-to-go)") && request.force == nil
-        {
-            throw CommandFailure("\(failure.message); --force moves the others", status: failure.status)
-        }
+        if sentAt == nil { try await ask() }
         for earlier in before {
             if request.replaces(earlier) {
                 let verb = earlier.request.action == request.action ? "replaces" : "ends"
@@ -241,6 +236,7 @@ struct Directing: Sendable {
             {
                 var rows: [[Table.Cell]] = [["directive", .init(DirectiveText.line(record))]]
                 if let moves = status.moves { rows += MoveText.rows(moves, holds: holds) }
+                rows += status.copyWarnings.map { [.init("warning", .yellow), .init($0.text)] }
                 return Notes.render(
                     rows + Notes.rows(refused: status.refused, holds: holds, directives: []),
                     isColoured: Terminal.hasColour(STDERR_FILENO), width: Terminal.size(STDERR_FILENO).columns)
@@ -248,6 +244,7 @@ struct Directing: Sendable {
             lines: {
                 [DirectiveText.watched(record)] + (status.moves.map { MoveText.lines($0, holds: holds) } ?? [])
                     + Notes.lines(refused: status.refused, holds: holds, directives: [])
+                    + Notes.lines(status.copyWarnings)
             })
     }
 }

@@ -36,7 +36,7 @@ struct WaitOptions: ParsableArguments {
 
 /// Whether a node is emptied even if something stays on it.
 struct ForceOption: ParsableArguments {
-    @Flag(help: "If some replicas have no other place, leave them and move the others.")
+    @Flag(help: "Proceed although the preflight refuses. Replicas without another place stay.")
     var force = false
 
     /// The request's field; nil without the option, because older agents reject the field.

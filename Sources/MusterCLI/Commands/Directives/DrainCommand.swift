@@ -10,11 +10,13 @@ struct DrainCommand: AsyncParsableCommand {
             If some replicas have no other place, or do not fit on the other disks, the command is refused and nothing moves. With \
             --force the others move, and 'muster status' lists those that stay. The command names the groups that Muster does not move.
 
-            Several nodes are drained by one plan, so no replica is copied twice. Each group keeps its number of replicas.
+            Several nodes are drained by one plan, so no replica is copied twice. Each group keeps its number of replicas. \
+            A drain whose copies would stop writes needs --force, too.
 
             A node gets no replicas until 'muster uncordon'. The drain continues if this command or the agent stops.
 
             EXAMPLES
+              muster drain n3 --dry-run
               muster drain n3
               muster drain n3 --wait --timeout 1h
               muster drain --self --wait          this host's node
@@ -44,6 +46,9 @@ struct DrainCommand: AsyncParsableCommand {
     var insistence: ForceOption
 
     @OptionGroup
+    var preflight: PreflightOptions
+
+    @OptionGroup
     var options: DirectiveOptions
 
     func validate() throws { try choice.require() }
@@ -53,6 +58,7 @@ struct DrainCommand: AsyncParsableCommand {
             let requests = try await choice.names(client).map {
                 DirectiveRequest(.drain, node: $0, seconds: within?.seconds, force: insistence.word)
             }
+            try await preflight.check(PreflightRequest(directives: requests), client, isJSON: options.isJSON)
             try await Directing.run(requests, client, options, waiting) { name in
                 "\(name) is being drained; 'muster plan show' shows the progress, 'muster uncordon \(name)' ends it"
             }

@@ -40,13 +40,16 @@ struct ReplaceCommand: AsyncParsableCommand {
     var insistence: ForceOption
 
     @OptionGroup
+    var preflight: PreflightOptions
+
+    @OptionGroup
     var options: DirectiveOptions
 
     func run() async throws {
         try await options.place.withClient { client in
-            try await client.checkVoters(without: node, isForced: insistence.force)
             let request = DirectiveRequest(
                 .replace, node: node, successor: successor, force: insistence.word)
+            try await preflight.check(PreflightRequest(directives: [request]), client, isJSON: options.isJSON)
             try await Directing(client: client, request: request).run(
                 options, waiting,
                 next:

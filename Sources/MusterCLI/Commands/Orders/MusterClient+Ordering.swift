@@ -21,27 +21,4 @@ extension MusterClient {
             return nil
         }
     }
-
-    /// Refuses to retire a node without which Muster has no majority, and tells how to replace any other voter.
-    ///
-    /// - Parameter advises: false if the operator has been told before.
-    func checkVoters(without name: String, isForced: Bool, advises: Bool = true) async throws {
-        let record: VoterRecord
-        do {
-            record = try await voters()
-        } catch {
-            // Agents before 0.4.0 do not tell.
-            if case .refused(let problem) = error, problem.status == 404 { return }
-            throw error
-        }
-        guard let voter = record.voters.first(where: { $0.name == name }), let command = voter.replacement else {
-            return
-        }
-        guard !voter.needed || isForced else {
-            throw CommandFailure(
-                "without the voter \(name), Muster has no majority and repairs nothing: first run '\(command)', or give --force",
-                status: Exit.refused)
-        }
-        if advises { Terminal.say("\(name) is a voter: put another member in its place with '\(command)'") }
-    }
 }

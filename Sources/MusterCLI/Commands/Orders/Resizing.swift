@@ -10,11 +10,7 @@ struct Resizing: Sendable {
     private var wish: String { "\(Units.count(order.replicas, "replica")) for \(order.topics)" }
 
     func run(waits: Bool, isJSON: Bool) async throws {
-        do {
-            try await MusterClient.ordering { try await client.resize(order) }
-        } catch let failure as CommandFailure where failure.message.hasSuffix("(lowers-replicas)") {
-            throw CommandFailure("\(failure.message); --yes confirms that", status: failure.status)
-        }
+        try await MusterClient.ordering { try await client.resize(order) }
         let record = waits ? try await end() : try await shown() ?? order
         if isJSON { Terminal.print(try OutputFormat.json(record, isPretty: false)) }
         if let ending = record.ending, ending.rule != "done" {
@@ -51,7 +47,7 @@ struct Resizing: Sendable {
             let holds = status.coordination.holds
             let lines =
                 (status.moves.map { MoveText.lines($0, holds: holds) } ?? [])
-                + Notes.lines(refused: [], holds: holds, directives: [])
+                + Notes.lines(refused: [], holds: holds, directives: []) + Notes.lines(status.copyWarnings)
             watch.show({ lines.map(\.text).joined(separator: "\n") }, lines: { lines })
         }
     }

@@ -69,12 +69,17 @@ struct VotersCommand: AsyncParsableCommand {
         var timeout = Span(argument: "2m")!
 
         @OptionGroup
+        var preflight: PreflightOptions
+
+        @OptionGroup
         var options: DirectiveOptions
 
         func run() async throws {
             // The setting has commas.
             let names = names.flatMap { $0.split(separator: ",").map(String.init) }
             let record = try await options.place.withClient { client in
+                let request = PreflightRequest(voters: names, flags: force ? ["force"] : [])
+                try await preflight.check(request, client, isJSON: options.isJSON)
                 try await MusterClient.ordering { try await order(names, client) }
                 return try await end(ofChangeTo: names, client)
             }

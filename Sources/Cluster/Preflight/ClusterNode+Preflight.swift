@@ -1,0 +1,178 @@
+import Placement
+package import SWIM
+
+/// The one check before every operation, for the CLI, the HTTP routes and the simulator.
+extension ClusterNode {
+    /// Prepares the preflight of an operation. It changes nothing.
+    package func trial(of operation: ClusterOperation, at now: Instant) -> OperationTrial {
+        let objection = objection(to: operation, at: now)
+        let findings =
+            voterFindings(for: operation, at: now) + [objection].compactMap(\.self)
+            + dataFindings(for: operation, at: now) + quorumFindings(without: nodes(emptiedBy: operation))
+        return OperationTrial(
+            findings: findings,
+            placement: objection?.severity == .invalid ? nil : placementTrial(of: operation, at: now))
+    }
+
+    /// Why a node cannot be emptied as a directive asks; nil if it can, or if that is not known yet.
+    package func obstacle(to directive: Directive, at now: Instant) -> DirectiveObjection? {
+        trial(of: .order(.directives([directive])), at: now).preflight.obstacle
+    }
+
+    private func objection(to operation: ClusterOperation, at now: Instant) -> Preflight.Finding? {
+        let reason: Reason? =
+            switch operation {
+            case .order(.directives(let directives)) where directives.count == 1: objection(to: directives[0])?.reason
+            case .order(let order): objection(to: order, at: now)
+            case .declare(let topics): objection(toAgreeingOn: topics)
+            case .remove(let node, let isForced): objection(toRemoving: node, isForced: isForced)
+            case .leave(let drainsFirst):
+                drainsFirst && isCountedOn(local) ? objection(to: ownDrain)?.reason : nil
+            }
+        return reason.map { .init($0.rule == "lowers-replicas" ? .refusal(unless: .yes) : .invalid, $0.rule, $0.text) }
+    }
+
+    private var ownDrain: Directive { .drain(node: membership.localMember.name, within: nil) }
+
+    private func nodes(emptiedBy operation: ClusterOperation) -> [String] {
+        switch operation {
+        case .order(.directives(let directives)):
+            return directives.compactMap { directive in
+                switch directive {
+                case .drain(let node, _), .replace(let node, _): node
+                default: nil
+                }
+            }
+        case .leave: return [membership.localMember.name]
+        case .remove(let node, let isForced):
+            // A reinstalled host keeps the name of the member that is removed.
+            let isReinstalled =
+                membership.presentMember(named: node) != nil && !members(removedAs: node, isForced: false).isEmpty
+            return isReinstalled && !isForced ? [] : [node]
+        case .order, .declare: return []
+        }
+    }
+
+    // MARK: - Quorums
+
+    private func voterFindings(for operation: ClusterOperation, at now: Instant) -> [Preflight.Finding] {
+        var standing: VoterStanding { VoterStanding(view(at: now, showing: PartitionViews())) }
+        if case .order(.voters(let names, _)) = operation { return standing.findings(ofChangingTo: names) }
+        let emptied = nodes(emptiedBy: operation)
+        guard emptied.contains(where: configuration.voters.contains) else { return [] }
+        if case .order(.directives(let directives)) = operation, !directives.contains(where: \.isReplacement) {
+            return standing.findings(ofDraining: emptied)
+        }
+        return standing.findings(ofRetiring: emptied)
+    }
+
+    /// Muster does not move the broker's own quorum, so that shrinks once the nodes are switched off.
+    private func quorumFindings(without nodes: [String]) -> [Preflight.Finding] {
+        guard !nodes.isEmpty, let foreign, let look = foreign.look else { return [] }
+        let brokers = nodes.flatMap { members(named: $0) }.compactMap { foreign.names.name(of: $0.id) }
+        return look.watched.filter { $0.id.kind == WatchedGroup.quorum }.compactMap { quorum in
+            let standing = look.standing(of: quorum)
+            guard brokers.contains(where: { standing[$0] != nil }) else { return nil }
+            let left = standing.without(brokers).voters.count { $0.condition < .unreached }
+            return .init(
+                .warning, "broker-quorum",
+                "without \(NameList(nodes).text), the broker's \(quorum.id) has \(left) of \(standing.voters.count) "
+                    + "members, and needs \(standing.neededForWrites)")
+        }
+    }
+
+    // MARK: - Data that would stay behind
+
+    private func dataFindings(for operation: ClusterOperation, at now: Instant) -> [Preflight.Finding] {
+        switch operation {
+        case .leave(let drainsFirst): return findings(ofLeavingAt: now, drainsFirst: drainsFirst)
+        case .remove, .declare: return []
+        case .order:
+            return nodes(emptiedBy: operation).filter { unreportedGroups(of: $0) > 0 }.map { name in
+                .init(
+                    .refusal(unless: .force), DirectiveObjection.Rule.nowhereToGo.rawValue,
+                    "\(name) cannot be emptied: Muster does not manage \(unreportedGroups(of: name)) of its broker's "
+                        + "groups ('muster status' there says why)")
+            }
+        }
+    }
+
+    private func findings(ofLeavingAt now: Instant, drainsFirst: Bool) -> [Preflight.Finding] {
+        var findings: [Preflight.Finding] = []
+        if let unseen = replication.state.attributes(of: local)?.troubles.unseen {
+            let text = "Muster cannot see or move \(unseen) there ('muster status' says why)"
+            findings.append(.init(.refusal(unless: .now), "not-seen", text))
+        }
+        guard !drainsFirst else { return findings }
+        let answer = stopAnswer(for: local, at: now)
+        if !answer.onlyCopies.isEmpty {
+            findings.append(
+                .init(.refusal(unless: .now), "only-copy", "it has the only copy of \(answer.onlyCopies.summary)"))
+        }
+        let unavailable = Set(answer.endangered + answer.stalled).sorted()
+        if !unavailable.isEmpty {
+            let text = "\(unavailable.summary) would be unavailable for writes if its broker stopped now"
+            findings.append(.init(.warning, "replicas-needed", text))
+        }
+        return findings
+    }
+
+    // MARK: - Replicas
+
+    /// Nil if the operation moves nothing, or while this node has only just started and does not know.
+    private func placementTrial(of operation: ClusterOperation, at now: Instant) -> PlacementTrial? {
+        guard !isSilent, !isCatchingUp, !election.candidate.voters.isEmpty, act != .never,
+            let (scope, records) = effect(of: operation)
+        else { return nil }
+        var expected = orders
+        expected.take(records, isInformed: true, at: now)
+        var trial = coordinator ?? Coordinator(epoch: 0, configuration: configuration, at: now)
+        trial.situation.now = now
+        trial.situation.directives = expected.directives
+        trial.situation.configuration.topics = expected.topics
+        trial.situation.requirements = foreign?.requirements ?? []
+        trial.situation.quotas = foreign?.quotas
+        let members = trial.situation.members(
+            in: membership, replication.state, witness.voterObservations, witness.flapHistory)
+        return PlacementTrial(
+            scope: scope, override: operation.override, coordinator: trial,
+            inherited: coordinator == nil ? newestPlan() : nil, members: members, state: replication.state,
+            voterObservations: witness.voterObservations)
+    }
+
+    /// The partitions that an operation is about, and the records by which the coordinator would learn of it.
+    private func effect(of operation: ClusterOperation) -> (PlacementTrial.Scope, [DirectiveEntry.Content])? {
+        let emptied = nodes(emptiedBy: operation)
+        switch operation {
+        case .order(.directives(let directives)):
+            return emptied.isEmpty ? nil : (.drained(emptied), directives.map { .directive($0) })
+        case .order(.resize(var resize)):
+            // Without consent the operation is refused anyway, and the operator sees what the consent is for.
+            resize.mayLower = true
+            let records = records(for: resize)
+            let declared = records.compactMap { if case .topic(let topic) = $0 { topic.name } else { nil } }
+            return (declared.isEmpty ? .resized(resize) : .declared(Set(declared)), records)
+        case .order: return nil
+        case .declare(let topics): return (.declared(Set(topics.map(\.name))), topics.map { .topic($0) })
+        case .leave(let drainsFirst): return (drainsFirst ? .drained(emptied) : .lost([local]), [.directive(ownDrain)])
+        case .remove(let node, let isForced):
+            let lost = members(removedAs: node, isForced: isForced)
+            return (.lost(lost), lost.map { .loss(of: $0) })
+        }
+    }
+}
+
+extension ClusterOperation {
+    /// The flag of its command that accepts risks to partitions.
+    fileprivate var override: Preflight.Override {
+        switch self {
+        case .order(.resize), .declare: .yes
+        case .leave: .now
+        case .order, .remove: .force
+        }
+    }
+}
+
+extension Directive {
+    fileprivate var isReplacement: Bool { if case .replace = self { true } else { false } }
+}

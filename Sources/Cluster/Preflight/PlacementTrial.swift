@@ -1,0 +1,181 @@
+import Placement
+import SWIM
+
+/// Asks the planner what an operation would do to the partitions.
+struct PlacementTrial: Sendable {
+    /// Which partitions the operation is about. The same plan may repair others.
+    enum Scope {
+        /// Those on nodes that are drained or replaced.
+        case drained([String])
+        /// Those on members that are given up.
+        case lost([MemberID])
+        case resized(Resize)
+        case declared(Set<String>)
+    }
+
+    var scope: Scope
+    /// The flag that accepts the risks.
+    var override: Preflight.Override
+    /// It has the operation already.
+    var coordinator: Coordinator
+    /// The plan that the coordinator continues; nil if it is this node's own, and has its goals.
+    var inherited: InheritedPlan?
+    var members: [Roster.Entry]
+    var state: ReplicatedState
+    var voterObservations: VoterObservations
+
+    /// The partitions that the operation would harm, by kind of harm.
+    private struct Harms {
+        var unavailable: [PartitionID] = []
+        var shrunk: [PartitionID] = []
+        var crowded: [PartitionID] = []
+        /// Those that survive the loss of any rack now, and would not afterwards.
+        var critical = CriticalRacks()
+    }
+
+    /// - Complexity: that of a plan
+    mutating func run() -> Preflight {
+        if case .declared = scope { state.declare(coordinator.situation.configuration.topics) }
+        coordinator.situation.update(members: members, from: state, voterObservations)
+        if let inherited { coordinator.target.goals = inherited.goals(in: state.partitions, coordinator.situation) }
+        guard let trial = coordinator.trialPlan(in: state.partitions) else { return Preflight() }
+        var preflight = Preflight()
+        var harms = Harms()
+        preflight.reassignments = reassignments(in: trial, noting: &harms)
+        preflight.findings = [shortfall(after: trial), internalTopics].compactMap(\.self) + findings(about: harms)
+        return preflight
+    }
+
+    private var roster: Roster { coordinator.situation.roster }
+
+    private func covers(_ partition: PartitionID) -> Bool {
+        var voters: [MemberID] { coordinator.situation.group(of: partition, in: state.partitions)?.voters ?? [] }
+        switch scope {
+        case .drained(let names): return voters.contains { names.contains(roster.name(of: $0)) }
+        case .lost(let ids): return voters.contains(where: ids.contains)
+        case .resized(let resize): return resize.covers(partition.topic)
+        case .declared(let topics): return topics.contains(partition.topic)
+        }
+    }
+
+    // MARK: - What would move
+
+    private func reassignments(in trial: Coordinator.TrialPlan, noting harms: inout Harms) -> [Preflight.Reassignment] {
+        let moves = Dictionary(trial.plan.moves.map { ($0.partition, $0) }) { first, _ in first }
+        var result: [Preflight.Reassignment] = []
+        for (partition, group) in zip(trial.input.basis.partitions, trial.input.groups) where covers(partition.id) {
+            let move = moves[partition.id]
+            let before = group?.voters.map(roster.name) ?? []
+            let after = partition.replicas.filter { move?.remove.contains($0) != true } + (move?.add ?? [])
+            let add = after.filter { !before.contains($0) }
+            let remove = before.filter { !after.contains($0) }
+            guard !add.isEmpty || !remove.isEmpty else { continue }
+            result.append(
+                .init(partition: partition.id, add: add, remove: remove, bytes: partition.bytes * UInt64(add.count)))
+            if let group, let row = state.partitions.row(of: partition.id) {
+                compare(group, row, with: after.compactMap(roster.id(named:)), noting: &harms)
+            }
+        }
+        return result
+    }
+
+    private func compare(
+        _ group: GroupConfiguration, _ row: ReplicaTable.Row, with members: [MemberID], noting harms: inout Harms
+    ) {
+        let before = GroupStanding(group, row, roster)
+        let copies = !members.allSatisfy(group.voters.contains)
+        if copies, before.takesWrites, row.copyStopsWrites(of: group), !Mutant.operationsStopWrites.isActive {
+            harms.unavailable.append(row.id)
+        }
+        // A partition that is being moved has more members than it is meant to keep.
+        guard row.report(on: group)?.upcomingVoters.isEmpty != false else { return }
+        if members.count < group.voters.count { harms.shrunk.append(row.id) }
+        let after = GroupStanding(
+            voters: members.map { .init(node: $0, condition: .inSync) }, leader: nil, replicationFactor: members.count,
+            voting: before.voting, minInSync: before.minInSync)
+        if let rack = after.criticalRack(roster.rack), before.criticalRack(roster.rack) == nil {
+            harms.critical.add(row.id, in: rack)
+        } else if rackCount(of: members) < min(rackCount(of: group.voters), members.count) {
+            harms.crowded.append(row.id)
+        }
+    }
+
+    private func rackCount(of members: [MemberID]) -> Int { Set(members.map(roster.rack)).count }
+
+    private func findings(about harms: Harms) -> [Preflight.Finding] {
+        var findings: [Preflight.Finding] = []
+        if !harms.unavailable.isEmpty {
+            let text =
+                "\(harms.unavailable.summary) would be unavailable for writes while the new replicas catch up: first lower "
+                + "min.insync.replicas to the present replication factor"
+            findings.append(.init(.refusal(unless: override), "stops-writes", text))
+        }
+        if !harms.shrunk.isEmpty {
+            findings.append(.init(.warning, "fewer-replicas", "replicas of \(harms.shrunk.summary) would be deleted"))
+        }
+        if let text = harms.critical.text, Set(roster.entries.map { roster.rack(of: $0.id) }).count > 1 {
+            findings.append(.init(.warning, CriticalRacks.rule, "afterwards \(text)"))
+        }
+        if !harms.crowded.isEmpty {
+            findings.append(.init(.warning, "fewer-racks", "\(harms.crowded.summary) would span fewer racks"))
+        }
+        return findings
+    }
+
+    private var internalTopics: Preflight.Finding? {
+        guard case .resized(let resize) = scope else { return nil }
+        let row = state.partitions.rows.first { row in
+            row.replicationFactor > 0 && row.replicationFactor != resize.replicas && resize.covers(row.id.topic)
+                && resize.sweepsUp(row.id.topic)
+        }
+        guard let row else { return nil }
+        let effect =
+            row.replicationFactor < resize.replicas
+            ? "gets more replicas, too" : "keeps its replicas unless you name it"
+        return .init(.warning, "internal-topic", "the broker's internal topic \(row.id.topic) \(effect)")
+    }
+
+    // MARK: - What would have no place
+
+    /// If the moves began despite a refusal, some replicas would move away, and back again once the operator gives up.
+    private func shortfall(after trial: Coordinator.TrialPlan) -> Preflight.Finding? {
+        let rule = DirectiveObjection.Rule.nowhereToGo.rawValue
+        if case .drained(let names) = scope, let text = obstacle(toDraining: names, after: trial) {
+            return .init(.refusal(unless: override), rule, text)
+        }
+        let left = coordinator.shortfall(after: trial).filter { covers($0.partition) }
+        guard let first = left.first else { return nil }
+        let partitions = left.map(\.partition).summary
+        if case .resized(let resize) = scope {
+            return .init(
+                .refusal(unless: nil), rule,
+                "\(partitions) cannot have \(resize.replicas) replicas: \(first.reason.text)")
+        }
+        return .init(.warning, "under-replicated", "\(partitions) would be under-replicated: \(first.reason.text)")
+    }
+
+    private func obstacle(toDraining names: [String], after trial: Coordinator.TrialPlan) -> String? {
+        guard let (name, left) = coordinator.remainder(on: names, after: trial, in: state.partitions),
+            let first = left.first, !Mutant.emptiesRegardless.isActive
+        else { return nil }
+        let what =
+            left.count == 1
+            ? "its replica of \(first.partition) has no other place"
+            : "\(left.count) replicas have no other place, \(first.partition) among them"
+        let tags = coordinator.situation.requirements.first { $0.partition == first.partition }?.tags
+        let cause =
+            lacksCapacity(for: left.count, on: name)
+            ? "the other nodes have no room: no disk is filled above \(RoomWatch.fullestPercent) % or to its broker's limit"
+            : first.reason.text + (tags.map { "; it requires the tags \(NameList($0).text)" } ?? "")
+        return "\(name) cannot be emptied: \(what) (\(cause))"
+    }
+
+    /// Whether fewer replicas would stay on a node if the other disks were larger.
+    private func lacksCapacity(for count: Int, on name: String) -> Bool {
+        let unlimited = coordinator.withEndlessDisks
+        guard roster.entries.contains(where: { $0.attributes?.facts.room != nil }),
+            let trial = unlimited.trialPlan(in: state.partitions)
+        else { return false }
+        return unlimited.remainder(on: [name], after: trial, in: state.partitions)?.left.count ?? 0 < count
+    }
+}

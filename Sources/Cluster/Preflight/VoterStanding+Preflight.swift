@@ -1,0 +1,40 @@
+/// What an operation would do to Muster's own majority.
+extension VoterStanding {
+    /// The agents of drained nodes keep voting, so a drain is only warned of.
+    func findings(ofDraining nodes: [String]) -> [Preflight.Finding] {
+        guard needs(nodes), let remedy = remedy("voters-drained", without: nodes) else { return [] }
+        let text = "Muster has no coordinator once the drained voters stop: first \(remedy.action.text)"
+        return [.init(.warning, remedy.rule, text, remedy: remedy)]
+    }
+
+    func findings(ofRetiring nodes: [String]) -> [Preflight.Finding] {
+        let names = NameList(nodes).text
+        guard let remedy = remedy(needs(nodes) ? "voter-needed" : "voter-retired", without: nodes) else { return [] }
+        guard needs(nodes) else {
+            return [.init(.warning, remedy.rule, "\(names) is a voter: to replace it, \(remedy.text)", remedy: remedy)]
+        }
+        let advice = remedy.condition == .none ? "first \(remedy.text)" : remedy.text
+        let text = "without the voter \(names), Muster has no majority and repairs nothing: \(advice)"
+        return [.init(.refusal(unless: .force), remedy.rule, text, remedy: remedy)]
+    }
+
+    func findings(ofChangingTo names: [String]) -> [Preflight.Finding] {
+        var findings: [Preflight.Finding] = []
+        let tolerated = names.count - names.count.majority
+        if tolerated < spare {
+            findings.append(
+                .init(.warning, "fewer-voters", "\(tolerated) of these voters may fail, instead of \(spare)"))
+        }
+        if let rack = crowdedRack(of: names) {
+            let text =
+                "most of these voters are in \(rack.joined(separator: "/")), so nothing is repaired if that rack fails"
+            findings.append(.init(.warning, "voters-share-a-rack", text))
+        }
+        return findings
+    }
+
+    /// A change of the voters. To take over from a lost majority is safe only if that never returns.
+    func remedy(_ rule: String, without nodes: [String] = []) -> Remedy? {
+        change(without: nodes).map { Remedy(rule, $0, if: spare < 0 ? .lost(absent) : .none) }
+    }
+}

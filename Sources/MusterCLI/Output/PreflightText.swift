@@ -1,0 +1,35 @@
+import MusterAPI
+
+/// The output of `--dry-run`.
+enum PreflightText {
+    private static let mostMoves = 20
+
+    static func render(_ record: PreflightRecord) -> String {
+        var lines = record.findings.map { ($0.refuses ? "refused: " : "warning: ") + line($0) }
+        if lines.isEmpty { lines.append("nothing would be unavailable, and nothing weaker afterwards") }
+        lines.append("\(Units.count(record.moveCount, "move")), \(Units.bytes(record.bytes)) to copy")
+        guard !record.moves.isEmpty else { return lines.joined(separator: "\n") }
+        var table = Table(["PARTITION", "FROM", "TO", .init("BYTES", isNumber: true)])
+        for move in record.moves.prefix(mostMoves) {
+            table.add([.init(move.partition), nodes(move.remove), nodes(move.add), .init(Units.bytes(move.bytes))])
+        }
+        lines += ["", table.render(isColoured: false)]
+        if record.moveCount > mostMoves { lines.append("… and \(record.moveCount - mostMoves) more") }
+        return lines.joined(separator: "\n")
+    }
+
+    /// A finding with its rule, and with the flag that would accept it.
+    static func line(_ finding: PreflightRecord.Finding) -> String {
+        let line = "\(finding.text) (\(finding.rule))"
+        guard finding.refuses, let flag = finding.flag else { return line }
+        return switch (flag, finding.rule) {
+        case ("force", "nowhere-to-go"): "\(line); --force moves the others"
+        case (_, "lowers-replicas"): "\(line); --\(flag) confirms that"
+        default: "\(line); --\(flag) proceeds anyway"
+        }
+    }
+
+    private static func nodes(_ names: [String]) -> Table.Cell {
+        .init(names.isEmpty ? "-" : names.joined(separator: ","))
+    }
+}

@@ -1,0 +1,67 @@
+import Placement
+import SWIM
+import Testing
+
+@testable import Cluster
+
+/// Five nodes, of which a, b and c vote.
+@Suite struct PreflightTests {
+    private let harness: Harness
+
+    init() throws { harness = try ReplacementTests.settled(seed: 310) }
+
+    private func preflight(_ operation: ClusterOperation, at index: Int = 3) -> Preflight {
+        harness.nodes[index].brain.trial(of: operation, at: harness.now).preflight
+    }
+
+    private func drain(_ names: String...) -> ClusterOperation {
+        .order(.directives(names.map { .drain(node: $0, within: nil) }))
+    }
+
+    private func partitions(on index: Int) -> [PartitionID] {
+        harness.view(of: 3).partitions.filter { $0.group?.voters.contains(harness.nodes[index].id) == true }.map(\.id)
+    }
+
+    @Test func aDrainListsItsMovesAndChangesNothing() {
+        let result = preflight(drain("e"))
+        #expect(result.reassignments.map(\.partition) == partitions(on: 4))
+        #expect(result.reassignments.allSatisfy { $0.remove == ["e"] && $0.add.count == 1 })
+        #expect(result.bytes > 0)
+        #expect(result.refusal() == nil)
+        #expect(harness.view(of: 3).directives.isEmpty)
+    }
+
+    @Test func drainingMostVotersIsOnlyWarnedOf() throws {
+        let result = preflight(drain("a", "b"))
+        let finding = try #require(result.findings.first { $0.reason.rule == "voters-drained" })
+        #expect(finding.remedy?.action == .setVoters(["c", "d", "e"], isForced: false))
+        #expect(result.refusal() == nil)
+    }
+
+    @Test func aNeededVoterStaysUnlessForced() {
+        harness.crash(1)
+        harness.run(for: .seconds(12))
+        let replace = ClusterOperation.order(.directives([.replace(node: "a", successor: "e")]))
+        for operation in [replace, .leave(drainsFirst: false), .remove(node: "a", isForced: false)] {
+            let result = preflight(operation, at: 0)
+            #expect(result.refusal()?.reason.rule == "voter-needed")
+            #expect(result.refusal(despite: [.force]) == nil)
+        }
+        let removal = preflight(.remove(node: "b", isForced: false))
+        #expect(removal.refusal() == nil)
+        #expect(removal.reassignments.map(\.partition) == partitions(on: 1))
+    }
+
+    @Test func aDeclarationThatDeletesReplicasIsWarnedOf() {
+        var topic = ReplacementTests.topics[0]
+        topic.replicationFactor -= 1
+        let result = preflight(.declare([topic]))
+        #expect(result.findings.map(\.reason.rule) == ["fewer-replicas"])
+        #expect(result.reassignments.count == topic.partitions)
+        #expect(result.refusal() == nil)
+    }
+
+    @Test func fewerVotersAreWarnedOf() {
+        #expect(preflight(.order(.voters(["d"]))).findings.map(\.reason.rule) == ["fewer-voters"])
+    }
+}
