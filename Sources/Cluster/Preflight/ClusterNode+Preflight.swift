@@ -57,7 +57,12 @@ extension ClusterNode {
 
     private func voterFindings(for operation: ClusterOperation, at now: Instant) -> [Preflight.Finding] {
         var standing: VoterStanding { VoterStanding(view(at: now, showing: PartitionViews())) }
-        if case .order(.voters(let names, _)) = operation { return standing.findings(ofChangingTo: names) }
+        if case .order(.voters(let names, let isForced)) = operation {
+            let findings = standing.findings(ofChangingTo: names)
+            guard isForced, liftsActNever(names) else { return findings }
+            let text = "none of these voters has placement.act: never, so Muster would start to move replicas"
+            return findings + [.init(.warning, "starts-acting", text)]
+        }
         let emptied = nodes(emptiedBy: operation)
         guard emptied.contains(where: configuration.voters.contains) else { return [] }
         if case .order(.directives(let directives)) = operation, !directives.contains(where: \.isReplacement) {
