@@ -15,8 +15,8 @@ links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:
   - {at: 5s, create: orders}
-  - {at: 40s, roll: {nodes: [n1, n4, n2], after: 80s}}
-  - {at: 160s, for: 2s, agent-crash: n4}
+  - {at: 40s, roll: {nodes: [n2, n3, n4], after: 80s}}
+  - {at: 160s, for: 2s, agent-crash: n3}
 expect:
   always: [stops-unnoticed]
   measure:

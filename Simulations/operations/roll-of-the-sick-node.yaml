@@ -15,9 +15,9 @@ links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:
   - {at: 5s, create: orders}
-  - {at: 36s, broker-crash: n5}
-  - {at: 60s, roll: {nodes: n4, timeout: 25s}}
-  - {at: 100s, roll: {nodes: [n5, n4], timeout: 40s}}
+  - {at: 36s, broker-crash: n4}
+  - {at: 60s, roll: {nodes: n5, timeout: 25s}}
+  - {at: 100s, roll: {nodes: [n4, n5], timeout: 40s}}
 expect:
   always: [stops-unnoticed]
   measure:

@@ -102,8 +102,9 @@ struct Orders: ~Copyable {
     }
 
     /// Records this node's restart, and has it saved at once.
-    mutating func keep(_ record: RestartRecord, isInformed: Bool, at now: Instant) {
-        take([.restart(record)], ending: Reason(rule: "done", text: ""), isInformed: isInformed, at: now)
+    mutating func keep(_ record: RestartRecord, at now: Instant) {
+        // No other node writes about this subject, so the stamp need not leap.
+        take([.restart(record)], ending: Reason(rule: "done", text: ""), isInformed: true, at: now)
         saveAt = now
     }
 

@@ -55,7 +55,7 @@ extension ClusterNode {
     }
 
     mutating func keep(_ record: RestartRecord, at now: Instant) {
-        orders.keep(record, isInformed: replication.comparison.hasAgreed, at: now)
+        orders.keep(record, at: now)
         publishDirectives(at: now)
     }
 }
