@@ -47,6 +47,11 @@ import Testing
         #expect(answer.isYes == isBrokerGone)
     }
 
+    @Test func aComplaintEndsWithItsCommand() {
+        let sentence = BrokerComplaint(.alarm, text: "split", remedy: "rejoin r3").sentence(about: "a", others: 2)
+        #expect(sentence.hasSuffix("no new replicas (and 2 more like it); run: rejoin r3"))
+    }
+
     @Test func aDeadControllerWithoutAnAgentIsNamed() {
         var bench = LedgerBench()
         bench.watched = [Self.watched("controllers", ["r1": 0, "r2": 0, "r3": 0, "r4": nil, "9": nil])]

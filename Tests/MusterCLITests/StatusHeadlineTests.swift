@@ -255,4 +255,9 @@ import Testing
             PartitionTable.render([partition], isColoured: false).hasSuffix(
                 "  leader not known: the agent on n3 is away"))
     }
+
+    @Test func aLineEndsWithItsCommand() {
+        let line = StatusHeadline.line(status(), problems: ["it is split; run: stop; start", "another"])
+        #expect(line.hasSuffix("it is split (1 more below); run: stop; start"))
+    }
 }

@@ -65,8 +65,8 @@ package struct ClusterHealth {
             member.troubles.complaints.first { $0.kind == kind }.map { (node: member.member.name, complaint: $0) }
         }
         guard let first = complaints.first else { return }
-        let more = complaints.count > 1 ? " (and \(complaints.count - 1) more like it)" : ""
-        var fault = ClusterFault(kind.subject, kind.rawValue, first.complaint.sentence(about: first.node) + more)
+        let text = first.complaint.sentence(about: first.node, others: complaints.count - 1)
+        var fault = ClusterFault(kind.subject, kind.rawValue, text)
         (fault.needsOperator, fault.nodes, fault.isWarning) = (kind.needsOperator, complaints.map(\.node), true)
         faults.append(fault)
     }

@@ -49,18 +49,25 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
         return kind == .unseen ? text : kind == .otherCluster ? "the other cluster \(text)" : nil
     }
 
-    /// What is wrong with a node, and what to do.
-    func sentence(about node: String) -> String {
-        let mend = remedy.map { "; if that is gone for good, run: \($0)" } ?? ""
-        return switch kind {
+    /// What is wrong with a node, and what to do. A command comes last, so that it can be pasted.
+    ///
+    /// - Parameter others: how many other nodes have a complaint of this kind.
+    func sentence(about node: String, others: Int) -> String {
+        let more = others > 0 ? " (and \(others) more like it)" : ""
+        let condition = kind == .alarm ? "" : "if that is gone for good, "
+        return problem(of: node) + more + (remedy.map { "; \(condition)run: \($0)" } ?? "")
+    }
+
+    private func problem(of node: String) -> String {
+        switch kind {
         case .alarm:
             "the broker of \(node) has an alarm (\(text)), and gets no new replicas"
-                + (remedy.map { "; run: \($0)" } ?? ": remove its cause")
+                + (remedy == nil ? ": remove its cause" : "")
         case .failedDisk: "a disk of \(node) has failed (\(text)), and the node gets no new replicas: replace the disk"
         case .unseen: "the agent of \(node) cannot see \(text): run 'muster agent --check' there"
         case .watchedGroup:
-            "the broker of \(node) shows too few members in sync in \(text): start the missing brokers\(mend)"
-        case .watchedGroupShort: "a member is missing in \(text), which Muster does not repair: start its broker\(mend)"
+            "the broker of \(node) shows too few members in sync in \(text): start the missing brokers"
+        case .watchedGroupShort: "a member is missing in \(text), which Muster does not repair: start its broker"
         case .watchedGroupBehind: "a member is catching up in \(text)"
         case .otherCluster:
             "the broker of \(node) belongs to another cluster (\(text)): let it join the others, or stop its agent"

@@ -3,8 +3,8 @@ package enum StatusHeadline {
     /// The line, with the worst problem. The others are shown below it.
     package static func line(_ status: Status, problems: [String]) -> String {
         guard let first = problems.first else { return "healthy: \(summary(status))" }
-        let more = problems.count > 1 ? " (\(problems.count - 1) more below)" : ""
-        return "\(status.isHealthy ? "healthy, but" : "not healthy:") \(first)\(more)"
+        let text = problems.count > 1 ? first.noting("\(problems.count - 1) more below") : first
+        return "\(status.isHealthy ? "healthy, but" : "not healthy:") \(text)"
     }
 
     private static func summary(_ status: Status) -> String {

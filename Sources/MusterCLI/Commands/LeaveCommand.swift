@@ -114,7 +114,7 @@ struct LeaveCommand: AsyncParsableCommand {
         guard refusal.flag == "now" else { return CommandFailure(refusal) }
         let mayPass = ["only-copy", "not-seen"].contains(refusal.rule)
         return stay(
-            of: node, because: "\(refusal.text) (\(refusal.rule))", status: mayPass ? Exit.timedOut : Exit.refused)
+            of: node, because: refusal.text.noting(refusal.rule), status: mayPass ? Exit.timedOut : Exit.refused)
     }
 
     private static func stay(of node: String, because reason: String, status: Int32 = Exit.timedOut) -> CommandFailure {

@@ -20,7 +20,7 @@ enum PreflightText {
 
     /// A finding with its rule, and with the flag that would accept it.
     static func line(_ finding: PreflightRecord.Finding) -> String {
-        let line = "\(finding.text) (\(finding.rule))"
+        let line = finding.text.noting(finding.rule)
         guard finding.refuses, let flag = finding.flag else { return line }
         return switch (flag, finding.rule) {
         case ("force", "nowhere-to-go"): "\(line); --force moves the others"

@@ -246,6 +246,13 @@ import Testing
         #expect(results.indices.filter { results[$0].failure != nil } == [120] + Array(200..<350))
     }
 
+    @Test func theGroupsThatWereHandedOverAreSaved() throws {
+        var memory = ForeignMemory()
+        memory.lent = [7, .max]
+        let kept = try JSONDecoder().decode(AdapterMemory.self, from: JSONEncoder().encode(AdapterMemory(memory)))
+        #expect(kept.restored.lent == [7, .max])
+    }
+
     /// 0.1.0 saved the groups by topic.
     @Test func theMemoryOfEarlierReleasesIsRead() throws {
         let text =

@@ -118,7 +118,7 @@ struct Directing: Sendable {
         if ["unknown-node", "bad-name", "successor-not-alive"].contains(problem.type), let near = await nearest() {
             text += "; did you mean '\(near)'?"
         }
-        return CommandFailure("\(text) (\(problem.type))", status: refusedStatus)
+        return CommandFailure(text.noting(problem.type), status: refusedStatus)
     }
 
     /// The member with the most similar name; nil if no name is similar.

@@ -7,7 +7,7 @@ extension MusterClient {
         do {
             return try await body()
         } catch MusterClientError.refused(let problem) where problem.status == 409 {
-            throw CommandFailure("\(problem) (\(problem.type))", status: Exit.refused)
+            throw CommandFailure(problem.description.noting(problem.type), status: Exit.refused)
         } catch MusterClientError.refused(let problem) where problem.type == "not-found" {
             throw CommandFailure("this agent runs a release before 0.4.0: upgrade it first", status: Exit.refused)
         }
