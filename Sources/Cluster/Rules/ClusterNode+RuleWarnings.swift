@@ -13,8 +13,8 @@ extension ClusterNode {
                 rule: "copies-unthrottled",
                 text:
                     "Muster cannot throttle the copies from \(names.text), so they can exceed "
-                    + "placement.maximum_bytes_per_second: another tool has set a throttle, or Muster may not set one. "
-                    + "The agent's log there names the setting to remove or the right to grant")
+                    + "placement.maximum_bytes_per_second: remove the throttles that other tools have left on these "
+                    + "brokers and on any topic, or grant Muster the right to set its own")
         ]
     }
 
