@@ -36,8 +36,9 @@ struct Orders: ~Copyable {
     var deadline: Instant? { Instant.earlier(Instant.earlier(pages.refreshAt, saveAt), readersAt) }
 
     /// The topics in force: those that this node's file declares, overridden by those on which the members agree.
-    var topics: [TopicDeclaration] {
-        let agreed = directives.topics
+    var topics: [TopicDeclaration] { topics(agreeingOn: directives.topics) }
+
+    func topics(agreeingOn agreed: [TopicDeclaration]) -> [TopicDeclaration] {
         guard !agreed.isEmpty else { return declaredTopics }
         let names = Set(agreed.map(\.name))
         return declaredTopics.filter { !names.contains($0.name) } + agreed

@@ -129,12 +129,15 @@ extension ClusterNode {
         guard !isSilent, !isCatchingUp, !election.candidate.voters.isEmpty, act != .never,
             let (scope, records) = effect(of: operation)
         else { return nil }
-        var expected = orders
-        expected.take(records, isInformed: true, at: now)
+        var expected = orders.directives
+        for content in records {
+            let record = DirectiveEntry(content, stamp: expected.nextStamp, author: local, elapsed: 0, asOf: now)
+            _ = expected.merge(record, at: now)
+        }
         var trial = coordinator ?? Coordinator(epoch: 0, configuration: configuration, at: now)
         trial.situation.now = now
-        trial.situation.directives = expected.directives
-        trial.situation.configuration.topics = expected.topics
+        trial.situation.directives = expected
+        trial.situation.configuration.topics = orders.topics(agreeingOn: expected.topics)
         trial.situation.requirements = foreign?.requirements ?? []
         trial.situation.quotas = foreign?.quotas
         let members = trial.situation.members(
