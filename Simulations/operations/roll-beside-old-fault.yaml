@@ -1,4 +1,4 @@
-# A node without replicas is dead, and a roll restarts two others.
+# A node and a broker are down. A roll restarts two others, which share no partition with them.
 #
 # Why this exists: a roll refused any unhealthy cluster, also for a fault that no restart can worsen.
 format: 1
@@ -6,7 +6,7 @@ name: roll-beside-old-fault
 about: A roll goes on beside a fault that it does not touch.
 seeds: {count: 3, first: 1}
 run: {warmup: 35s, until: 170s}
-nodes: {count: 5, config: {act: on-events, recover_after: 15m}}
+nodes: {count: 6, config: {act: on-events, recover_after: 15m}}
 voters: [n1, n2, n3]
 topics:
   - {name: orders, partitions: 4, replicas: 3, size: 1MB}
@@ -14,8 +14,9 @@ brokers: {like: kafka, needs: 2}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:
-  - {at: 36s, crash: n5}
-  - {at: 60s, roll: {nodes: [n1, n2], timeout: 40s}}
+  - {at: 36s, crash: n6}
+  - {at: 36s, broker-crash: n3}
+  - {at: 60s, roll: {nodes: [n4, n5], timeout: 40s}}
 expect:
   always: [stops-unnoticed]
   measure:

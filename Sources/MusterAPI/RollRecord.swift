@@ -13,6 +13,8 @@ public struct RollRecord: Hashable, Codable, Sendable {
     /// In answers: `handing-over`, `may-restart`, `awaiting-restart`, `recovering`, `returning` or `done`. Once the roll has ended:
     /// `finished`, or `over` if it has stopped early.
     public var stage: String?
+    /// In answers: true if the turn has ended with a restart of the agent, and the broker runs as before.
+    public var agentOnly: Bool?
 
     /// Creates a record.
     public init(token: String, list: String, node: String, acceptsStalls: Bool, restarted: Bool, stage: String? = nil) {

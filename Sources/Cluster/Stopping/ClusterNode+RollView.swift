@@ -35,7 +35,10 @@ extension ClusterNode {
             return RollView(roll: roll, stage: record.ending?.rule == "done" ? .finished : .over)
         }
         var view = RollView(roll: roll, stage: stage(of: roll, plan: plan, at: now))
-        if let restart = orders.directives[.restart(roll.node)]?.restart { view.oldFaults = restart.faults }
+        if let restart = orders.directives[.restart(roll.node)]?.restart {
+            view.oldFaults = restart.faults
+            view.isAgentOnly = view.stage == .done && restart.evidence == .newAgent && restart.run != nil
+        }
         return view
     }
 

@@ -81,8 +81,8 @@ extension ClusterNode {
         guard answer.isClear, roll.acceptsStalls || !answer.needsConsent else { return false }
         guard !answer.worsensFault || Mutant.rollsWeakGroups.isActive else { return false }
         guard !Mutant.rollsTogether.isActive else { return true }
-        // Whatever the groups allow, a roll takes one node at a time. Only older losses do not count.
-        let missing = missing.count
+        // Whatever the groups allow, a roll takes one node at a time. So no further agent may be missing.
+        let missing = missing.count { id in membership.member(id).map { $0.state != .alive } ?? false }
         return answer.isFirst && earlierRestarts(of: roll.token).allSatisfy { missing <= $0.faults.missingMembers }
     }
 

@@ -129,6 +129,8 @@ package struct RollView: Hashable, Sendable {
     var stage: Stage
     /// ``RestartRecord/faults``
     var oldFaults = FaultCounts()
+    /// Whether the turn has ended with a new agent and the same run of the broker.
+    package var isAgentOnly = false
 }
 
 extension ClusterView {

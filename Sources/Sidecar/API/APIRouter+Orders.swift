@@ -28,7 +28,9 @@ extension APIRouter {
             guard let roll = view.roll?.roll else {
                 throw Problem(type: "no-roll", title: "no roll", status: 404, detail: "there was no rolling restart")
             }
-            return try Self.answer(RollRecord(roll, stage: view.rollStage))
+            var record = RollRecord(roll, stage: view.rollStage)
+            if view.roll?.isAgentOnly == true { record.agentOnly = true }
+            return try Self.answer(record)
         }
         router.post(route(APIPath.roll)) { request, _ in
             let example = #"{"token":"1f","list":"2e","node":"n1","acceptsStalls":false,"restarted":false}"#

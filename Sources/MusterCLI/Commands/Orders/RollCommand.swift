@@ -123,11 +123,14 @@ struct RollCommand: AsyncParsableCommand {
             }
             guard !dryRun else { return }
             let commands = Dictionary(previews.map { ($0.node, $0.command) }) { first, _ in first }
-            try await Rolling(
+            let agentOnly = try await Rolling(
                 client: client, conductor: conductor, commands: commands, limit: timeout, isVerified: older == nil,
                 isJSON: options.isJSON
             ).run()
-            if !options.isJSON { Terminal.say("\(Units.count(left.count, "broker")) restarted") }
+            guard !options.isJSON else { return }
+            let brokers = Units.count(left.count { !agentOnly.contains($0) }, "broker")
+            let agents = agentOnly.isEmpty ? "" : ", and only the agent on \(Units.count(agentOnly.count, "node"))"
+            Terminal.say("\(brokers) restarted\(agents)")
         }
     }
 

@@ -31,6 +31,7 @@ struct Rolling: Sendable {
     /// The process of the operator's command, while it runs.
     private var restart: Int32?
     private var hasGiven = false
+    private var agentOnly: Set<String> = []
     private var shown: RollRecord?
     private var reason: String?
 
@@ -50,12 +51,15 @@ struct Rolling: Sendable {
     private var elapsed: Nanoseconds { Nanoseconds(began.duration(to: .now) / .milliseconds(1)) * 1_000_000 }
 
     /// Returns once all nodes are back. However it ends, the agent is told, so that the next roll need not wait.
-    func run() async throws {
+    ///
+    /// - Returns: the nodes on which only the agent has restarted.
+    func run() async throws -> Set<String> {
         do {
-            try await Interruption.ending { [self] in
+            return try await Interruption.ending { [self] in
                 var rolling = self
                 do {
                     try await rolling.conduct()
+                    return rolling.agentOnly
                 } catch {
                     // A task of its own, because this one may be cancelled.
                     await Task { [rolling] in await rolling.giveUp() }.value
@@ -206,6 +210,9 @@ struct Rolling: Sendable {
         shown = record
         reason = nil
         explainedAt = .now
+        if record.agentOnly == true, agentOnly.insert(node).inserted {
+            Terminal.say("\(node): only its agent has restarted; if its broker is still to go down, press Ctrl-C now")
+        }
         if isJSON { return Terminal.print(try OutputFormat.json(record, isPretty: false)) }
         guard restart == nil, let text = record.stage.flatMap(RollView.Stage.init).flatMap(Self.text) else { return }
         Terminal.say("\(node): \(text)")
