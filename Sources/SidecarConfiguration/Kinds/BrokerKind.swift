@@ -64,9 +64,11 @@ private enum RabbitMQ {
         topics: BrokerTopics(
             ownsReplicas: false,
             // rabbitmqadmin needs the management plugin and a password, and its two versions share no syntax.
-            create: #"printf %s '{"queues":[{"vhost":"{scope:json}","name":"{topic:json}","durable":true,"#
+            // import_definitions needs a file, because rabbitmqctl does not read a pipe for it.
+            create: "{tool} eval 'rabbit_definitions:import_raw(_1).' "
+                + #"'{"queues":[{"vhost":"{scope:json}","name":"{topic:json}","durable":true,"#
                 + #""auto_delete":false,"arguments":{"x-queue-type":"quorum","#
-                + #""x-quorum-initial-group-size":{replicas}}}]}' | {tool} import_definitions"#,
+                + #""x-quorum-initial-group-size":{replicas}}}]}'"#,
             // Only one policy of each kind applies to a queue. With this kind and priority it displaces none.
             resize: "{tool} set_operator_policy -p {scope} --apply-to queues --priority=-1 size-of-{topic} "
                 + #"'^{topic:regex}$' '{"target-group-size":{replicas}}' "#
