@@ -10,7 +10,7 @@ extension ClusterNode {
             voterFindings(for: operation, at: now) + [objection].compactMap(\.self)
             + dataFindings(for: operation, at: now) + quorumFindings(without: nodes(emptiedBy: operation))
         return OperationTrial(
-            findings: findings,
+            findings: findings + blindSpots(of: operation),
             placement: objection?.severity == .invalid ? nil : placementTrial(of: operation, at: now))
     }
 
@@ -124,6 +124,16 @@ extension ClusterNode {
 
     // MARK: - Replicas
 
+    /// An empty preflight must not pass for a safe operation.
+    private func blindSpots(of operation: ClusterOperation) -> [Preflight.Finding] {
+        guard membership.presentCount > 1, effect(of: operation) != nil else { return [] }
+        if isCatchingUp { return [.unchecked("the moves", because: "this agent has only just started")] }
+        guard replication.state.partitions.voting == .none, let reader = firstReader(below: Self.restartVersion) else {
+            return []
+        }
+        return [.unchecked("whether copies stop writes", because: "\(reader) runs a release before 0.5.0")]
+    }
+
     /// Nil if the operation moves nothing, or while this node has only just started and does not know.
     private func placementTrial(of operation: ClusterOperation, at now: Instant) -> PlacementTrial? {
         guard !isSilent, !isCatchingUp, !election.candidate.voters.isEmpty, act != .never,
@@ -143,7 +153,7 @@ extension ClusterNode {
         let members = trial.situation.members(
             in: membership, replication.state, witness.voterObservations, witness.flapHistory)
         return PlacementTrial(
-            scope: scope, override: operation.override, coordinator: trial,
+            scope: scope, operation: operation, coordinator: trial,
             inherited: coordinator == nil ? newestPlan() : nil, members: members, state: replication.state,
             voterObservations: witness.voterObservations)
     }
@@ -166,17 +176,6 @@ extension ClusterNode {
         case .remove(let node, let isForced):
             let lost = members(removedAs: node, isForced: isForced)
             return (.lost(lost), lost.map { .loss(of: $0) })
-        }
-    }
-}
-
-extension ClusterOperation {
-    /// The flag of its command that accepts risks to partitions.
-    fileprivate var override: Preflight.Override {
-        switch self {
-        case .order(.resize), .declare: .yes
-        case .leave: .now
-        case .order, .remove: .force
         }
     }
 }

@@ -14,8 +14,7 @@ struct PlacementTrial: Sendable {
     }
 
     var scope: Scope
-    /// The flag that accepts the risks.
-    var override: Preflight.Override
+    var operation: ClusterOperation
     /// It has the operation already.
     var coordinator: Coordinator
     /// The plan that the coordinator continues; nil if it is this node's own, and has its goals.
@@ -38,8 +37,11 @@ struct PlacementTrial: Sendable {
         if case .declared = scope { state.declare(coordinator.situation.configuration.topics) }
         coordinator.situation.update(members: members, from: state, voterObservations)
         if let inherited { coordinator.target.goals = inherited.goals(in: state.partitions, coordinator.situation) }
-        guard let trial = coordinator.trialPlan(in: state.partitions) else { return Preflight() }
         var preflight = Preflight()
+        guard let trial = coordinator.trialPlan(in: state.partitions) else {
+            preflight.findings = [.unchecked("the moves", because: "the planner rejects the nodes or the constraints")]
+            return preflight
+        }
         var harms = Harms()
         preflight.reassignments = reassignments(in: trial, noting: &harms)
         preflight.findings = [shortfall(after: trial), internalTopics].compactMap(\.self) + findings(about: harms)
@@ -108,7 +110,7 @@ struct PlacementTrial: Sendable {
             let text =
                 "\(harms.unavailable.summary) would be unavailable for writes while the new replicas catch up: first lower "
                 + "min.insync.replicas to the present replication factor"
-            findings.append(.init(.refusal(unless: override), "stops-writes", text))
+            findings.append(.init(.refusal(unless: operation.flagToStopWrites), "stops-writes", text))
         }
         if !harms.shrunk.isEmpty {
             findings.append(.init(.warning, "fewer-replicas", "replicas of \(harms.shrunk.summary) would be deleted"))
@@ -141,7 +143,7 @@ struct PlacementTrial: Sendable {
     private func shortfall(after trial: Coordinator.TrialPlan) -> Preflight.Finding? {
         let rule = DirectiveObjection.Rule.nowhereToGo.rawValue
         if case .drained(let names) = scope, let text = obstacle(toDraining: names, after: trial) {
-            return .init(.refusal(unless: override), rule, text)
+            return .init(.refusal(unless: operation.flagToLeaveReplicas), rule, text)
         }
         let left = coordinator.shortfall(after: trial).filter { covers($0.partition) }
         guard let first = left.first else { return nil }
@@ -178,4 +180,16 @@ struct PlacementTrial: Sendable {
         else { return false }
         return unlimited.remainder(on: [name], after: trial, in: state.partitions)?.left.count ?? 0 < count
     }
+}
+
+extension ClusterOperation {
+    fileprivate var flagToStopWrites: Preflight.Override {
+        switch self {
+        case .order(.resize), .declare: .yes
+        case .leave(drainsFirst: false): .now
+        case .order, .leave, .remove: .force
+        }
+    }
+
+    fileprivate var flagToLeaveReplicas: Preflight.Override { if case .leave = self { .now } else { .force } }
 }

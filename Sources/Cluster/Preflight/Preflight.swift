@@ -37,6 +37,10 @@ package struct Preflight: Sendable {
             self.reason = Reason(rule: rule, text: text)
             self.remedy = remedy
         }
+
+        static func unchecked(_ subject: String, because reason: String) -> Finding {
+            Finding(.warning, "not-checked", "Muster cannot predict \(subject): \(reason)")
+        }
     }
 
     /// How one partition's replicas would change.

@@ -31,6 +31,12 @@ package struct Remedy: Hashable, Sendable {
         self.condition = condition
     }
 
+    /// Whether it is the remedy for a hold. Several nodes may have holds with one rule.
+    package func ends(_ hold: HoldView) -> Bool {
+        if case .uncordon(let node) = action, hold.subject != .node(node) { return false }
+        return rule == hold.rule
+    }
+
     /// `if n3 is lost permanently, run 'muster remove n3'`
     package var text: String {
         switch condition {

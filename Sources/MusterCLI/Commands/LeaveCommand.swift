@@ -41,7 +41,7 @@ struct LeaveCommand: AsyncParsableCommand {
     @Flag(help: "Leave at once, without moving the replicas first.")
     var now = false
 
-    @Flag(help: "Leave even if the voters have no majority without this node.")
+    @Flag(help: "Leave even if the voters have no majority without this node, or if its drain stops writes.")
     var force = false
 
     @Option(
@@ -57,15 +57,18 @@ struct LeaveCommand: AsyncParsableCommand {
             try client.requireOneAgent()
             let status = try await client.status()
             let flags = (force ? ["force"] : []) + (now ? ["now"] : [])
-            try await preflight.check(PreflightRequest(leave: now ? .immediately : .drained, flags: flags), client) {
+            let findings = try await preflight.check(
+                PreflightRequest(leave: now ? .immediately : .drained, flags: flags), client
+            ) {
                 Self.failure(of: status.name, $0)
             }
             let aftermath = await Aftermath(of: status.name, client, namesArrivals: !now)
-            let isEmpty = now ? false : try await empty(status, client)
+            let stopsWrites = findings.contains { $0.rule == "stops-writes" }
+            let isEmpty = now ? false : try await empty(status, client, isForced: stopsWrites)
             // The drain may be unfinished, and another voter may have gone meanwhile.
-            let last = try await client.preflightIfKnown(PreflightRequest(leave: .immediately, flags: flags))
-            if let refusal = last?.findings.first(where: \.refuses) { throw Self.failure(of: status.name, refusal) }
-            if last == nil, !now, !isEmpty { throw Self.stay(of: status.name, because: "its drain goes on") }
+            let last = try await client.preflight(
+                PreflightRequest(leave: .immediately, flags: flags), acceptingEarlierAgents: true)
+            if let refusal = last.findings.first(where: \.refuses) { throw Self.failure(of: status.name, refusal) }
             await aftermath?.tell(client)
             let deadline = ContinuousClock().now + .milliseconds(Int64(wait * 1000))
             try await MusterClient.ordering { try await client.leave(flags: flags) }
@@ -92,11 +95,12 @@ struct LeaveCommand: AsyncParsableCommand {
     }
 
     /// Moves the node's replicas to other nodes. Returns whether none is left.
-    private func empty(_ status: Status, _ client: MusterClient) async throws -> Bool {
+    private func empty(_ status: Status, _ client: MusterClient, isForced: Bool) async throws -> Bool {
         let own = try await client.member(status.name)
         // A broker that has not reported yet may hold anything.
         guard own.replicas > 0 || status.broker?.state == .waiting else { return true }
-        let drain = Directing(client: client, request: DirectiveRequest(.drain, node: own.name))
+        let drain = Directing(
+            client: client, request: DirectiveRequest(.drain, node: own.name, force: isForced ? true : nil))
         let (failure, isTaken) = try await drain.carryOut(within: within)
         if failure == nil || failure?.status == Exit.refused, isTaken {
             // Ends the drain, so that the node gets replicas if it stays, or ever joins again.

@@ -23,7 +23,11 @@ extension APIRouter {
     /// Runs the preflight of an operation that is about to start. Logs its warnings, and throws its refusal.
     func check(_ operation: ClusterOperation, despite overrides: [Preflight.Override]) async throws(Problem) {
         let preflight = await queries.source.preflight(operation)
-        if let reason = preflight.refusal(despite: overrides)?.reason {
+        if let refusal = preflight.refusal(despite: overrides) {
+            var reason = refusal.reason
+            if case .leave = operation, case .refusal(let flag?) = refusal.severity {
+                reason.text += "; ?\(flag.rawValue) proceeds anyway"
+            }
             logger.notice(
                 "operation refused",
                 metadata: ["event": "directive-refused", "directive": "\(operation.summary)", "rule": "\(reason.rule)"])

@@ -22,8 +22,7 @@ extension Status.Coordination {
             quorumLostSeconds: coordination.quorumLost.map { Double($0) / 1e9 },
             holds: coordination.holds.map { HoldRecord($0, in: view) })
         for index in holds.indices {
-            let rule = holds[index].rule
-            holds[index].remedy = remedies.first { $0.rule == rule }?.text
+            holds[index].remedy = remedies.first { $0.ends(coordination.holds[index]) }?.text
         }
     }
 }

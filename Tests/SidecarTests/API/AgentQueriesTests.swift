@@ -73,7 +73,12 @@ import Testing
         #expect(status(["n1", "n2"]).warnings == [])
         // Nodes are often numbered: n5 is no misspelt n1.
         let early = status(["n2", "n5"]).warnings.map(\.text)
-        #expect(early.first?.contains(": not started yet, or misspelt; if it is gone for good, run") == true)
+        #expect(early.first?.hasSuffix(": not started yet, or misspelt") == true)
+        for index in view.members.indices {
+            view.members[index].protocolVersion = NodeAttributes.currentProtocolVersion
+        }
+        let remedy = status(["n2", "n5"]).remedies?.first { $0.rule == "unknown-voter" }
+        #expect(remedy?.command?.starts(with: ["voters", "set"]) == true && remedy?.nodes == ["n5"])
         // An agent without other members cannot know which names are right.
         view.members[1].member.state = .dead
         #expect(status(["m1", "n2", "n3"]).warnings == [])

@@ -87,11 +87,12 @@ final class FakeSource: AgentSource {
     let directives = Mutex<[Directive]>([])
 
     /// The replicas of n8 have no other place.
-    func obstacle(toOrder order: OperatorOrder) async -> DirectiveObjection? {
-        guard case .directives(let directives) = order,
-            directives.contains(where: { if case .drain("n8", _) = $0 { true } else { false } })
-        else { return nil }
-        return DirectiveObjection(.nowhereToGo, "n8 cannot be emptied")
+    func preflight(_ operation: ClusterOperation) async -> Preflight {
+        var preflight = Preflight()
+        if case .order(.directives(let directives)) = operation, directives.contains(.drain(node: "n8", within: nil)) {
+            preflight.findings = [.init(.refusal(unless: .force), "nowhere-to-go", "n8 cannot be emptied")]
+        }
+        return preflight
     }
 
     let orders = Mutex<[OperatorOrder]>([])
