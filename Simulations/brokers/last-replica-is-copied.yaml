@@ -13,6 +13,7 @@ topics:
   - {name: orders, partitions: 8, replicas: 3, size: 10MB}
 brokers: {like: kafka, needs: 2, spread: true}
 timeline:
+  - {at: 5s, create: orders}
   - {at: 30s, crash: [n2, n3]}
   - {at: 60s, direct: confirm}
 expect:

@@ -12,6 +12,7 @@ topics:
   - {name: orders, partitions: 8, replicas: 3, size: 1MB}
 brokers: {like: kafka, spread: true}
 timeline:
+  - {at: 5s, create: orders}
   - {at: 30s, broker-crash: [n4, n5]}
   - {at: 70s, follow-remedies: {}}
 expect:

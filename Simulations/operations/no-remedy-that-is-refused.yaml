@@ -12,6 +12,7 @@ topics:
   - {name: orders, partitions: 4, replicas: 3, size: 1MB}
 brokers: {like: kafka, spread: true}
 timeline:
+  - {at: 5s, create: orders}
   - {at: 30s, crash: n4}
   - {at: 50s, follow-remedies: {}}
 expect:

@@ -12,6 +12,7 @@ topics:
   - {name: orders, partitions: 6, replicas: 3, size: 1MB}
 brokers: {like: kafka, needs: 2, spread: true}
 timeline:
+  - {at: 5s, create: orders}
   - {at: 30s, direct: {drain: n3, careful: true}}
 expect:
   eventually:

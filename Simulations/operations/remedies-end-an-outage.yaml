@@ -12,6 +12,7 @@ topics:
   - {name: orders, partitions: 6, replicas: 3, size: 1MB}
 brokers: {like: kafka, spread: true}
 timeline:
+  - {at: 5s, create: orders}
   - {at: 25s, direct: pause}
   - {at: 30s, crash: [n1, n2]}
   - {at: 50s, follow-remedies: {}}
