@@ -26,7 +26,9 @@ struct Outage {
         ]
         if let kind { lines.append("brokers: {like: \(kind.rawValue), spread: true}") }
         lines += ["links:", "  default: {latency: {uniform: {min: 1ms, max: 10ms}}}", "timeline:"]
+        if kind != nil { lines.append("  - {at: 5s, create: orders}") }
         return lines + timeline(among: count).map { "  - {at: \($0.at)s, \($0.text)}" }
+            + ["expect: {measure: {objections: \"== 0\"}}"]
     }
 
     private mutating func timeline(among count: Int) -> [(at: Int, text: String)] {
