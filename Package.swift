@@ -197,7 +197,7 @@ let package = Package(
             dependencies: [
                 "DirectoryBroker", "Cluster", "Muster", "MusterAPI", "MusterCLI", "PacketSecurity", "Placement",
                 "PlacementFiles", "SWIM", "Sidecar", "SidecarConfiguration", "Simulator", argumentParser, hummingbird,
-                logging,
+                logging, "TestSupport",
             ],
             exclude: ["Recorded"], swiftSettings: swiftSettings),
         test("SystemTests", ["LocalCluster", "MusterAPI", "MusterClient"]),

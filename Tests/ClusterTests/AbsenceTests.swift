@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -120,7 +121,7 @@ import Testing
         #expect(harness.brokers.copied == copied && harness.shortfall == nil && harness.brokers.violations == [])
     }
 
-    @Test func oneMembersStrangersStopNothing() throws {
+    @Test(.long) func oneMembersStrangersStopNothing() throws {
         let harness = try ReplacementTests.settled(seed: 87)
         let coordinator = try #require(harness.coordinator)
         var report = ReplicaReport.fixture(0, topic: "zzz")

@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -55,7 +56,7 @@ import Testing
         harness.coordinator.map { harness.view(of: $0).coordination.holds } ?? []
     }
 
-    @Test(arguments: [false, true])
+    @Test(.long, arguments: [false, true])
     func aBrokerKeepsWhatItHasWithoutItsAgent(isStopped: Bool) throws {
         let harness = try ReplacementTests.settled(seed: 71) { $1.recoverAfter = .seconds(15) }
         let victim = harness.nodes[3].id
@@ -83,7 +84,7 @@ import Testing
     }
 
     /// After another node's death, its replicas have to be replaced, however long an agent is missing.
-    @Test func aMissingAgentHoldsUpNoRecovery() throws {
+    @Test(.long) func aMissingAgentHoldsUpNoRecovery() throws {
         let harness = try ReplacementTests.settled(seed: 72) { $1.recoverAfter = .seconds(8) }
         harness.run(for: .seconds(2))
         harness.crashAgent(3)
@@ -102,7 +103,7 @@ import Testing
 
     /// A member that joins later never gets the attributes of a dead one. But it has to know which member the groups
     /// mean by its broker's name.
-    @Test func whoJoinsLaterLearnsWhatTheBrokersOfTheDeadAreCalled() throws {
+    @Test(.long) func whoJoinsLaterLearnsWhatTheBrokersOfTheDeadAreCalled() throws {
         let harness = try ReplacementTests.settled(seed: 73) { $1.recoverAfter = .seconds(600) }
         harness.announce("rabbit@d", 3)
         harness.run(for: .seconds(5))

@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -98,7 +99,7 @@ import Testing
 
     /// A target dies in the middle of its copies and is back a few seconds later. In the end the same nodes have the
     /// same replicas.
-    @Test func aRestartOfATargetCopiesNothingElsewhere() throws {
+    @Test(.long) func aRestartOfATargetCopiesNothingElsewhere() throws {
         let harness = try ReplacementTests.settled(seed: 120) { $1.recoverAfter = .seconds(15) }
         let copied = harness.brokers.copied
         let lost = harness.brokers.reports(of: harness.nodes[4].id).count

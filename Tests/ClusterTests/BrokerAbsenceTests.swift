@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -72,7 +73,7 @@ import Testing
     }
 
     /// A broker that crashes again and again is given up like one with a dead node.
-    @Test func whatABrokerHeldIsReplacedInTheEnd() throws {
+    @Test(.long) func whatABrokerHeldIsReplacedInTheEnd() throws {
         let harness = try ReplacementTests.settled(seed: 90) { $1.recoverAfter = .seconds(15) }
         let victim = harness.nodes[3].id
         let isNamed = { harness.brokers.groups.contains { $0.committed!.voters.contains(victim) } }

@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -333,7 +334,7 @@ import Testing
     }
 
     /// A new node got its share, and gives it back, even if the coordinator dies in the middle.
-    @Test(arguments: [nil, 1, 6] as [Int?]) func anExtensionIsUndone(dies: Int?) throws {
+    @Test(.long, arguments: [nil, 1, 6] as [Int?]) func anExtensionIsUndone(dies: Int?) throws {
         let (harness, before) = try awaitingNode(seed: 111)
         harness.restart(5)
         let isAtRest = {
@@ -362,7 +363,7 @@ import Testing
     }
 
     /// The coordinator restarts, and gets the order to roll its plan back before it has heard of the plan again.
-    @Test(arguments: [0, 300, 1_000, 3_000] as [UInt64]) func aRestartedCoordinatorUndoesItsFormerPlan(
+    @Test(.long, arguments: [0, 300, 1_000, 3_000] as [UInt64]) func aRestartedCoordinatorUndoesItsFormerPlan(
         after milliseconds: UInt64
     ) throws {
         let (harness, before) = try awaitingNode(seed: 113)
@@ -398,7 +399,7 @@ import Testing
     }
 
     /// Half of the plan was done when the coordinator died. Its successor did the rest, and rolls back all of it.
-    @Test func aRollbackCoversWhatTheLastCoordinatorDid() throws {
+    @Test(.long) func aRollbackCoversWhatTheLastCoordinatorDid() throws {
         let (harness, before) = try awaitingNode(seed: 112) { $0.recoverAfter = .seconds(60) }
         let joiner = harness.nodes[5].id
         harness.brokers.rate = 200_000

@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -63,7 +64,7 @@ import Testing
         return (first, second)
     }
 
-    @Test(arguments: [0, 1, 10, 300, 3_000]) func bothSidesEndWithEverything(count: Int) {
+    @Test(.long, arguments: [0, 1, 10, 300, 3_000]) func bothSidesEndWithEverything(count: Int) {
         var (first, second) = states(count, seed: UInt64(count))
         var start: UInt64 = 0
         var rounds = 0

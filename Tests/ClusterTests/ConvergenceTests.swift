@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -18,7 +19,7 @@ import Testing
         (0..<count).map { .fixture(node * 10_000 + $0, voters: [UInt64(node), 50, 51]) }
     }
 
-    @Test func everybodyHearsOfEverything() {
+    @Test(.long) func everybodyHearsOfEverything() {
         let harness = cluster(12, seed: 1)
         for node in 0..<12 { harness.command(.report(reports(node, count: 60)), node) }
         #expect(
@@ -32,7 +33,7 @@ import Testing
         }
     }
 
-    @Test func atRestNothingIsSent() {
+    @Test(.long) func atRestNothingIsSent() {
         let harness = cluster(12, seed: 2)
         for node in 0..<12 { harness.command(.report(reports(node, count: 60)), node) }
         #expect(
@@ -47,7 +48,7 @@ import Testing
         #expect(harness.sentOwn == sent)
     }
 
-    @Test(arguments: 1...4 as ClosedRange<UInt64>) func aFullNodeIsHeardInSpiteOfLoss(seed: UInt64) {
+    @Test(.long, arguments: 1...4 as ClosedRange<UInt64>) func aFullNodeIsHeardInSpiteOfLoss(seed: UInt64) {
         let harness = cluster(5, seed: seed, loss: 200)
         harness.command(.report(reports(0, count: 2_000)), 0)
         for node in 1..<5 { harness.command(.report(reports(node, count: 10)), node) }

@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -69,7 +70,7 @@ import Testing
         #expect(isTaken)
     }
 
-    @Test func theNumberIsBoundedAndWhatIsOverGoesFirst() {
+    @Test(.long) func theNumberIsBoundedAndWhatIsOverGoesFirst() {
         var register = DirectiveRegister()
         let count = UInt64(DirectiveRegister.largestCount)
         let over = Reason(rule: "over", text: "")

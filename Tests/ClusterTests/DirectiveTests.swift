@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -11,7 +12,7 @@ import Testing
     }
 
     /// The node that takes a directive dies at once, then the coordinator, then all nodes together.
-    @Test func aDirectiveOutlivesItsAuthorTheCoordinatorAndARestartOfAll() throws {
+    @Test(.long) func aDirectiveOutlivesItsAuthorTheCoordinatorAndARestartOfAll() throws {
         let harness = try ReplacementTests.settled(seed: 300) { $1.recoverAfter = .seconds(600) }
         let directives: [Directive] = [.cordon(node: "d"), .maintenance(node: "e", duration: .seconds(1_000)), .pause]
         for directive in directives { harness.command(.direct(directive), 4) }
@@ -39,7 +40,7 @@ import Testing
         #expect(active(harness, 4) == directives)
     }
 
-    @Test func whoDoesNotVoteKeepsOnlyItsOwn() throws {
+    @Test(.long) func whoDoesNotVoteKeepsOnlyItsOwn() throws {
         let harness = try ReplacementTests.settled(seed: 301)
         harness.command(.direct(.cordon(node: "d")), 4)
         harness.command(.direct(.cordon(node: "e")), 0)
@@ -54,7 +55,7 @@ import Testing
 
     /// A node that lost its memory invalidates the entries of its earlier run on other nodes, and learns the rest from
     /// them.
-    @Test func aLostMemoryIsNoLoss() throws {
+    @Test(.long) func aLostMemoryIsNoLoss() throws {
         let harness = try ReplacementTests.settled(seed: 307) { $1.recoverAfter = .seconds(600) }
         harness.command(.direct(.cordon(node: "d")), 4)
         harness.run(for: .seconds(2))
@@ -68,7 +69,7 @@ import Testing
         for index in 0..<5 { #expect(active(harness, index) == [.cordon(node: "d")]) }
     }
 
-    @Test func whatHasPassedOfATimeSurvivesARestartOfAll() throws {
+    @Test(.long) func whatHasPassedOfATimeSurvivesARestartOfAll() throws {
         let harness = try ReplacementTests.settled(seed: 302) { $1.recoverAfter = .seconds(600) }
         harness.command(.direct(.maintenance(node: "e", duration: .seconds(1_000))), 4)
         harness.run(for: .seconds(200))
@@ -83,7 +84,7 @@ import Testing
         }
     }
 
-    @Test func theLastWordCountsWhoeverSaysIt() throws {
+    @Test(.long) func theLastWordCountsWhoeverSaysIt() throws {
         let harness = try ReplacementTests.settled(seed: 303)
         for round in 0..<6 {
             harness.command(.direct(round % 2 == 0 ? .cordon(node: "e") : .uncordon(node: "e")), round % 5)
@@ -98,7 +99,7 @@ import Testing
         #expect(last.directive == .uncordon(node: "e") && last.state == .void && last.reason?.rule == "done")
     }
 
-    @Test func aSplitHealsToTheLastWord() throws {
+    @Test(.long) func aSplitHealsToTheLastWord() throws {
         let harness = try ReplacementTests.settled(seed: 304) { $1.recoverAfter = .seconds(600) }
         harness.split([3, 4], side: 1)
         harness.command(.direct(.cordon(node: "a")), 3)
@@ -116,7 +117,7 @@ import Testing
 
     // MARK: - Objections
 
-    @Test func whatMakesNoSenseIsNotTaken() throws {
+    @Test(.long) func whatMakesNoSenseIsNotTaken() throws {
         let harness = try ReplacementTests.settled(seed: 305) { $1.recoverAfter = .seconds(600) }
         func rule(_ directive: Directive) -> DirectiveObjection.Rule? {
             harness.nodes[1].brain.objection(to: directive)?.rule

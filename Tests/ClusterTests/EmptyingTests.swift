@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -12,7 +13,7 @@ import Testing
         harness.nodes[index].brain.obstacle(to: directive, at: harness.now)
     }
 
-    @Test func whateverIsAskedAnswersAlike() throws {
+    @Test(.long) func whateverIsAskedAnswersAlike() throws {
         let harness = try ReplacementTests.settled(seed: 170)
         for index in 0..<5 {
             #expect(obstacle(harness, index, to: drain) == nil)

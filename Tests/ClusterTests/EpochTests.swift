@@ -1,4 +1,5 @@
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -151,7 +152,7 @@ import Testing
         #expect(action == .none && candidate.role == .follower)
     }
 
-    @Test func aRestartedVoterFollowsTheCoordinator() throws {
+    @Test(.long) func aRestartedVoterFollowsTheCoordinator() throws {
         let harness = try ReplacementTests.settled(seed: 90)
         let coordinator = try #require(harness.coordinator)
         let epoch = harness.nodes[coordinator].epoch
@@ -206,7 +207,7 @@ import Testing
         #expect(timeOfNextEpoch(refuses: false, present: [true, false, true]) == nil, "it may promise it yet")
     }
 
-    @Test func aVoterThatPromisedTheEpochToAnotherIsWonWithTheNextOne() throws {
+    @Test(.long) func aVoterThatPromisedTheEpochToAnotherIsWonWithTheNextOne() throws {
         let harness = try ReplacementTests.settled(seed: 91)
         let coordinator = try #require(harness.coordinator)
         let epoch = try #require(harness.nodes[coordinator].epoch)

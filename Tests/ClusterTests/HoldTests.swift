@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -37,7 +38,7 @@ import Testing
         #expect(harness.run(atMost: .seconds(40)) { harness.shortfall == nil })
     }
 
-    @Test func aWholeRackMayDie() throws {
+    @Test(.long) func aWholeRackMayDie() throws {
         // Two of five nodes are in one rack. That is as many as the largest rack has, and a majority is left.
         let harness = try ReplacementTests.settled(seed: 82)
         harness.crash(0)
@@ -52,7 +53,7 @@ import Testing
         #expect(harness.brokers.violations == [])
     }
 
-    @Test func moreThanARackIsHeld() throws {
+    @Test(.long) func moreThanARackIsHeld() throws {
         // Nine nodes, each in a rack of its own. Two dead nodes are more than any rack has, and more than a tenth.
         let harness = Harness(count: 9, topics: ReplacementTests.topics, seed: 83) { index, configuration in
             configuration.attributes = NodeAttributes(domain: ["r\(index)"])
@@ -81,7 +82,7 @@ import Testing
         #expect(harness.brokers.violations == [])
     }
 
-    @Test func aRestartOfAllMovesNothing() throws {
+    @Test(.long) func aRestartOfAllMovesNothing() throws {
         let harness = try ReplacementTests.settled(seed: 84) { $1.recoverAfter = .seconds(60) }
         let before = harness.brokers.groups.map { $0.committed!.voters }
         for index in 0..<5 { harness.crash(index) }

@@ -1,4 +1,5 @@
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -97,7 +98,7 @@ import Testing
 
     /// A node that joins a large cluster gets all attributes soon after the member list, without waiting for a
     /// comparison of states.
-    @Test func aNewcomerHearsWhatAllSayOfThemselves() {
+    @Test(.long) func aNewcomerHearsWhatAllSayOfThemselves() {
         let harness = Harness(count: 120, voters: [], seed: 3)
         harness.hasBrokers = false
         harness.start()

@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -37,7 +38,7 @@ import Testing
     // MARK: - Confirmations
 
     /// A coordinator whose own view is wrong must not act on it alone.
-    @Test func aDeathThatNobodyElseSeesMovesNothing() throws {
+    @Test(.long) func aDeathThatNobodyElseSeesMovesNothing() throws {
         let harness = try ReplacementTests.settled(seed: 500) { $1.recoverAfter = .seconds(600) }
         harness.crash(4)
         harness.run(for: .seconds(10))
@@ -67,7 +68,7 @@ import Testing
     }
 
     /// The time since a death is not forgotten, whichever node coordinates and however often voters restart.
-    @Test func aDeathKeepsItsAgeOverRestartsOfAllVoters() throws {
+    @Test(.long) func aDeathKeepsItsAgeOverRestartsOfAllVoters() throws {
         let harness = try ReplacementTests.settled(seed: 501) { $1.recoverAfter = .seconds(60) }
         harness.crash(4)
         let died = harness.now
@@ -83,7 +84,7 @@ import Testing
             harness.run(atMost: .seconds(18)) { counts(on: 4, harness) == 0 }, "\(holds(harness))")
     }
 
-    @Test func aSoleVoterIsBelieved() throws {
+    @Test(.long) func aSoleVoterIsBelieved() throws {
         let harness = Harness(topics: ReplacementTests.topics, voters: ["a"], seed: 502)
         harness.start()
         try #require(harness.run(atMost: .seconds(60)) { harness.shortfall == nil })
@@ -95,7 +96,7 @@ import Testing
     // MARK: - Memory
 
     /// A voter that has restarted since some nodes died remembers in which racks they were.
-    @Test func votersRememberWhereTheMissingWere() throws {
+    @Test(.long) func votersRememberWhereTheMissingWere() throws {
         let harness = try nine(504) { $0.recoverAfter = .seconds(600) }
         for index in [6, 7, 8] { harness.crash(index) }
         // Until every member knows of the deaths, one of them may pass on what the dead have published.
@@ -116,7 +117,9 @@ import Testing
 
     // MARK: - Brakes
 
-    @Test(arguments: [(1, 10, 50, false), (2, 10, 50, true), (1, 23, 50, true), (0, 10, 50, false), (2, 90, 80, false)])
+    @Test(
+        .long,
+        arguments: [(1, 10, 50, false), (2, 10, 50, true), (1, 23, 50, true), (0, 10, 50, false), (2, 90, 80, false)])
     func theBrakesAreWhereTheyAreSet(racks: Int, percent: Int, present: Int, isRecovered: Bool) throws {
         let harness = try nine(503) { configuration in
             configuration.massFailureRacks = racks
@@ -133,7 +136,7 @@ import Testing
 
     /// A deployment makes a third of the cluster leave by mistake. The replicas stay until an operator confirms the
     /// loss.
-    @Test func manyLeavesAtOnceAreHeldToo() throws {
+    @Test(.long) func manyLeavesAtOnceAreHeldToo() throws {
         let harness = try nine(504) { _ in }
         let before = harness.brokers.groups.map { $0.committed!.voters }
         for index in [6, 7, 8] { harness.command(.leave, index) }
@@ -164,7 +167,9 @@ import Testing
 
     /// A dead node's groups get new leaders at once. But leaders are not balanced before the node is given up: it may
     /// be back soon and lead again, and others may follow it.
-    @Test(arguments: [508, 509] as [UInt64]) func noLeadersAreEvenedOutBeforeTheDeadAreGivenUp(seed: UInt64) throws {
+    @Test(.long, arguments: [508, 509] as [UInt64]) func noLeadersAreEvenedOutBeforeTheDeadAreGivenUp(seed: UInt64)
+        throws
+    {
         let harness = try ReplacementTests.settled(seed: seed) { index, configuration in
             configuration.recoverAfter = .seconds(60)
             // The time that a restart may take is short.
@@ -200,7 +205,7 @@ import Testing
     // MARK: - Flapping
 
     /// A node that comes and goes for half an hour costs a few changes of leader at first, but no copy.
-    @Test func aFlappingNodeIsLeftAloneUntilItIsQuiet() throws {
+    @Test(.long) func aFlappingNodeIsLeftAloneUntilItIsQuiet() throws {
         let topics = [TopicDeclaration(name: "orders", partitions: 6, replicationFactor: 3)]
         let harness = Harness(topics: topics, seed: 506) { _, configuration in
             configuration.recoverAfter = .seconds(30)
@@ -239,7 +244,7 @@ import Testing
         #expect(!holds(harness).contains { $0.rule == "flapping" } && harness.brokers.violations == [])
     }
 
-    @Test func aRollingRestartOfAllMovesNothing() throws {
+    @Test(.long) func aRollingRestartOfAllMovesNothing() throws {
         let harness = try ReplacementTests.settled(seed: 507) { index, configuration in
             configuration.recoverAfter = .seconds(30)
             configuration.flapDepartures = 3
@@ -272,7 +277,7 @@ import Testing
         #expect(harness.promises > 20 && harness.hastyPromises == 0)
     }
 
-    @Test func everyStepCarriesTheEpochOfItsCoordinator() throws {
+    @Test(.long) func everyStepCarriesTheEpochOfItsCoordinator() throws {
         let harness = try ReplacementTests.settled(seed: 509)
         let first = try #require(harness.coordinator)
         let epoch = try #require(harness.nodes[first].epoch)
@@ -290,7 +295,7 @@ import Testing
     }
 
     /// Without a majority plans stop. The member list is still kept up to date, and every node gives the reason.
-    @Test func withoutAMajorityEverybodySaysWhy() throws {
+    @Test(.long) func withoutAMajorityEverybodySaysWhy() throws {
         let harness = try ReplacementTests.settled(seed: 510)
         let coordinator = try #require(harness.coordinator)
         let id = harness.nodes[coordinator].id
@@ -321,7 +326,7 @@ import Testing
     }
 
     /// All voters have lost their memory. The next epoch is derived from the groups' epochs, and nothing has to move.
-    @Test func whatIsLostEverywhereIsMadeFromWhatIs() throws {
+    @Test(.long) func whatIsLostEverywhereIsMadeFromWhatIs() throws {
         let harness = try ReplacementTests.settled(seed: 511) { $1.recoverAfter = .seconds(60) }
         harness.crash(try #require(harness.coordinator))
         harness.run(for: .seconds(10))

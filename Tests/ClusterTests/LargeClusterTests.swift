@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -37,7 +38,7 @@ import Testing
         }
     }
 
-    @Test(arguments: [false, true]) func aPauseHoldsForTheTickThatRuns(isPaused: Bool) throws {
+    @Test(.long, arguments: [false, true]) func aPauseHoldsForTheTickThatRuns(isPaused: Bool) throws {
         let harness = try ReplacementTests.settled(seed: 90)
         let (index, before) = (try #require(harness.coordinator), harness.brokers.copied)
         let result = try firstStep(in: harness, at: index)

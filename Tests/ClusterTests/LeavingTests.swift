@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -46,7 +47,7 @@ import Testing
     }
 
     /// The node was emptied first. Plans must not give its replicas back to it as if it were only away.
-    @Test func whoHasLeftIsGivenNothing() throws {
+    @Test(.long) func whoHasLeftIsGivenNothing() throws {
         let harness = try ReplacementTests.settled(seed: 134) { $1.recoverAfter = .seconds(600) }
         let id = harness.nodes[4].id
         let isNamed = {
@@ -70,7 +71,7 @@ import Testing
     }
 
     /// The leave reaches more members at once than an update does. None of them may take it for a restart meanwhile.
-    @Test(arguments: [[], ["a", "b", "c"]])
+    @Test(.long, arguments: [[], ["a", "b", "c"]])
     func everyMemberHearsAtOnceThatALeaveIsForGood(voters: [String]) throws {
         let harness = Harness(count: 24, voters: voters, seed: 135)
         harness.start()
@@ -111,7 +112,7 @@ import Testing
     }
 
     /// A node that leaves for good is replaced at once. If it ever returns, it is a node like any other.
-    @Test func whoLeavesIsReplacedAtOnce() throws {
+    @Test(.long) func whoLeavesIsReplacedAtOnce() throws {
         let harness = try ReplacementTests.settled(seed: 132) { $1.recoverAfter = .seconds(600) }
         let id = harness.nodes[4].id
         let isNamed = { harness.brokers.groups.contains { $0.committed!.voters.contains(id) } }

@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -57,7 +58,7 @@ import Testing
         #expect(harness.nodes[1].malformed > 1)
     }
 
-    @Test(arguments: packets) func everyFlippedBitIsSurvived(packet: [UInt8]) {
+    @Test(.long, arguments: packets) func everyFlippedBitIsSurvived(packet: [UInt8]) {
         let harness = pair()
         for bit in 0..<packet.count * 8 {
             var flipped = packet

@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -102,7 +103,7 @@ import Testing
     }
 
     /// Nothing else happens in the cluster, and only the operator is sure of the death.
-    @Test func aConfirmationIsHeardInAQuietCluster() throws {
+    @Test(.long) func aConfirmationIsHeardInAQuietCluster() throws {
         let harness = try ReplacementTests.settled(seed: 520) { $1.recoverAfter = .seconds(3_600) }
         harness.crash(4)
         harness.run(for: .seconds(60))

@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -35,7 +36,7 @@ import Testing
 
     /// One voter that remembers is enough. In the last case no node is left that knows of the partitions, so they are
     /// created again.
-    @Test(arguments: [(0, false), (2, false), (3, true)])
+    @Test(.long, arguments: [(0, false), (2, false), (3, true)])
     func whatExistsIsNotCreatedAnew(forgetful: Int, isCreated: Bool) throws {
         let harness = try settled(seed: 901)
         let missing = held(by: 4, harness)
@@ -61,7 +62,7 @@ import Testing
     }
 
     /// After a power cut the operator has to see which host is still missing.
-    @Test func aMemberThatDoesNotComeBackIsNamed() throws {
+    @Test(.long) func aMemberThatDoesNotComeBackIsNamed() throws {
         let harness = try ReplacementTests.settled(seed: 905)
         for index in 0..<5 { harness.crash(index) }
         for index in 0..<4 { harness.restart(index) }
@@ -133,7 +134,7 @@ import Testing
     }
 
     /// 100,000 partitions with a topic each, and more members than are remembered.
-    @Test func thereIsRoomForManyAndAnEnd() {
+    @Test(.long) func thereIsRoomForManyAndAnEnd() {
         let topics = (0..<100_000).map { TopicDeclaration(name: "topic-\($0)", partitions: 1, replicationFactor: 3) }
         var state = ReplicatedState(local: .fixture(0), bootEpoch: 1, topics: topics)
         state.noteExistence(of: topics.map { PartitionRange(topic: $0.name, indices: 0...0) })
@@ -158,7 +159,7 @@ import Testing
     // MARK: - Members
 
     /// All voters restart during a node's maintenance, so no coordinator has ever heard of that node.
-    @Test func ordersForTheMissingOutliveTheVoters() throws {
+    @Test(.long) func ordersForTheMissingOutliveTheVoters() throws {
         let harness = try ReplacementTests.settled(seed: 902)
         harness.command(.direct(.maintenance(node: "e", duration: .seconds(200))), 3)
         harness.run(for: .seconds(10))
@@ -176,7 +177,7 @@ import Testing
 
     /// A voter that has started after a death must publish the death, too. Otherwise the dead member's replicas are
     /// never replaced.
-    @Test func votersSpeakOfThoseTheyNeverMet() throws {
+    @Test(.long) func votersSpeakOfThoseTheyNeverMet() throws {
         let harness = try ReplacementTests.settled(seed: 903) { $1.recoverAfter = .seconds(20) }
         let dead = harness.nodes[4].id
         harness.crash(4)

@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -23,7 +24,7 @@ import Testing
         #expect(give(.voters([try #require(newcomer)]), harness) == "voter-joining")
     }
 
-    @Test func votersThatCannotWorkAreRefused() throws {
+    @Test(.long) func votersThatCannotWorkAreRefused() throws {
         let harness = try ReplacementTests.settled(seed: 301)
         #expect(give(.voters(["a", "b"]), harness) == "bad-voters")
         #expect(give(.voters(["a", "a", "b"]), harness) == "bad-voters")
@@ -60,7 +61,7 @@ import Testing
         #expect(refusal?.text == "only the broker creates APP/my orders; run: make 'my orders' 4x2")
     }
 
-    @Test func aVoterIsNeededOnceAnotherOneIsMissing() throws {
+    @Test(.long) func aVoterIsNeededOnceAnotherOneIsMissing() throws {
         let harness = try ReplacementTests.settled(seed: 302)
         let whole = VoterStanding(harness.view(of: 3))
         #expect(whole.spare == 1 && !whole.needs("a"))
@@ -84,7 +85,7 @@ import Testing
         #expect(harness.view(of: 3).directives.count == 2)
     }
 
-    @Test func fewerReplicasNeedConsent() throws {
+    @Test(.long) func fewerReplicasNeedConsent() throws {
         let harness = try ReplacementTests.settled(seed: 304)
         #expect(give(.resize(Resize(pattern: "*", replicas: 2, mayLower: false)), harness) == "lowers-replicas")
         #expect(give(.resize(Resize(pattern: "*", replicas: 6, mayLower: false)), harness) == "few-nodes")

@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -48,7 +49,7 @@ import Testing
     // MARK: - Drain and cordon
 
     /// A drained node ends up empty, and no group lacks a voter meanwhile. The same holds for a coordinator.
-    @Test(arguments: [0, 4])
+    @Test(.long, arguments: [0, 4])
     func aDrainedNodeIsEmptiedAndStaysEmpty(index: Int) throws {
         let harness = try ReplacementTests.settled(seed: 400 + UInt64(index))
         let before = held(harness, by: index)
@@ -84,7 +85,7 @@ import Testing
     }
 
     /// A drain that a maintenance interrupts continues afterwards.
-    @Test func aDrainOutlivesAMaintenanceWindow() throws {
+    @Test(.long) func aDrainOutlivesAMaintenanceWindow() throws {
         let harness = try ReplacementTests.settled(seed: 413)
         harness.command(.direct(.drain(node: "e", within: nil)), 0)
         try #require(harness.run(atMost: .seconds(60)) { held(harness, by: 4) == 0 })
@@ -107,7 +108,7 @@ import Testing
         #expect(harness.view(of: 0).directives.allSatisfy { $0.state == .void })
     }
 
-    @Test func anUncordonedNodeIsFilledAgain() throws {
+    @Test(.long) func anUncordonedNodeIsFilledAgain() throws {
         let harness = try ReplacementTests.settled(seed: 402)
         harness.command(.direct(.drain(node: "e", within: nil)), 0)
         try #require(harness.run(atMost: .seconds(60)) { held(harness, by: 4) == 0 })
@@ -117,7 +118,7 @@ import Testing
     }
 
     /// Nothing is forced at the deadline. The view shows how many replicas are left.
-    @Test func aLateDrainIsShown() throws {
+    @Test(.long) func aLateDrainIsShown() throws {
         let harness = try ReplacementTests.settled(seed: 403)
         // A node cannot be emptied if it holds every partition of a topic with three replicas, and only two other nodes
         // are up.
@@ -136,7 +137,7 @@ import Testing
             harness.brokers.violations == [] && harness.brokers.groups.allSatisfy { $0.committed!.voters.count == 3 })
     }
 
-    @Test func aCordonedNodeKeepsWhatItHasAndReceivesNothing() throws {
+    @Test(.long) func aCordonedNodeKeepsWhatItHasAndReceivesNothing() throws {
         let harness = try ReplacementTests.settled(seed: 404)
         let before = held(harness, by: 4)
         let leaders = led(harness, by: 4)
@@ -154,7 +155,7 @@ import Testing
 
     // MARK: - Maintenance
 
-    @Test func maintenanceMovesTheLeadersAndNothingElse() throws {
+    @Test(.long) func maintenanceMovesTheLeadersAndNothingElse() throws {
         let harness = try ReplacementTests.settled(seed: 405)
         let before = voters(harness)
         harness.command(.direct(.maintenance(node: "e", duration: .seconds(60))), 0)
@@ -180,7 +181,7 @@ import Testing
         #expect(directive.state == .void && directive.reason?.rule == "window-over")
     }
 
-    @Test func afterTheWindowTheLadderGoesOn() throws {
+    @Test(.long) func afterTheWindowTheLadderGoesOn() throws {
         let harness = try ReplacementTests.settled(seed: 406)
         let id = harness.nodes[4].id
         harness.command(.direct(.maintenance(node: "e", duration: .seconds(25))), 0)
@@ -212,7 +213,7 @@ import Testing
         return harness
     }
 
-    @Test(arguments: [true, false])
+    @Test(.long, arguments: [true, false])
     func aSuccessorTakesOverExactlyWhatThereWas(isAlive: Bool) throws {
         let harness = try withNewcomer(isAlive ? 407 : 408)
         let (old, new) = (harness.nodes[4].id, harness.nodes[5].id)
@@ -243,7 +244,7 @@ import Testing
 
     /// Every group has a replica in the successor's rack. Replicas that the successor cannot take go to other nodes in
     /// the old node's rack.
-    @Test func aSuccessorInAnotherRackCrowdsNobody() throws {
+    @Test(.long) func aSuccessorInAnotherRackCrowdsNobody() throws {
         let harness = try withNewcomer(413, rack: "r1")
         harness.command(.direct(.replace(node: "e", successor: "f")), 1)
         harness.command(.direct(.resume), 1)
@@ -255,7 +256,7 @@ import Testing
     }
 
     /// A successor may end up with more than its share. Anything balanced before that would have to be balanced again.
-    @Test func nothingIsEvenedOutBeforeASuccessorHasAll() throws {
+    @Test(.long) func nothingIsEvenedOutBeforeASuccessorHasAll() throws {
         let harness = try withNewcomer(414, rack: "r4")
         harness.command(.direct(.replace(node: "e", successor: "b")), 1)
         harness.command(.direct(.resume), 1)
@@ -271,7 +272,7 @@ import Testing
         #expect(harness.brokers.violations == [])
     }
 
-    @Test func withoutASuccessorNothingIsReplaced() throws {
+    @Test(.long) func withoutASuccessorNothingIsReplaced() throws {
         let harness = try withNewcomer(409)
         harness.command(.direct(.replace(node: "e", successor: "f")), 1)
         harness.crash(5)
@@ -286,7 +287,7 @@ import Testing
 
     // MARK: - The plan
 
-    @Test func aPauseStopsEveryNewStep() throws {
+    @Test(.long) func aPauseStopsEveryNewStep() throws {
         let harness = try ReplacementTests.settled(seed: 410)
         harness.brokers.rate = 400_000
         harness.command(.direct(.drain(node: "e", within: nil)), 0)
@@ -316,7 +317,7 @@ import Testing
     }
 
     /// A new coordinator continues a paused plan after the pause.
-    @Test func aPausedPlanOutlivesItsCoordinator() throws {
+    @Test(.long) func aPausedPlanOutlivesItsCoordinator() throws {
         let harness = try ReplacementTests.settled(seed: 415) { $1.recoverAfter = .seconds(600) }
         harness.brokers.rate = 200_000
         harness.command(.direct(.drain(node: "e", within: nil)), 0)
@@ -340,7 +341,7 @@ import Testing
         #expect(harness.brokers.violations == [])
     }
 
-    @Test func whatIsCancelledIsLeftAlone() throws {
+    @Test(.long) func whatIsCancelledIsLeftAlone() throws {
         let harness = try ReplacementTests.settled(seed: 411)
         harness.brokers.rate = 200_000
         harness.command(.direct(.drain(node: "e", within: nil)), 0)
@@ -364,7 +365,7 @@ import Testing
 
     /// A cancelled move is not started again by an order for a node or by another coordinator. A later drain is carried
     /// out.
-    @Test func aCancellationOutlivesOrdersAndItsCoordinator() throws {
+    @Test(.long) func aCancellationOutlivesOrdersAndItsCoordinator() throws {
         let harness = try ReplacementTests.settled(seed: 414) { $1.recoverAfter = .seconds(600) }
         harness.brokers.rate = 200_000
         harness.command(.direct(.drain(node: "e", within: nil)), 0)
@@ -390,7 +391,7 @@ import Testing
 
     // MARK: - Confirmation
 
-    @Test func onlyTheLossThatWasConfirmedIsMadeGood() throws {
+    @Test(.long) func onlyTheLossThatWasConfirmedIsMadeGood() throws {
         // Twelve nodes, each in a rack of its own. Two missing nodes are more than one rack and more than a tenth.
         let harness = Harness(count: 12, topics: ReplacementTests.topics, seed: 412) { index, configuration in
             configuration.attributes = NodeAttributes(domain: ["r\(index)"])

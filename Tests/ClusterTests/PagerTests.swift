@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -63,7 +64,7 @@ import Testing
         #expect(content(pager) == reports)
     }
 
-    @Test func anythingGoesAndNothingIsLost() {
+    @Test(.long) func anythingGoesAndNothingIsLost() {
         var random = RandomGenerator(seed: 2)
         var held: [ReplicaReport] = []
         var pager = pager([])

@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -57,7 +58,7 @@ import Testing
     }
 
     /// Reports come, change and go, and topics are declared.
-    @Test(arguments: 1...20 as ClosedRange<UInt64>) func aViewIsTheSameWithAnEarlierOneAndWithout(seed: UInt64) {
+    @Test(.long, arguments: 1...20 as ClosedRange<UInt64>) func aViewIsTheSameWithAnEarlierOneAndWithout(seed: UInt64) {
         var random = RandomGenerator(seed: seed)
         var configuration = ClusterConfiguration()
         configuration.topics = [TopicDeclaration(name: "t", partitions: 6, replicationFactor: 3)]
@@ -101,7 +102,7 @@ import Testing
     }
 
     /// Members die and return, and their replicas are placed elsewhere.
-    @Test func aViewIsTheSameWhateverBecomesOfTheMembers() throws {
+    @Test(.long) func aViewIsTheSameWhateverBecomesOfTheMembers() throws {
         let harness = try ReplacementTests.settled(seed: 91) { $1.recoverAfter = .seconds(5) }
         var earlier = harness.nodes.map { $0.view(at: harness.now) }
         for step in 0..<40 {

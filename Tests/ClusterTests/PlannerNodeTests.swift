@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -41,7 +42,7 @@ import Testing
         #expect(nodes["c"]?.node.state == .cordoned && nodes["c"]?.remark == nil)
     }
 
-    @Test func whoMayComeBack() throws {
+    @Test(.long) func whoMayComeBack() throws {
         let harness = try ReplacementTests.settled(seed: 422) { $1.recoverAfter = .seconds(60) }
         harness.crash(4)
         let isHeld = { harness.view(of: 0).coordination.holds.contains { $0.rule == "recover-delay" } }

@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -17,7 +18,7 @@ import Testing
     }
 
     /// Only the coordinator decides whether too many members are missing.
-    @Test func aMassFailureIsSeenEverywhere() throws {
+    @Test(.long) func aMassFailureIsSeenEverywhere() throws {
         let harness = Harness(count: 9, topics: ReplacementTests.topics, seed: 700) { index, configuration in
             configuration.attributes = NodeAttributes(domain: ["r\(index)"])
         }
@@ -34,7 +35,7 @@ import Testing
         }
     }
 
-    @Test func timesRunOnWhereTheyWereHeard() throws {
+    @Test(.long) func timesRunOnWhereTheyWereHeard() throws {
         let harness = try ReplacementTests.settled(seed: 701) { $1.recoverAfter = .seconds(300) }
         let follower = try follower(harness)
         let other = try #require([4, 3].first { $0 != harness.coordinator && $0 != follower })
@@ -51,7 +52,7 @@ import Testing
 
     /// A node that starts later gets the holds from a node that has had them for some time, and is soon told how long
     /// they last.
-    @Test func whoComesLateIsToldAnew() throws {
+    @Test(.long) func whoComesLateIsToldAnew() throws {
         let harness = try ReplacementTests.settled(seed: 702) { $1.recoverAfter = .seconds(600) }
         let follower = try follower(harness)
         harness.crash(4)

@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -47,7 +48,7 @@ import Testing
     private static let cases = Victim.allCases.flatMap { victim in Moment.allCases.map { (victim, $0) } }
 
     /// One partition of three replicas; a member that has one dies for good.
-    @Test(arguments: cases) func aRecoveryIsFinished(victim: Victim, moment: Moment) throws {
+    @Test(.long, arguments: cases) func aRecoveryIsFinished(victim: Victim, moment: Moment) throws {
         let topics = [TopicDeclaration(name: "t", partitions: 1, replicationFactor: 3)]
         // The voters have no replicas, so that none is missing if the coordinator dies for good.
         let harness = Harness(count: 7, topics: topics, voters: ["d", "e", "f"], seed: 120) { index, configuration in
@@ -114,7 +115,7 @@ import Testing
     }
 
     /// A new node gets its share, and the coordinator dies meanwhile. Each replica that moves is copied once.
-    @Test(arguments: 0..<6) func balancingSurvivesItsCoordinator(kill: Int) throws {
+    @Test(.long, arguments: 0..<6) func balancingSurvivesItsCoordinator(kill: Int) throws {
         let harness = Harness(count: 7, topics: ReplacementTests.topics, seed: 130) { index, configuration in
             configuration.attributes = NodeAttributes(domain: ["dc", "r\(index)"])
             configuration.expectedMembers = 6

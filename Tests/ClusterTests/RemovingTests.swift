@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -10,7 +11,7 @@ import Testing
         harness.view(of: index).members.first { $0.member.name == name }?.member.state
     }
 
-    @Test func othersGetItsReplicasAtOnceAndNobodyMissesIt() throws {
+    @Test(.long) func othersGetItsReplicasAtOnceAndNobodyMissesIt() throws {
         let harness = try ReplacementTests.settled(seed: 140) { $1.recoverAfter = .seconds(3600) }
         let id = harness.nodes[4].id
         let isNamed = { harness.brokers.groups.contains { $0.committed!.voters.contains(id) } }

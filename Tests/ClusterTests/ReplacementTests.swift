@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -48,7 +49,7 @@ import Testing
     }
 
     /// Deaths one after the other are not a mass failure: a death that was repaired does not count any more.
-    @Test func aSecondDeathIsRepairedAfterTheFirst() throws {
+    @Test(.long) func aSecondDeathIsRepairedAfterTheFirst() throws {
         let harness = try Self.settled(seed: 7)
         for victim in [3, 4] {
             harness.crash(victim)
@@ -61,7 +62,7 @@ import Testing
         #expect((0..<3).allSatisfy { harness.view(of: $0).members.count { $0.member.state == .dead } == 2 })
     }
 
-    @Test(arguments: 0..<5)
+    @Test(.long, arguments: 0..<5)
     func anyNodeMayDie(victim: Int) throws {
         let harness = try Self.settled(seed: UInt64(victim) + 10)
         let created = harness.brokers.copied
@@ -95,7 +96,7 @@ import Testing
         #expect(view.coordination.holds.contains { $0.rule == "recover-delay" && $0.text.hasPrefix("d is away ") })
     }
 
-    @Test func aRestartInTimeMovesNothing() throws {
+    @Test(.long) func aRestartInTimeMovesNothing() throws {
         let harness = try Self.settled(seed: 21)
         let copied = harness.brokers.copied
         let before = harness.brokers.groups.map { $0.committed!.voters }
@@ -111,7 +112,7 @@ import Testing
         #expect(harness.shortfall == nil, "\(harness.shortfall ?? "")")
     }
 
-    @Test func whoLeavesIsReplacedAtOnce() throws {
+    @Test(.long) func whoLeavesIsReplacedAtOnce() throws {
         let harness = try Self.settled(seed: 22) { $1.recoverAfter = .seconds(600) }
         harness.command(.leave, 4)
         #expect(harness.run(atMost: .seconds(3)) { harness.nodes[4].hasLeft && harness.shortfall != nil })
@@ -124,7 +125,7 @@ import Testing
 
     /// New partitions are empty, so the node gets its share of them. When they have grown, it keeps only as many as it
     /// has room for.
-    @Test func nobodyIsLeftWithMoreThanItsCapacity() throws {
+    @Test(.long) func nobodyIsLeftWithMoreThanItsCapacity() throws {
         let harness = try Self.settled(seed: 24) { if $0 == 4 { $1.attributes.capacity = 4_500_000 } }
         let held = { harness.brokers.reports(of: harness.nodes[4].id).count }
         #expect(harness.run(atMost: .seconds(120)) { held() <= 4 })
@@ -136,7 +137,7 @@ import Testing
         #expect(harness.brokers.violations == [])
     }
 
-    @Test func aReceiverThatDiesIsReplaced() throws {
+    @Test(.long) func aReceiverThatDiesIsReplaced() throws {
         let harness = try Self.settled(seed: 23)
         harness.brokers.rate = 50_000
         harness.crash(4)
@@ -165,7 +166,7 @@ import Testing
         #expect(harness.brokers.violations == [])
     }
 
-    @Test func aLostDiskIsFilledAgain() throws {
+    @Test(.long) func aLostDiskIsFilledAgain() throws {
         let harness = try Self.settled(seed: 24)
         harness.brokers.wipe(harness.nodes[2].id)
         harness.run(for: .seconds(1))
@@ -174,7 +175,7 @@ import Testing
         #expect(harness.brokers.violations == [])
     }
 
-    @Test func aNewNodeGetsItsShare() throws {
+    @Test(.long) func aNewNodeGetsItsShare() throws {
         // Its rack then has three nodes, for one replica of each of the sixteen partitions.
         let harness = Harness(count: 6, topics: Self.topics, seed: 25) { _, configuration in
             configuration.expectedMembers = 5
@@ -191,7 +192,7 @@ import Testing
         #expect(harness.brokers.violations == [])
     }
 
-    @Test func manyDeadAtOnceAreNotReplaced() throws {
+    @Test(.long) func manyDeadAtOnceAreNotReplaced() throws {
         let harness = try Self.settled(seed: 26)
         let before = harness.brokers.groups.map { $0.committed!.voters }
         for victim in [2, 3, 4] { harness.crash(victim) }
@@ -208,7 +209,7 @@ import Testing
         #expect(harness.brokers.violations == [])
     }
 
-    @Test func lossOnlyCostsTime() throws {
+    @Test(.long) func lossOnlyCostsTime() throws {
         for seed in 30..<32 as Range<UInt64> {
             let harness = try Self.settled(seed: seed, loss: 200)
             harness.crash(Int(seed % 5))
@@ -217,7 +218,7 @@ import Testing
         }
     }
 
-    @Test func lostStepsAreRepeated() throws {
+    @Test(.long) func lostStepsAreRepeated() throws {
         let harness = Harness(topics: Self.topics, seed: 28)
         harness.stepLoss = 600
         harness.start()
@@ -227,7 +228,7 @@ import Testing
         #expect(harness.brokers.violations == [])
     }
 
-    @Test func aCoordinatorThatDiesAtWorkIsSucceeded() throws {
+    @Test(.long) func aCoordinatorThatDiesAtWorkIsSucceeded() throws {
         for seed in 60..<63 as Range<UInt64> {
             let harness = Harness(topics: Self.topics, seed: seed)
             harness.brokers.rate = 500_000
@@ -248,7 +249,7 @@ import Testing
         }
     }
 
-    @Test(arguments: 70..<74 as Range<UInt64>)
+    @Test(.long, arguments: 70..<74 as Range<UInt64>)
     func anythingMayHappenToOneAtATime(seed: UInt64) throws {
         let harness = try Self.settled(seed: seed, loss: 50)
         harness.brokers.rate = 400_000
@@ -277,7 +278,7 @@ import Testing
         #expect(harness.brokers.committed == committed)
     }
 
-    @Test func aPlanEndsAndStaysAtRest() throws {
+    @Test(.long) func aPlanEndsAndStaysAtRest() throws {
         let harness = try Self.settled(seed: 27)
         let generation = try #require(harness.view(of: 0).plan).generation
         let committed = harness.brokers.committed

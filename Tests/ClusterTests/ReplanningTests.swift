@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -17,7 +18,7 @@ import Testing
     }
 
     /// Only `b` is in the rack of the dead `e`, and `b` fails to copy anything.
-    @Test func aStuckTargetIsNotChosenAgainAtOnce() throws {
+    @Test(.long) func aStuckTargetIsNotChosenAgainAtOnce() throws {
         let harness = try ReplacementTests.settled(seed: 101) { $1.stallAfter = .seconds(4) }
         let stuck = harness.nodes[1].id
         harness.brokers.slowRates[stuck] = 0
@@ -29,7 +30,7 @@ import Testing
     }
 
     /// A node that copies very slowly holds up no other move.
-    @Test(arguments: [102, 105, 106] as [UInt64]) func aLongCopyDoesNotHoldUpARecovery(seed: UInt64) throws {
+    @Test(.long, arguments: [102, 105, 106] as [UInt64]) func aLongCopyDoesNotHoldUpARecovery(seed: UInt64) throws {
         let harness = Harness(count: 6, topics: ReplacementTests.topics, seed: seed) { _, configuration in
             configuration.expectedMembers = 5
             configuration.stallAfter = .seconds(3_600)
@@ -190,7 +191,7 @@ import Testing
     }
 
     /// A node returns while its replicas are being copied. Copies without a vote are not needed any more.
-    @Test func aNodeThatIsBackInTimeKeepsItsReplicas() throws {
+    @Test(.long) func aNodeThatIsBackInTimeKeepsItsReplicas() throws {
         let harness = try ReplacementTests.settled(seed: 103)
         let before = harness.brokers.groups.map { $0.committed!.voters.sorted() }
         let copied = harness.brokers.copied
@@ -210,7 +211,7 @@ import Testing
     }
 
     /// One target dies while the copies to another one are still running.
-    @Test func aDeadTargetIsReplacedWhileOthersCopy() throws {
+    @Test(.long) func aDeadTargetIsReplacedWhileOthersCopy() throws {
         let harness = Harness(count: 7, topics: ReplacementTests.topics, seed: 104) { index, configuration in
             configuration.attributes = NodeAttributes(domain: ["dc", "r\(index)"])
             configuration.stallAfter = .seconds(3_600)

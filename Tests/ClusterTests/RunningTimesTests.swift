@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -41,7 +42,7 @@ import Testing
     }
 
     /// All agents are away for a while, and the node in maintenance does not return.
-    @Test func aRecoveryComesWhenItsTimeIsOver() throws {
+    @Test(.long) func aRecoveryComesWhenItsTimeIsOver() throws {
         let harness = try ReplacementTests.settled(seed: 160) { $1.recoverAfter = .seconds(60) }
         let died = harness.now
         harness.crash(2)

@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -7,7 +8,7 @@ import Testing
 /// What a view shows of the past, of sizes that are not known yet, and of replicas that no group names.
 @Suite struct ShownViewTests {
     /// An ended directive is shown for a minute, also in a view that was made before and only grew older.
-    @Test func endedDirectivesAreForgotten() throws {
+    @Test(.long) func endedDirectivesAreForgotten() throws {
         let harness = try ReplacementTests.settled(seed: 900)
         harness.command(.direct(.cordon(node: "d")), 0)
         harness.run(for: .seconds(1))
@@ -25,7 +26,7 @@ import Testing
 
     /// The minute begins at the end of a directive, not when it was given, because an operator may have waited for the
     /// end for hours.
-    @Test func theEndOfAnOldDirectiveIsNews() throws {
+    @Test(.long) func theEndOfAnOldDirectiveIsNews() throws {
         let harness = try ReplacementTests.settled(seed: 901)
         harness.command(.direct(.maintenance(node: "e", duration: .seconds(100))), 0)
         harness.run(for: .seconds(90))
@@ -39,7 +40,7 @@ import Testing
     }
 
     /// For every receiver a new partition has the size that the first replica reports.
-    @Test func theFirstPlacementIsNotDoneBeforeAllHaveIt() {
+    @Test(.long) func theFirstPlacementIsNotDoneBeforeAllHaveIt() {
         let harness = Harness(topics: ReplacementTests.topics, seed: 902)
         harness.start()
         var totals: Set<UInt64> = []
@@ -54,7 +55,7 @@ import Testing
     }
 
     /// A node that returns after it was replaced still holds replicas that no group names.
-    @Test func whatARemovedNodeStillHoldsIsSeen() throws {
+    @Test(.long) func whatARemovedNodeStillHoldsIsSeen() throws {
         let harness = try ReplacementTests.settled(seed: 903)
         harness.split([4], side: 1)
         harness.run(for: .seconds(40))
@@ -82,7 +83,7 @@ import Testing
     }
 
     /// A successor cannot be emptied before it has taken over, because everything would be copied twice.
-    @Test func aSuccessorIsNotDrainedBeforeItHasTakenOver() throws {
+    @Test(.long) func aSuccessorIsNotDrainedBeforeItHasTakenOver() throws {
         let harness = try ReplacementTests.settled(seed: 904)
         let objection = { harness.nodes[0].brain.objection(to: .drain(node: "e", within: nil))?.rule }
         #expect(objection() == nil)

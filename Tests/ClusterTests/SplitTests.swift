@@ -1,11 +1,12 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
 
 @Suite struct SplitTests {
-    @Test func aMinorityPlansNothing() throws {
+    @Test(.long) func aMinorityPlansNothing() throws {
         let harness = try ReplacementTests.settled(seed: 40)
         let coordinator = try #require(harness.coordinator)
         let epoch = try #require(harness.nodes[coordinator].epoch)
@@ -47,7 +48,7 @@ import Testing
         #expect(harness.run(atMost: .seconds(60)) { harness.shortfall == nil && harness.isConverged })
     }
 
-    @Test func thereIsOneCoordinatorPerEpoch() throws {
+    @Test(.long) func thereIsOneCoordinatorPerEpoch() throws {
         // The voters come and go, but no two nodes have the same epoch.
         for seed in 50..<54 as Range<UInt64> {
             let harness = Harness(count: 5, voters: ["a", "b", "c", "d", "e"], seed: seed)
@@ -83,7 +84,7 @@ import Testing
         }
     }
 
-    @Test func aLiveCoordinatorIsNotDisplaced() throws {
+    @Test(.long) func aLiveCoordinatorIsNotDisplaced() throws {
         let harness = try ReplacementTests.settled(seed: 42)
         let coordinator = try #require(harness.coordinator)
         let epoch = harness.nodes[coordinator].epoch

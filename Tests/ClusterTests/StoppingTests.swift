@@ -1,4 +1,5 @@
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -18,7 +19,7 @@ import Testing
         harness.brokers.groups.contains { $0.committed!.leader == harness.nodes[index].id }
     }
 
-    @Test func aNodeThatIsAboutToStopHandsItsLeadersOver() throws {
+    @Test(.long) func aNodeThatIsAboutToStopHandsItsLeadersOver() throws {
         let harness = try ReplacementTests.settled(seed: 140)
         try #require(Self.leads(harness, 4))
         let first = Self.ask(harness, 4)
@@ -38,7 +39,7 @@ import Testing
         #expect(harness.run(atMost: .seconds(60)) { Self.leads(harness, 4) })
     }
 
-    @Test func itsLeadersComeBackWithItsBroker() throws {
+    @Test(.long) func itsLeadersComeBackWithItsBroker() throws {
         let harness = try ReplacementTests.settled(seed: 141)
         #expect(harness.run(atMost: .seconds(30)) { Self.ask(harness, 4).isYes })
         harness.run(for: .seconds(60))
@@ -51,7 +52,7 @@ import Testing
     }
 
     /// A node asks whether it can stop, and then does not stop.
-    @Test func theRequestEndsByItself() throws {
+    @Test(.long) func theRequestEndsByItself() throws {
         let harness = try ReplacementTests.settled(seed: 142)
         #expect(harness.run(atMost: .seconds(30)) { Self.ask(harness, 4).isYes })
         harness.run(for: StopRequest.lifetime - .seconds(30))
@@ -60,7 +61,7 @@ import Testing
     }
 
     /// Every partition of a dead member lacks a replica, so the other members have to stay.
-    @Test func noNodeStopsThatAPartitionNeeds() throws {
+    @Test(.long) func noNodeStopsThatAPartitionNeeds() throws {
         let harness = try ReplacementTests.settled(seed: 143) { $1.recoverAfter = .seconds(600) }
         harness.crash(0)
         harness.run(for: .seconds(40))
@@ -72,7 +73,7 @@ import Testing
         #expect(harness.run(atMost: .seconds(90)) { Self.ask(harness, 4).isYes })
     }
 
-    @Test(arguments: [(3, 4), (4, 3)]) func aNodeThatStopsAnywayCountsAsGone(first: Int, second: Int) throws {
+    @Test(.long, arguments: [(3, 4), (4, 3)]) func aNodeThatStopsAnywayCountsAsGone(first: Int, second: Int) throws {
         let harness = try ReplacementTests.settled(seed: 143)
         try #require(!Self.ask(harness, first).isYes)
         _ = harness.order(first) { node, now, effects in

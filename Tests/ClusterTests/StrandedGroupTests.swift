@@ -1,5 +1,6 @@
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Cluster
@@ -18,7 +19,7 @@ import Testing
         return harness
     }
 
-    @Test func aDeadHalfOfAPairIsReported() throws {
+    @Test(.long) func aDeadHalfOfAPairIsReported() throws {
         let harness = try settled(replicationFactor: 2, seed: 91)
         let dead = harness.nodes[4].id
         let stranded = harness.brokers.groups.filter { $0.committed!.voters.contains(dead) }.map(\.partition)
@@ -42,7 +43,7 @@ import Testing
     }
 
     /// A long copy elsewhere delays the next plan, but not the report of the groups without a majority.
-    @Test func nothingElseHoldsItUp() throws {
+    @Test(.long) func nothingElseHoldsItUp() throws {
         let topics = [
             TopicDeclaration(name: "pairs", partitions: 6, replicationFactor: 2),
             TopicDeclaration(name: "trios", partitions: 6, replicationFactor: 3),

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @testable import MusterCLI
@@ -26,7 +27,7 @@ import Testing
         }
     }
 
-    @Test(arguments: try Recorded.names(in: "commands/outputs"))
+    @Test(.long, arguments: try Recorded.names(in: "commands/outputs"))
     func everyFieldIsPrinted(file: String) throws {
         let parts = try Recorded.text("commands/outputs/\(file)").split(separator: "\n", maxSplits: 2)
         let keyring = try RecordedCopy("state/rotation.json")

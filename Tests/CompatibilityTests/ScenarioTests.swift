@@ -1,10 +1,11 @@
+import TestSupport
 import Testing
 
 @testable import Simulator
 
 /// Scenario files of format 1 are read, and run to their end.
 @Suite struct ScenarioTests {
-    @Test(arguments: try Recorded.names(in: "scenarios"))
+    @Test(.long, arguments: try Recorded.names(in: "scenarios"))
     func isReadAndRuns(file: String) throws {
         let scenario = try Scenario(parsing: try Recorded.text("scenarios/\(file)"), file: file)
         #expect("\(scenario.name).yaml" == file)

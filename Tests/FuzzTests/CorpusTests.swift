@@ -1,5 +1,6 @@
 import Foundation
 import FuzzTargets
+import TestSupport
 import Testing
 
 /// Every run of the tests passes the stored inputs to the decoders.
@@ -19,7 +20,7 @@ import Testing
             .sorted { $0.lastPathComponent < $1.lastPathComponent }
     }
 
-    @Test(arguments: FuzzTarget.allCases) func theCorpusIsSurvived(target: FuzzTarget) throws {
+    @Test(.long, arguments: FuzzTarget.allCases) func theCorpusIsSurvived(target: FuzzTarget) throws {
         let files = try Self.files(.corpus, of: target)
         #expect(files.count >= 5, "there are almost no inputs")
         for file in try files + Self.files(.findings, of: target) {

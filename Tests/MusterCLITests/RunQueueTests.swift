@@ -1,11 +1,12 @@
 import Simulator
+import TestSupport
 import Testing
 
 @testable import MusterCLI
 
 @Suite struct RunQueueTests {
     /// The first run takes longest, so later ones end before it.
-    @Test(arguments: [1, 3])
+    @Test(.long, arguments: [1, 3])
     func reportsComeInOrder(jobs: Int) throws {
         let batches = try [(40, [5]), (3, []), (2, [9, 1, 4]), (4, [2])].map { (nodes: Int, seeds: [UInt64]) in
             let text = """

@@ -6,6 +6,7 @@ import PlacementFiles
 import SWIM
 import Sidecar
 import SidecarConfiguration
+import TestSupport
 import Testing
 
 @testable import MusterCLI
@@ -27,6 +28,7 @@ import Testing
     }
 
     @Test(
+        .long,
         arguments: [(1, 0, nil), (2, 0, nil), (3, 3, nil), (6, 3, nil), (6, 3, .kafka), (4, 3, .nats)]
             as [(Int, Int, BrokerKind?)])
     func aDescribedClusterPasses(nodes: Int, replicas: Int, kind: BrokerKind?) throws {
@@ -62,7 +64,7 @@ import Testing
     }
 
     /// Both racks hold data, but one has two of the three voters.
-    @Test func aRackThatIsNotSurvivedComesFirstWithItsCause() throws {
+    @Test(.long) func aRackThatIsNotSurvivedComesFirstWithItsCause() throws {
         let json = """
             {"nodes": [{"id": "a1", "domain": "a"}, {"id": "b1", "domain": "b"}, {"id": "b2", "domain": "b"},
                        {"id": "a2", "domain": "a"}, {"id": "b3", "domain": "b"}],
@@ -94,17 +96,19 @@ import Testing
             """)
     }
 
-    @Test(arguments: [
-        (#", "bytes": "20GB""#, #""broker": "nats""#),
-        ("", #""broker": "kafka", "constraints": [{"exclude": ["d", "e"]}]"#),
-    ])
+    @Test(
+        .long,
+        arguments: [
+            (#", "bytes": "20GB""#, #""broker": "nats""#),
+            ("", #""broker": "kafka", "constraints": [{"exclude": ["d", "e"]}]"#),
+        ])
     func largeStreamsAndConfinedTopicsPass(partition: String, more: String) throws {
         let (text, scenario) = try scenario(cluster(partition: partition, more: more))
         let report = Simulation.run(scenario, seed: 1)
         #expect(report.passed, "\(text)\n\(report)")
     }
 
-    @Test func aTopicThatTakesNoWritesAlreadyFailsTheRun() throws {
+    @Test(.long) func aTopicThatTakesNoWritesAlreadyFailsTheRun() throws {
         let portrait = try cluster(
             first: #"{"id": "a", "state": "dead"}"#, more: #""broker": "kafka", "minInSync": {"t": 3}"#)
         let text = try scenario(portrait).text.replacing("60s, crash: c", with: "60s, crash: e")
@@ -117,7 +121,7 @@ import Testing
         #expect(try scenario(portrait).scenario.brokers.quorum == [0, 1])
     }
 
-    @Test func aPartitionWithTwoOfThreeReplicasLacksNoMajority() throws {
+    @Test(.long) func aPartitionWithTwoOfThreeReplicasLacksNoMajority() throws {
         let text = try scenario(cluster(more: #""broker": "kafka", "quorum": ["a", "d", "e"]"#)).text
         let scenario = try ScenarioFile.parseToRun(
             text.replacing("60s, crash: c", with: "60s, crash: [a, d]"), "mine.yaml")

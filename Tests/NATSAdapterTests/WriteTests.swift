@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import NATSAdapter
@@ -74,7 +75,7 @@ import Testing
         }
     }
 
-    @Test func amongManyStreamsAWholeOneKeepsItsTextForAMinute() {
+    @Test(.long) func amongManyStreamsAWholeOneKeepsItsTextForAMinute() {
         let texts = (1...8).map { step in
             serve(end: 10 * step, held: 10 * step, count: 101)
             let stream = first()

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import PacketSecurity
@@ -116,7 +117,7 @@ import Testing
         #expect(b.addsUp)
     }
 
-    @Test func garbageIsDropped() {
+    @Test(.long) func garbageIsDropped() {
         let b = Peer(2)
         let a = Peer(1)
         a.deliver(message, to: b)

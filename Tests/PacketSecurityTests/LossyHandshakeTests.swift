@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import PacketSecurity
@@ -66,12 +67,12 @@ import Testing
 
     /// A member that keeps sending is heard, whatever the loss and however many packets are under way. Each message
     /// arrives at most once, and only at its receiver.
-    @Test(arguments: [0, 10, 20, 30] as [UInt64], [1...1, 1...3, 12...12])
+    @Test(.long, arguments: [0, 10, 20, 30] as [UInt64], [1...1, 1...3, 12...12])
     func whoeverGoesOnTalkingIsHeard(lossPercent: UInt64, delays: ClosedRange<Int>) {
         talk(lossPercent: lossPercent, delays: delays, haveIdentities: false)
     }
 
-    @Test(arguments: [0, 10, 20, 30] as [UInt64], [1...1, 1...3, 6...6])
+    @Test(.long, arguments: [0, 10, 20, 30] as [UInt64], [1...1, 1...3, 6...6])
     func whoeverGoesOnTalkingIsHeardWithAnIdentity(lossPercent: UInt64, delays: ClosedRange<Int>) {
         talk(lossPercent: lossPercent, delays: delays, haveIdentities: true)
     }

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import PacketSecurity
@@ -203,7 +204,7 @@ import Testing
         #expect(b.addsUp)
     }
 
-    @Test func heldPacketsAreBoundedInTotal() {
+    @Test(.long) func heldPacketsAreBoundedInTotal() {
         let b = Peer(2)
         let others = (10..<1_000).map { Peer(UInt64($0)) }
         let challenges = others.map { b.open($0.seal(message, to: b), from: $0).bytes }

@@ -1,5 +1,6 @@
 import Foundation
 import Placement
+import TestSupport
 import Testing
 
 @testable import PlacementFiles
@@ -184,7 +185,7 @@ import Testing
     }
 
     /// The error comes without a wait, and fits on a screen.
-    @Test func whatIsLargerThanAnybodyNeedsIsRefusedAtOnce() throws {
+    @Test(.long) func whatIsLargerThanAnybodyNeedsIsRefusedAtOnce() throws {
         let long = String(repeating: "x", count: 4_000_000)
         let nodes = Array(repeating: #"{"id":"a"}"#, count: 300_000).joined(separator: ",")
         for (text, message) in [
@@ -229,7 +230,7 @@ import Testing
     }
 
     /// A long list of partitions is read without a decoder, except for the unusual ones.
-    @Test func whatIsWrongInALongListIsNamedWithItsPlace() throws {
+    @Test(.long) func whatIsWrongInALongListIsNamedWithItsPlace() throws {
         let list = (0..<12_000).map { #"{"topic":"t","partition":\#($0),"replicationFactor":1,"replicas":["a"]}"# }
         let file = try read(cluster(partitions: list.joined(separator: ",\n")))
         #expect(file.partitions.map(\.id.index) == Array(0..<12_000))

@@ -1,6 +1,7 @@
 import Foundation
 import Placement
 import SWIM
+import TestSupport
 import Testing
 
 @testable import PlacementFiles
@@ -68,7 +69,7 @@ import Testing
         }
     }
 
-    @Test func theyAreReadAsADecoderReadsThem() {
+    @Test(.long) func theyAreReadAsADecoderReadsThem() {
         var random = RandomGenerator(seed: 11)
         var (read, refused, plain) = (0, 0, 0)
         for _ in 0..<5_000 {

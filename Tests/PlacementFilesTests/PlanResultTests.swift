@@ -1,5 +1,6 @@
 import Foundation
 import Placement
+import TestSupport
 import Testing
 
 @testable import PlacementFiles
@@ -122,7 +123,7 @@ import Testing
     }
 
     /// A frozen node keeps its replicas and leaders in any state, and whatever is wrong with other nodes.
-    @Test(arguments: Node.State.allCases)
+    @Test(.long, arguments: Node.State.allCases)
     func aFrozenNodeHoldsAndLeadsWhatItDid(state: Node.State) throws {
         let all = (0..<3).map { PlanSelection.Frozen.domain("r\($0)") }
         for (frozen, other) in [([.node("b1")], Node.State.dead), ([.domain("r1")], .draining), (all, .maintenance)] {

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import Placement
@@ -47,7 +48,7 @@ struct AssignmentTests {
         }
     }
 
-    @Test("Sizes whose sum is more than a number holds are no error")
+    @Test("Sizes whose sum is more than a number holds are no error", .long)
     func hugeSizes() throws {
         let partitions = (0..<70_000).map {
             Partition(id: PartitionID(topic: "t", index: $0), replicationFactor: 1, replicas: ["a"], bytes: .max)
@@ -78,7 +79,8 @@ struct AssignmentTests {
         #expect(assignment.score.overCapacity == 0 && assignment.plan().isEmpty)
     }
 
-    @Test("After any events the score is that of a fresh start, and so is what the plan reaches", arguments: 0..<3)
+    @Test(
+        "After any events the score is that of a fresh start, and so is what the plan reaches", .long, arguments: 0..<3)
     func events(part: UInt64) throws {
         for seed in part * 40..<part * 40 + 40 {
             var random = SplitMix(seed: seed)

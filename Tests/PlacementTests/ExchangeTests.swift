@@ -1,10 +1,11 @@
 import Placement
+import TestSupport
 import Testing
 
 /// Exchanges that even out more than the counts: topics and leaders.
 @Suite struct ExchangeTests {
     /// The node with the lowest id leads everywhere, so many leaders have to move through several nodes.
-    @Test func leadersOfSortedListsAreEvenedOut() throws {
+    @Test(.long) func leadersOfSortedListsAreEvenedOut() throws {
         var cluster = Cluster.standard(partitions: 6_000, nodes: 40, racks: 5, topics: 20)
         cluster = cluster.applying(try cluster.plan())
         for index in cluster.partitions.indices { cluster.partitions[index].replicas.sort() }
@@ -17,7 +18,7 @@ import Testing
     }
 
     /// Few changes of leader are more important than small replicas.
-    @Test func theExactSolverChangesNoMoreLeadersThanTheFastOne() throws {
+    @Test(.long) func theExactSolverChangesNoMoreLeadersThanTheFastOne() throws {
         for seed in UInt64(1)...60 {
             var random = SplitMix(seed: seed)
             let racks = random.draw(2...5)
@@ -39,7 +40,7 @@ import Testing
     }
 
     /// One partition on all nodes is no more work than many partitions on a few nodes each.
-    @Test(arguments: [8, 400]) func aPartitionMayHaveThousandsOfReplicas(racks: Int) throws {
+    @Test(.long, arguments: [8, 400]) func aPartitionMayHaveThousandsOfReplicas(racks: Int) throws {
         var cluster = Cluster.standard(partitions: 500, nodes: 3_000, racks: racks, topics: 2)
         cluster = cluster.applying(try cluster.plan())
         cluster.partitions[0].replicationFactor = 2_000

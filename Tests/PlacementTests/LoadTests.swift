@@ -1,4 +1,5 @@
 import Placement
+import TestSupport
 import Testing
 
 @Suite("Plans by load")
@@ -25,7 +26,8 @@ struct LoadTests {
             }, policy: Policy(loadTolerance: 50))
     }
 
-    @Test(arguments: UInt64(0)..<12) func allLoadsEndWithinTheToleranceAndCountsWithinATenth(seed: UInt64) throws {
+    @Test(.long, arguments: UInt64(0)..<12) func allLoadsEndWithinTheToleranceAndCountsWithinATenth(seed: UInt64) throws
+    {
         var cluster = try skewed(seed: seed, nodes: seed % 2 == 0 ? 6 : 7, racks: seed % 2 == 0 ? 3 : 7)
         if seed % 3 == 0 { for index in 0..<3 { cluster.nodes[index].weight = 1500 } }
         #expect(Portions(cluster).largest > 1060)
@@ -62,7 +64,7 @@ struct LoadTests {
     }
 
     /// The node with room often shares a rack with the one that leads too much, and so no partition.
-    @Test(arguments: UInt64(0)..<12) func leaderTrafficCausesNoCopy(seed: UInt64) throws {
+    @Test(.long, arguments: UInt64(0)..<12) func leaderTrafficCausesNoCopy(seed: UInt64) throws {
         var cluster = try skewed(seed: seed)
         cluster = cluster.applying(try cluster.plan())
         for index in cluster.partitions.indices { cluster.partitions[index].replicas.sort() }
@@ -71,7 +73,7 @@ struct LoadTests {
         #expect(plan.moves.allSatisfy { $0.class == .leader } && plan.moves[0].reasons[0].rule.hasPrefix("leader-"))
     }
 
-    @Test(arguments: UInt64(0)..<3) func aRollingRestartCopiesNothingAndLeadersReturn(seed: UInt64) throws {
+    @Test(.long, arguments: UInt64(0)..<3) func aRollingRestartCopiesNothingAndLeadersReturn(seed: UInt64) throws {
         var cluster = try skewed(seed: seed, nodes: 12)
         cluster = cluster.applying(try cluster.plan())
         for node in cluster.nodes.indices {

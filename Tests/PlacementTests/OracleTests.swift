@@ -1,4 +1,5 @@
 import Placement
+import TestSupport
 import Testing
 
 @Suite("Against an oracle that tries everything")
@@ -18,7 +19,7 @@ struct OracleTests {
         return cluster
     }
 
-    @Test("Nothing missing, spread and evenness are the best possible, and few more replicas move than must")
+    @Test("Nothing missing, spread and evenness are the best possible, and few more replicas move than must", .long)
     func replicas() throws {
         var additions = 0
         var best = 0
@@ -39,7 +40,7 @@ struct OracleTests {
         #expect(additions * 100 <= best * 101)
     }
 
-    @Test("The exact solver copies as little as any plan can, and proves it", arguments: 0..<4)
+    @Test("The exact solver copies as little as any plan can, and proves it", .long, arguments: 0..<4)
     func exact(part: Int) throws {
         for seed in UInt64(part * 250)..<UInt64(part * 250 + 250) {
             let cluster = tiny(seed).solved(by: .exact)
@@ -51,7 +52,9 @@ struct OracleTests {
         }
     }
 
-    @Test("With capacities the exact solver is right when it says that it has proved something, and mostly says so")
+    @Test(
+        "With capacities the exact solver is right when it says that it has proved something, and mostly says so", .long
+    )
     func exactCapacities() throws {
         var proved = 0
         for seed in UInt64(1)...600 {
@@ -69,7 +72,7 @@ struct OracleTests {
         #expect(proved > 450, "\(proved)")
     }
 
-    @Test("Capacities that nothing comes near change no exact plan")
+    @Test("Capacities that nothing comes near change no exact plan", .long)
     func roomyCapacities() throws {
         for seed in UInt64(1)...200 {
             let cluster = tiny(seed).solved(by: .exact)
@@ -91,7 +94,7 @@ struct OracleTests {
         }
     }
 
-    @Test("Over all ways to copy as little, the exact solver's leaders are the best")
+    @Test("Over all ways to copy as little, the exact solver's leaders are the best", .long)
     func jointLeaders() throws {
         var (even, equal, reached, best, total) = (0, 0, 0, 0, 0)
         for seed in UInt64(1)...400 {

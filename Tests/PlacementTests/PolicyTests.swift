@@ -1,4 +1,5 @@
 import Placement
+import TestSupport
 import Testing
 
 @Suite("Planner: rules, capacities, topics")
@@ -95,7 +96,9 @@ struct PolicyTests {
         #expect(plan.assignment.map(\.replicas.count) == [1, 3] && plan.after.missing == 0)
     }
 
-    @Test("A node that is full gives up a replica once, and not at every byte that is written", arguments: [0, 100])
+    @Test(
+        "A node that is full gives up a replica once, and not at every byte that is written", .long,
+        arguments: [0, 100])
     func growth(reserve: UInt32) throws {
         let nodes = [node("n1", "r1", capacity: 1_000), node("n2", "r2"), node("n3", "r3")]
         var partitions = (0..<30).map { partition($0, ["n\($0 % 3 + 1)"], factor: 1, bytes: 100) }
@@ -191,7 +194,7 @@ struct PolicyTests {
         #expect(try planner.plan(nodes: nodes, partitions: [partition(0, ["n1", "n2"], factor: 1)]).isEmpty)
     }
 
-    @Test("One node more, with racks: exactly the optimum, by both solvers")
+    @Test("One node more, with racks: exactly the optimum, by both solvers", .long)
     func oneMore() throws {
         for (partitions, count, racks) in [(200, 9, 3), (1000, 12, 3), (900, 10, 5)] {
             let cluster = Cluster.standard(partitions: partitions, nodes: count, racks: racks, topics: 10)

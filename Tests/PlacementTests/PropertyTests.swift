@@ -1,4 +1,5 @@
 import Placement
+import TestSupport
 import Testing
 
 @Suite("Properties of every plan")
@@ -11,7 +12,7 @@ struct PropertyTests {
         func failure(_ cluster: Cluster) -> String? {
             do { return try property(cluster) } catch { return "\(error)" }
         }
-        for seed in seeds {
+        for seed in seeds.sampled {
             let cluster = Cluster.random(seed: seed, variety)
             guard failure(cluster) != nil else { continue }
             let smallest = cluster.shrunk { failure($0) != nil }
@@ -61,7 +62,7 @@ struct PropertyTests {
     }
 
     /// With many nodes, the search compares only some of them.
-    @Test("The same with many nodes, one of which replaces another")
+    @Test("The same with many nodes, one of which replaces another", .long)
     func loadWithManyNodes() {
         let variety = Cluster.Variety(nodes: 40...70, partitions: 150...300, hasRules: true, isByLoad: true)
         check(35_000..<35_012, variety) { cluster in
@@ -106,7 +107,7 @@ struct PropertyTests {
         }
     }
 
-    @Test("The fast solver copies at most half a percent more than the exact one, and is as even")
+    @Test("The fast solver copies at most half a percent more than the exact one, and is as even", .long)
     func gap() {
         var (fast, exact) = (0, 0)
         check(10_000..<10_250, Cluster.Variety(nodes: 4...16, partitions: 20...80, hasRules: true)) { cluster in
@@ -124,7 +125,7 @@ struct PropertyTests {
 
     @Test("Equal nodes without domains or in equal racks end within 1 of each other, leaders too")
     func withinOne() throws {
-        for seed in UInt64(0)..<300 {
+        for seed in (UInt64(0)..<300).sampled {
             var random = SplitMix(seed: seed)
             let (racks, perRack) = (random.draw(1...5), random.draw(1...4))
             var cluster = Cluster.random(

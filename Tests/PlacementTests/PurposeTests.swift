@@ -1,4 +1,5 @@
 import Placement
+import TestSupport
 import Testing
 
 @Suite("Plans that are not for everything")
@@ -45,7 +46,7 @@ struct PurposeTests {
 
     /// A plan for one purpose does nothing for another, in any state of the cluster.
     @Test(
-        "For any purposes: nothing else is done, and a second plan is empty",
+        "For any purposes: nothing else is done, and a second plan is empty", .long,
         arguments: [(Policy.Solver.fast, false), (.exact, false), (.fast, true)])
     func anyPurposes(solver: Policy.Solver, isByLoad: Bool) throws {
         for seed in UInt64(0)..<600 {

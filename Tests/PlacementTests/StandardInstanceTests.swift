@@ -1,4 +1,5 @@
 import Placement
+import TestSupport
 import Testing
 
 @Suite("Standard instances: moves beside the lower bound")
@@ -28,17 +29,17 @@ struct StandardInstanceTests {
         }
     }
 
-    @Test("1,000 partitions on 12 nodes in 3 racks")
+    @Test("1,000 partitions on 12 nodes in 3 racks", .long)
     func small() throws {
         try check(.standard(partitions: 1000, nodes: 12, racks: 3, topics: 10), racks: 3)
     }
 
-    @Test("10,000 partitions on 30 nodes in 3 racks")
+    @Test("10,000 partitions on 30 nodes in 3 racks", .long)
     func medium() throws {
         try check(.standard(partitions: 10_000, nodes: 30, racks: 3, topics: 50), racks: 3)
     }
 
-    @Test("In which order followers are named makes no difference to what is copied")
+    @Test("In which order followers are named makes no difference to what is copied", .long)
     func followers() throws {
         let cluster = Cluster.standard(partitions: 3000, nodes: 60, racks: 3, topics: 10)
         var placed = cluster.applying(try cluster.plan())
@@ -52,7 +53,7 @@ struct StandardInstanceTests {
         #expect(plan.replicaMoves == 142 && copies(plan) == copies(other))
     }
 
-    @Test("Of as many replicas the exact solver copies the small ones, at no other cost")
+    @Test("Of as many replicas the exact solver copies the small ones, at no other cost", .long)
     func data() throws {
         // Each node has a rack of its own, and there is one topic: the spread over racks and topics is more important
         // than sizes.
@@ -91,7 +92,7 @@ struct StandardInstanceTests {
     }
 
     /// In large racks, only some of the nodes are compared for each replica.
-    @Test("The same in large racks; and a new node gets its part of each topic")
+    @Test("The same in large racks; and a new node gets its part of each topic", .long)
     func topicsInLargeRacks() throws {
         let cluster = Cluster.standard(partitions: 3000, nodes: 60, racks: 3, topics: 10)
         var placed = cluster.applying(try cluster.plan())

@@ -1,10 +1,11 @@
 import Placement
+import TestSupport
 import Testing
 
 @Suite("What plans leave behind")
 struct UndoingTests {
     /// A few moves are undone one by one, and many by restoring a snapshot.
-    @Test("A plan that is not carried out makes no difference to later ones", arguments: [1, 10])
+    @Test("A plan that is not carried out makes no difference to later ones", .long, arguments: [1, 10])
     func noTrace(lost: Int) throws {
         var cluster = Cluster.standard(partitions: 600, nodes: 40, racks: 4, topics: 7)
         cluster = cluster.applying(try cluster.plan())
@@ -28,7 +29,7 @@ struct UndoingTests {
         #expect(planned.plan().isEmpty)
     }
 
-    @Test("The same after plans of any size for clusters of any kind")
+    @Test("The same after plans of any size for clusters of any kind", .long)
     func noTraceAnywhere() throws {
         for seed: UInt64 in 0..<60 {
             var random = SplitMix(seed: seed)

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import SWIM
@@ -79,7 +80,7 @@ import Testing
         #expect(requests == [300, 300, 300])
     }
 
-    @Test func aLossyNetworkFailsFarFewerProbes() {
+    @Test(.long) func aLossyNetworkFailsFarFewerProbes() {
         func failures(_ features: ProtocolFeatures) -> UInt64 {
             var configuration = MembershipConfiguration()
             configuration.features = features

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import SWIM
@@ -189,7 +190,7 @@ import Testing
         #expect(loopback.nodes[4].membership.queue.count == 1)
     }
 
-    @Test func aNewcomerWhoseSeedFallsSilentPullsFromAnother() {
+    @Test(.long) func aNewcomerWhoseSeedFallsSilentPullsFromAnother() {
         let loopback = settled(80)
         loopback.add(80)
         var pages = 0

@@ -1,9 +1,10 @@
+import TestSupport
 import Testing
 
 @testable import SWIM
 
 @Suite struct GossipingTests {
-    @Test(arguments: [true, false]) func hotNewsIsToldBetweenTheProbes(isOn: Bool) {
+    @Test(.long, arguments: [true, false]) func hotNewsIsToldBetweenTheProbes(isOn: Bool) {
         var configuration = MembershipConfiguration()
         configuration.features = ProtocolFeatures.all.subtracting(isOn ? [] : .burstGossip)
         let loopback = Loopback(count: 64, configuration: configuration)

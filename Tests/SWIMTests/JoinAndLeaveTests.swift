@@ -1,9 +1,10 @@
+import TestSupport
 import Testing
 
 @testable import SWIM
 
 @Suite struct JoinAndLeaveTests {
-    @Test func aLongMemberListArrivesInPages() {
+    @Test(.long) func aLongMemberListArrivesInPages() {
         let loopback = Loopback(count: 2)
         for index in 100..<700 {
             loopback.send(

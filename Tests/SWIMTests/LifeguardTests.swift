@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import SWIM
@@ -91,7 +92,7 @@ import Testing
 
     // MARK: - Suspicion
 
-    @Test func theTimeoutShrinksFromSixTimesTheLeastAsConfirmationsArrive() {
+    @Test(.long) func theTimeoutShrinksFromSixTimesTheLeastAsConfirmationsArrive() {
         let loopback = formed(128)
         let timeouts = (0...4).map { loopback.nodes[0].membership.suspicionTimeout(confirmations: $0) }
         // The shortest is 2 · log10 128 s, the longest six times that. In between, the share is 1 − log(C+1)/log 4.

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import SWIM
@@ -74,7 +75,7 @@ import Testing
         #expect(loopback.nodes[0].membership.localMember.state == .alive)
     }
 
-    @Test func noiseIsSurvived() {
+    @Test(.long) func noiseIsSurvived() {
         let loopback = fresh()
         var random = RandomGenerator(seed: 11)
         for _ in 0..<20_000 {

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import SWIM
@@ -37,7 +38,7 @@ import Testing
     ///
     /// It finds them sooner than by round-robin, since lists differ although an exchange brings nothing. Their silence
     /// does not worsen its own health.
-    @Test func whomNobodyElseKnowsIsProbedSooner() {
+    @Test(.long) func whomNobodyElseKnowsIsProbedSooner() {
         var configuration = MembershipConfiguration()
         configuration.retention = .seconds(5)
         let loopback = settled(40, configuration: configuration)

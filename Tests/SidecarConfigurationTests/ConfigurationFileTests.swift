@@ -1,5 +1,6 @@
 import Cluster
 import Foundation
+import TestSupport
 import Testing
 
 @testable import SidecarConfiguration
@@ -21,7 +22,7 @@ import Testing
     }
 
     /// Twenty thousand topics are not many.
-    @Test func largeFilesAreRead() throws {
+    @Test(.long) func largeFilesAreRead() throws {
         let topics = (0..<20_000).map {
             "  - {name: a-topic-with-a-usual-name-\($0), partitions: 1, replication_factor: 3}\n"
         }

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import SidecarConfiguration
@@ -45,7 +46,7 @@ import Testing
     }
 
     /// Every text of three of these pieces is read to its end.
-    @Test func noTextTraps() {
+    @Test(.long) func noTextTraps() {
         let pieces = [
             "\\", "\\u", "\n", "\r", "=", "N=", "$", "${", "$(", "`", "'", "\"", " ", "#", "password", "://", "@",
         ]

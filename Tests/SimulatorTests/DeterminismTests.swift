@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -19,7 +20,7 @@ import Testing
                 """, file: "determinism.yaml")
     }
 
-    @Test(arguments: [1, 2, 3] as [UInt64])
+    @Test(.long, arguments: [1, 2, 3] as [UInt64])
     func theWheelAndOneHeapGiveTheSameRun(seed: UInt64) throws {
         let (hashes, divergence) = Determinism.verify(try scenario(), seed: seed)
         #expect(divergence == nil)

@@ -1,6 +1,7 @@
 import BasicContainers
 import Cluster
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -31,7 +32,7 @@ import Testing
         expect: {always: [datagrams-conserved, datagram-fits-mtu, time-advances, only-owner-raises-incarnation]}
         """
 
-    @Test(arguments: [1, 2, 3, 4, 5] as [UInt64])
+    @Test(.long, arguments: [1, 2, 3, 4, 5] as [UInt64])
     func conservesDatagramsAtEveryMoment(seed: UInt64) throws {
         var engine = Engine(try scenario(stormy), seed: seed)
         for second in UInt64(1)...60 {
@@ -49,7 +50,7 @@ import Testing
         #expect(results.filter { !$0.passed } == [])
     }
 
-    @Test func takesTheSameCourseTwice() throws {
+    @Test(.long) func takesTheSameCourseTwice() throws {
         let scenario = try scenario(stormy)
         let (one, two) = (Simulation.run(scenario, seed: 9), Simulation.run(scenario, seed: 9))
         #expect(one.traceHash == two.traceHash)
@@ -87,7 +88,7 @@ import Testing
         #expect(quiet.secondHashes[40] != crash.secondHashes[40])
     }
 
-    @Test func removingAFaultKeepsWhatTheOthersPick() throws {
+    @Test(.long) func removingAFaultKeepsWhatTheOthersPick() throws {
         func crashed(_ timeline: String) throws -> [String] {
             var engine = Engine(
                 try scenario("timeline:\n\(timeline)\nexpect: {always: [time-advances]}", count: 20), seed: 8)

@@ -1,4 +1,5 @@
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -26,7 +27,7 @@ private struct SortedEvents {
 }
 
 @Suite struct EventQueueTests {
-    @Test(arguments: 1...20)
+    @Test(.long, arguments: 1...20)
     func ordersAsASortedListDoes(seed: UInt64) {
         var random = RandomGenerator(seed: seed)
         // These node counts give slots of three different lengths.

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -41,7 +42,7 @@ import Testing
         }
     }
 
-    @Test func eachFailureIsToldOnceWithWhatItTakes() throws {
+    @Test(.long) func eachFailureIsToldOnceWithWhatItTakes() throws {
         let exploration = try Exploration(ExplorerTests.text, file: "hasty.yaml")
         var explorer = Explorer(exploration.scenario, seed: 1)
         var told = 0
@@ -75,7 +76,7 @@ import Testing
         #expect(later.failures.map(\.name) == explorer.failures.map(\.name))
     }
 
-    @Test func goesBackToWhereSomethingNewHappened() throws {
+    @Test(.long) func goesBackToWhereSomethingNewHappened() throws {
         let exploration = try Exploration(ExplorerTests.text, file: "hasty.yaml")
         var explorer = Explorer(exploration.scenario, seed: 1)
         var turned = 0
@@ -87,7 +88,7 @@ import Testing
         #expect((3...17).contains(turned))
     }
 
-    @Test func drawnScenariosAreValidAndOfEveryKind() throws {
+    @Test(.long) func drawnScenariosAreValidAndOfEveryKind() throws {
         let texts = (1...300 as ClosedRange<UInt64>).map(ScenarioDraw.text)
         for text in texts { _ = try Scenario(parsing: text, file: "drawn") }
         #expect(Set(texts).count == texts.count && ScenarioDraw.text(seed: 7) == texts[6])

@@ -1,5 +1,6 @@
 import Cluster
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -45,7 +46,7 @@ import Testing
         "{from: 20s, to: 90s, every: about 6s, pick: [cut, pause, crash, loss], swarm: true}",
     ]
 
-    @Test(arguments: [1, 2, 3] as [UInt64])
+    @Test(.long, arguments: [1, 2, 3] as [UInt64])
     func conservesDatagramsInAStorm(seed: UInt64) throws {
         var engine = try engine(
             storm, nodes: ", inbox: 8, service: {per_message: 50us}, timer_lateness: 1ms", seed: seed)
@@ -242,7 +243,7 @@ import Testing
         #expect(formed)
     }
 
-    @Test func generatorsCanBeWrittenOut() throws {
+    @Test(.long) func generatorsCanBeWrittenOut() throws {
         let line = "{from: 20s, to: 90s, every: about 5s, pick: [cut, pause, crash, loss]}"
         let drawn = try engine([line]).scenario
         #expect(drawn.timeline.count > 5)

@@ -1,6 +1,7 @@
 import BasicContainers
 import Cluster
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -19,7 +20,7 @@ import Testing
         "removed-member", "steady-state", "copy-to-dead-broker", "first-rollout", "target-refused",
     ]
 
-    @Test(arguments: scenarios) func aRestoredNodeGoesOnInTheSameWay(name: String) throws {
+    @Test(.long, arguments: scenarios) func aRestoredNodeGoesOnInTheSameWay(name: String) throws {
         var engine = Engine(try ScenarioLibrary.scenario(name), seed: 1)
         var random = RandomGenerator(seed: 7)
         var count = 0

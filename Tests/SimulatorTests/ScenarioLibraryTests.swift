@@ -1,5 +1,6 @@
 import Foundation
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -27,6 +28,13 @@ enum ScenarioLibrary {
     ]
 
     static let small = names.filter { !large.contains($0) }
+
+    /// Some of each family, for runs outside CI.
+    static let sample = [
+        "single-crash", "partition-heals", "graceful-leave", "coordinator-death", "last-replica-is-copied",
+        "copy-would-stop-writes",
+        "remedies-end-an-outage", "forged-death", "sealed-start",
+    ]
 
     static func file(of name: String) throws -> URL {
         try #require(files.first { $0.lastPathComponent == name + ".yaml" })
@@ -61,14 +69,14 @@ enum ScenarioLibrary {
         #expect(Set(lines.map { String($0[1]) }).subtracting(ScenarioLibrary.names) == [])
     }
 
-    @Test(arguments: ScenarioLibrary.small)
+    @Test(arguments: Requirement.isCI ? ScenarioLibrary.small : ScenarioLibrary.sample)
     func holds(name: String) throws {
         let report = Simulation.run(try ScenarioLibrary.scenario(name), seed: 1)
         #expect(report.passed, "\(report)")
         #expect(!report.expectations.isEmpty)
     }
 
-    @Test(arguments: ScenarioLibrary.names)
+    @Test(.long, arguments: ScenarioLibrary.names)
     func saysWhatItIsFor(name: String) throws {
         let text = try ScenarioLibrary.text(of: name)
         #expect(text.hasPrefix("# "))

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -11,7 +12,7 @@ import Testing
         return try Scenario(parsing: edited, file: name + ".yaml")
     }
 
-    @Test func aDeafMemberThatDoesNotSlowDownIsCaught() throws {
+    @Test(.long) func aDeafMemberThatDoesNotSlowDownIsCaught() throws {
         let broken = try scenario("deaf-talker") {
             $0.replacing("{count: 16}", with: "{count: 16, config: {without: [probe-awareness]}}")
         }
@@ -21,7 +22,7 @@ import Testing
         #expect(summary.results.contains { !$0.passed && $0.name.hasPrefix("accusations_mean") })
     }
 
-    @Test func aHalfConnectedMemberWithoutHelpersIsCaught() throws {
+    @Test(.long) func aHalfConnectedMemberWithoutHelpersIsCaught() throws {
         let broken = try scenario("half-connected-member") {
             $0.replacing("{count: 32}", with: "{count: 32, config: {indirect: 0}}")
         }

@@ -1,10 +1,11 @@
+import TestSupport
 import Testing
 
 @testable import Simulator
 
 /// A scenario that is written to a file reads back as the same scenario.
 @Suite struct ScenarioWritingTests {
-    @Test(arguments: ScenarioLibrary.names)
+    @Test(.long, arguments: ScenarioLibrary.names)
     func isReadAgain(name: String) throws {
         let document = try ScenarioNode(parsing: try ScenarioLibrary.text(of: name), file: name)
         let text = document.yaml()

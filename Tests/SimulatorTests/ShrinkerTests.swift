@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -23,7 +24,7 @@ import Testing
         return (shrinker, scenario)
     }
 
-    @Test func keepsTheOneFaultThatMatters() throws {
+    @Test(.long) func keepsTheOneFaultThatMatters() throws {
         let (shrinker, scenario) = try shrunk(
             """
             format: 1
@@ -49,7 +50,7 @@ import Testing
         #expect(shrinker.failure.detail.contains("as dead at"))
     }
 
-    @Test func doesNotTakeAwayWhatHeals() throws {
+    @Test(.long) func doesNotTakeAwayWhatHeals() throws {
         // If the shrinker removed the end of the split, the views would never agree. That would be another failure.
         let (_, scenario) = try shrunk(
             """
@@ -89,7 +90,7 @@ import Testing
 
     /// Without anti-entropy some updates are lost for good. Each fault makes that more likely. Usually a refutation is
     /// lost, and some node keeps an older one.
-    @Test func ofManyFaultsThatAddUpAFewAreLeft() throws {
+    @Test(.long) func ofManyFaultsThatAddUpAFewAreLeft() throws {
         let (shrinker, scenario) = try shrunk(
             """
             format: 1

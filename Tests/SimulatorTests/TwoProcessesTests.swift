@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -28,7 +29,7 @@ import Testing
         return String(match.1)
     }
 
-    @Test(arguments: ["broker-death-replacement", "loss-20-percent"])
+    @Test(.long, arguments: ["broker-death-replacement", "loss-20-percent"])
     func takeTheSameCourse(name: String) throws {
         try #require(
             FileManager.default.isExecutableFile(atPath: executable.path), "build the muster executable first")

@@ -28,5 +28,12 @@ extension Trait where Self == Requirement {
     public static var needsRoot: Self { needs("root", isMet: geteuid() == 0) }
 
     /// The test takes so long, or so much of the machine, that only CI runs it.
-    public static var long: Self { needs("CI=true, because it takes long", isMet: Requirement.isCI) }
+    public static var long: Self {
+        needs("`CI=true make test`, which optimises and runs the long tests", isMet: Requirement.isCI)
+    }
+}
+
+extension Range where Bound == UInt64 {
+    /// All of these seeds in CI, and the first twentieth elsewhere.
+    public var sampled: Self { Requirement.isCI ? self : prefix(Swift.max(1, count / 20)) }
 }

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import SWIM
@@ -47,7 +48,7 @@ import Testing
         }
     }
 
-    @Test(arguments: [1, 2, 3] as [UInt64]) func aNodeThatLosesMostOfWhatItSendsIsRemovedOnce(seed: UInt64) {
+    @Test(.long, arguments: [1, 2, 3] as [UInt64]) func aNodeThatLosesMostOfWhatItSendsIsRemovedOnce(seed: UInt64) {
         var cluster = Cluster(count: 24)
         var random = RandomGenerator(seed: seed)
         cluster.loopback.loses = { $0.from == 5 && random.below(10) < 8 }
@@ -61,7 +62,7 @@ import Testing
         }
     }
 
-    @Test func aNodeThatIsDeafHalfOfTheTimeIsRemovedOnce() {
+    @Test(.long) func aNodeThatIsDeafHalfOfTheTimeIsRemovedOnce() {
         var cluster = Cluster(count: 24)
         for _ in 0..<6 {
             cluster.loopback.loses = { $0.to == 5 }
@@ -80,7 +81,7 @@ import Testing
         }
     }
 
-    @Test func crashesThatCoincideMakeOneChange() {
+    @Test(.long) func crashesThatCoincideMakeOneChange() {
         var cluster = Cluster(count: 40)
         for index in 10..<15 {
             cluster.loopback.nodes[index].isUp = false
@@ -92,7 +93,7 @@ import Testing
         }
     }
 
-    @Test(arguments: [1, 2] as [UInt64]) func aLossyNetworkRemovesNobody(seed: UInt64) {
+    @Test(.long, arguments: [1, 2] as [UInt64]) func aLossyNetworkRemovesNobody(seed: UInt64) {
         var cluster = Cluster(count: 24)
         var random = RandomGenerator(seed: seed)
         cluster.loopback.loses = { _ in random.below(10) == 0 }

@@ -1,5 +1,6 @@
 import Cluster
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -35,7 +36,7 @@ import Testing
         return nil
     }
 
-    @Test func aLineBeforeAStepComesBeforeItIsCommitted() throws {
+    @Test(.long) func aLineBeforeAStepComesBeforeItIsCommitted() throws {
         var engine = try engine(["{when: {before: add-learner}, crash: leader}"])
         let moment = begin(&engine)
         #expect(moment != nil)
@@ -58,7 +59,7 @@ import Testing
         #expect(learners == [id])
     }
 
-    @Test func aLineWaitsUntilEnoughIsCopied() throws {
+    @Test(.long) func aLineWaitsUntilEnoughIsCopied() throws {
         var engine = try engine(["{when: {copied: 50%}, crash: target}"], size: "100MB")
         let moment = begin(&engine)
         #expect(moment != nil)
@@ -67,7 +68,7 @@ import Testing
         #expect(bytes >= 50_000_000 && bytes < 100_000_000)
     }
 
-    @Test func theSeedGoesRoundTheSteps() throws {
+    @Test(.long) func theSeedGoesRoundTheSteps() throws {
         var accepted: [UInt64] = []
         for seed in 0..<4 as Range<UInt64> {
             let moment = seed < 3 ? "after" : "before"
@@ -78,7 +79,7 @@ import Testing
         #expect(accepted == [1, 2, 3, 0])
     }
 
-    @Test func aLineMayEnd() throws {
+    @Test(.long) func aLineMayEnd() throws {
         var engine = try engine(["{when: {after: promote}, for: 5s, crash: target}"])
         let moment = begin(&engine)
         let begun = try #require(moment)
@@ -90,7 +91,7 @@ import Testing
         #expect(isUp2)
     }
 
-    @Test func nothingHappensBeforeItsTime() throws {
+    @Test(.long) func nothingHappensBeforeItsTime() throws {
         var engine = try engine(["{at: 100s, when: {after: 1}, crash: n6}"])
         engine.run(until: 110 * second)
         let isWaiting = !engine.waiting.isEmpty

@@ -1,4 +1,5 @@
 import Cluster
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -27,7 +28,7 @@ import Testing
         return try Scenario(parsing: text, file: "x")
     }
 
-    @Test func aLostNodeIsReplaced() throws {
+    @Test(.long) func aLostNodeIsReplaced() throws {
         let report = Simulation.run(try scenario("{at: 30s, crash: n3}"), seed: 1)
         let impact = try #require(report.faults.first)
         #expect(report.passed && impact.hasRecovered && impact.causes.isEmpty, "\(report)")
@@ -42,7 +43,7 @@ import Testing
         #expect(report.simulatedSeconds < 300)
     }
 
-    @Test func aLaterFaultHasItsOwnFigures() throws {
+    @Test(.long) func aLaterFaultHasItsOwnFigures() throws {
         let faults = "{at: 30s, for: 20s, broker-crash: n3}, {at: 100s, crash: n6}, {at: 400s, loss: 1%}"
         let impacts = Simulation.run(try scenario(faults), seed: 1).faults
         #expect(impacts.map(\.copiedBytes) == [0, 100_000_000, 0])
@@ -50,7 +51,7 @@ import Testing
         #expect(impacts[2].recoveredSeconds == 0 && impacts[2].outages.isEmpty && impacts[2].detectedSeconds == nil)
     }
 
-    @Test func eachLimitCanFail() throws {
+    @Test(.long) func eachLimitCanFail() throws {
         func results(_ limits: String) throws -> [Bool] {
             Simulation.run(try scenario("{at: 30s, crash: n3}", limits: limits), seed: 1).expectations.map(\.passed)
         }
@@ -60,7 +61,7 @@ import Testing
         #expect(try results(loose) == [true, true, true, true])
     }
 
-    @Test func withoutItsOwnQuorumABrokerRepairsNothing() throws {
+    @Test(.long) func withoutItsOwnQuorumABrokerRepairsNothing() throws {
         let lost = try scenario("{at: 30s, crash: r3}", brokers: ", quorum: [n1, n3, n6], needs_quorum: true")
         let report = Simulation.run(lost, seed: 1)
         let impact = try #require(report.faults.first)
@@ -68,7 +69,7 @@ import Testing
         #expect(impact.outages.map(\.ended) == [false] && !impact.causes.isEmpty)
     }
 
-    @Test func theRackThatStopsWritesIsTheWorst() throws {
+    @Test(.long) func theRackThatStopsWritesIsTheWorst() throws {
         let losses = try scenario("{at: 30s, crash: n3}").losing(each: .rack)
         #expect(losses.map(\.name) == ["r1", "r2", "r3"])
         let runs = losses.map { Simulation.run($0.scenario, seed: 1).faults }
@@ -77,7 +78,7 @@ import Testing
         #expect(runs[0].isWorse(than: runs[1]) && runs[0].isWorse(than: runs[2]) && !runs[1].isWorse(than: runs[0]))
     }
 
-    @Test func thePageShowsTheCopiesOfAForeignBroker() throws {
+    @Test(.long) func thePageShowsTheCopiesOfAForeignBroker() throws {
         let (history, report) = Simulation.history(of: try scenario("{at: 30s, crash: n3}"), seed: 1)
         let copies = history.spans.filter { $0.kind == .copy }
         #expect(copies.map(\.lane) == [5] && copies.map(\.texts) == [["orders/0"]])
@@ -85,7 +86,7 @@ import Testing
     }
 
     /// Brokers and checks skip the groups that have not changed.
-    @Test(arguments: ["orders-amid-faults", "copy-to-dead-broker", "target-refused", "first-rollout"])
+    @Test(.long, arguments: ["orders-amid-faults", "copy-to-dead-broker", "target-refused", "first-rollout"])
     func followingChangeChangesNothing(name: String) throws {
         let scenario = try ScenarioLibrary.scenario(name)
         var engine = Engine(scenario, seed: 2)

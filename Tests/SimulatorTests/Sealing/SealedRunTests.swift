@@ -1,5 +1,6 @@
 import PacketSecurity
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -74,7 +75,7 @@ import Testing
             "{at: 70s, for: 5s, split: ring}",
         ]
 
-    @Test(arguments: [1, 2, 3] as [UInt64])
+    @Test(.long, arguments: [1, 2, 3] as [UInt64])
     func everyDatagramIsAccountedForInAStorm(seed: UInt64) throws {
         var engine = Engine(try Self.scenario(Self.storm, links: "{default: {loss: 5%}}"), seed: seed)
         for now in 1...UInt64(120) {
@@ -92,7 +93,7 @@ import Testing
     }
 
     /// Runs with the timing wheel, with a plain heap, and a second time are identical: only the seed matters.
-    @Test(arguments: [1, 2] as [UInt64])
+    @Test(.long, arguments: [1, 2] as [UInt64])
     func theSeedDecidesEverything(seed: UInt64) throws {
         let scenario = try Self.scenario(Self.storm, links: "{default: {loss: 5%}}")
         let (hashes, divergence) = Determinism.verify(scenario, seed: seed)

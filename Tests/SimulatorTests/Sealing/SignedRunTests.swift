@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import Simulator
@@ -5,7 +6,7 @@ import Testing
 /// Runs whose nodes have identity keys.
 @Suite struct SignedRunTests {
     /// The scenario with the stolen key fails if nodes have no identities.
-    @Test func theThiefSucceedsWhereMembersHaveNoIdentities() throws {
+    @Test(.long) func theThiefSucceedsWhereMembersHaveNoIdentities() throws {
         var scenario = try ScenarioLibrary.scenario("stolen-key-with-identities")
         #expect(scenario.hasIdentities && Simulation.run(scenario, seed: 1).passed)
         scenario.hasIdentities = false
@@ -17,7 +18,7 @@ import Testing
     }
 
     /// Without identities, a member that lies about others succeeds, too.
-    @Test func theLiarSucceedsWhereMembersHaveNoIdentities() throws {
+    @Test(.long) func theLiarSucceedsWhereMembersHaveNoIdentities() throws {
         var scenario = try ScenarioLibrary.scenario("stolen-member")
         #expect(Simulation.run(scenario, seed: 1).passed)
         scenario.hasIdentities = false
@@ -28,11 +29,14 @@ import Testing
     }
 
     /// Scenarios that pass with only the cluster's key also pass with identities.
-    @Test(arguments: [
-        "cloned-node", "everything-restarts", "graceful-leave", "key-rotation", "moved-address", "partition-heals",
-        "reinstalled-host", "removed-member", "restart-same-id", "rolling-restart", "sealed-replay",
-        "sealed-start-under-loss", "twin-process",
-    ]) func othersBehaveAsBefore(name: String) throws {
+    @Test(
+        .long,
+        arguments: [
+            "cloned-node", "everything-restarts", "graceful-leave", "key-rotation", "moved-address", "partition-heals",
+            "reinstalled-host", "removed-member", "restart-same-id", "rolling-restart", "sealed-replay",
+            "sealed-start-under-loss", "twin-process",
+        ]) func othersBehaveAsBefore(name: String) throws
+    {
         var scenario = try ScenarioLibrary.scenario(name).sealed()
         scenario.hasIdentities = true
         for seed in 1...3 as ClosedRange<UInt64> {
