@@ -646,6 +646,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case rebalancingStopsWrites = "rebalancing-stops-writes"
     /// The preflight passes an operation whose copies stop writes.
     case operationsStopWrites = "operations-stop-writes"
+    /// `status` expects replicas on nodes whose loss is confirmed, and the coordinator does not.
+    case countsConfirmedLosses = "counts-confirmed-losses"
     /// `plan confirm` counts missing agents, and not missing brokers.
     case confirmsOnlyAgents = "confirms-only-agents"
     /// `status` does not warn that the loss of one rack would stop writes.

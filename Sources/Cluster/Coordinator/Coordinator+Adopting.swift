@@ -31,7 +31,6 @@ extension Coordinator {
         // How many of the planned copies are adopted.
         var copies = 0
         var adopted: [Goal] = []
-        var short: [Refusal] = []
         var planned = plan.moves.filter { !deferred.contains($0.partition) }.sorted { $0.partition < $1.partition }[...]
         var stuck = input.basis.refused[...]
         for (number, partition) in input.basis.partitions.enumerated() {
@@ -57,7 +56,6 @@ extension Coordinator {
                     adopted.append(goal)
                     copies += move.add.count
                 } else {
-                    if let refusal = shortage(after: move, subject) { short.append(refusal) }
                     leavesOut = true
                 }
             } else if !isOnlyWatching {
@@ -79,7 +77,7 @@ extension Coordinator {
         let cramped = misfits.filter { !$0.move.isBalance }.map {
             $0.refusal(ending: " before other replicas have left")
         }
-        plannedRefusals = Coordinator.merged(plan.refused + cramped, with: input.basis.refused + short)
+        plannedRefusals = Coordinator.merged(plan.refused + cramped, with: input.basis.refused)
         let refused = publishable(plannedRefusals)
         // No hold names a member of a partition that has no known group.
         let told = Set(target.refused.map(\.partition))
@@ -212,15 +210,6 @@ extension Coordinator {
     }
 
     private func isGivenUp(_ id: MemberID) -> Bool { situation.roster[id].map(situation.isGivenUp) ?? true }
-
-    /// Why a move is left out that only drops lost replicas: the broker would take the rest for the replication factor.
-    private func shortage(after move: Move, _ subject: Subject) -> Refusal? {
-        let left = subject.placed.filter { !isGivenUp($0) }
-        guard move.add.isEmpty, !move.remove.isEmpty, left != subject.placed, subject.areTooFew(left) else {
-            return nil
-        }
-        return Refusal(move.partition, "not-enough-nodes", "no node is left that could replace its lost replicas")
-    }
 
     /// The goal that completes a change which an earlier coordinator or plan left unfinished, where the planner sees
     /// nothing to do.

@@ -134,6 +134,10 @@ extension ClusterNode {
     var nodesForReplicas: Int {
         (0..<membership.slotCount).count { slot in
             guard let member = membership.member(at: slot), !membership.isRemoved(at: slot) else { return false }
+            // The coordinator no longer counts it either.
+            if member.state == .dead, orders.directives.isConfirmed(member.id), !Mutant.countsConfirmedLosses.isActive {
+                return false
+            }
             return member.state != .left || replication.state.hasFullReport(of: member.id)
         }
     }
