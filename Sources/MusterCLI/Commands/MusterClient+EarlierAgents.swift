@@ -5,12 +5,9 @@ import MusterClient
 /// then translates what that agent reports. Never add a rule here.
 extension MusterClient {
     func preflight(_ request: PreflightRequest, acceptingEarlierAgents: Bool) async throws -> PreflightRecord {
-        do {
-            return try await preflight(request)
-        } catch MusterClientError.refused(let problem) where problem.status == 404 {
-            guard acceptingEarlierAgents else {
-                throw CommandFailure("this agent runs a release before 0.5.0: upgrade it first", status: Exit.refused)
-            }
+        if let record = try await Self.ifKnown({ try await preflight(request) }) { return record }
+        guard acceptingEarlierAgents else {
+            throw CommandFailure("this agent runs a release before 0.5.0: upgrade it first", status: Exit.refused)
         }
         var record = PreflightRecord(findings: [], moves: [], moveCount: 0, bytes: 0)
         let replacement = request.directives?.first { $0.action == .replace }
@@ -22,7 +19,8 @@ extension MusterClient {
             finding.flag = flag
             record.findings.append(finding)
         }
-        if let voter = try? await voters().voters.first(where: { $0.name == node && $0.needed }),
+        let known = try await Self.ifKnown { try await voters().voters }
+        if let voter = known?.first(where: { $0.name == node && $0.needed }),
             let command = voter.replacement
         {
             refuse("voter-needed", "Muster's voters need \(node): first run '\(command)'", unless: "force")
@@ -31,9 +29,20 @@ extension MusterClient {
         if let unseen = try await member(node).unseen {
             refuse("not-seen", "Muster cannot see or move \(unseen) there", unless: "now")
         }
-        if request.leave == .immediately, let only = try? await stopRecord(of: node).onlyCopies {
+        if request.leave == .immediately,
+            let only = try await Self.ifKnown({ try await stopRecord(of: node) })?.onlyCopies
+        {
             refuse("only-copy", "it has the only copy of \(only)", unless: "now")
         }
         return record
+    }
+
+    /// Nil if the agent does not have the route.
+    private static func ifKnown<Answer>(_ question: () async throws -> Answer) async throws -> Answer? {
+        do {
+            return try await question()
+        } catch MusterClientError.refused(let problem) where problem.status == 404 {
+            return nil
+        }
     }
 }
