@@ -173,7 +173,8 @@ public final class MusterClient: Sendable {
     ///
     /// - Throws: ``MusterClientError/refused(_:)`` with the rule that forbids it as the problem's type.
     public func direct(_ request: DirectiveRequest) async throws(MusterClientError) {
-        try await post(request, to: APIPath.directives)
+        let movesReplicas = request.action == .drain || request.action == .replace
+        try await post(request, to: APIPath.directives, waiting: movesReplicas ? Self.trialTime : .zero)
     }
 
     /// Lets the coordinator make the moves of its proposal. Returns once the agent has accepted that. ``status()``

@@ -56,7 +56,7 @@ import Testing
         var topic = ReplacementTests.topics[0]
         topic.replicationFactor -= 1
         let result = preflight(.declare([topic]))
-        #expect(result.findings.map(\.reason.rule) == ["fewer-replicas"])
+        #expect(result.findings.map(\.reason.rule) == ["fewer-replicas", "no-spare-replica"])
         #expect(result.reassignments.count == topic.partitions)
         #expect(result.refusal() == nil)
     }

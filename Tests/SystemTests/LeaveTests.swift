@@ -7,7 +7,9 @@ import Testing
 
 @Suite(.realTime) struct LeaveTests {
     /// Starts three agents beside the example adapter. Plans are paused, so that no drain ends by itself.
-    private func start(_ cluster: LocalCluster, groups: String, ofThird facts: String = "{}") async throws {
+    private func start(
+        _ cluster: LocalCluster, groups: String, ofThird facts: String = "{}", interval: String = "300ms"
+    ) async throws {
         try cluster.write(#"{"groups": [\#(groups)], "relays": true, "of": {"r3": \#(facts)}}"#, to: "groups.json")
         let names = ["n1", "n2", "n3"]
         try cluster.start(names.map { ($0, "rack-\($0)") }, cluster: "system-test") { agent in
@@ -17,7 +19,7 @@ import Testing
                 Repository.path("config/examples/adapter.py"), cluster.path("groups.json"), "r\(agent.name.suffix(1))",
             ]
             agent.more = """
-                driver: {kind: adapter, adapter: {command: [/usr/bin/env, python3, \(command.joined(separator: ", "))], interval: 300ms}}
+                driver: {kind: adapter, adapter: {command: [/usr/bin/env, python3, \(command.joined(separator: ", "))], interval: \(interval)}}
 
                 """
         }
@@ -42,6 +44,16 @@ import Testing
             try await cluster.wait(for: "the replica to move", within: .seconds(20)) {
                 try await cluster.agent("n1").client.partition("orders", 0).replicas.map(\.member) == ["n1", "n2"]
             }
+        }
+    }
+
+    @Test func thePreflightSeesAMinimumThatWasJustRaised() async throws {
+        try await LocalCluster.with { cluster in
+            let group = #""key": ["orders"], "wants": 1, "needs": 1, "leader": "r3", "members": {"r3": 0}"#
+            try await start(cluster, groups: "{\(group)}", interval: "3s")
+            try cluster.write(#"{"groups": [{\#(group), "copyStopsWrites": true}], "relays": true}"#, to: "groups.json")
+            let result = try await leave(cluster, "--dry-run")
+            #expect(result.status == 7 && result.output.contains("stops-writes"), "\(result)")
         }
     }
 

@@ -155,7 +155,7 @@ extension ClusterNode {
         return PlacementTrial(
             scope: scope, operation: operation, coordinator: trial,
             inherited: coordinator == nil ? newestPlan() : nil, members: members, state: replication.state,
-            voterObservations: witness.voterObservations)
+            voterObservations: witness.voterObservations, look: foreign?.isAnswering == true ? foreign?.look : nil)
     }
 
     /// The partitions that an operation is about, and the records by which the coordinator would learn of it.

@@ -22,10 +22,14 @@ struct PlacementTrial: Sendable {
     var members: [Roster.Entry]
     var state: ReplicatedState
     var voterObservations: VoterObservations
+    /// The last poll of the local broker. Its settings are newer than those in the reports of other agents.
+    var look: Look?
 
     /// The partitions that the operation would harm, by kind of harm.
     private struct Harms {
         var unavailable: [PartitionID] = []
+        /// Those that survive the loss of a node now, and would not afterwards.
+        var fragile: [PartitionID] = []
         var shrunk: [PartitionID] = []
         var crowded: [PartitionID] = []
         /// Those that survive the loss of any rack now, and would not afterwards.
@@ -86,7 +90,8 @@ struct PlacementTrial: Sendable {
     ) {
         let before = GroupStanding(group, row, roster)
         let copies = !members.allSatisfy(group.voters.contains)
-        if copies, before.takesWrites, row.copyStopsWrites(of: group), !Mutant.operationsStopWrites.isActive {
+        let polled = look.flatMap { look in look.place(of: row.id).map { look.groups[$0].copyStopsWrites == true } }
+        if copies, before.takesWrites, polled ?? row.copyStopsWrites(of: group), !Mutant.operationsStopWrites.isActive {
             harms.unavailable.append(row.id)
         }
         // A partition that is being moved has more members than it is meant to keep.
@@ -95,7 +100,9 @@ struct PlacementTrial: Sendable {
         let after = GroupStanding(
             voters: members.map { .init(node: $0, condition: .inSync) }, leader: nil, replicationFactor: members.count,
             voting: before.voting, minInSync: before.minInSync)
-        if let rack = after.criticalRack(roster.rack), before.criticalRack(roster.rack) == nil {
+        if after.spareReplicas <= 0, before.voters.count > before.neededForWrites {
+            harms.fragile.append(row.id)
+        } else if let rack = after.criticalRack(roster.rack), before.criticalRack(roster.rack) == nil {
             harms.critical.add(row.id, in: rack)
         } else if rackCount(of: members) < min(rackCount(of: group.voters), members.count) {
             harms.crowded.append(row.id)
@@ -109,11 +116,15 @@ struct PlacementTrial: Sendable {
         if !harms.unavailable.isEmpty {
             let text =
                 "\(harms.unavailable.summary) would be unavailable for writes while the new replicas catch up: first lower "
-                + "min.insync.replicas to the present replication factor"
+                + "min.insync.replicas to the present replication factor, and restore it afterwards"
             findings.append(.init(.refusal(unless: operation.flagToStopWrites), "stops-writes", text))
         }
         if !harms.shrunk.isEmpty {
             findings.append(.init(.warning, "fewer-replicas", "replicas of \(harms.shrunk.summary) would be deleted"))
+        }
+        if !harms.fragile.isEmpty {
+            let text = "afterwards the loss of one node would stop writes to \(harms.fragile.summary)"
+            findings.append(.init(.warning, "no-spare-replica", text))
         }
         if let text = harms.critical.text, Set(roster.entries.map { roster.rack(of: $0.id) }).count > 1 {
             findings.append(.init(.warning, CriticalRacks.rule, "afterwards \(text)"))
@@ -147,7 +158,7 @@ struct PlacementTrial: Sendable {
         }
         let left = coordinator.shortfall(after: trial).filter { covers($0.partition) }
         guard let first = left.first else { return nil }
-        let partitions = left.map(\.partition).summary
+        let partitions = Set(left.map(\.partition)).sorted().summary
         if case .resized(let resize) = scope {
             return .init(
                 .refusal(unless: nil), rule,

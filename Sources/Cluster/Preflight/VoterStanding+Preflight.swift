@@ -27,7 +27,7 @@ extension VoterStanding {
         }
         if let rack = crowdedRack(of: names) {
             let text =
-                "most of these voters are in \(rack.joined(separator: "/")), so nothing is repaired if that rack fails"
+                "most of these voters are in rack \(rack.joined(separator: "/")), so nothing is repaired if that rack fails"
             findings.append(.init(.warning, "voters-share-a-rack", text))
         }
         return findings

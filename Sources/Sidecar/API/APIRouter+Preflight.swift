@@ -15,14 +15,14 @@ extension APIRouter {
             var overrides = (wanted.flags ?? []).compactMap(Preflight.Override.init)
             if wanted.resize?.lower == true { overrides.append(.yes) }
             if wanted.directives?.allSatisfy({ $0.force == true }) == true { overrides.append(.force) }
-            let preflight = await queries.source.preflight(try Self.operation(wanted, overrides))
+            let preflight = await queries.preflight(try Self.operation(wanted, overrides))
             return try Self.answer(PreflightRecord(preflight, despite: overrides))
         }
     }
 
     /// Runs the preflight of an operation that is about to start. Logs its warnings, and throws its refusal.
     func check(_ operation: ClusterOperation, despite overrides: [Preflight.Override]) async throws(Problem) {
-        let preflight = await queries.source.preflight(operation)
+        let preflight = await queries.preflight(operation)
         if let refusal = preflight.refusal(despite: overrides) {
             var reason = refusal.reason
             if case .leave = operation, case .refusal(let flag?) = refusal.severity {
@@ -65,6 +65,19 @@ extension APIRouter {
         if let way = request.leave { all.append(.leave(drainsFirst: way == .drained)) }
         guard all.count == 1 else { throw malformed(expecting: preflightExample) }
         return all[0]
+    }
+}
+
+extension AgentQueries {
+    /// An operator may have changed `min.insync.replicas` a moment ago, and only a fresh poll reads that setting again.
+    fileprivate func preflight(_ operation: ClusterOperation) async -> Preflight {
+        let first = await source.preflight(operation)
+        guard let broker, broker.record(isDetailed: false).state == .reporting,
+            first.reassignments.contains(where: { !$0.add.isEmpty }),
+            source.view.partitions.contains(where: { $0.minInSync != nil })
+        else { return first }
+        await broker.freshLooks.wait()
+        return await source.preflight(operation)
     }
 }
 
