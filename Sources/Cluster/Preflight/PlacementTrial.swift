@@ -67,10 +67,10 @@ struct PlacementTrial: Sendable {
     // MARK: - What would move
 
     private func reassignments(in trial: Coordinator.TrialPlan, noting harms: inout Harms) -> [Preflight.Reassignment] {
-        let moves = Dictionary(trial.plan.moves.map { ($0.partition, $0) }) { first, _ in first }
+        let moveOfPartition = Dictionary(trial.plan.moves.map { ($0.partition, $0) }) { first, _ in first }
         var result: [Preflight.Reassignment] = []
         for (partition, group) in zip(trial.input.basis.partitions, trial.input.groups) where covers(partition.id) {
-            let move = moves[partition.id]
+            let move = moveOfPartition[partition.id]
             let before = group?.voters.map(roster.name) ?? []
             let after = partition.replicas.filter { move?.remove.contains($0) != true } + (move?.add ?? [])
             let add = after.filter { !before.contains($0) }

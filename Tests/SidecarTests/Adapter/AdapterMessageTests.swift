@@ -35,7 +35,7 @@ import Testing
             (group(#""key":["a"],"members":{"r1":0}"#), "groups[0].wants: expected a number from 1 to 64"),
             (
                 group(#""key":["a"],"members":{"r1":0},"want":3"#),
-                "groups[0]: unknown key \"want\"; expected only becomes, bytes, failed, key, leader, leftover, limits, "
+                "groups[0]: unknown key \"want\"; expected only becomes, bytes, copyStopsWrites, failed, key, leader, leftover, limits, "
                     + "members, needs, order, partition, prefers, requires, reserves, traffic, volatile, votes, wants, written"
             ),
         ]
