@@ -56,7 +56,13 @@ extension ClusterNode {
     // MARK: - Quorums
 
     private func voterFindings(for operation: ClusterOperation, at now: Instant) -> [Preflight.Finding] {
-        var standing: VoterStanding { VoterStanding(view(at: now, showing: PartitionViews())) }
+        var overview: ClusterView {
+            var members = view(at: now, showing: PartitionViews())
+            // The partitions are left out on purpose, not because they have not arrived.
+            members.catchingUpFor = catchingUpFor(at: now)
+            return members
+        }
+        var standing: VoterStanding { VoterStanding(overview) }
         if case .order(.voters(let names, let isForced)) = operation {
             let findings = standing.findings(ofChangingTo: names)
             guard isForced, liftsActNever(names) else { return findings }
@@ -68,7 +74,7 @@ extension ClusterNode {
         if case .order(.directives(let directives)) = operation, !directives.contains(where: \.isReplacement) {
             return standing.findings(ofDraining: emptied)
         }
-        return standing.findings(ofRetiring: emptied)
+        return standing.findings(ofRetiring: emptied, in: overview)
     }
 
     /// Muster does not move the broker's own quorum, so that shrinks once the nodes are switched off.

@@ -7,9 +7,12 @@ extension VoterStanding {
         return [.init(.warning, remedy.rule, text, remedy: remedy)]
     }
 
-    func findings(ofRetiring nodes: [String]) -> [Preflight.Finding] {
+    func findings(ofRetiring nodes: [String], in view: ClusterView) -> [Preflight.Finding] {
         let names = NameList(nodes).text
-        guard let remedy = remedy(needs(nodes) ? "voter-needed" : "voter-retired", without: nodes) else { return [] }
+        guard var remedy = remedy(needs(nodes) ? "voter-needed" : "voter-retired", without: nodes) else { return [] }
+        if case .setVoters(let next, let isForced) = remedy.action, !view.accepts(voters: next, isForced: isForced) {
+            remedy = Remedy(remedy.rule, .manual("choose other voters, once they are alive and there is a coordinator"))
+        }
         guard needs(nodes) else {
             return [.init(.warning, remedy.rule, "\(names) is a voter: to replace it, \(remedy.text)", remedy: remedy)]
         }

@@ -13,6 +13,20 @@ extension ClusterView {
         var seen: Set<Remedy> = []
         return all.filter { advisor.isAccepted($0.action) && seen.insert($0).inserted }
     }
+
+    fileprivate var isCoordinated: Bool { coordination.coordinator != nil && coordination.quorumLost == nil }
+
+    /// Whether `muster voters set` would be accepted now.
+    func accepts(voters names: [String], isForced: Bool) -> Bool {
+        guard !isCatchingUp, isForced || (isCoordinated && nextVoters == nil) else { return false }
+        let running = members.filter(\.member.state.isPresent)
+        let chosen = running.filter { names.contains($0.member.name) }
+        guard isForced || act != .never || chosen.contains(where: { $0.attributes?.shared.act == .never }) else {
+            return false
+        }
+        return chosen.allSatisfy { $0.member.state == .alive }
+            && running.allSatisfy { $0.protocolVersion ?? 0 >= ClusterNode.standingVersion }
+    }
 }
 
 /// Chooses remedies by what one node sees.
@@ -47,24 +61,13 @@ private struct Advisor {
     /// Whether the node would accept a command now.
     func isAccepted(_ action: Remedy.Action) -> Bool {
         guard !Mutant.recommendsRefusedCommands.isActive else { return true }
-        let isCoordinated = view.coordination.coordinator != nil && view.coordination.quorumLost == nil
         switch action {
         case .manual: return true
-        case .confirm: return isCoordinated && view.act != .never && !missingBrokers.isEmpty
-        case .remove(let node): return (isCoordinated || view.voters.isEmpty) && !voters.needs(node)
+        case .confirm: return view.isCoordinated && view.act != .never && !missingBrokers.isEmpty
+        case .remove(let node): return (view.isCoordinated || view.voters.isEmpty) && !voters.needs(node)
         case .uncordon(let node): return view.members.contains { $0.member.name == node && $0.scheduling != .up }
         case .resume: return view.isResumable
-        case .setVoters(let names, let isForced):
-            guard !view.isCatchingUp, isForced || (isCoordinated && view.nextVoters == nil) else { return false }
-            let present = view.members.filter(\.member.state.isPresent)
-            let keepsObserving = present.contains {
-                names.contains($0.member.name) && $0.attributes?.shared.act == .never
-            }
-            guard isForced || view.act != .never || keepsObserving else { return false }
-            return present.allSatisfy { member in
-                member.protocolVersion ?? 0 >= ClusterNode.standingVersion
-                    && (member.member.state == .alive || !names.contains(member.member.name))
-            }
+        case .setVoters(let names, let isForced): return view.accepts(voters: names, isForced: isForced)
         }
     }
 
