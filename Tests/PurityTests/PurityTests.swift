@@ -22,8 +22,9 @@ import Testing
         let list = try #require(files.first { $0.name == "Mutant.swift" }?.text)
         let bugs = list.matches(of: /(?m)^ +case (\w+) = "/).map(\.output.1)
         #expect(bugs.count > 100)
-        let code = files.map(\.text).joined()
-        #expect(bugs.filter { !code.contains("Mutant.\($0).isActive") } == [])
+        let uses = files.flatMap { $0.text.components(separatedBy: "Mutant.").dropFirst() }
+        let used = Set(uses.compactMap { $0.prefixMatch(of: /(\w+)\.isActive/)?.output.1 })
+        #expect(bugs.filter { !used.contains($0) } == [])
     }
 
     /// The released program has no data about languages and time zones: see `CLocaleData`. Code that asks Foundation

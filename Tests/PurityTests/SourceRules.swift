@@ -30,19 +30,25 @@ struct SourceRules {
     func violations(in source: String) -> [Violation] {
         let lines = source.split(separator: "\n", omittingEmptySubsequences: false).map(SourceRules.withoutComment)
         let hashed = SourceRules.hashedNames(in: lines)
+        // Regular expressions are slow, so each line meets only those that can match it.
+        let code = lines.joined(separator: "\n")
+        let suspected = SourceRules.forbidden.filter { code.range(of: $0.pattern, options: .regularExpression) != nil }
         var found: [Violation] = []
         for (index, line) in lines.enumerated() {
             func report(_ rule: String) {
                 found.append(Violation(line: index + 1, rule: rule, text: line.trimmingCharacters(in: .whitespaces)))
             }
-            if let module = line.firstMatch(of: /^\s*(?:@\w+\s+)?(?:\w+\s+)?import\s+(?:\w+\s+)?(\w+)/)?.output.1,
+            if line.contains("import"),
+                let module = line.firstMatch(of: /^\s*(?:@\w+\s+)?(?:\w+\s+)?import\s+(?:\w+\s+)?(\w+)/)?.output.1,
                 !allowedImports.contains(String(module))
             {
                 report("import")
             }
-            for (rule, pattern) in SourceRules.forbidden
+            for (rule, pattern) in suspected
             where line.range(of: pattern, options: .regularExpression) != nil { report(rule) }
-            for name in hashed where SourceRules.iterates(name, in: line) { report("iterates a hash table") }
+            for name in hashed where line.contains(name) && SourceRules.iterates(name, in: line) {
+                report("iterates a hash table")
+            }
         }
         return found
     }
@@ -57,7 +63,8 @@ struct SourceRules {
         let annotated = /(\w+)\s*:\s*(?:inout\s+|borrowing\s+)?(?:\[[^\[\]()]*:[^\[\]()]*\]|Set<|Dictionary<)/
         let types = #"\[\s*:\s*\]|\[[\w<>?.]+\s*:\s*[\w<>?.\[\]]+\]\(|Set[<(]|Dictionary[<(]"#
         var names: Set<String> = []
-        for line in lines {
+        for line in lines
+        where line.utf8.contains(UInt8(ascii: "[")) || line.contains("Set") || line.contains("Dictionary") {
             for match in line.matches(of: annotated) { names.insert(String(match.output.1)) }
             // `let seen = Set<Int>()`: the word before the equals sign.
             if let assignment = line.range(of: #"(var|let)\s+\w+\s*=\s*(\#(types))"#, options: .regularExpression),
