@@ -670,6 +670,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case rollsWaitForMaintenance = "rolls-wait-for-maintenance"
     /// A node never gets its leaders back if all moves are cancelled when it returns.
     case cancelsLoans = "cancels-loans"
+    /// Subscribers lose a leader whenever its agent is silent.
+    case routesNeedAgents = "routes-need-agents"
 
     // In the brokers.
 

@@ -98,7 +98,7 @@ extension BrokerEvidence {
     ///
     /// The authority is the leader. While the leader's agent cannot ask it, other agents pass on what their brokers
     /// hear from it, and the worst news counts.
-    private func leaderVerdict(on id: MemberID, in group: GroupConfiguration, _ row: ReplicaTable.Row)
+    func leaderVerdict(on id: MemberID, in group: GroupConfiguration, _ row: ReplicaTable.Row)
         -> ReplicaCondition?
     {
         guard !Mutant.ignoresLeaders.isActive else { return nil }
@@ -117,7 +117,8 @@ extension BrokerEvidence {
         return own ?? relayed
     }
 
-    private func isHeard(_ place: Int, in row: ReplicaTable.Row) -> Bool {
+    /// Whether a report is from the present run of an agent that can ask its broker.
+    func isHeard(_ place: Int, in row: ReplicaTable.Row) -> Bool {
         let node = standing(of: row.holders[place].owner)
         return node.isSpeaking && isCurrent(row.holders[place].version, node)
     }

@@ -39,6 +39,8 @@ struct NodeStanding: Hashable {
     var isDeaf = false
     /// Whether its broker has an alarm.
     var isAlarmed = false
+    /// Whether an operator has removed it. Only ``NodeStandings`` notes this.
+    var isRemoved = false
 
     /// - Parameters:
     ///   - answersAgent: whether the broker answers its agent. It counts only while the agent is present.

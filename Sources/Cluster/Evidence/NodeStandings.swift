@@ -41,7 +41,9 @@ extension NodeStandings {
         var members: [(id: MemberID, standing: NodeStanding)] = []
         for slot in 0..<membership.slotCount {
             guard let member = membership.member(at: slot) else { continue }
-            members.append((member.id, NodeStanding(member, in: state, agentless)))
+            var standing = NodeStanding(member, in: state, agentless)
+            standing.isRemoved = member.state == .left && membership.isRemoved(at: slot)
+            members.append((member.id, standing))
         }
         self.init(members, agentless: agentless)
     }

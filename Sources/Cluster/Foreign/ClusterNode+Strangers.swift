@@ -26,7 +26,8 @@ extension ClusterNode {
         let shown = Set(added.map(\.id))
         view.partitions = (view.partitions.filter { !shown.contains($0.id) } + added).sorted { $0.id < $1.id }
         // The places do not fit the list any more.
-        view.places = PartitionPlaces(parts: view.places.parts)
+        view.places = PartitionPlaces(
+            parts: view.places.parts, incomplete: view.places.incomplete, reported: view.places.reported)
     }
 }
 
@@ -46,5 +47,7 @@ extension PartitionView {
             id: group.partition, replicationFactor: 0,
             group: GroupConfiguration(index: 0, epoch: 0, voters: replicas.map(\.member), leader: group.leader.map(id)),
             replicas: replicas, brokerDemand: group.wants, voting: group.voting, minInSync: standing.minInSync)
+        if let configuration = self.group { route = Route(configuration) }
+        route.lagging = replicas.filter { $0.state != .inSync }.map(\.member)
     }
 }

@@ -15,6 +15,12 @@ struct PartitionPlaces: Sendable {
     var presence: UInt64 = 0
     /// If the view was made from an earlier one: the revision of that one, and the rows that have changed since.
     var update: (since: UInt64, changed: [Int])?
+    /// The members whose agents have left, and whose brokers the leaders of their groups do not reach.
+    var unreached: [MemberID] = []
+    /// The present members whose reports are not complete.
+    var incomplete: [MemberID] = []
+    /// How many replicas each member reports.
+    var reported: [MemberID: Int] = [:]
 
     /// A member's part in all groups.
     struct Part: Equatable {
@@ -22,11 +28,22 @@ struct PartitionPlaces: Sendable {
         var replicas = 0
         /// How many it leads.
         var leaders = 0
+        /// How many of its replicas are not reached, and how many are known to run.
+        var unreachedReplicas = 0
+        var runningReplicas = 0
+
+        var isUnreached: Bool { unreachedReplicas > 0 && runningReplicas == 0 }
+
+        fileprivate mutating func count(_ replica: PartitionView.Replica, _ change: Int) {
+            replicas += change
+            if replica.isUnreached { unreachedReplicas += change }
+            if replica.state != .missing { runningReplicas += change }
+        }
     }
 
     /// Adds a partition's replicas and leader to the counts, or subtracts them.
     mutating func count(_ partition: PartitionView, _ change: Int) {
-        for replica in partition.replicas { parts[replica.member, default: Part()].replicas += change }
+        for replica in partition.replicas { parts[replica.member, default: Part()].count(replica, change) }
         if let leader = partition.group?.leader { parts[leader, default: Part()].leaders += change }
     }
 

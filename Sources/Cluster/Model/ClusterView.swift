@@ -151,6 +151,8 @@ public struct PartitionView: Hashable, Sendable {
     package var phase = GroupPhase.established
     /// The bytes that are written to it per second, averaged over some hours; nil if no broker has told that yet.
     public var traffic: UInt64?
+    /// What subscribers are told. It also depends on the node's earlier views.
+    package var route = Route()
 
     /// The leader, unless its replica is missing.
     package var presentLeader: MemberID? {

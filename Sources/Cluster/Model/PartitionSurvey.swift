@@ -1,4 +1,5 @@
-import SWIM
+package import Placement
+package import SWIM
 
 /// Every partition that is declared or exists, in order, as a view shows it.
 package struct PartitionViews: Sendable {
@@ -13,7 +14,16 @@ package struct PartitionViews: Sendable {
     init(_ views: [PartitionView], _ places: PartitionPlaces) { (self.views, self.places) = (views, places) }
 
     /// Whether the views have all that a member has reported.
-    func showsReport(of id: MemberID) -> Bool { evidence?.standing(of: id).hasReportedAll ?? false }
+    package func showsReport(of id: MemberID) -> Bool { evidence?.standing(of: id).hasReportedAll ?? false }
+
+    /// A partition's route; nil if no member reports it.
+    package func route(of id: PartitionID) -> Route? {
+        guard let place = places[id], place >= 0, views[place].group != nil else { return nil }
+        return views[place].route
+    }
+
+    /// ``ClusterView/awaitsReports(since:)``
+    package func awaitsReports(since earlier: PartitionViews) -> Bool { places.awaitsReports(since: earlier.places) }
 }
 
 /// What a node knows of its partitions. Among many, their views take longer than a ping may wait, and can be made from
@@ -41,6 +51,20 @@ package struct PartitionSurvey: Sendable {
     package func views(after earlier: PartitionViews) -> PartitionViews {
         let isReusable = earlier.places.presence == presence
         var later = (isReusable ? views(updating: earlier) : nil) ?? views(listing: earlier, isReusable: isReusable)
+        let unreached = evidence.members.filter {
+            later.places.parts[$0]?.isUnreached == true && evidence.standing(of: $0).agent == .left
+        }
+        if unreached != later.places.unreached {
+            let hasGrown = !unreached.allSatisfy(later.places.unreached.contains)
+            later.places.unreached = unreached
+            // This is evidence against the routes of other partitions, too.
+            if hasGrown { later = views(listing: later, isReusable: false) }
+        }
+        later.places.incomplete = evidence.members.filter { id in
+            let node = evidence.standing(of: id)
+            return node.isPresent && !node.hasReportedAll
+        }
+        later.places.reported = table.held
         later.evidence = evidence
         return later
     }
@@ -50,11 +74,11 @@ package struct PartitionSurvey: Sendable {
         views.reserveCapacity(table.order.count)
         var places = PartitionPlaces(
             rows: table.numbers, places: .init(repeating: -1, count: table.rows.count), revision: table.revision,
-            presence: presence)
+            presence: presence, unreached: earlier.places.unreached)
         for number in table.order.lazy.map({ Int($0) }) {
             let isSame = isReusable && table.rows[number].revision <= earlier.places.revision
             let former = isSame ? Int(earlier.places.places[number]) : -1
-            let view = former >= 0 ? earlier.views[former] : view(of: table.rows[number])
+            let view = former >= 0 ? earlier.views[former] : view(of: table.rows[number], after: earlier)
             guard table.rows[number].isDeclared || view.group != nil else { continue }
             places.places[number] = Int32(views.count)
             places.count(view, 1)
@@ -70,7 +94,7 @@ package struct PartitionSurvey: Sendable {
         let changed = table.rows.indices.filter { table.rows[$0].revision > places.revision }
         for number in changed {
             let place = Int(places.places[number])
-            let view = view(of: table.rows[number])
+            let view = view(of: table.rows[number], after: earlier)
             guard (place >= 0) == (table.rows[number].isDeclared || view.group != nil) else { return nil }
             guard place >= 0 else { continue }
             places.count(views[place], -1)
@@ -82,7 +106,16 @@ package struct PartitionSurvey: Sendable {
         return PartitionViews(views, places)
     }
 
-    /// What the node knows about a partition.
+    private func view(of row: ReplicaTable.Row, after earlier: PartitionViews) -> PartitionView {
+        var shown = view(of: row)
+        let rule = RouteRule(
+            row: row, evidence: evidence, unreached: earlier.places.unreached,
+            former: earlier.route(of: row.id) ?? Route())
+        shown.route = rule.route(beside: shown)
+        return shown
+    }
+
+    /// What the node knows about a partition, without its route.
     func view(of row: ReplicaTable.Row) -> PartitionView {
         let group = evidence.group(of: row)
         func replica(of id: MemberID) -> PartitionView.Replica {

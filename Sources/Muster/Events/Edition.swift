@@ -32,7 +32,9 @@ struct Edition: Sendable {
     init(_ view: ClusterView, number: UInt64, revision: UInt64) {
         (self.view, self.number, self.revision) = (view, number, revision)
         members = Dictionary(view.members.map { ($0.member.id, Entry($0)) }) { first, _ in first }
-        names = view.names
+        // A broker may lead although its agent is no longer in the member list.
+        let forgotten = view.agentlessBrokers.filter { !$0.node.isEmpty }.map { ($0.member, $0.node) }
+        names = view.names.merging(forgotten) { listed, _ in listed }
     }
 }
 

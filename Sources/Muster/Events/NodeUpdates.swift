@@ -3,12 +3,9 @@ public import MusterAPI
 /// The state of the cluster and then its changes, as one subscriber receives them from a node in its own process.
 ///
 /// ```swift
+/// var routes = RoutingTable()
 /// for await update in node.updates(including: .partitions) {
-///     switch update {
-///     case .snapshot(_, let partitions): routes.replace(with: partitions)
-///     case .partitions(let changed, let removed): routes.apply(changed, removed)
-///     default: break
-///     }
+///     routes.apply(update)
 /// }
 /// ```
 ///

@@ -19,6 +19,7 @@ struct RouteFeed {
     private var removed: ArraySlice<PartitionID> = []
     /// Whether there is another page. A snapshot has one even if there are no partitions.
     private var hasPage = true
+    private var delay = RouteDelay()
 
     /// Begins with all partitions of a view.
     init(_ edition: Edition) {
@@ -41,6 +42,15 @@ struct RouteFeed {
         return line
     }
 
+    /// When to call ``take(_:at:)`` even without a newer view.
+    var deadline: Instant? { delay.deadline }
+
+    /// Compares the newest view, unless it has to wait for the rest of a report.
+    mutating func take(_ edition: Edition, at now: Instant) {
+        guard !delay.holds(awaitsReports: edition.view.awaitsReports(since: told.view), at: now) else { return }
+        compare(edition)
+    }
+
     /// Finds what a newer view changes. Call it only when there is no page left.
     ///
     /// - Complexity: O(members + changed partitions) for the view right after the last one. O(partitions) if views were
@@ -51,7 +61,7 @@ struct RouteFeed {
         let renamed = RouteFeed.renamed(told.names, edition.names)
         var (changed, gone) = ([Int](), [PartitionID]())
         if renamed.isEmpty, let candidates = edition.view.changedPlaces(since: told.view) {
-            changed = candidates.filter { !new[$0].hasRoute(of: old[$0]) }
+            changed = candidates.filter { !new[$0].route.isEquivalent(to: old[$0].route) }
         } else {
             // Both lists are in order.
             var next = 0
@@ -64,8 +74,8 @@ struct RouteFeed {
                     changed.append(place)
                     continue
                 }
-                let isRenamed = !renamed.isEmpty && partition.replicas.contains { renamed.contains($0.member) }
-                if isRenamed || !partition.hasRoute(of: old[next]) { changed.append(place) }
+                let isRenamed = !renamed.isEmpty && partition.route.replicas.contains(where: renamed.contains)
+                if isRenamed || !partition.route.isEquivalent(to: old[next].route) { changed.append(place) }
                 next += 1
             }
             gone += old[next...].map(\.id)
@@ -82,18 +92,7 @@ struct RouteFeed {
     private func route(of partition: PartitionView) -> RouteRecord {
         func name(_ id: MemberID) -> String { told.names[id] ?? id.description }
         return RouteRecord(
-            topic: partition.id.topic, index: partition.id.index, leader: partition.presentLeader.map(name),
-            replicas: partition.replicas.map { name($0.member) },
-            inSync: partition.replicas.filter { $0.state == .inSync }.map { name($0.member) })
-    }
-}
-
-extension PartitionView {
-    /// Whether leader and replicas are the same. Sizes and traffic change all the time, and do not count.
-    fileprivate func hasRoute(of other: PartitionView) -> Bool {
-        presentLeader == other.presentLeader
-            && replicas.elementsEqual(other.replicas) {
-                $0.member == $1.member && ($0.state == .inSync) == ($1.state == .inSync)
-            }
+            topic: partition.id.topic, index: partition.id.index, leader: partition.route.leader.map(name),
+            replicas: partition.route.replicas.map(name), inSync: partition.route.inSync.map(name))
     }
 }

@@ -29,7 +29,7 @@ struct UpdateFeed {
     }
 
     /// When to call ``take(_:areLast:_:at:)`` even if nothing happens.
-    var deadline: Instant? { postponed?.until ?? members.deadline }
+    var deadline: Instant? { postponed?.until ?? [members.deadline, routes?.deadline].compactMap(\.self).min() }
 
     /// Whether a view can cause a line without an event.
     var needsViews: Bool { subjects.contains(.partitions) || members.needsViews }
@@ -60,7 +60,7 @@ struct UpdateFeed {
                 (postponed, elements) = (nil, [list.snapshot(revision: revision)])
                 routes = RouteFeed(edition)
             } else {
-                routes?.compare(edition)
+                routes?.take(edition, at: now)
             }
         }
         if case .snapshot(_, let first)? = elements.first { revision = max(revision, first) }

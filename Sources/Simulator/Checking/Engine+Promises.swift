@@ -24,6 +24,7 @@ extension Engine {
         if !network.isQuiet || hosts.contains(where: { $0.isHindered(at: now) }) { promises.hinderedAt = now }
         if scenario.brokers.areForeign { noteUnreached() } else { noteIsolated() }
         watchGreen()
+        watchRoutes()
         watchEnding()
     }
 
@@ -255,7 +256,7 @@ extension Engine {
 
 extension SimulatedHost {
     /// Whether the host delays or loses what it is sent.
-    fileprivate func isHindered(at now: UInt64) -> Bool {
+    func isHindered(at now: UInt64) -> Bool {
         max(pausedUntil, heldUntil) + 1_000_000_000 > now && max(pausedUntil, heldUntil) > 0 || slowness > 1_000
             || isDeaf
     }

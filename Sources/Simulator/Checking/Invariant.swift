@@ -83,4 +83,6 @@ enum Invariant: String, CaseIterable, Sendable {
     case itEnds = "it-ends"
     /// A recommended command is accepted and clears its fault, and a cluster that stays unhealthy has a remedy.
     case remediesWork = "remedies-work"
+    /// A subscriber gets the brokers' leader in time, keeps it while it leads, and does not get it back once it is deposed.
+    case routesFollowLeaders = "routes-follow-leaders"
 }

@@ -36,6 +36,8 @@ struct PromiseWatch {
     var helplessSince: UInt64?
     /// Since when two nodes have each had a majority of the voters.
     var rivalsSince: UInt64?
+    /// The subscriber whose routes are checked.
+    var subscriber: SimulatedSubscriber?
 
     init(groups: Int, nodes: Int) {
         complaints = [Complaint?](repeating: nil, count: groups == 0 ? 0 : groups + nodes)

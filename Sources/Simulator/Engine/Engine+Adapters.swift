@@ -7,7 +7,7 @@ import SWIM
 extension Engine {
     /// The defaults of real agents, in nanoseconds: how long a look and a change may take, and how long after a change
     /// the broker is looked at again.
-    private static let lookTimeout: UInt64 = 10_000_000_000
+    static let lookTimeout: UInt64 = 10_000_000_000
     private static let changeTimeout: UInt64 = 30_000_000_000
     private static let lookPause: UInt64 = 200_000_000
     /// How long the next look waits while the rate of a copy follows its progress, in nanoseconds.

@@ -10,6 +10,7 @@ extension Engine {
         unsettleBrokers()
         if !adapters.isEmpty { settleBrokers(isChanging: true) }
         if !brokers.groups.isEmpty { noteComplaints() }
+        noteLeaders()
         switch action {
         case .start(let node): start(node, keepsState: true)
         case .begin(let fault):

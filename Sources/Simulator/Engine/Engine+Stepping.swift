@@ -119,6 +119,7 @@ extension Engine {
         if effects.viewChanged {
             watchPlan(of: node)
             logHolds(of: node)
+            if node == promises.subscriber?.node { deliverRoutes() }
         }
         if !adapters.isEmpty {
             if effects.desiredChanged { wantLook(node, isWhole: false) }

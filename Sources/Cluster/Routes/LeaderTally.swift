@@ -1,0 +1,62 @@
+import SWIM
+
+/// Chooses a partition's leader while its replicas disagree.
+///
+/// Agents poll at different times, and only the leader's agent numbers the configurations of a broker that does not know
+/// Muster. So an index alone does not tell which report is the latest.
+struct LeaderTally {
+    struct Vote {
+        var owner: MemberID
+        var group: GroupConfiguration
+
+        /// Whether the broker says that it leads.
+        var isClaim: Bool { group.leader == owner }
+    }
+
+    /// The current reports of the agents that can ask their brokers.
+    let votes: [Vote]
+
+    /// The report to follow; nil if the votes support no leader.
+    func winner(after former: Route, _ evidence: NodeStandings) -> GroupConfiguration? {
+        let claim = newestClaim
+        if let claim, claim.leader == former.leader { return claim }
+        if let favourite, let group = report(naming: favourite) {
+            if favourite != former.deposed || group.index > former.index { return group }
+            if isUndisputed(favourite, evidence) { return group }
+        }
+        if let claim, claim.index > former.index { return claim }
+        if let leader = former.leader { return report(naming: leader) }
+        return claim?.index == former.index ? claim : nil
+    }
+
+    /// The claim whose index is above that of all other claims.
+    private var newestClaim: GroupConfiguration? {
+        let newest = votes.first { vote in
+            vote.isClaim
+                && !votes.contains { $0.isClaim && $0.owner != vote.owner && $0.group.index >= vote.group.index }
+        }
+        return newest?.group
+    }
+
+    /// The leader that has at least half of the votes, and more than all other leaders together.
+    private var favourite: MemberID? {
+        let cast = votes.count { $0.group.leader != nil }
+        for vote in votes {
+            guard let leader = vote.group.leader else { continue }
+            let count = votes.count { $0.group.leader == leader }
+            if 2 * count >= votes.count, 2 * count > cast { return leader }
+        }
+        return nil
+    }
+
+    /// Whether all votes are for a leader, including its own if its agent can ask it.
+    private func isUndisputed(_ leader: MemberID, _ evidence: NodeStandings) -> Bool {
+        guard votes.allSatisfy({ $0.group.leader == leader }) else { return false }
+        return votes.contains(where: \.isClaim) || !evidence.standing(of: leader).isSpeaking
+    }
+
+    private func report(naming leader: MemberID) -> GroupConfiguration? {
+        let own = votes.first { $0.owner == leader && $0.isClaim }
+        return (own ?? votes.first { $0.group.leader == leader })?.group
+    }
+}
