@@ -57,6 +57,13 @@ import Testing
         }
     }
 
+    /// Only a route may depend on earlier views.
+    private func withoutRoutes(_ view: ClusterView) -> [PartitionView] {
+        var partitions = view.partitions
+        for place in partitions.indices { partitions[place].route = Route() }
+        return partitions
+    }
+
     /// Reports come, change and go, and topics are declared.
     @Test(.long, arguments: 1...20 as ClosedRange<UInt64>) func aViewIsTheSameWithAnEarlierOneAndWithout(seed: UInt64) {
         var random = RandomGenerator(seed: seed)
@@ -93,7 +100,7 @@ import Testing
             }
             let now = Instant(nanoseconds: version)
             let (fresh, updated) = (node.view(at: now), node.view(at: now, after: earlier))
-            #expect(updated.partitions == fresh.partitions && updated.members == fresh.members)
+            #expect(withoutRoutes(updated) == withoutRoutes(fresh) && updated.members == fresh.members)
             #expect(updated.places.places == fresh.places.places && updated.places.revision == fresh.places.revision)
             earlier = updated
         }
@@ -115,7 +122,7 @@ import Testing
             for index in harness.nodes.indices where harness.nodes[index].isUp {
                 let fresh = harness.view(of: index)
                 let updated = harness.nodes[index].brain.view(at: harness.now, after: earlier[index])
-                #expect(updated.partitions == fresh.partitions && updated.members == fresh.members, "\(step)")
+                #expect(withoutRoutes(updated) == withoutRoutes(fresh) && updated.members == fresh.members, "\(step)")
                 earlier[index] = updated
             }
         }
