@@ -70,6 +70,17 @@ class Answer:
 
 
 @dataclass
+class Subscription:
+    """The leaders that one connection to an agent was told."""
+
+    at: str
+    begin: float
+    end: float = NEVER
+    leaders: dict[str, list[tuple[float, str | None]]] = field(default_factory=dict)
+    """By group: each change, with its time."""
+
+
+@dataclass
 class Stop:
     """A broker that the operator stopped because Muster said that it can stop."""
 
@@ -149,6 +160,7 @@ class History:
     answers: list[Answer] = field(default_factory=list)
     orders: list[Answer] = field(default_factory=list)
     """The operator's commands."""
+    subscriptions: list[Subscription] = field(default_factory=list)
     stops: list[Stop] = field(default_factory=list)
     chores: list[Chore] = field(default_factory=list)
     damages: list[Damage] = field(default_factory=list)
@@ -176,6 +188,7 @@ class History:
         lists = {"faults": Fault, "looks": Look, "answers": Answer, "orders": Answer, "last_words": Answer, "events": Event}
         data |= {key: [kind(**each) for each in data[key]] for key, kind in lists.items()}
         data["chores"] = [Chore(**each) for each in data.get("chores", [])]
+        data["subscriptions"] = [Subscription(**each) for each in data.get("subscriptions", [])]
         data["damages"] = [Damage(**each) for each in data.get("damages", [])]
         data["stops"] = [Stop(**stop | {"look": Look(**stop["look"])}) for stop in data["stops"]]
         data["messages"] = {name: Messages(**each) for name, each in data["messages"].items()}

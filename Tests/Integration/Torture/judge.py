@@ -9,10 +9,11 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from broker import View
-from history import Answer, Chore, Fault, History, Look
+from history import Answer, Chore, Fault, History, Look, Subscription
 
 LOST, GREEN, CAN_STOP, HARM, ENDS = "Nothing is lost", "Green is true", '"Can stop" is true', "No harm", "It ends"
 ALARM, TRACE = "No false alarm", "No trace"
+ROUTES = "Routes follow leaders"
 # The seconds that an application may go without an acknowledgement: enough to time out on two nodes, and then to meet an election.
 HICCUP = 12
 # In so many seconds a group may change its leader so often, and once more for each fault or order that begins or ends.
@@ -37,7 +38,7 @@ class Breach:
 def breaches(history: History) -> list[Breach]:
     judge = Judge(history)
     found = [*judge.losses(), *judge.false_greens(), *judge.false_stops(), *judge.outages(), *judge.elections(), *judge.filled_disks(),
-        *judge.exits(), *judge.damages(), *judge.ending(), *judge.false_alarms(), *judge.traces()]
+        *judge.exits(), *judge.damages(), *judge.ending(), *judge.false_alarms(), *judge.traces(), *judge.false_routes()]
     return sorted(found, key=lambda breach: breach.second)
 
 
@@ -100,6 +101,7 @@ class Judge:
         self.history = history
         self.habits = history.habits
         self.times = [look.time for look in history.looks]
+        self.route_seconds = self.habits.failover + self.habits.two_looks
         # A small disk is a fault from when it is full. What has filled it is judged by itself.
         self.faults = [fault for fault in history.faults if fault.kind != "small"] + [
             replace(fault, kind="fill", begin=full.time - 1)
@@ -326,6 +328,81 @@ class Judge:
         if not groups and (failed := next((answer for answer in (status, wait) if answer.status), None)):
             said = failed.text.splitlines()[0 if failed is status else -1] if failed.text else ""
             yield Breach(ENDS, history.end, None, f"{late} all groups are whole, and `{failed.command}` ends with {failed.status}: {said}")
+
+    # Routes follow leaders
+
+    def false_routes(self) -> Iterator[Breach]:
+        """Reports the first one of each group."""
+        for name in self.history.messages:
+            found = [
+                Breach(ROUTES, time, name, f"a subscriber on {each.at} {text}")
+                for each in self.history.subscriptions if name in each.leaders
+                for check in (self.late_routes, self.dropped_routes, self.outdated_routes) for time, text in check(each, name)]
+            yield from sorted(found, key=lambda breach: breach.second)[:1]
+
+    def steady_view(self, name: str, time: float) -> View | None:
+        """A group that has had the same members and a leader that answers, from `route_seconds` before a time until after it."""
+        looks = self.looks(time - self.route_seconds, time + 1)
+        if looks[0].time > time - self.route_seconds or looks[-1].time <= time:
+            return None
+        last = looks[-1].groups.get(name)
+        if not last or not last.leader:
+            return None
+        for look in looks:
+            view = look.groups.get(name)
+            if not view or not look.has_quorum or view.leader in look.silent or len(view.in_sync) < view.needs:
+                return None
+            if (view.leader, view.epoch, view.members) != (last.leader, last.epoch, last.members):
+                return None
+        return last
+
+    def route_faults(self, time: float) -> list[Fault]:
+        return [fault for fault in self.faults if fault.begin <= time + 1 and time - self.route_seconds <= fault.end]
+
+    def is_uninformed(self, subscription: Subscription, members: list[str], time: float) -> bool:
+        """Whether the subscriber's agent may lack reports, or the name of a member."""
+        since = time - self.route_seconds
+        started = {each.node for each in self.history.events if (each.kind, each.part) == ("start", "agent") and each.time < since}
+        return subscription.begin > since or not started.issuperset(members) or any(
+            fault.part == "link" or fault.kind in ("starve", "wipe", "fill") or (fault.kind == "pause" and subscription.at in fault.nodes)
+            for fault in self.route_faults(time))
+
+    def late_routes(self, subscription: Subscription, name: str) -> Iterator[tuple[float, str]]:
+        for (begin, leader), (end, _) in itertools.pairwise([*subscription.leaders[name], (subscription.end, None)]):
+            for look in self.looks(begin, end):
+                # A moment with another leader is a matter for `dropped_routes`.
+                if not begin + self.habits.two_looks < look.time < end or name not in look.groups or look.groups[name].leader == leader:
+                    continue
+                view = self.steady_view(name, look.time)
+                if not view or self.is_uninformed(subscription, view.members, look.time):
+                    continue
+                if not any(view.leader in fault.nodes for fault in self.route_faults(look.time)):
+                    yield look.time, f"has {leader or 'no leader'}, although {view.leader} has led for {self.route_seconds:.0f} s"
+
+    def dropped_routes(self, subscription: Subscription, name: str) -> Iterator[tuple[float, str]]:
+        for (_, old), (time, new) in itertools.pairwise(subscription.leaders[name]):
+            view, faults = self.steady_view(name, time), self.route_faults(time)
+            if not view or view.leader != old or self.is_uninformed(subscription, view.members, time):
+                continue
+            if any(fault.hits_broker for fault in faults):
+                continue
+            # Another member may really have led between two of the witness's polls.
+            if new and not faults:
+                continue
+            # If no replica has an agent, the death of the leader's agent is all that can be known.
+            has_crashed = any(old in fault.nodes and fault.kind != "stop" for fault in faults)
+            if not (has_crashed and {node for fault in faults for node in fault.nodes}.issuperset(view.members)):
+                yield time, f"got {new or 'no leader'}, although {old} led all the time"
+
+    def outdated_routes(self, subscription: Subscription, name: str) -> Iterator[tuple[float, str]]:
+        withdrawn: dict[str | None, float] = {}
+        for (_, old), (time, new) in itertools.pairwise(subscription.leaders[name]):
+            withdrawn[old] = time
+            # A second fault may leave only old reports.
+            if new not in withdrawn or any(fault.nodes != [new] for fault in self.route_faults(time)):
+                continue
+            if all(new in look.down for look in self.looks(withdrawn[new], time)):
+                yield time, f"got {new} as the leader again, although its broker is still down"
 
     # Ordinary days
 

@@ -18,8 +18,8 @@ import plan  # noqa: E402
 import remedies  # noqa: E402
 import restarts  # noqa: E402
 from broker import Report, View  # noqa: E402
-from history import Answer, Chore, Damage, Event, Fault, Habits, History, Look, Messages, Stop  # noqa: E402
-from judge import ALARM, CAN_STOP, ENDS, GREEN, HARM, LOST, TRACE, breaches, is_conclusive  # noqa: E402
+from history import Answer, Chore, Damage, Event, Fault, Habits, History, Look, Messages, Stop, Subscription  # noqa: E402
+from judge import ALARM, CAN_STOP, ENDS, GREEN, HARM, LOST, ROUTES, TRACE, breaches, is_conclusive  # noqa: E402
 from witness import merge  # noqa: E402
 
 WHOLE = View("n1", ["n1", "n2", "n3"], ["n1", "n2", "n3"], wants=3, needs=2)
@@ -59,6 +59,44 @@ class Day(unittest.TestCase):
     def expect(self, *expected):
         found = breaches(self.history)
         self.assertEqual([(breach.promise, round(breach.second), breach.group) for breach in found], list(expected), found)
+
+
+class RoutesFollowLeaders(Day):
+    def told(self, *changes):
+        self.history.events = [Event("start", "agent", node, 0) for node in WHOLE.members]
+        self.history.subscriptions = [Subscription("n4", 0, 200, {"orders": [(1, "n1"), *changes]})]
+
+    def test_a_new_leader_has_to_arrive_in_time_unless_a_link_is_cut(self):
+        self.group(50, 201, leader="n2")
+        self.told((77, "n2"))
+        self.expect()
+        self.told((80, "n2"))
+        self.expect((ROUTES, 78, "orders"))
+        self.fault("isolate", "link", "n4", 40, 60)
+        self.expect()
+
+    def test_only_a_fault_of_a_broker_excuses_a_dropped_leader(self):
+        self.fault("stop", "agent", "n1", 50, 55)
+        self.told((50, None), (55, "n1"))
+        self.expect((ROUTES, 50, "orders"))
+        self.fault("pause", "broker", "n1", 49, 50)
+        self.expect()
+
+    def test_a_leader_survives_its_agent_while_a_follower_has_one(self):
+        self.fault("kill", "agent", "n1 n2", 50, 60)
+        self.told((55, None), (61, "n1"))
+        self.expect((ROUTES, 55, "orders"))
+        self.fault("kill", "agent", "n3", 50, 60)
+        self.expect()
+
+    def test_a_dead_leader_must_not_return(self):
+        self.fault("kill", "both", "n1", 50, 100)
+        self.brokers(50, 100, down=["n1"])
+        self.group(50, 201, leader="n2")
+        self.told((52, None), (58, "n2"))
+        self.expect()
+        self.told((52, None), (55, "n1"), (58, "n2"))
+        self.expect((ROUTES, 55, "orders"))
 
 
 class NothingIsLost(Day):

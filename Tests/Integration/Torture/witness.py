@@ -14,6 +14,7 @@ from typing import Any
 from broker import Report, View
 from cluster import Cluster, parts, title
 from history import Answer, Event, Fault, Look
+from subscriber import Subscriber
 
 # A disk with fewer free bytes than this, beyond the broker's reserve, is full.
 LAST_BYTES = 64 << 10
@@ -61,11 +62,15 @@ class Witness:
         self.threads = [
             threading.Thread(target=self.repeat, args=(work, seconds), daemon=True)
             for work, seconds in [(self.watch, 1), (self.question, 1), (self.ask_for_the_plan, 10), (self.doze, 0), (self.guard, 2)]]
+        self.subscribers = [Subscriber(cluster, node) for node in cluster.broker.names]
+        self.threads += [threading.Thread(target=self.repeat, args=(each.follow, 1), daemon=True) for each in self.subscribers]
         for thread in self.threads:
             thread.start()
 
     def stop(self) -> None:
         self.is_over.set()
+        for subscriber in self.subscribers:
+            subscriber.stop()
         for thread in self.threads:
             thread.join()
 
