@@ -120,7 +120,7 @@ let package = Package(
         // Reads configuration files and the answers of brokers. It does not use the network, so that it can be fuzzed.
         target("SidecarConfiguration", ["MusterAPI", "Cluster", "Placement", "SWIM", "InputDiagnostics", yams]),
         target("MusterAPI"),
-        target("MusterClient", ["MusterAPI", nioCore, nioHTTP1, nioPosix]),
+        target("MusterClient", ["MusterAPI", "SystemCalls", nioCore, nioHTTP1, nioPosix]),
         // The broker that comes with Muster. Its replicas are directories.
         target(
             "DirectoryBroker",
@@ -172,7 +172,8 @@ let package = Package(
                 "Sidecar", "DirectoryBroker", "SidecarConfiguration", "Muster", "MusterAPI", "MusterClient", "Cluster",
                 "PacketSecurity", "SWIM", "Placement", "SystemCalls", nioCore, nioPosix, logging, metrics, lifecycle,
             ]),
-        test("MusterClientTests", ["MusterClient", "MusterAPI", nioCore, nioPosix, nioHTTP1, nioEmbedded]),
+        test(
+            "MusterClientTests", ["MusterClient", "MusterAPI", "SystemCalls", nioCore, nioPosix, nioHTTP1, nioEmbedded]),
         test(
             "MusterCLITests",
             [

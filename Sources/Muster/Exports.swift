@@ -20,6 +20,8 @@
 @_exported public import enum Cluster.Scheduling
 @_exported public import struct Cluster.TopicDeclaration
 @_exported public import enum MusterAPI.ClusterUpdate
+@_exported public import struct MusterAPI.RouteRecord
+@_exported public import struct MusterAPI.RoutingTable
 @_exported public import struct Placement.Move
 @_exported public import struct Placement.PartitionID
 @_exported public import struct Placement.PlacementRule

@@ -21,11 +21,11 @@ public struct RouteRecord: Hashable, Codable, Sendable, Identifiable {
     public var topic: String
     /// The partition's index within the topic, from 0.
     public var index: Int
-    /// The leader, if one is reported and present.
+    /// The leader. It stays until there is evidence against it, also while its agent is away.
     public var leader: String?
     /// All members with a replica: the last known leader first, then followers, then learners.
     public var replicas: [String]
-    /// Those of them that vote, are present and have all data.
+    /// Those of them that vote and have all data, as far as is known.
     public var inSync: [String]
 
     /// Creates a record.

@@ -4,14 +4,7 @@ import MusterClient
 /// Where agents answer, and advice for a command whose agent does not. It only looks at files, and connects to none.
 enum AgentSockets {
     /// The path of the configuration on a host that was set up as the manual says.
-    static let configuration = "/etc/muster/muster.yaml"
-
-    /// The socket for a command that names none. On a host with a real agent that is never another one, even while that agent
-    /// is down: an order must not go to the wrong cluster.
-    static var usual: String {
-        let isSetUp = isSocket(MusterClient.defaultSocketPath) || FileManager.default.fileExists(atPath: configuration)
-        return (isSetUp ? nil : DevelopmentFolder().sockets.first) ?? MusterClient.defaultSocketPath
-    }
+    static let configuration = SocketDiscovery.configuration
 
     /// What to do about an agent that does not answer at `path`.
     static func advice(for path: String, configuration: String = configuration, in directories: [String]? = nil)

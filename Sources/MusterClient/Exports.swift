@@ -1,3 +1,3 @@
-// So that a subscriber needs no other import.
+// So that a program needs no other import.
 
-@_exported public import enum MusterAPI.ClusterUpdate
+@_exported public import MusterAPI

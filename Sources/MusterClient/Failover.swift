@@ -5,12 +5,36 @@ import Synchronization
 ///
 /// It stays with one agent for as long as that answers, because the others learn of an operation only by gossip.
 final class Failover: Sendable {
-    let endpoints: [AgentEndpoint]
+    private enum Agents {
+        case known([AgentEndpoint])
+        /// No agent has been found on this host yet. The client stays with the first one that it finds.
+        case sought(SocketDiscovery)
+    }
+
+    private let agents: Mutex<Agents>
     /// The index of the agent that answered last.
     private let preferred = Atomic(0)
 
     init(_ endpoints: [AgentEndpoint]) {
-        self.endpoints = endpoints
+        agents = Mutex(.known(endpoints))
+    }
+
+    init(_ discovery: SocketDiscovery) {
+        agents = Mutex(.sought(discovery))
+    }
+
+    var endpoints: [AgentEndpoint] {
+        switch agents.withLock({ $0 }) {
+        case .known(let endpoints): endpoints
+        case .sought(let discovery): [.socket(path: discovery.serviceSocket)]
+        }
+    }
+
+    private func discover() {
+        agents.withLock { agents in
+            guard case .sought(let discovery) = agents, let path = discovery.found else { return }
+            agents = .known([.socket(path: path)])
+        }
     }
 
     var hasAlternatives: Bool { endpoints.count > 1 }
@@ -19,6 +43,8 @@ final class Failover: Sendable {
     func first<Answer>(
         _ attempt: (AgentEndpoint) async throws(MusterClientError) -> Answer
     ) async throws(MusterClientError) -> Answer {
+        discover()
+        let endpoints = endpoints
         let start = preferred.load(ordering: .relaxed)
         var failure = MusterClientError.noAgent(path: endpoints.map(\.name).joined(separator: ", "))
         for offset in endpoints.indices {

@@ -6,7 +6,7 @@ import NIOHTTP1
 /// A client for the agent on this host over its Unix socket, or for agents on other hosts over TCP.
 ///
 /// ```swift
-/// try await MusterClient.withClient(socketPath: "/run/muster/api.sock") { client in
+/// try await MusterClient.withClient { client in
 ///     let holder = try await client.partition("orders", 3).leader
 ///     for try await update in client.updates() { … }
 /// }
@@ -22,20 +22,40 @@ public final class MusterClient: Sendable {
     package static let longestSocketPath = 103
 
     /// The path of the agent's socket; empty if the client uses TCP.
-    public let socketPath: String
+    ///
+    /// A client that finds its agent by itself has ``defaultSocketPath`` until a request has found one.
+    public var socketPath: String {
+        guard case .socket(let path)? = failover.endpoints.first else { return "" }
+        return path
+    }
     /// How much longer an agent may take to say that a node can stop: it first waits for up to two looks at its broker.
     private static let lookTime = TimeAmount.seconds(60)
     let failover: Failover
     let transport: Transport
 
-    /// Creates a client. Call ``shutdown()`` when done, or use ``withClient(socketPath:timeout:_:)``.
+    /// Creates a client for the agent on this host. Call ``shutdown()`` when done, or use ``withClient(timeout:_:)``.
+    ///
+    /// It finds the agent as the command `muster` does: at `$MUSTER_SOCKET`, else at ``defaultSocketPath`` if this host has
+    /// such an agent, else the first `muster agent --dev` of this user. It searches with each request until there is an agent,
+    /// and then stays with that one.
+    ///
+    /// - Parameter timeout: as in ``init(socketPath:timeout:)``.
+    public convenience init(timeout: Duration = .seconds(5)) {
+        self.init(SocketDiscovery(), timeout: timeout)
+    }
+
+    init(_ discovery: SocketDiscovery, timeout: Duration) {
+        failover = Failover(discovery)
+        transport = Transport(token: nil, timeout: TimeAmount(timeout))
+    }
+
+    /// Creates a client for a socket. Call ``shutdown()`` when done, or use ``withClient(socketPath:timeout:_:)``.
     ///
     /// - Parameters:
     ///   - socketPath: the path of the agent's socket.
     ///   - timeout: how long the agent may take to begin an answer, and the longest pause within the answer. A long answer may take longer
     ///     in total. For streams the timeout applies only to the beginning.
-    public init(socketPath: String = MusterClient.defaultSocketPath, timeout: Duration = .seconds(5)) {
-        self.socketPath = socketPath
+    public init(socketPath: String, timeout: Duration = .seconds(5)) {
         failover = Failover([.socket(path: socketPath)])
         transport = Transport(token: nil, timeout: TimeAmount(timeout))
     }
@@ -51,7 +71,6 @@ public final class MusterClient: Sendable {
     ///   - token: the content of their `api.token_file`. It is sent unencrypted, so use a trusted network or a tunnel.
     ///   - timeout: as in ``init(socketPath:timeout:)``, for each agent.
     public init(addresses: [AgentAddress], token: String?, timeout: Duration = .seconds(5)) {
-        socketPath = ""
         failover = Failover(addresses.map { .tcp($0) })
         transport = Transport(
             token: token?.trimmingCharacters(in: .whitespacesAndNewlines), timeout: TimeAmount(timeout))
@@ -65,9 +84,16 @@ public final class MusterClient: Sendable {
     /// Whether ``shutdown()`` was called.
     var isShutDown: Bool { transport.connections.areClosed }
 
-    /// Calls a function with a client, and shuts the client down afterwards.
+    /// Calls a function with a client for the agent that ``init(timeout:)`` finds, and shuts the client down afterwards.
     public static func withClient<Result>(
-        socketPath: String = MusterClient.defaultSocketPath, timeout: Duration = .seconds(5),
+        timeout: Duration = .seconds(5), _ body: (MusterClient) async throws -> Result
+    ) async throws -> Result {
+        try await MusterClient(timeout: timeout).shuttingDown(after: body)
+    }
+
+    /// Calls a function with a client for a socket, and shuts the client down afterwards.
+    public static func withClient<Result>(
+        socketPath: String, timeout: Duration = .seconds(5),
         _ body: (MusterClient) async throws -> Result
     ) async throws -> Result {
         try await MusterClient(socketPath: socketPath, timeout: timeout).shuttingDown(after: body)

@@ -19,11 +19,7 @@ struct SocketPath: ParsableArguments {
     }
 
     /// The path from the option, the environment or the default, in this order.
-    var path: String {
-        if let socket { return socket }
-        if let value = getenv("MUSTER_SOCKET"), value.pointee != 0 { return String(cString: value) }
-        return AgentSockets.usual
-    }
+    var path: String { socket ?? SocketDiscovery().path }
 
     /// Calls a function with a client for the agent.
     func withClient<Result>(

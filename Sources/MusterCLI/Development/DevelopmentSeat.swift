@@ -2,6 +2,7 @@ import ArgumentParser
 import Foundation
 import Glibc
 import LocalCluster
+import MusterClient
 import PacketSecurity
 import Sidecar
 import SidecarConfiguration
