@@ -7,14 +7,6 @@ import SidecarConfiguration
 
 /// The lines about the brokers and the agents.
 extension ScenarioText {
-    /// The keys of `nodes.config` whose names are not the last word of the setting's path.
-    private static let keys = [
-        "probe_interval": "probe", "probe_timeout": "timeout", "indirect_probes": "indirect",
-        "suspicion_multiplier": "suspicion", "retransmit_multiplier": "retransmit", "leave_duration": "leave",
-        "renew_interval": "renew", "maximum_moves": "moves", "maximum_moves_in": "moves_in",
-        "maximum_moves_out": "moves_out", "maximum_rack_moves_in": "rack_moves_in",
-        "maximum_rack_moves_out": "rack_moves_out", "maximum_bytes_per_second": "copy_rate",
-    ]
     private static let usualSettings = ClusterConfiguration().failureSettings
     /// The settings that a scenario may lack, because they are unset by default.
     private static let unsetPaths = ["placement.maximum_bytes_per_second", "placement.balance_except"]
@@ -93,7 +85,7 @@ extension ScenarioText {
             let text =
                 word == "balance_except"
                 ? YAMLText.list(value.split(separator: ",").map(String.init)) : YAMLText.word(value)
-            return "\(Self.keys[word] ?? word): \(text)"
+            return "\(word): \(text)"
         }
         guard !entries.isEmpty, portrait.settings != nil || !cluster.partitions.isEmpty else { return [] }
         let rows = stride(from: 0, to: entries.count, by: 5).map { entries[$0...].prefix(5).joined(separator: ", ") }

@@ -4,13 +4,20 @@ import InputDiagnostics
 struct MappingReader {
     private let entries: [ScenarioNode.Entry]
     private let file: String
+    private let synonyms: KeyValuePairs<String, String>
     /// What the mapping is called in messages.
     let name: String
     /// Where the mapping begins.
     let position: ScenarioNode.Position
 
     /// Reads a mapping whose keys are all among `allowed`.
-    init(_ node: ScenarioNode, name: String, allowed: [String], file: String) throws(ScenarioError) {
+    ///
+    /// - Parameter synonyms: by allowed key, another name that the file may use for it.
+    init(
+        _ node: ScenarioNode, name: String, allowed: [String], synonyms: KeyValuePairs<String, String> = [:],
+        file: String
+    ) throws(ScenarioError) {
+        let allowed = allowed + synonyms.map(\.value)
         guard case .mapping(let entries) = node.content else {
             throw ScenarioError(
                 file: file, line: node.position.line, column: node.position.column,
@@ -25,14 +32,27 @@ struct MappingReader {
         self.entries = entries
         self.file = file
         self.name = name
+        self.synonyms = synonyms
         position = node.position
+        for (key, synonym) in synonyms where keys.contains(key) {
+            guard let entry = entries.first(where: { $0.key == synonym }) else { continue }
+            throw error(at: entry.position, "'\(synonym)' and '\(key)' are the same setting: leave one out")
+        }
+    }
+
+    /// The name under which the file has a key.
+    private func spelling(of key: String) -> String {
+        synonyms.first { $0.key == key && keys.contains($0.value) }?.value ?? key
     }
 
     /// The keys of the mapping, in order.
     var keys: [String] { entries.map(\.key) }
 
     /// The value of a key, if it exists.
-    subscript(key: String) -> ScenarioNode? { entries.first { $0.key == key }?.value }
+    subscript(key: String) -> ScenarioNode? {
+        let key = spelling(of: key)
+        return entries.first { $0.key == key }?.value
+    }
 
     /// The value of a mandatory key.
     ///
@@ -51,7 +71,7 @@ struct MappingReader {
     func text(_ key: String) throws(ScenarioError) -> String? {
         guard let value = self[key] else { return nil }
         guard case .scalar(let text) = value.content, !text.isEmpty else {
-            throw error(at: value.position, "\(key) must be a single value, not \(value.kind)")
+            throw error(at: value.position, "\(spelling(of: key)) must be a single value, not \(value.kind)")
         }
         return text
     }
@@ -61,7 +81,7 @@ struct MappingReader {
         guard let text = try text(key) else { return nil }
         guard let value = parse(text) else {
             let plain = LeadingZeros.removed(from: text).flatMap { parse($0) == nil ? nil : "; write '\($0)'" }
-            throw error(at: self[key]!.position, "\(key) must be \(form), not '\(text)'\(plain ?? "")")
+            throw error(at: self[key]!.position, "\(spelling(of: key)) must be \(form), not '\(text)'\(plain ?? "")")
         }
         return value
     }

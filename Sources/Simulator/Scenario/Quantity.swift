@@ -8,14 +8,21 @@ enum Quantity {
     /// Bytes: `500B`, `64kB`, `2GiB`.
     static func bytes(_ text: String) -> UInt64? { WrittenQuantity.bytes(text) }
 
-    /// Bytes per second: `100MB/s`.
-    static func rate(_ text: String) -> UInt64? { WrittenQuantity.rate(text) }
+    /// Bytes per second: `100MB/s`, or a number of bits that is rounded up to bytes.
+    static func rate(_ text: String) -> UInt64? { WrittenQuantity.rate(text) ?? bitRate(text).map { ($0 - 1) / 8 + 1 } }
 
-    /// Bits per second, at least one: `64kbit`, `200Mbit`, `1Gbit`.
+    /// Bits per second, at least one: `64kbit`, `1Gbit/s`, `10Gbps`, `100MB/s`.
     static func bitRate(_ text: String) -> UInt64? {
-        let units: [(String, UInt64)] = [("bit", 1), ("kbit", 1_000), ("Mbit", 1_000_000), ("Gbit", 1_000_000_000)]
-        guard let rate = WrittenQuantity.scaled(text, units: units), rate > 0 else { return nil }
+        let fromBytes = WrittenQuantity.rate(text).flatMap { $0 <= UInt64.max / 8 ? 8 * $0 : nil }
+        guard let rate = fromBytes ?? WrittenQuantity.scaled(text, units: bitUnits), rate > 0 else { return nil }
         return rate
+    }
+
+    private static let bitPrefixes: [WrittenQuantity.Unit] = [
+        ("", 1), ("k", 1_000), ("K", 1_000), ("M", 1_000_000), ("G", 1_000_000_000),
+    ]
+    private static let bitUnits: [WrittenQuantity.Unit] = bitPrefixes.flatMap { prefix in
+        ["bit", "bit/s", "bps"].map { (name: prefix.name + $0, factor: prefix.factor) }
     }
 
     /// How many times as much, in thousandths: `50x`, `1.5x`.

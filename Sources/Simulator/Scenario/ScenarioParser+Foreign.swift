@@ -11,9 +11,8 @@ extension ScenarioParser {
     /// Reads `like`, which also sets the times of that broker and of its adapter.
     mutating func readLikeness(_ reader: MappingReader) throws(ScenarioError) {
         let kinds = Scenario.BrokerModel.Kind.allCases.map(\.rawValue).joined(separator: ", ")
-        guard let kind = try reader.value("like", "one of \(kinds)", Scenario.BrokerModel.Kind.init(rawValue:)) else {
-            return
-        }
+        let kind = try reader.value("like", "one of \(kinds)") { Scenario.BrokerModel.Kind(rawValue: $0.lowercased()) }
+        guard let kind else { return }
         if let votes = reader["votes"] {
             throw error(at: votes, "like already says how the groups vote: leave votes out")
         }

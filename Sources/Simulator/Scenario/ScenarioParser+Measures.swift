@@ -111,9 +111,9 @@ extension ScenarioParser {
     }
 
     private static func comparison(_ text: String, _ parse: (String) -> UInt64?) -> (Expectation.Comparison, UInt64)? {
-        let parts = text.split(separator: " ", maxSplits: 1).map(String.init)
-        guard parts.count == 2, let comparison = Expectation.Comparison(rawValue: parts[0]),
-            let limit = parse(parts[1])
+        let sign = text.drop { $0 == " " }.prefix { "<=>".contains($0) }
+        guard let comparison = Expectation.Comparison(rawValue: String(sign)),
+            let limit = parse(String(text[sign.endIndex...].drop { $0 == " " }))
         else { return nil }
         return (comparison, limit)
     }

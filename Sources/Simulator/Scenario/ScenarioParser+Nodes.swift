@@ -126,13 +126,22 @@ extension ScenarioParser {
         if let over = try reader.duration("over") { scenario.joinOver = over }
     }
 
+    /// The keys of `nodes.config` that are short for a setting in an agent's file.
+    private static let agentNames: KeyValuePairs<String, String> = [
+        "probe": "probe_interval", "timeout": "probe_timeout", "indirect": "indirect_probes",
+        "suspicion": "suspicion_multiplier", "retransmit": "retransmit_multiplier", "leave": "leave_duration",
+        "renew": "renew_interval", "gossip": "gossip_interval", "moves": "maximum_moves",
+        "moves_in": "maximum_moves_in", "moves_out": "maximum_moves_out", "rack_moves_in": "maximum_rack_moves_in",
+        "rack_moves_out": "maximum_rack_moves_out", "copy_rate": "maximum_bytes_per_second",
+    ]
+
     private mutating func readConfiguration(_ node: ScenarioNode) throws(ScenarioError) {
         let reader = try MappingReader(
             node, name: "nodes.config",
             allowed: [
                 "probe", "timeout", "indirect", "suspicion", "retransmit", "leave", "retention", "without",
                 "suspicion_spread", "suspicion_confirmations", "local_health_limit",
-            ] + ScenarioParser.coordinationKeys, file: file)
+            ] + ScenarioParser.coordinationKeys, synonyms: Self.agentNames, file: file)
         var configuration = scenario.configuration
         if let value = try reader.duration("probe") { configuration.membership.probeInterval = value }
         if let value = try reader.duration("timeout") { configuration.membership.probeTimeout = value }

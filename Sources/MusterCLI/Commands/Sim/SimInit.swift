@@ -69,7 +69,7 @@ struct SimInit: AsyncParsableCommand {
         if nodes == nil, racks != nil || !topic.isEmpty { throw ValidationError("--racks and --topic need --nodes") }
         if let like {
             let kinds = BrokerKind.allCases.map(\.rawValue)
-            guard kinds.contains(like) else {
+            guard kinds.contains(like.lowercased()) else {
                 throw ValidationError("--like must be one of \(kinds.joined(separator: ", "))")
             }
             if cluster == nil, nodes == nil { throw ValidationError("--like needs --cluster or --nodes") }
@@ -108,7 +108,7 @@ struct SimInit: AsyncParsableCommand {
     }
 
     private func portrait() async throws -> ClusterPortrait {
-        let kind = like.flatMap(BrokerKind.init)
+        let kind = like.flatMap { BrokerKind(rawValue: $0.lowercased()) }
         if let cluster {
             let file = try PlanInput.read(cluster, brokers: brokers, logDirs: logDirs)
             for warning in file.warnings { Terminal.say("muster: \(warning.text)") }

@@ -1,0 +1,41 @@
+import Cluster
+import Testing
+
+@testable import Simulator
+
+/// A scenario accepts what operators write elsewhere.
+@Suite struct UsualFormsTests {
+    private func scenario(config: String = "", brokers: String = "", limit: String = "< 1m") throws -> Scenario {
+        let text = """
+            format: 1
+            name: x
+            run: {until: 10s}
+            nodes: {count: 3, config: {\(config)}}
+            brokers: {\(brokers)}
+            expect: {measure: {detect: "\(limit)"}}
+            """
+        return try Scenario(parsing: text, file: "x")
+    }
+
+    @Test(arguments: ["1Gbit", "1Gbit/s", "1 Gbps", "1000Mbps", "125MB/s"])
+    func ratesAreBitsOrBytes(text: String) throws {
+        #expect(try scenario(brokers: "bandwidth: \(text)").brokers.bandwidth == 125_000_000)
+        #expect(Quantity.bitRate(text) == 1_000_000_000)
+    }
+
+    @Test(arguments: ["1G", "1gb/s", "0bit", "9EB/s"])
+    func ambiguousAndImpossibleRatesAreRefused(text: String) { #expect(Quantity.bitRate(text) == nil) }
+
+    @Test func spacesAndCapitalsAreOptional() throws {
+        #expect(try scenario(limit: "<1m").expectations.map(\.claim) == scenario().expectations.map(\.claim))
+        #expect(try scenario(brokers: "like: Kafka").brokers.likeness == .kafka)
+    }
+
+    @Test func settingsHaveTheirNamesFromTheAgentsFile() throws {
+        #expect(try scenario(config: "maximum_bytes_per_second: 5kB/s").configuration.maximumBytesPerSecond == 5_000)
+        let twice = #expect(throws: ScenarioError.self) { try scenario(config: "moves: 1, maximum_moves: 2") }
+        #expect(twice?.message == "'maximum_moves' and 'moves' are the same setting: leave one out")
+        let wrong = #expect(throws: ScenarioError.self) { try scenario(config: "probe_interval: 2") }
+        #expect(wrong?.message.hasPrefix("probe_interval must be a time") == true)
+    }
+}
