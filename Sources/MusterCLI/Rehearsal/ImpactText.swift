@@ -29,6 +29,9 @@ enum ImpactText {
             .init(label: "replicas back", text: recovery(of: impact)),
             .init(label: "copied", text: Units.bytes(impact.copiedBytes)),
         ]
+        if let seconds = impact.movedSeconds {
+            lines.append(.init(label: "moves done", text: "after \(Units.duration(seconds))"))
+        }
         if let disk = impact.fullestDisk {
             let share = disk.percent.map { ", \($0) %" } ?? ""
             lines.append(.init(label: "fullest disk", text: "\(disk.node) with \(Units.bytes(disk.bytes))\(share)"))

@@ -14,6 +14,8 @@ struct SimulatedBrokers {
     struct Process {
         /// How often it was started.
         var starts: UInt64 = 0
+        /// Whether it is down after a controlled shutdown, in which a broker like Kafka first leaves every ISR.
+        var hasShutDown = false
         /// The factor by which it copies slower than usual, in thousandths.
         var slowness: UInt64 = 1_000
         /// How it lies, if it does.

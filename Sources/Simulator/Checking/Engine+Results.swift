@@ -40,6 +40,7 @@ extension Engine {
         for invariant in Invariant.allCases where !listed.contains(invariant) && observer.violations[invariant] != nil {
             results.append(result(of: invariant, name: "always \(invariant.rawValue)"))
         }
+        results += unmeasuredFaults()
         // Measures are compared only at the end.
         for result in results where !result.passed && !observer.breaches.contains(where: { $0.name == result.name }) {
             observer.keepBreach(of: result.name, result.detail, at: nil)

@@ -47,6 +47,7 @@ extension Engine {
         if !hosts[node].isBrokerUp { brokers.processes[node].starts += 1 }
         (hosts[node].isBrokerUp, hosts[node].brokerCrashedAt) = (true, nil)
         brokers.processes[node].hasJoined = true
+        brokers.processes[node].hasShutDown = false
         unsettleBrokers()
         placement.brokerChanged(at: node, isUp: true, at: now)
         hosts[node].startsBroker = false
@@ -55,10 +56,11 @@ extension Engine {
     }
 
     /// Stops a node's broker.
-    mutating func stopBroker(_ node: Int) {
+    mutating func stopBroker(_ node: Int, isControlled: Bool = false) {
         guard hosts[node].isBrokerUp else { return }
         settleBrokers(isChanging: true)
         hosts[node].isBrokerUp = false
+        brokers.processes[node].hasShutDown = isControlled
         unsettleBrokers()
         placement.brokerChanged(at: node, isUp: false, at: now)
         hosts[node].brokerNumber &+= 1

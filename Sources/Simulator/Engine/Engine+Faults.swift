@@ -207,7 +207,7 @@ extension Engine {
         case .beginRestart(let node):
             if !isQuiet { beginRestart(of: node, fault: index) }
         case .stopBroker(let node):
-            stopBroker(node)
+            stopBroker(node, isControlled: true)
         case .startAgent(let node) where hosts[node].isUp && nodes[node].isLeaving:
             // A pause has delayed the end of the former process.
             act(.step(fault: index, step), at: now + 1_000_000_000)

@@ -11,6 +11,8 @@ extension Engine {
         if !adapters.isEmpty { settleBrokers(isChanging: true) }
         if !brokers.groups.isEmpty { noteComplaints() }
         noteLeaders()
+        let objections = observer.evidence.counts[Metric.objections.index]
+        defer { if observer.evidence.counts[Metric.objections.index] > objections { noteRefusal(of: action) } }
         switch action {
         case .start(let node): start(node, keepsState: true)
         case .begin(let fault):
@@ -95,7 +97,7 @@ extension Engine {
     /// Stops a node's process and, unless `keepsBroker` is set, its broker.
     mutating func stop(_ node: Int, as state: SimulatedHost.State, keepsBroker: Bool = false) {
         if !keepsBroker {
-            stopBroker(node)
+            stopBroker(node, isControlled: state == .left)
             hosts[node].startsBroker = true
         }
         let peers = nodes[node].peersToRemember(at: hosts[node].clock(at: now))

@@ -112,7 +112,7 @@ extension Engine {
         case .nothing:
             break
         case .broker:
-            stopBroker(node)
+            stopBroker(node, isControlled: true)
             act(.step(fault: fault, .startBroker(node: node)), at: now + options.down)
         case .agent, .host:
             guard hosts[node].isUp else { return }

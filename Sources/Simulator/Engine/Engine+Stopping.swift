@@ -84,7 +84,7 @@ extension Engine {
     private mutating func stop(_ node: Int, of fault: Int) {
         guard case .stopWhenSafe(_, let down, _) = scenario.timeline[fault].action else { return }
         podStops.removeAll { $0.node == node }
-        stopBroker(node)
+        stopBroker(node, isControlled: true)
         if hosts[node].isUp {
             nodes[node].stop(at: hosts[node].clock(at: now), into: &effects)
             drain(node)

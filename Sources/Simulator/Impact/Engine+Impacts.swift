@@ -12,6 +12,7 @@ extension Engine {
     mutating func watchImpacts() {
         guard now >= scenario.warmup, var watch = impacts.take() else { return }
         defer { impacts = watch }
+        watch.note(changes: brokers.changes, copied: brokers.copiedBytes, at: now)
         let changed = brokers.news(since: &watch.groupsSeen, at: now)
         if !changed.isEmpty {
             let (reach, count) = (brokerReach, brokers.processes.count(where: \.hasJoined))
@@ -67,6 +68,7 @@ extension Engine {
         if watch.counts != (0, 0), !watch.open.isEmpty {
             causes = (actingCoordinator ?? operatorsAgent).map { scenario.explain(view(of: $0)) } ?? ["no agent runs"]
         }
+        let isMoving = brokers.movingGroups > 0
         return watch.records.indices.map { index in
             let record = watch.records[index]
             let lacking = record.isOpen ? watch.counts.short : 0
@@ -82,6 +84,9 @@ extension Engine {
                         node: hosts[filling.node].name, bytes: filling.bytes,
                         percent: filling.share.map { ($0 + 9_999) / 10_000 })
                 }, causes: [])
+            if !record.isOpen || !isMoving {
+                impact.movedSeconds = record.movedAt.map { Engine.seconds($0 - record.at) }
+            }
             if !impact.hasRecovered { impact.causes = causes }
             return impact
         }
@@ -143,8 +148,9 @@ extension SimulatedBrokers {
         let isWaiting =
             model.voting == .none
             && voters.contains { voter in
-                !reach(leader, voter)
-                    && (hears(leader, voter, at: time, reach) || !reachesOwnQuorum(from: leader, reach))
+                guard !reach(leader, voter) else { return false }
+                guard reachesOwnQuorum(from: leader, reach) else { return true }
+                return !processes[voter].hasShutDown && hears(leader, voter, at: time, reach)
             }
         return (acknowledging >= needed && !isWaiting && time >= groups[index].electedAt, inSync)
     }

@@ -45,6 +45,8 @@ public struct FaultImpact: Hashable, Sendable, Encodable {
     public var fullestDisk: Disk?
     /// What an agent says is wrong at the end, if replicas are missing or writes are refused then.
     public var causes: [String]
+    /// How long it took until the last replica or leader had moved. Nil if none moved, or if some still do at the end.
+    public var movedSeconds: Double?
 
     /// Whether every replica is back, and every partition takes writes again.
     public var hasRecovered: Bool { recoveredSeconds != nil && outages.allSatisfy(\.ended) }
@@ -54,6 +56,7 @@ public struct FaultImpact: Hashable, Sendable, Encodable {
         case atSeconds = "at_seconds"
         case detectedSeconds = "detected_seconds"
         case recoveredSeconds = "recovered_seconds"
+        case movedSeconds = "moved_seconds"
         case copiedBytes = "copied_bytes"
         case fullestDisk = "fullest_disk"
     }

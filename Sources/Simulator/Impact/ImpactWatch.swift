@@ -10,6 +10,10 @@ struct ImpactWatch {
         var detectedAt: UInt64?
         /// When the last missing replica was back; nil if none has been missing.
         var wholeAt: UInt64?
+        /// When a replica or a leader was last moved; nil if none was.
+        var movedAt: UInt64?
+        /// Whether the line is an operation that an agent has refused, or that has failed.
+        var isRefused = false
         /// By group: for how long it took no writes, apart from a time that still lasts.
         var stopped: [Int: UInt64] = [:]
         var fullest: Filling?
@@ -39,6 +43,8 @@ struct ImpactWatch {
     private(set) var counts = (short: 0, stopped: 0)
     /// When the groups were last looked at, and the disks.
     var (groupsSeen, disksSeen) = (SimulatedBrokers.Bookmark(), SimulatedBrokers.Bookmark())
+    /// The counters of committed steps and copied bytes, as last noted.
+    private var progress: (changes: UInt64, copied: UInt64) = (0, 0)
 
     init(groups: Int) {
         stops = Array(repeating: nil, count: groups)
@@ -82,6 +88,13 @@ struct ImpactWatch {
         }
         stops[group] = takesWrites ? nil : (time, records.count)
         counts.stopped += takesWrites ? -1 : 1
+    }
+
+    /// Notes the brokers' counters of committed steps and copied bytes.
+    mutating func note(changes: UInt64, copied: UInt64, at time: UInt64) {
+        guard progress != (changes, copied) else { return }
+        progress = (changes, copied)
+        for index in open { records[index].movedAt = time }
     }
 
     /// Notes the fullest disk of this moment.

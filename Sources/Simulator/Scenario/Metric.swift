@@ -152,6 +152,9 @@ enum Metric: String, CaseIterable, Sendable {
         }
     }
 
+    /// Whether it is a figure of ``FaultImpact``.
+    var isImpact: Bool { [.writeOutage, .recovery, .copied, .diskPeak].contains(self) }
+
     /// What it means if it has no value.
     var absence: String {
         switch self {

@@ -1,0 +1,45 @@
+import TestSupport
+import Testing
+
+@testable import Simulator
+
+/// A rehearsal passes only for what it has measured.
+@Suite struct RehearsalVerdictTests {
+    private func gap(_ cluster: RehearsedCluster) throws -> String? {
+        try cluster.report().expectations.first { $0.name == "every fault is measured" && !$0.passed }?.detail
+    }
+
+    @Test(arguments: [
+        ("{at: 5s, crash: n3}", "'crash n3' begins during the warm-up: move it to 10s or later"),
+        ("{at: 5s, for: 2s, crash: n3}, {at: 10s, crash: n4}", "'crash n3' begins during the warm-up"),
+        ("{when: {copied: 50%}, crash: n3}", "never began"), ("{at: 10s, roll: {nodes: all}}", "has not finished"),
+        ("{at: 10s, direct: {drain: [n2, n3]}}", "was refused"),
+        ("{at: 10s, direct: {drain: n3}}", "leaves replicas on n3"),
+    ])
+    func anUnmeasuredFaultFailsTheRun(timeline: String, text: String) throws {
+        let detail = try #require(try gap(RehearsedCluster(timeline: timeline, run: "until: 10.2s")))
+        #expect(detail.contains(text))
+    }
+
+    @Test func aNodeMayBeDownFromTheWarmUpOn() throws {
+        #expect(
+            try gap(RehearsedCluster(timeline: "{at: 5s, crash: n4}, {at: 10s, crash: n3}", run: "until: 11s")) == nil)
+    }
+
+    @Test(.long, arguments: ["direct: {drain: n3}", "join: 1"])
+    func anOperationHasADuration(line: String) throws {
+        let table = ["t/0 1GB n1 n2 n3", "t/1 1GB n2 n3 n4", "t/2 1GB n3 n4 n1", "t/3 1GB n4 n1 n2"]
+        var cluster = RehearsedCluster(timeline: "{at: 60s, \(line)}", table: table)
+        let report = try cluster.report()
+        let seconds = try #require(report.faults.first?.movedSeconds)
+        #expect(report.passed && (10...120).contains(seconds), "\(report)")
+        cluster.run = "until: \(Int(seconds) + 54)s"
+        #expect(try gap(cluster) != nil)
+    }
+
+    @Test(.long, arguments: ["roll: {nodes: all, down: 12s}", "stop-when-safe: {nodes: n1, down: 12s}"])
+    func aControlledShutdownStopsNoWrites(line: String) throws {
+        let report = try RehearsedCluster(timeline: "{at: 30s, \(line)}").report()
+        #expect(report.passed && report.faults[0].outages.isEmpty && report.faults[0].recoveredSeconds ?? 0 > 12)
+    }
+}
