@@ -136,6 +136,23 @@ import Testing
         #expect(try scenario(portrait).text.contains("60s, crash: b}"))
     }
 
+    @Test func theNodeWithTheMostBytesFails() throws {
+        var portrait = try cluster(more: #""broker": "kafka""#)
+        portrait.cluster.partitions += [
+            Partition(id: PartitionID(topic: "small", index: 0), replicationFactor: 1, replicas: ["a"], bytes: 1),
+            Partition(id: PartitionID(topic: "large", index: 0), replicationFactor: 1, replicas: ["d"], bytes: 1 << 30),
+        ]
+        #expect(try scenario(portrait).text.contains("60s, crash: d}"))
+    }
+
+    @Test(arguments: [(3, 120_000_000_000), (4, nil)] as [(Int, UInt64?)])
+    func aLostNodeReturnsOnlyIfNoneCanReplaceIt(nodes: Int, downtime: UInt64?) throws {
+        let topics = [TopicDeclaration(name: "orders", partitions: 2, replicationFactor: 3)]
+        var scenario = try scenario(ClusterPortrait(nodes: nodes, racks: 0, topics: topics, like: .kafka)).scenario
+        scenario.timeline[0].duration = 120_000_000_000
+        #expect(scenario.losing(each: .node).map(\.scenario.downtime) == Array(repeating: downtime, count: nodes))
+    }
+
     @Test func aNameWithAnAddressBecomesANumber() throws {
         let json =
             #"{"nodes": [{"id": "rabbit@10.0.0.3"}, {"id": "10.0.0.4"}, {"id": "[fd00::5]:4222"}], "partitions": []}"#

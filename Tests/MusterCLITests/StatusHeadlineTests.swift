@@ -155,7 +155,7 @@ import Testing
         }
         #expect(
             StatusHeadline.problems(status) == [
-                "n3 is dead, and no other node has room for some replicas: start it, or add a node",
+                "n3 is dead, and too few nodes are left for some replicas: start it, or add a node",
                 "cannot place orders/0 and 23 more: 3 replicas wanted, 2 nodes can hold one",
             ])
     }

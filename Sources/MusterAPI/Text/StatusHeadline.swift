@@ -111,7 +111,9 @@ package enum StatusHeadline {
             ["not-enough-nodes", "not-enough-capacity"].contains($0.reason.rule)
         }
         if lacksRoom, !isMoving {
-            return "\(who) \(verb) \(state), and no other node has room for some replicas: "
+            let lacksNodes = status.refused.contains { $0.reason.rule == "not-enough-nodes" }
+            let cause = lacksNodes ? "too few nodes are left" : "no other node has room"
+            return "\(who) \(verb) \(state), and \(cause) for some replicas: "
                 + "start \(count == 1 ? "it" : "them"), or add a node"
         }
         return "\(who) \(verb) \(state); \(progress(status))"

@@ -37,9 +37,9 @@ struct ClusterPortrait {
 
     var kind: BrokerKind? { if case .like(let kind)? = brokers { kind } else { nil } }
 
-    /// By node: its replicas, and their bytes.
-    var holdings: [String: (replicas: Int, bytes: UInt64)] {
-        var holdings: [String: (replicas: Int, bytes: UInt64)] = [:]
+    /// By node: the bytes of its replicas, and their number.
+    var holdings: [String: (bytes: UInt64, replicas: Int)] {
+        var holdings: [String: (bytes: UInt64, replicas: Int)] = [:]
         for partition in cluster.partitions {
             for node in partition.replicas {
                 holdings[node, default: (0, 0)].replicas += 1

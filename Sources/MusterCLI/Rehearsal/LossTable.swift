@@ -9,17 +9,23 @@ struct LossTable {
     struct Row: Encodable {
         var lost: String
         var report: SimulationReport
+        /// After how many seconds it returned; nil: never.
+        var downSeconds: Double?
 
         /// Whether the cluster has recovered, and all expectations hold.
         var isSurvived: Bool { report.passed && report.faults.allSatisfy(\.hasRecovered) }
 
-        private enum CodingKeys: String, CodingKey { case lost, survived }
+        private enum CodingKeys: String, CodingKey {
+            case lost, survived
+            case downSeconds = "down_seconds"
+        }
 
         func encode(to encoder: any Encoder) throws {
             try report.encode(to: encoder)
             var container = encoder.container(keyedBy: CodingKeys.self)
             try container.encode(lost, forKey: .lost)
             try container.encode(isSurvived, forKey: .survived)
+            try container.encodeIfPresent(downSeconds, forKey: .downSeconds)
         }
     }
 
@@ -52,7 +58,18 @@ struct LossTable {
             return (["without \(row.lost):"] + (failed + causes).map { "  " + $0 }).map(\.printable).joined(
                 separator: "\n")
         }
-        return ([table.render(isColoured: isColoured)] + reasons).joined(separator: "\n\n")
+        return ([table.render(isColoured: isColoured)] + notes + reasons).joined(separator: "\n\n")
+    }
+
+    private var notes: [String] {
+        var notes: [String] = []
+        let returning = rows.filter { $0.downSeconds != nil }
+        if let seconds = returning.first?.downSeconds {
+            notes.append(
+                "\(returning.map(\.lost.printable).listed(most: 5)): down for only \(Units.duration(seconds)), "
+                    + "because too few nodes would be left to replace the replicas")
+        }
+        return notes
     }
 
     private static func cells(of impact: FaultImpact) -> [String] {

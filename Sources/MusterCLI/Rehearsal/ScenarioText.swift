@@ -14,7 +14,7 @@ struct ScenarioText {
 
     let portrait: ClusterPortrait
     let names: ScenarioNames
-    let holdings: [String: (replicas: Int, bytes: UInt64)]
+    let holdings: [String: (bytes: UInt64, replicas: Int)]
     /// The nodes that run.
     let running: [Node]
     /// By node: the word that selects its rack.

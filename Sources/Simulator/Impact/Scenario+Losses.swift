@@ -8,6 +8,8 @@ extension Scenario {
     ///
     /// The loss takes the place of the timeline after the warm-up; earlier lines say how the cluster is. Of the
     /// expectations only those stay that fit any fault: the rules, `never` about healthy members, and the limits of each run.
+    ///
+    /// A loss is permanent, unless too few nodes would be left for the replicas and the file's crash has a duration.
     package func losing(each loss: Loss) -> [(name: String, scenario: Scenario)] {
         var base = self
         base.timeline.removeAll { $0.at >= warmup || $0.trigger != nil }
@@ -27,10 +29,25 @@ extension Scenario {
         let time = timeline.map(\.at).filter { $0 >= warmup }.min() ?? warmup
         return places(of: loss).map { name, selector in
             var scenario = base
-            scenario.timeline.append(
-                Fault(at: time, action: .crash(selector), text: "at \(time) for 0 crash \(selector.text)"))
+            let duration = canReplace(selector.fixedNodes ?? []) ? nil : downtime
+            let text = "at \(time) for \(duration ?? 0) crash \(selector.text)"
+            scenario.timeline.append(Fault(at: time, duration: duration, action: .crash(selector), text: text))
             return (name, scenario)
         }
+    }
+
+    /// After how many nanoseconds the nodes of the first crash after the warm-up return; nil if they do not.
+    package var downtime: UInt64? {
+        timeline.first { if case .crash = $0.action { $0.at >= warmup } else { false } }?.duration
+    }
+
+    /// Whether the other brokers are enough for all replicas of each partition in the table.
+    private func canReplace(_ lost: [Int]) -> Bool {
+        let others = nodes.indices.filter {
+            nodes[$0].isInitial && nodes[$0].own.hasBroker != false && !lost.contains($0)
+        }
+        let permitted = brokers.confinements.map { $0.count(where: others.contains) }
+        return brokers.placed.allSatisfy { $0.wants <= $0.confinement.map { permitted[$0] } ?? others.count }
     }
 
     /// Whether any node is in a rack.

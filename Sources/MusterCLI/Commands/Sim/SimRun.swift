@@ -135,7 +135,9 @@ struct SimRun: ParsableCommand {
         let rows = losses.enumerated().map { done, loss in
             let bar = Progress.bar(UInt64(done), of: UInt64(losses.count))
             if isWatched { Terminal.write("\r\u{1B}[K\(bar) \(done)/\(losses.count)", to: 2, isEssential: false) }
-            return LossTable.Row(lost: loss.name, report: queue.next().report)
+            return LossTable.Row(
+                lost: loss.name, report: queue.next().report,
+                downSeconds: loss.scenario.downtime.map { Double($0) / 1e9 })
         }
         if isWatched { Terminal.write("\r\u{1B}[K", to: 2, isEssential: false) }
         let table = LossTable(of: loss, rows)
