@@ -1,4 +1,5 @@
 import Cluster
+import InputDiagnostics
 import MusterAPI
 import Placement
 import PlacementFiles
@@ -49,7 +50,13 @@ extension InspectedCluster {
             for name in replicas where !lost.contains(name) { held[name, default: 0].add(saturating: group.bytes) }
             if !lost.isEmpty { file.lostReplicas[id] = lost }
             if let leader = group.leader, leader != replicas.first { file.substitutes[id] = leader }
-            if let needs = group.needs, needs > 0 { file.leastInSync[id.topic] = min(needs, Int(Int16.max)) }
+            if let needs = group.needs, needs > 0 {
+                file.leastInSync[id.topic] = max(file.leastInSync[id.topic] ?? 0, min(needs, Int(Int16.max)))
+            }
+            if group.becomes == nil, look.knowsMembers(of: group) {
+                let behind = look.standing(of: group).voters.filter { $0.condition != .inSync }.map(\.node)
+                if !behind.isEmpty { file.outOfSync[id] = behind }
+            }
             var stays = group.leader == nil || group.becomes != nil
             if !group.requires.isEmpty {
                 let selectors = allowed[group.requires] ?? selectors(having: group.requires)
@@ -77,7 +84,22 @@ extension InspectedCluster {
             if withFailedDisks.contains(node.name) { file.failedDisks[node.name] = node.rules.failedDisks }
         }
         file.followElections()
+        file.omissions = omissions
+        file.omissions += Omission.bound.phrase(look.groups.count { allowed[$0.requires]?.isEmpty == true })
         return (file, kept)
+    }
+
+    /// What the survey reports, and a cluster file cannot express.
+    private var omissions: [String] {
+        let shown = look.groups.filter { managed.select($0.partition.topic) }
+        var phrases = unseen.map { String($0.printable.unicodeScalars.prefix(ClusterFile.nameLimit / 4)) }
+        phrases += Omission.unmanaged.phrase(look.groups.count - shown.count)
+        phrases += Omission.reassigning.phrase(shown.count { $0.becomes != nil })
+        phrases += Omission.watched.phrase(look.watched.count { $0.id.kind != WatchedGroup.quorum })
+        phrases += Omission.limited.phrase(shown.count { $0.limits != nil || $0.reserves != nil })
+        phrases += Omission.volatile.phrase(shown.count { $0.isVolatile == true })
+        phrases += Omission.cappedMinimum.phrase(shown.count { $0.copyStopsWrites == true })
+        return phrases
     }
 
     /// The members that a group has after the broker's own change, the one that should lead first.

@@ -15,7 +15,7 @@ extension ClusterPortrait {
     ) {
         self.init(cluster: ClusterFile(nodes: [], partitions: []))
         if topics.contains(where: { $0.constraints?.pin != nil || $0.constraints?.excludeLeader != nil }) {
-            omissions.append(Self.wishes)
+            cluster.omissions.append(Self.wishes)
         }
         let managed = partitions.compactMap { record -> PartitionRecord? in
             var record = record
@@ -25,10 +25,8 @@ extension ClusterPortrait {
             }
             return record.replicationFactor > 0 ? record : nil
         }
-        if managed.count < partitions.count {
-            omissions.append(
-                "\(Units.count(partitions.count - managed.count, "partition")) that Muster does not manage")
-        }
+        cluster.omissions += Omission.unmanaged.phrase(partitions.count - managed.count)
+        cluster.omissions += Omission.reassigning.phrase(managed.count(where: \.isBeingReassigned))
         brokers = Self.brokers(of: driver, managed)
         (self.voters, settings, brokerless) = (voters, setup?.settings, Set(setup?.brokerless ?? []))
         let agents = Dictionary(members.compactMap { member in member.broker.map { ($0, member.name) } }) { first, _ in
@@ -64,17 +62,22 @@ extension ClusterPortrait {
         cluster.partitions.append(
             Partition(
                 id: id, replicationFactor: record.replicationFactor, replicas: replicas,
-                bytes: record.replicas.map(\.totalBytes).max() ?? 0))
+                bytes: record.replicas.map(\.totalBytes).max() ?? 0, load: record.traffic))
+        let behind = voters.filter { $0.state != .inSync }.map(\.member)
+        if !behind.isEmpty, !record.isBeingReassigned { cluster.outOfSync[id] = behind }
         guard let needed = record.neededForWrites, brokers != .own else { return }
         let hasVotes = kind.map { $0 != .kafka } ?? (brokers == .foreign(hasVotes: true))
-        if !hasVotes || needed > voters.count / 2 + 1 { cluster.leastInSync[id.topic] = needed }
+        if !hasVotes || needed > voters.count / 2 + 1 {
+            cluster.leastInSync[id.topic] = max(needed, cluster.leastInSync[id.topic] ?? 0)
+        }
     }
 
     /// Members that have left count only if a partition or the list of voters still names them.
     ///
     /// - Parameter running: the nodes on which a replica is known to work.
     private mutating func addNodes(_ members: [MemberRecord], running: Set<String>) {
-        let named = Set(cluster.partitions.flatMap(\.replicas) + (voters ?? []))
+        let holders = Set(cluster.partitions.flatMap(\.replicas))
+        let named = holders.union(voters ?? [])
         var nodes: [String: Node] = [:]
         for member in members where member.state != .left || named.contains(member.name) {
             let states: [String: Node.State] = [
@@ -92,6 +95,9 @@ extension ClusterPortrait {
             nodes[name] = Node(id: name, state: isAgentless ? .up : .dead)
             if isAgentless { agentless.append(name) }
         }
+        let stopped = holders.subtracting(running).filter { nodes[$0]?.state != .dead }
+        for name in stopped { nodes[name]?.state = .dead }
+        cluster.omissions += Omission.liveAgents.phrase(stopped.count)
         cluster.nodes = nodes.values.sorted { $0.id.isNaturallyBefore($1.id) }
     }
 
@@ -124,4 +130,8 @@ extension ClusterPortrait {
             assumedDisks.insert(node.id)
         }
     }
+}
+
+extension PartitionRecord {
+    fileprivate var isBeingReassigned: Bool { replicas.count > replicationFactor }
 }

@@ -32,8 +32,19 @@ struct ClusterPortrait {
     var agentless: [String] = []
     /// The number of racks, if the nodes are `n1`, `n2` and so on and are dealt to them in turn.
     var dealtRacks: Int?
+
     /// What the scenario leaves out, as noun phrases.
-    var omissions: [String] = []
+    var omissions: [String] {
+        let unsynced = cluster.partitions.count { cluster.outOfSync[$0.id] != nil && leader(of: $0) == nil }
+        let busy = cluster.partitions.count { $0.load ?? 0 > 0 }
+        return cluster.omissions + Omission.unsynced.phrase(unsynced) + Omission.traffic.phrase(busy)
+    }
+
+    /// The replica that leads when the run begins. Nil if none is in sync.
+    func leader(of partition: Partition) -> String? {
+        let inSync = partition.replicas.filter { cluster.outOfSync[partition.id]?.contains($0) != true }
+        return inSync.first { $0 == cluster.substitutes[partition.id] } ?? inSync.first
+    }
 
     var kind: BrokerKind? { if case .like(let kind)? = brokers { kind } else { nil } }
 
@@ -74,9 +85,10 @@ extension ClusterPortrait {
         }
         // A scenario would create them anew.
         cluster.partitions.removeAll { $0.replicas.isEmpty && file.lostReplicas[$0.id] != nil }
-        if case let lost = file.partitions.count - cluster.partitions.count, lost > 0 {
-            omissions.append("\(Units.count(lost, "partition")) with all replicas on failed disks")
-        }
+        cluster.omissions += Omission.lost.phrase(file.partitions.count - cluster.partitions.count)
+        cluster.omissions += Omission.otherData.phrase(
+            file.nodes.count { $0.capacity == nil && file.otherBytes[$0.id] != nil })
+        adoptConditions()
         for (index, node) in file.nodes.enumerated() {
             cluster.nodes[index].capacity = node.capacity.map { $0 - min($0, file.otherBytes[node.id] ?? 0) }
             if node.state == .up, file.failedDisks[node.id] != nil { cluster.nodes[index].state = .cordoned }
@@ -87,7 +99,22 @@ extension ClusterPortrait {
             case .exclude, .within, .keep: false
             }
         }
-        if hasWishes { omissions.append(Self.wishes) }
+        if hasWishes { cluster.omissions.append(Self.wishes) }
+    }
+
+    /// Takes the ISR from Kafka's text.
+    private mutating func adoptConditions() {
+        let conditions = cluster.conditions
+        for partition in cluster.partitions {
+            guard let condition = conditions[partition.id], !condition.isBeingReassigned else { continue }
+            // An eligible leader replica is not in the ISR.
+            let inSync = (condition.inSync ?? partition.replicas).filter { !condition.eligible.contains($0) }
+            cluster.outOfSync[partition.id] = partition.replicas.filter {
+                condition.isLeaderless || !inSync.contains($0)
+            }
+        }
+        cluster.omissions += Omission.reassigning.phrase(conditions.values.count(where: \.isBeingReassigned))
+        cluster.omissions += Omission.bound.phrase(conditions.values.count(where: \.isBound))
     }
 
     /// The constraints that a scenario's table cannot have.

@@ -45,18 +45,28 @@ extension ScenarioText {
             cluster.partitions.contains { $0.bytes == 0 } ? "its size (assumed to be 0B if unknown)" : "its size"
         let size = portrait.hasSizes ? known : "its size (assumed)"
         let ids = Set(cluster.nodes.map(\.id))
+        let lines = cluster.partitions.map { line(of: $0, among: ids) }
+        let lag = "  # assumed: a replica that is behind copies the whole partition, from the fault on."
         return ["topics: |", "  # A partition, \(size), and the nodes of its replicas with the leader first."]
-            + cluster.partitions.map { line(of: $0, among: ids) }
+            + (lines.contains { $0.contains(" behind=") } ? [lag] : []) + lines
     }
 
     private func line(of partition: Partition, among known: Set<String>) -> String {
         var (replicas, settings) = (partition.replicas, [String]())
         if partition.replicationFactor != replicas.count { settings.append("wants=\(partition.replicationFactor)") }
         if let needs = cluster.leastInSync[partition.id.topic] { settings.append("needs=\(min(64, needs))") }
-        if let leader = cluster.substitutes[partition.id], let place = replicas.firstIndex(of: leader), place > 0 {
-            settings.append("prefers=\(names[replicas[0]])")
+        // Without a replica in sync, the data is most likely on a node that is down.
+        let leader = portrait.leader(of: partition) ?? replicas.first(where: dead.contains)
+        if let leader, let place = replicas.firstIndex(of: leader), place > 0 {
+            if portrait.brokers != .own, !dead.contains(replicas[0]) {
+                settings.append("prefers=\(names[replicas[0]])")
+            }
             replicas.insert(replicas.remove(at: place), at: 0)
         }
+        let behind = replicas.dropFirst().filter {
+            cluster.outOfSync[partition.id]?.contains($0) == true && !dead.contains($0)
+        }
+        if !behind.isEmpty { settings.append("behind=" + behind.map { names[$0] }.joined(separator: ",")) }
         if let permitted = portrait.confinements[partition.id]?.filter(known.contains) {
             // If no node fits, no other one takes a replica either.
             let nodes = permitted.isEmpty ? partition.replicas : permitted

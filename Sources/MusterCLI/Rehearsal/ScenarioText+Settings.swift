@@ -40,6 +40,12 @@ extension ScenarioText {
         if portrait.kind == .kafka, cluster.partitions.contains(where: { cluster.leastInSync[$0.id.topic] == nil }) {
             lines.append("  needs: 1  # assumed: min.insync.replicas, where the table below has none")
         }
+        if portrait.kind == .kafka,
+            cluster.partitions.contains(where: { cluster.leastInSync[$0.id.topic] ?? 0 > $0.replicationFactor })
+        {
+            lines.append(
+                "  caps_needs: true  # assumed: Kafka 3.7 or later, which needs no more replicas than there are")
+        }
         if !portrait.agentless.isEmpty { lines.append("  agentless: \(names.list(portrait.agentless))") }
         return lines + quorumLines + [links] + voterLines
     }

@@ -17,6 +17,8 @@ struct ScenarioText {
     let holdings: [String: (bytes: UInt64, replicas: Int)]
     /// The nodes that run.
     let running: [Node]
+    /// The nodes that are down.
+    let dead: Set<String>
     /// By node: the word that selects its rack.
     private let racks: [String: String]
 
@@ -27,6 +29,7 @@ struct ScenarioText {
         let nodes = portrait.cluster.nodes
         (self.portrait, names, holdings) = (portrait, ScenarioNames(nodes), portrait.holdings)
         running = nodes.filter { $0.state != .dead && !portrait.agentless.contains($0.id) }
+        dead = Set(nodes.filter { $0.state == .dead }.map(\.id))
         let words = Scenario.rackNames(of: nodes.map { $0.domain.map(DomainName.fitting) })
         racks = Dictionary(
             uniqueKeysWithValues: zip(nodes, words).compactMap { node, word in word.map { (node.id, $0) } })
@@ -47,7 +50,7 @@ struct ScenarioText {
             "#   muster sim run \(name).yaml              what happens after the fault below",
             "#   muster sim run \(name).yaml --each \(each)  the same for the loss of each \(each)",
         ]
-        if !portrait.omissions.isEmpty { lines.append("# Left out: \(portrait.omissions.joined(separator: "; ")).") }
+        lines += portrait.omissions.map { YAMLText.comment("Left out: \($0).") }
         return lines + [
             "format: 1", "name: \(name)", "about: A rehearsal of a failure.",
             "run: {warmup: 50s, until: \(min(20 * recoveryMinutes, 2 * Self.mostMinutes))m, ends: settled}  # it ends once nothing more happens",
@@ -92,8 +95,9 @@ struct ScenarioText {
         func ids(_ state: Node.State) -> [String] { cluster.nodes.filter { $0.state == state }.map(\.id) }
         var lines: [String] = []
         if !ids(.dead).isEmpty { lines.append("  - {at: 30s, crash: \(names.list(ids(.dead)))}  # down now") }
-        if !ids(.draining).isEmpty {
-            lines.append("  - {at: 30s, direct: {drain: \(names.list(ids(.draining)))}}  # as now")
+        // One line for each: a list would go through the preflight again, which may refuse it.
+        for id in ids(.draining) {
+            lines.append("  - {at: 30s, direct: {drain: \(YAMLText.word(names[id]))}}  # as now")
         }
         for id in ids(.cordoned) + ids(.maintenance) {
             lines.append("  - {at: 30s, direct: {cordon: \(YAMLText.word(names[id]))}}  # takes no replicas now")

@@ -19,6 +19,12 @@ enum YAMLText {
         return "\"" + parts.joined() + "\""
     }
 
+    static func comment(_ text: String) -> String {
+        "# "
+            + text.unicodeScalars.map { $0.properties.isAlphabetic || (" "..."~").contains($0) ? String($0) : "?" }
+            .joined()
+    }
+
     static func list(_ texts: [String]) -> String { "[" + texts.map(word).joined(separator: ", ") + "]" }
 
     /// Exact, in the largest unit that leaves a whole number.

@@ -46,6 +46,12 @@ enum ClusterCheck {
                 }
             }
         }
+        for (id, behind) in cluster.outOfSync.sorted(by: { $0.key < $1.key }) {
+            let replicas = names[id].map { cluster.partitions[$0].replicas } ?? []
+            if let wrong = behind.first(where: { !replicas.contains($0) }) {
+                throw fail("outOfSync", "'\(wrong)' has no replica of \(id)")
+            }
+        }
     }
 
     private static let tooLong = "has a name of more than \(ClusterFile.nameLimit) bytes"

@@ -9,7 +9,9 @@ struct ClusterDocument: Decodable {
     var broker: String?
     var quorum: [String]
     var leastInSync: [String: Int]
-    var leaders: [PartitionID: String] = [:]
+    var leaders: [PartitionID: String]
+    var outOfSync: [PartitionID: [String]]
+    var omissions: [String]
 
     /// All constraints, each with its place in the file.
     var rules: [(place: String, rules: [PlacementRule])] {
@@ -39,7 +41,11 @@ struct ClusterDocument: Decodable {
 
     init(from decoder: any Decoder) throws {
         let fields = try Fields(
-            decoder, known: ["nodes", "partitions", "constraints", "broker", "quorum", "minInSync", "leaders"])
+            decoder,
+            known: [
+                "nodes", "partitions", "constraints", "broker", "quorum", "minInSync", "leaders", "outOfSync",
+                "leftOut",
+            ])
         constraints = try fields.optional("constraints") ?? []
         nodes = try fields.required("nodes")
         partitions = try fields.required("partitions")
@@ -50,13 +56,24 @@ struct ClusterDocument: Decodable {
         {
             throw fields.problem("minInSync", "\(wrong) is not from 1 to \(Int16.max)")
         }
-        let named: [String: NodeReference] = try fields.optional("leaders") ?? [:]
-        for (name, leader) in named.sorted(by: { $0.key < $1.key }) {
+        leaders = try Self.byPartition(NodeReference.self, "leaders", in: fields).mapValues(\.text)
+        outOfSync = try Self.byPartition([NodeReference].self, "outOfSync", in: fields).mapValues { $0.map(\.text) }
+        omissions = try fields.optional("leftOut") ?? []
+        if let wrong = omissions.lazy.compactMap(ClusterCheck.problem).first { throw fields.problem("leftOut", wrong) }
+    }
+
+    private static func byPartition<Value: Decodable>(_: Value.Type, _ key: String, in fields: Fields) throws
+        -> [PartitionID: Value]
+    {
+        let named: [String: Value] = try fields.optional(key) ?? [:]
+        var values: [PartitionID: Value] = [:]
+        for (name, value) in named.sorted(by: { $0.key < $1.key }) {
             guard let id = PartitionID(name) else {
-                throw fields.problem("leaders", "'\(name)' is not a partition; expected, for example, orders/3")
+                throw fields.problem(key, "'\(name)' is not a partition; expected, for example, orders/3")
             }
-            leaders[id] = leader.text
+            values[id] = value
         }
+        return values
     }
 }
 

@@ -95,6 +95,7 @@ extension ClusterFile {
                 warnings.append(warning)
             }
             if let topic = description.unannounced {
+                omissions.append("the partitions that the text does not describe")
                 warnings.append(
                     Reason(
                         rule: "partial-description",

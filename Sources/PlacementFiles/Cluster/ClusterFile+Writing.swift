@@ -29,9 +29,15 @@ extension ClusterFile {
                 $0 == partition.replicas.first ? nil : ("\(partition.id)", Self.quoted($0))
             }
         }
-        let values = [
+        let behind = partitions.compactMap { partition -> (String, String)? in
+            let lost = lostReplicas[partition.id] ?? []
+            let nodes = outOfSync[partition.id]?.filter { partition.replicas.contains($0) && !lost.contains($0) } ?? []
+            return nodes.isEmpty ? nil : ("\(partition.id)", Self.list(nodes))
+        }
+        let values: [(String, String?)] = [
             ("broker", broker.map(Self.quoted)), ("quorum", quorum.isEmpty ? nil : Self.list(quorum)),
             ("minInSync", mapping(leastInSync.map { ($0, "\($1)") })), ("leaders", mapping(leaders)),
+            ("outOfSync", mapping(behind)), ("leftOut", omissions.isEmpty ? nil : Self.list(omissions)),
         ]
         return values.compactMap { name, value in value.map { "  \"\(name)\": \($0)" } }
     }

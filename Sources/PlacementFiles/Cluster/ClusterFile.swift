@@ -8,7 +8,7 @@ package import Placement
 ///  "partitions":[{"topic":"orders","partition":0,"replicationFactor":3,"replicas":["b1","b2","b3"],"bytes":1073741824}]}
 /// ```
 /// The first replica leads. `domain`, `weight`, `state`, `capacity`, `bytes`, `load` and `constraints` are optional.
-/// So are `disk`, `broker`, `quorum`, `minInSync` and `leaders`, which say how the cluster behaves in a failure.
+/// So are `disk`, `broker`, `quorum`, `minInSync`, `leaders`, `outOfSync` and `leftOut`, which are for rehearsals.
 /// Ids may be integers. An unknown key is an error, because a misspelt `wieght` would lead to a wrong plan.
 package struct ClusterFile: Hashable, Sendable {
     /// A node's disk, in bytes.
@@ -59,6 +59,10 @@ package struct ClusterFile: Hashable, Sendable {
     package var quorum: [String] = []
     /// By node.
     package var disks: [String: Disk] = [:]
+    /// By partition: the nodes whose replicas are not in sync, in Muster's JSON. Kafka's text has ``conditions`` instead.
+    package var outOfSync: [PartitionID: [String]] = [:]
+    /// What its source knew of the cluster and the file does not describe, as noun phrases.
+    package var omissions: [String] = []
 
     package init(nodes: [Node], partitions: [Partition], rules: [PlacementRule] = []) {
         self.nodes = nodes
@@ -81,6 +85,8 @@ package struct ClusterFile: Hashable, Sendable {
             rules: rules.flatMap(\.rules))
         (broker, quorum) = (document.broker, document.quorum)
         (leastInSync, substitutes) = (document.leastInSync, document.leaders)
+        outOfSync = document.outOfSync
+        omissions = document.omissions
         for node in document.nodes { disks[node.node.id] = node.disk }
         do throws(ClusterFileError) {
             try ClusterCheck.check(self, file: file)

@@ -22,6 +22,8 @@ struct ReplicaGroup {
         var isUnknown: Bool { isBlank && known.index == 0 }
         /// It was complete at some time.
         var wasWhole = false
+        /// It is out of sync when the run begins, and stays so until the first fault.
+        var startsBehind = false
         /// Its process has stopped, although its broker runs.
         var isStopped = false
         /// Since when it has not heard from the leader; nil if it does.

@@ -30,6 +30,7 @@ extension SimulatedBrokers {
             guard processes[copy.node].lie == nil, let leader = node(leading: copy.group), leader != copy.node,
                 groups[copy.group].isCaughtUp(leader), reach(copy.node, leader)
             else { continue }
+            if time <= catchUpAt, groups[copy.group].replica(at: copy.node)?.startsBehind == true { continue }
             incoming[copy.node] += 1
             serving[leader] += 1
             if processes[leader].throttle.groups.contains(copy.group) { throttled[leader] += 1 }

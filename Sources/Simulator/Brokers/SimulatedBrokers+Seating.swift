@@ -18,6 +18,8 @@ extension Scenario.BrokerModel {
         var prefers: Int?
         /// The only nodes that may hold it, as an index of ``Scenario/BrokerModel/confinements``.
         var confinement: Int?
+        /// The followers that are out of sync.
+        var behind: [Int] = []
     }
 }
 
@@ -29,8 +31,11 @@ extension SimulatedBrokers {
         let voters = placed.nodes.map { ids[$0] }
         let configuration = GroupConfiguration(index: 1, epoch: 0, voters: voters, leader: ids[leader])
         (groups[index].configuration, groups[index].firstMembers) = (configuration, voters)
-        groups[index].replicas = placed.nodes.sorted().map {
-            ReplicaGroup.Replica(node: $0, bytes: placed.bytes, known: configuration, wasWhole: true)
+        groups[index].replicas = placed.nodes.sorted().map { node in
+            let isBehind = placed.behind.contains(node)
+            return ReplicaGroup.Replica(
+                node: node, bytes: isBehind ? 0 : placed.bytes, known: configuration, wasWhole: true,
+                startsBehind: isBehind)
         }
         if model.voting == .none { groups[index].preferred = ids[placed.prefers ?? leader] }
     }

@@ -99,6 +99,8 @@ struct SimulatedBrokers {
     var consumerLeaders: [Int: Int] = [:]
 
     let model: Scenario.BrokerModel
+    /// When the replicas that start out of sync begin to catch up.
+    let catchUpAt: UInt64
     let ids: [MemberID]
     let names: [String]
     let racks: [String?]
@@ -147,6 +149,7 @@ struct SimulatedBrokers {
 
     init(_ scenario: Scenario, seed: UInt64 = 0, ids: [MemberID]) {
         model = scenario.brokers
+        catchUpAt = scenario.firstFaultAt
         self.ids = ids
         names = scenario.nodes.map(\.name)
         racks = scenario.nodes.map(\.rack)

@@ -26,7 +26,7 @@ extension Scenario {
         if base.expectations.isEmpty {
             base.expectations = [Expectation(claim: .always(.nothingLost), name: "always nothing-lost")]
         }
-        let time = timeline.map(\.at).filter { $0 >= warmup }.min() ?? warmup
+        let time = firstFaultAt
         return places(of: loss).map { name, selector in
             var scenario = base
             let duration = canReplace(selector.fixedNodes ?? []) ? nil : downtime
@@ -35,6 +35,9 @@ extension Scenario {
             return (name, scenario)
         }
     }
+
+    /// When the first line after the warm-up begins, or else when the warm-up ends.
+    var firstFaultAt: UInt64 { timeline.map(\.at).filter { $0 >= warmup }.min() ?? warmup }
 
     /// After how many nanoseconds the nodes of the first crash after the warm-up return; nil if they do not.
     package var downtime: UInt64? {

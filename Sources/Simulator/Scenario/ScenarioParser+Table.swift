@@ -6,7 +6,7 @@ import Placement
 extension ScenarioParser {
     private typealias Placed = Scenario.BrokerModel.PlacedPartition
 
-    private static let tableKeys = ["wants", "needs", "prefers", "within"]
+    private static let tableKeys = ["wants", "needs", "prefers", "within", "behind"]
     private static let replicaCounts = 1...64
 
     /// Reads lines like `orders/3 64MB n2 n5 n1 needs=2`.
@@ -69,6 +69,8 @@ extension ScenarioParser {
             case "needs": placed.needs = try replicaCount(value, of: key, at: place)
             case "prefers": placed.prefers = try nodes(named: [value], at: place).first
             case "within": within = try nodes(named: value.split(separator: ",").map(String.init), at: place).sorted()
+            case "behind":
+                placed.behind = try nodes(named: value.split(separator: ",").map(String.init), at: place).sorted()
             default:
                 throw error(
                     at: place, "unknown setting '\(key)'" + ScenarioError.suggestion(for: key, among: Self.tableKeys))
@@ -80,6 +82,11 @@ extension ScenarioParser {
         guard placed.prefers.map(placed.nodes.contains) ?? true else {
             throw error(at: place, "the preferred leader of \(id) must hold one of its replicas")
         }
+        guard placed.behind.allSatisfy(placed.nodes.dropFirst().contains) else {
+            throw error(at: place, "only followers of \(id) can be behind")
+        }
+        // An empty replica of an empty partition would be in sync.
+        if !placed.behind.isEmpty { placed.bytes = max(1, placed.bytes) }
         guard within?.isEmpty != true else { throw error(at: place, "within must name nodes, as in 'within=n1,n2,n3'") }
         return (placed, within)
     }

@@ -37,6 +37,14 @@ import Testing
         #expect(try gap(cluster) != nil)
     }
 
+    @Test(.long, arguments: ["kafka", "rabbitmq", "nats"])
+    func writesWaitForAReplicaThatIsBehind(broker: String) throws {
+        let table = ["behind/0 2GB n1 n2 n3 needs=2 behind=n3", "sound/0 2GB n1 n2 n3 needs=2"]
+        let report = try RehearsedCluster(timeline: "{at: 60s, crash: n2}", broker: broker, table: table).report()
+        #expect(report.passed, "\(report)")
+        #expect(report.faults[0].outages.filter { $0.seconds > 19 }.map(\.topic) == ["behind"])
+    }
+
     @Test(.long, arguments: ["roll: {nodes: all, down: 12s}", "stop-when-safe: {nodes: n1, down: 12s}"])
     func aControlledShutdownStopsNoWrites(line: String) throws {
         let report = try RehearsedCluster(timeline: "{at: 30s, \(line)}").report()

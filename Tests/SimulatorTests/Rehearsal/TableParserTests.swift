@@ -62,6 +62,7 @@ import Testing
         ("b/0 1MB k.3", "no node 'k.3': the nodes are those of nodes.list; did you mean 'k.2'?"),
         ("b/0 1MB 1 need=2", "unknown setting 'need'; did you mean 'needs'?"), ("b/0 1MB 1 wants=0", "wants must be"),
         ("b/0 1MB 1 prefers=3", "the preferred leader of b/0"), ("b/0 1MB 1 within=", "within must name nodes"),
+        ("b/0 1MB 1 3 behind=1", "only followers of b/0"), ("b/0 1MB 1 behind=3", "only followers of b/0"),
     ])
     func aWrongLineIsNamed(line: String, message: String) {
         let error = #expect(throws: ScenarioError.self) {

@@ -85,7 +85,9 @@ struct SimInit: AsyncParsableCommand {
     }
 
     func run() async throws {
-        Terminal.write(try SimInit.text(of: await portrait(), name: name), to: 1, isEssential: true)
+        let portrait = try await portrait()
+        Terminal.write(try SimInit.text(of: portrait, name: name), to: 1, isEssential: true)
+        for omission in portrait.omissions { Terminal.say("muster: the scenario leaves out \(omission)") }
     }
 
     /// The file, once it is known that `muster sim run` reads it.
