@@ -13,9 +13,28 @@ public enum Simulation {
     public static func run(
         _ scenario: Scenario, seed: UInt64, elapsed: (() -> Void) -> Double = Simulation.measure
     ) -> SimulationReport {
+        run(scenario, seed: seed, progress: nil, elapsed: elapsed)
+    }
+
+    /// How far a run has come.
+    package struct Progress: Sendable {
+        /// The simulated time, including copies that were fast-forwarded.
+        package var seconds: Double
+        package var copiedBytes: UInt64
+    }
+
+    /// The same run, with a call after each simulated second.
+    package static func run(
+        _ scenario: Scenario, seed: UInt64, progress: ((Progress) -> Void)?, elapsed: (() -> Void) -> Double
+    ) -> SimulationReport {
         var engine = Engine(scenario, seed: seed)
         var report: SimulationReport?
         let seconds = elapsed {
+            let second: UInt64 = 1_000_000_000
+            while let progress, min(scenario.until, engine.settling.endedAt) - engine.now > second {
+                engine.run(until: engine.now + second)
+                progress(Progress(seconds: Double(engine.rehearsedTime) / 1e9, copiedBytes: engine.brokers.copiedBytes))
+            }
             engine.run(until: scenario.until)
             report = engine.report()
         }

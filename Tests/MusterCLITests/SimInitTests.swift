@@ -232,6 +232,13 @@ import Testing
         #expect(try scenario(portrait).scenario.configuration.failureSettings == portrait.settings)
     }
 
+    @Test func aLongRunShowsItsProgress() {
+        var line = RunProgress(title: "mine", isTerminal: false)
+        let progress = Simulation.Progress(seconds: 90, copiedBytes: 2_048)
+        let text = "mine: 1m30s simulated, 2.0 KiB copied\n"
+        #expect([1, 3, 4, 13].map { line.text(for: progress, after: .seconds($0)) } == [nil, text, nil, text])
+    }
+
     @Test func readsTopics() {
         #expect(SimInit.topic("orders:24:3") == TopicDeclaration(name: "orders", partitions: 24, replicationFactor: 3))
         #expect(SimInit.topic("a:1:99")?.replicationFactor == 64)

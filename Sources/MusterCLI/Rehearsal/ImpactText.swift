@@ -32,6 +32,9 @@ enum ImpactText {
         if let seconds = impact.movedSeconds {
             lines.append(.init(label: "moves done", text: "after \(Units.duration(seconds))"))
         }
+        if let seconds = impact.estimatedSeconds {
+            lines.append(.init(label: "estimated", text: "\(Units.duration(seconds)) of that time, from the bandwidth"))
+        }
         if let disk = impact.fullestDisk {
             let share = disk.percent.map { ", \($0) %" } ?? ""
             lines.append(.init(label: "fullest disk", text: "\(disk.node) with \(Units.bytes(disk.bytes))\(share)"))

@@ -69,6 +69,9 @@ struct LossTable {
                 "\(returning.map(\.lost.printable).listed(most: 5)): down for only \(Units.duration(seconds)), "
                     + "because too few nodes would be left to replace the replicas")
         }
+        if rows.contains(where: { $0.report.faults.last?.estimatedSeconds != nil }) {
+            notes.append("the time of long copies is estimated from the bandwidth")
+        }
         return notes
     }
 

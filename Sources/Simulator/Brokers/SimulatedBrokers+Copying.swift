@@ -42,12 +42,12 @@ extension SimulatedBrokers {
             let shares = (bandwidth(of: copy.node) / incoming[copy.node], bandwidth(of: source) / serving[source])
             let rate = min(shares.0, shares.1, limit(of: copy, from: source, among: throttled[source]))
             sent[source] += rate
-            let (high, low) = rate.multipliedFullWidth(by: elapsed)
+            let (high, low) = rate.multipliedFullWidth(by: min(elapsed, .max / speedup) * speedup)
             let (sum, carry) = low.addingReportingOverflow(copies[place].rest)
             let paid = UInt64(1_000_000_000).dividingFullWidth((min(high + (carry ? 1 : 0), 999_999_999), sum))
             copies[place].rest = paid.remainder
             processes[source].sent &+= paid.quotient
-            if receive(paid.quotient, copy) { isWhole = true }
+            if receive(paid.quotient, copy, from: source) { isWhole = true }
         }
         if isWhole { areCopiesStale = true }
     }
@@ -121,13 +121,15 @@ extension SimulatedBrokers {
     }
 
     /// Adds copied bytes to a replica. Returns whether that completes it.
-    private mutating func receive(_ bytes: UInt64, _ copy: Copy) -> Bool {
+    private mutating func receive(_ bytes: UInt64, _ copy: Copy, from source: Int) -> Bool {
         let size = groups[copy.group].size
         guard let place = groups[copy.group].replicas.firstIndex(where: { $0.node == copy.node }) else { return false }
         let held = groups[copy.group].replicas[place].bytes
         guard held < size else { return false }
         let part = min(bytes, size - held)
         copiedBytes += part
+        processes[source].window.sent += Double(part)
+        processes[copy.node].window.received += Double(part)
         groups[copy.group].replicas[place].bytes += part
         groups[copy.group].acknowledge(voters: nodes(of: groups[copy.group].configuration.voters))
         guard held + part == size else { return false }
@@ -138,7 +140,7 @@ extension SimulatedBrokers {
         return true
     }
 
-    private func bandwidth(of node: Int) -> UInt64 {
+    func bandwidth(of node: Int) -> UInt64 {
         // The slowness is at least 1,000, so the quotient fits.
         processes[node].slowness.dividingFullWidth(model.bandwidth.multipliedFullWidth(by: 1_000)).quotient
     }

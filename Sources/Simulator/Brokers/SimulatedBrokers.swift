@@ -35,6 +35,8 @@ struct SimulatedBrokers {
         var pausedSince: UInt64?
         /// The bytes of all copies that it has sent.
         var sent: UInt64 = 0
+        /// The bytes of replicas that have crossed its link in the present window of ``FastForward``.
+        var window: (sent: Double, received: Double) = (0, 0)
         /// Whether it has sent so much for copies that its followers are behind.
         var isSwamped = false
         /// Whether the other brokers count it as one of them.
@@ -115,6 +117,8 @@ struct SimulatedBrokers {
     var copiesRevision: UInt64 = 0
     /// The time up to which copying was simulated.
     var copiedUntil: UInt64 = 0
+    /// How many times faster than their rates copies proceed; see ``FastForward``.
+    var speedup: UInt64 = 1
 
     /// The groups that applications write to, and the time up to which that was simulated.
     var flows: [Flow] = []

@@ -5,7 +5,7 @@ import SWIM
 
 extension Engine {
     /// How often the "eventually" expectations are checked, in nanoseconds.
-    private static let checkInterval: UInt64 = 100_000_000
+    static let checkInterval: UInt64 = 100_000_000
     /// How many member lists are compared with the published events per second.
     private static let sampleSize = 64
 
@@ -45,6 +45,7 @@ extension Engine {
         }
         lookAtHealth()
         lookForAgreement()
+        if recurring { fastForwardCopies() }
         watchImpacts()
         guard recurring, now.isMultiple(of: 1_000_000_000) else { return }
         checkConservation()

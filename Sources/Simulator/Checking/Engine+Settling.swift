@@ -15,6 +15,13 @@ extension Engine {
     /// is longer than the rule `it-ends` waits.
     private static let calm: (whole: UInt64, short: UInt64) = (30_000_000_000, 240_000_000_000)
 
+    /// Whether an `eventually` is still undecided.
+    var isExpectationAwaited: Bool {
+        observer.expectations.indices.contains {
+            observer.verdicts[$0] == .pending && observer.expectations[$0].claim.window != nil
+        }
+    }
+
     /// Ends a run with `ends: settled` once the cluster has recovered, or has nothing left to try.
     mutating func watchSettling() {
         guard scenario.endsSettled else { return }
@@ -23,10 +30,7 @@ extension Engine {
             settling.progress = (now, changes, brokers.copiedBytes)
         }
         let since = max(settling.lastActionAt, settling.progress.at, scenario.warmup)
-        let isAwaited = observer.expectations.indices.contains {
-            observer.verdicts[$0] == .pending && observer.expectations[$0].claim.window != nil
-        }
-        guard now >= since, now - since >= Engine.calm.whole, !isAwaited else { return }
+        guard now >= since, now - since >= Engine.calm.whole, !isExpectationAwaited else { return }
         let said = (actingCoordinator ?? operatorsAgent).map { view(of: $0) }
         guard said?.coordination.holds.allSatisfy({ $0.remaining == nil }) ?? true else { return }
         let isMoving = said?.plan?.moves.contains { !$0.state.isOver } ?? false

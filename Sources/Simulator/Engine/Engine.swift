@@ -75,6 +75,7 @@ struct Engine: ~Copyable {
     /// Their figures, once the run has finished.
     var faultImpacts: [FaultImpact] = []
     var settling = SettlingWatch()
+    var fastForward = FastForward()
     var podStops: [PodStop] = []
     var rolls: [SimulatedRoll] = []
     /// When each deaf node last sent to each other one, as `from * count + to`. Empty while no node has been deaf.

@@ -87,6 +87,7 @@ extension Engine {
             if !record.isOpen || !isMoving {
                 impact.movedSeconds = record.movedAt.map { Engine.seconds($0 - record.at) }
             }
+            if record.isOpen, watch.skipped > 0 { impact.estimatedSeconds = Engine.seconds(watch.skipped) }
             if !impact.hasRecovered { impact.causes = causes }
             return impact
         }

@@ -1,7 +1,7 @@
 /// What one line of the timeline did to the partitions, by what is true in the run.
 ///
 /// The figures count from the line's beginning until every replica is back and another line begins, or else to the end of
-/// the run. So lines that overlap share their figures. Times are exact to a tenth of a second.
+/// the run. So lines that overlap share their figures. Simulated times are exact to a tenth of a second.
 public struct FaultImpact: Hashable, Sendable, Encodable {
     /// A topic that took no writes for some time.
     public struct Outage: Hashable, Sendable, Encodable {
@@ -47,6 +47,8 @@ public struct FaultImpact: Hashable, Sendable, Encodable {
     public var causes: [String]
     /// How long it took until the last replica or leader had moved. Nil if none moved, or if some still do at the end.
     public var movedSeconds: Double?
+    /// How much of these times was calculated from bytes and bandwidth instead of simulated. Nil if none was.
+    public var estimatedSeconds: Double?
 
     /// Whether every replica is back, and every partition takes writes again.
     public var hasRecovered: Bool { recoveredSeconds != nil && outages.allSatisfy(\.ended) }
@@ -57,6 +59,7 @@ public struct FaultImpact: Hashable, Sendable, Encodable {
         case detectedSeconds = "detected_seconds"
         case recoveredSeconds = "recovered_seconds"
         case movedSeconds = "moved_seconds"
+        case estimatedSeconds = "estimated_seconds"
         case copiedBytes = "copied_bytes"
         case fullestDisk = "fullest_disk"
     }

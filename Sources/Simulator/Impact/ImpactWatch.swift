@@ -34,6 +34,8 @@ struct ImpactWatch {
     }
 
     var records: [Record] = []
+    /// The time that ``FastForward`` has saved. It begins to count only after the last line.
+    private(set) var skipped: UInt64 = 0
     /// The first of the records that are open. Those after it are open, too.
     private(set) var firstOpen = 0
     /// By group: since when it has taken no writes, and how many lines had begun then. Later ones have not caused it.
@@ -78,7 +80,7 @@ struct ImpactWatch {
         if isShort[group] == isWhole {
             isShort[group] = !isWhole
             counts.short += isWhole ? -1 : 1
-            for index in open where isWhole { records[index].wholeAt = time }
+            for index in open where isWhole { records[index].wholeAt = time + skipped }
         }
         guard takesWrites == (stops[group] != nil) else { return }
         if let stop = stops[group] {
@@ -94,7 +96,19 @@ struct ImpactWatch {
     mutating func note(changes: UInt64, copied: UInt64, at time: UInt64) {
         guard progress != (changes, copied) else { return }
         progress = (changes, copied)
-        for index in open { records[index].movedAt = time }
+        for index in open { records[index].movedAt = time + skipped }
+    }
+
+    /// Adds time that passes without the virtual clock.
+    ///
+    /// - Parameter staysStopped: whether a group that takes no writes now would take none for all that time.
+    mutating func skip(_ time: UInt64, staysStopped: (Int) -> Bool) {
+        skipped += time
+        guard time > 0, counts.stopped > 0 else { return }
+        for (group, stop) in stops.enumerated() {
+            guard let stop, staysStopped(group) else { continue }
+            for index in open where index < stop.records { records[index].stopped[group, default: 0] += time }
+        }
     }
 
     /// Notes the fullest disk of this moment.

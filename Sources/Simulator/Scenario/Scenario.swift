@@ -16,7 +16,7 @@ public struct Scenario: Sendable {
     /// When the run ends, in nanoseconds of virtual time.
     package var until: UInt64
     /// Whether the run ends earlier once nothing more happens in it.
-    var endsSettled = false
+    package var endsSettled = false
     /// When the cluster is expected to have formed. Expectations start here unless they say otherwise.
     package var warmup: UInt64 = 0
     /// When all faults end, in nanoseconds, if the file says so.

@@ -28,15 +28,17 @@ final class RunQueue: Sendable {
 
     private let batches: [Batch]
     private let jobs: Int
+    private let showsProgress: Bool
     private let upcoming = Mutex(Ticket())
     private let finished = Mutex<[Int: Run]>([:])
     private let hasFinished = DispatchSemaphore(value: 0)
     private let handedOut = Mutex(0)
 
     /// Starts the runs. With one job, ``next()`` makes each run in the thread that calls it.
-    init(_ batches: [Batch], jobs: Int) {
+    init(_ batches: [Batch], jobs: Int, showsProgress: Bool = false) {
         self.batches = batches.filter { !$0.seeds.isEmpty }
         self.jobs = jobs
+        self.showsProgress = showsProgress
         guard jobs > 1 else { return }
         for _ in 0..<jobs {
             DispatchQueue.global().async { while self.runOne() {} }
@@ -70,10 +72,27 @@ final class RunQueue: Sendable {
             return ticket
         }
         guard let ticket else { return false }
-        let (batch, start) = (batches[ticket.batch], ContinuousClock.now)
-        let run = Run(report: Simulation.run(batch.scenario, seed: batch.seeds[ticket.seed]), start: start, end: .now)
+        let run = make(ticket)
         finished.withLock { $0[ticket.number] = run }
         hasFinished.signal()
         return true
+    }
+
+    private func make(_ ticket: Ticket) -> Run {
+        let batch = batches[ticket.batch]
+        let start = ContinuousClock.now
+        let total = batches.reduce(0) { $0 + $1.seeds.count }
+        let title = batch.scenario.name + (total > 1 ? ", run \(ticket.number + 1) of \(total)" : "")
+        var line = RunProgress(title: title, isTerminal: Terminal.isTerminal(2))
+        let show = { (progress: Simulation.Progress) in
+            // Only the run that `next()` waits for, so that no line interrupts a report.
+            guard self.handedOut.withLock({ $0 }) == ticket.number + 1 else { return }
+            guard let text = line.text(for: progress, after: .now - start) else { return }
+            Terminal.write(text, to: 2, isEssential: false)
+        }
+        let report = Simulation.run(
+            batch.scenario, seed: batch.seeds[ticket.seed], progress: showsProgress ? show : nil,
+            elapsed: Simulation.measure)
+        return Run(report: report, start: start, end: .now)
     }
 }

@@ -69,7 +69,9 @@ struct SimRun: ParsableCommand {
         let jobs = min(jobs ?? SimRun.usualJobs(needing: memory), batches.reduce(0) { $0 + $1.seeds.count })
         // The heap grows in advance for runs that are made one at a time: by at most 4 GiB, because the machine has to have that memory.
         if jobs == 1 { Heap.grow(by: min(memory, 4 << 30), preparing: LargePages.request) }
-        let queue = RunQueue(batches, jobs: jobs)
+        // In a log only rehearsals show progress: the length of other runs is in their files.
+        let isRehearsal = batches.allSatisfy(\.scenario.endsSettled)
+        let queue = RunQueue(batches, jobs: jobs, showsProgress: isWatched || isRehearsal && !json)
         defer { queue.cancel() }
         var failedFiles = 0
         for ((file, scenario), chosen) in zip(scenarios, batches.map(\.seeds)) {
@@ -129,7 +131,8 @@ struct SimRun: ParsableCommand {
         let losses = scenario.losing(each: loss)
         let batches = losses.map { RunQueue.Batch(scenario: $0.scenario, seeds: [seed ?? scenario.seeds[0]]) }
         let queue = RunQueue(
-            batches, jobs: min(jobs ?? SimRun.usualJobs(needing: scenario.expectedMemory), batches.count))
+            batches, jobs: min(jobs ?? SimRun.usualJobs(needing: scenario.expectedMemory), batches.count),
+            showsProgress: !json)
         defer { queue.cancel() }
         let isWatched = Terminal.isTerminal(2) && !json
         let rows = losses.enumerated().map { done, loss in
