@@ -27,8 +27,10 @@ extension ClusterNode {
         for directive in directives {
             switch directive {
             case .drain(let node, _): drained.append(node)
-            case .cordon, .uncordon: break
-            default: return DirectiveObjection(.badName, "only drains, cordons and their ends can be given together")
+            case .cordon, .maintenance, .uncordon: break
+            default:
+                return DirectiveObjection(
+                    .badName, "only drains, cordons, maintenance and their ends can be given together")
             }
             if let objection = objection(to: directive) { return objection }
         }

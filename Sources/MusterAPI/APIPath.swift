@@ -9,7 +9,8 @@ public enum APIPath {
     /// All members as an array of ``MemberRecord``. `/v1/members/{name}` is one of them. `DELETE` forgets a dead member, and with `?force`
     /// also a live one.
     public static let members = "/v1/members"
-    /// The last part of the path of a member's ``StopRecord``: `/v1/members/{name}/stop`.
+    /// The last part of the path of a member's ``StopRecord``: `/v1/members/{name}/stop`. With `?with=n4,n5` these members count as
+    /// stopped, too.
     public static let memberStop = "stop"
     /// `POST`: announces that the agent's node is about to stop. Its leaders move off, and the ``StopRecord`` says whether it can stop now.
     /// Repeat the request until it can. With `?anyway` a node that was told not to stop says that it does, so
@@ -29,7 +30,7 @@ public enum APIPath {
     public static let scale = "/v1/scale"
     /// `GET`: the operators' directives as an array of ``DirectiveRecord``. `POST`: a ``DirectiveRequest``. The answer has status 202 if
     /// the request is accepted. Otherwise it is a ``Problem`` with status 409, whose type is the rule that forbids the request. An
-    /// array of drains, cordons and their ends is accepted or refused as a whole.
+    /// array of drains, cordons, maintenance and their ends is accepted or refused as a whole.
     public static let directives = "/v1/directives"
     /// `GET`: the voters, as a ``VoterRecord``. `POST`: an array with the names of the next voters, answered like a directive.
     /// With `?force` they take over from a majority that is lost.

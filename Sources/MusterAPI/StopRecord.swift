@@ -27,6 +27,8 @@ public struct StopRecord: Hashable, Codable, Sendable {
     public var loses: String?
     /// Why a roll does not begin with this member while the cluster is unhealthy; nil if nothing is against that.
     public var rollObstacle: String?
+    /// The members that the question named as stopped at the same time; nil if it named none.
+    public var with: [String]?
 
     /// Creates a record.
     public init(

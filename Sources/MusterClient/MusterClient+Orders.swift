@@ -7,7 +7,7 @@ extension MusterClient {
     /// How much longer an agent may take for an order that it first tries out with a plan.
     static let trialTime = TimeAmount.seconds(60)
 
-    /// Sends drains, cordons or their ends that take effect together, so that no replica is copied twice.
+    /// Sends drains, cordons, maintenance or their ends that take effect together, so that no replica is copied twice.
     public func direct(together requests: [DirectiveRequest]) async throws(MusterClientError) {
         try await post(requests, to: APIPath.directives, waiting: Self.trialTime)
     }

@@ -156,7 +156,13 @@ public final class MusterClient: Sendable {
 
     /// Whether a member can stop without any partition losing its leader or its majority in sync.
     public func stopRecord(of name: String) async throws(MusterClientError) -> StopRecord {
-        let path = "\(APIPath.members)/\(MusterClient.escape(name))/\(APIPath.memberStop)"
+        try await stopRecord(of: name, with: [])
+    }
+
+    /// The same while other members are stopped, too. Agents before 0.5.0 ignore them, and leave out `StopRecord.with`.
+    package func stopRecord(of name: String, with others: [String]) async throws(MusterClientError) -> StopRecord {
+        var path = "\(APIPath.members)/\(MusterClient.escape(name))/\(APIPath.memberStop)"
+        if !others.isEmpty { path += "?with=" + others.map { MusterClient.escape($0) }.joined(separator: ",") }
         let (status, body) = try await send(path, method: .GET, accepting: [200], waiting: MusterClient.lookTime)
         return try MusterClient.decode(body, status: status)
     }

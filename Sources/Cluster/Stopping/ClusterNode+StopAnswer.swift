@@ -16,16 +16,21 @@ extension ClusterNode {
 
     /// Whether a node can stop without any group losing its leader, or replicas that it needs.
     ///
-    /// - Parameter askedAt: when the question came, if that was earlier. Beside a broker that does not know Muster, a
-    ///   yes needs a look that began after it.
+    /// - Parameters:
+    ///   - others: members that would be down at the same time.
+    ///   - askedAt: when the question came, if that was earlier. Beside a broker that does not know Muster, a yes needs
+    ///     a look that began after it.
     /// - Complexity: O(replicas)
-    package func stopAnswer(for id: MemberID, askedAt: Instant? = nil, at now: Instant) -> StopAnswer {
+    package func stopAnswer(
+        for id: MemberID, with others: [MemberID] = [], askedAt: Instant? = nil, at now: Instant
+    ) -> StopAnswer {
         let request = id == local ? stopRequest : nil
+        var earlier = members(stoppingBefore: request.map { StopTurn($0.stage, of: id) }, besides: id)
+        for other in others where other != id && !earlier.contains(other) { earlier.append(other) }
         let evidence = nodeStandings.noting(
             nodeStandings.contacts(of: [id], in: replication.state.partitions), of: [id])
         let stop = Stop(
-            node: id, earlier: members(stoppingBefore: request.map { StopTurn($0.stage, of: id) }, besides: id),
-            evidence: evidence,
+            node: id, earlier: earlier, evidence: evidence,
             // The broker may be back: only the look can tell.
             isBrokerDown: evidence.standing(of: id).state == .down && (foreign?.allowsAbsence(of: id) ?? true), now: now
         )

@@ -11,7 +11,7 @@ extension ClusterNode {
     /// Announces that this node is about to stop. Returns whether it can stop now. To be called again and again until
     /// it can.
     ///
-    /// - Parameter askedAt: see ``stopAnswer(for:askedAt:at:)``.
+    /// - Parameter askedAt: see ``stopAnswer(for:with:askedAt:at:)``.
     /// - Returns: nil if the node is leaving or was superseded, so that it cannot tell.
     package mutating func prepareStop(
         askedAt: Instant? = nil, at now: Instant, into effects: inout ClusterEffects

@@ -344,9 +344,9 @@ final class NodeEngine {
     }
 
     /// Asks the logic whether a node can stop. Nil stands for this node, which is about to stop.
-    func stopAnswer(for id: MemberID?, askedAt: Instant) -> StopAnswer? {
+    func stopAnswer(for id: MemberID?, with others: [MemberID], askedAt: Instant) -> StopAnswer? {
         let now = Instant.now()
-        if let id { return node.stopAnswer(for: id, askedAt: askedAt, at: now) }
+        if let id { return node.stopAnswer(for: id, with: others, askedAt: askedAt, at: now) }
         guard !isFinished, !isLeaving else { return nil }
         let answer = node.prepareStop(askedAt: askedAt, at: now, into: &effects)
         perform(at: now)

@@ -29,8 +29,9 @@ extension APIRouter {
             logger.notice("member removed", metadata: ["event": "member-removed", "member": "\(name)"])
             return try Self.answer(["removed": name])
         }
-        router.get(route(APIPath.members + "/:name/" + APIPath.memberStop)) { _, context in
-            try Self.answer(await queries.stop(Self.parameter("name", context)))
+        router.get(route(APIPath.members + "/:name/" + APIPath.memberStop)) { request, context in
+            let others = request.uri.queryParameters["with"]?.split(separator: ",").map(String.init) ?? []
+            return try Self.answer(await queries.stop(Self.parameter("name", context), with: others))
         }
         router.post(route(APIPath.stop)) { request, _ in
             if request.uri.query == "anyway" { await queries.source.stopAnyway() }
