@@ -160,7 +160,8 @@ actor DirectoryBroker {
         guard !isAhead(partition, among: members) else { return .ignore(.newerFormat) }
         let group = store.newest(of: partition, among: members)?.group
         let change = StepDecision.decide(step, group: group, local: store.id) { isCaughtUp($0, partition) }
-        guard case .commit(let next) = change else { return change }
+        guard case .commit(var next) = change else { return change }
+        if !configuration.needsMajority { next.dropLearners(after: step.action) }
         if case .create = step.action {
             try create(partition, group: next)
         } else if var replica = replicas[partition] {
@@ -171,7 +172,7 @@ actor DirectoryBroker {
         } else {
             return .ignore(.wrongRole)
         }
-        return change
+        return .commit(next)
     }
 
     /// Whether a member of a newer release has written the group's configuration. Then the configuration that this
@@ -232,10 +233,13 @@ actor DirectoryBroker {
             let rest = awaited[partition]! - 1
             awaited[partition] = rest > 0 && replicas[partition] == nil ? rest : nil
         }
+        guard !configuration.needsMajority else { return }
+        replaceStoppedLeaders()
+        if isFullScan { findNewReplicas(among: everybody) }
     }
 
     /// Applies the newest configuration of a group to this member's replica.
-    private func follow(_ partition: PartitionID, among members: [String]) {
+    func follow(_ partition: PartitionID, among members: [String]) {
         guard !isAhead(partition, among: members), let newest = store.newest(of: partition, among: members) else {
             return
         }
@@ -269,7 +273,11 @@ actor DirectoryBroker {
 
     /// Reports all replicas if anything changed since the last report.
     func reportIfChanged(always: Bool = false) {
-        let reports = replicas.keys.sorted().map { replicas[$0]!.report(of: $0) }
+        let reports = replicas.keys.sorted().map { partition in
+            var report = replicas[partition]!.report(of: partition)
+            if !configuration.needsMajority { report.voting = .none }
+            return report
+        }
         guard always || reports != lastReport else { return }
         lastReport = reports
         report(reports)

@@ -29,6 +29,8 @@ public struct DirectoryDriver: BrokerDriver {
         public var partitionBytes: UInt64
         /// How many bytes this member copies per second, in all its copies together.
         public var copyRate: UInt64
+        /// Whether a partition needs a majority of its replicas, as with Raft. Otherwise one is enough, as with Kafka.
+        package var needsMajority = true
 
         /// Creates a configuration.
         public init(

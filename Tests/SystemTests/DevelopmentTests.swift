@@ -2,6 +2,7 @@ import Foundation
 import Glibc
 import LocalCluster
 import MusterAPI
+import MusterClient
 import TestSupport
 import Testing
 
@@ -43,6 +44,43 @@ import Testing
         for agent in agents { agent.send(SIGTERM) }
         try #require(await eventually(within: .seconds(10)) { !agents.contains(where: \.isRunning) })
         #expect(try FileManager.default.contentsOfDirectory(atPath: folder) == ["turn.lock"])
+    }
+
+    @Test(.long) func threePlaygroundAgentsRepairTheLossOfOne() async throws {
+        let agents = try (1...3).map { _ in try start("--playground", "--placement-recover-after", "4s") }
+        defer { for agent in agents { agent.killAndReap() } }
+        let victim = try await MusterClient.withClient(socketPath: "\(folder)/n1.sock") { client in
+            try #require(await eventually(within: .seconds(20)) { await Self.holders(client) == ["n1", "n2", "n3"] })
+            #expect(try await client.member("n1").leaders > 0)
+            return try await client.status()
+        }
+        #expect(try await Program.run("members", "--address", victim.address).status == 0)
+        try #require(agents.first { $0.identifier == victim.processID }).killAndReap()
+        try await MusterClient.withClient(socketPath: "\(folder)/n2.sock") { client in
+            try #require(await eventually(within: .seconds(30)) { await Self.holders(client) == ["n2", "n3"] })
+        }
+    }
+
+    /// The members with replicas of `orders`; nil unless it is fully replicated.
+    private static func holders(_ client: MusterClient) async -> Set<String>? {
+        guard let partitions = try? await client.partitions(topic: "orders") else { return nil }
+        guard partitions.allSatisfy({ $0.inSync == 2 && $0.leader != nil }) else { return nil }
+        return Set(partitions.flatMap(\.replicas).map(\.member))
+    }
+
+    @Test func aPlainAgentListensOnLoopbackAndPointsToThePlayground() async throws {
+        let address = "127.0.0.1:\(try LoopbackSocket.freePorts(1)[0])"
+        let agent = try start("--api-listen", address)
+        defer { agent.killAndReap() }
+        try #require(
+            try await eventually(within: .seconds(10)) {
+                try await Program.run("health", "--address", address).status == 0
+            })
+        let topic = try await Program.run(
+            "topics", "set", "t", "--partitions", "1", "--replicas", "1", "--address", address)
+        #expect(topic.status == 7 && topic.errors.contains("--dev --playground"), "\(topic)")
+        let mixed = try await Program.run("agent", "--playground", environment: environment)
+        #expect(mixed.status == 2 && mixed.errors.contains("without --playground: n1"), "\(mixed)")
     }
 
     @Test func aFolderThatOthersCanEnterIsRefused() async throws {

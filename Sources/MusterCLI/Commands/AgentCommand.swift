@@ -5,6 +5,7 @@ import Muster
 import MusterAPI
 import MusterClient
 import PacketSecurity
+import SWIM
 import Sidecar
 import SidecarConfiguration
 import SystemCalls
@@ -48,6 +49,9 @@ struct AgentCommand: AsyncParsableCommand {
     @Flag(help: "Try Muster: listen on loopback only, with a throwaway key, and join your other agents with --dev.")
     var dev = false
 
+    @Flag(help: "Like --dev, with a broker, a topic and the status page. Start three.")
+    var playground = false
+
     @Flag(name: .customLong("settings"), help: "List every setting with its default, then exit.")
     var listsSettings = false
 
@@ -64,7 +68,8 @@ struct AgentCommand: AsyncParsableCommand {
         parsing: .allUnrecognized, help: ArgumentHelp("Any settings, as options.", valueName: "setting"))
     var settings: [String] = []
 
-    func validate() throws {
+    mutating func validate() throws {
+        if playground { dev = true }
         if dev, config != nil || check { throw ValidationError("--dev takes neither --config nor --check") }
     }
 
@@ -192,12 +197,15 @@ struct AgentCommand: AsyncParsableCommand {
 
     private func runForDevelopment() async throws {
         try DevelopmentSeat.check(settings)
-        let seat = try DevelopmentSeat(in: DevelopmentFolder())
+        let seat = try DevelopmentSeat(in: DevelopmentFolder(), wantsPlayground: playground)
         defer { seat.leave() }
         let configuration = try seat.configuration(settings: settings)
         Terminal.say(
             "\(configuration.name) runs for development, and answers at \(configuration.socketPath)\n"
                 + "in another terminal: 'muster agent --dev' adds a member, and 'muster members' lists them")
+        if let address = configuration.listenAddress { Terminal.say("status page: http://\(address)/") }
+        Terminal.say(
+            seat.playground == nil ? "for a broker and topics, use '\(Playground.command)'" : Playground.advice)
         try await run(named: "the configuration") { configuration }
     }
 

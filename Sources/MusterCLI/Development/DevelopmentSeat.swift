@@ -2,8 +2,10 @@ import ArgumentParser
 import Foundation
 import Glibc
 import LocalCluster
+import Muster
 import MusterClient
 import PacketSecurity
+import SWIM
 import Sidecar
 import SidecarConfiguration
 import SystemCalls
@@ -13,7 +15,7 @@ struct DevelopmentSeat {
     /// The settings that keep the agent on loopback, and apart from any real cluster.
     private static let fixed = [
         "cluster.name", "node.bind", "node.advertise", "node.seeds", "node.state_directory", "security.keyring",
-        "api.socket", "api.listen", "discovery.method",
+        "api.socket", "discovery.method",
     ]
 
     private let folder: DevelopmentFolder
@@ -22,8 +24,11 @@ struct DevelopmentSeat {
     private let port: UInt16
     private let seeds: [UInt16]
 
-    /// Takes the first free seat. The first agent makes a new key.
-    init(in folder: DevelopmentFolder) throws {
+    /// Nil if the agents only keep a member list.
+    let playground: Playground?
+
+    /// Takes the first free seat. The first agent makes a new key, and decides whether this is a playground.
+    init(in folder: DevelopmentFolder, wantsPlayground: Bool) throws {
         mkdir(folder.path, 0o700)
         guard folder.isPrivate else {
             throw CommandFailure("\(folder.path) is not a folder that only you can enter: remove it, or set TMPDIR")
@@ -31,10 +36,18 @@ struct DevelopmentSeat {
         let turn = try Self.takeTurn(in: folder)
         defer { turn?.release() }
         let taken = folder.takenSeats
+        let playground = Playground(folder: folder)
         if taken.isEmpty {
             try Self.clear(folder)
             try Keyring.generate(at: folder.keyring)
+            if wantsPlayground { try playground.create() }
         }
+        if wantsPlayground, !playground.exists {
+            throw CommandFailure(
+                "first stop the agents that run without --playground: \(taken.joined(separator: ", "))",
+                status: Exit.usage)
+        }
+        self.playground = playground.exists ? playground : nil
         // A command that looks for agents holds a free lock for a moment, so this waits.
         guard let name = DevelopmentFolder.seats.first(where: { !taken.contains($0) }),
             let lock = try FileLock.exclusive(folder.file(name, "lock"), wait: true)
@@ -68,7 +81,14 @@ struct DevelopmentSeat {
         ] where !text.isEmpty {
             draft.propose(path, text, "")
         }
-        return try InitCommand.parse(draft, file: "the options")
+        let configuration =
+            try playground?.configuration(draft, seat: name, port: port)
+            ?? InitCommand.parse(draft, file: "the options")
+        if configuration.listenAddress?.isLoopback == false {
+            throw ValidationError(
+                "--dev stays on this host: give --api-listen a loopback address, such as 127.0.0.1:7947")
+        }
+        return configuration
     }
 
     /// Frees the seat. The last agent removes the key and all state.

@@ -1,6 +1,7 @@
 import Cluster
 public import Logging
 public import Muster
+package import SWIM
 package import SidecarConfiguration
 
 /// The configuration of `muster agent`.
@@ -30,6 +31,8 @@ public struct AgentConfiguration: Sendable {
 
     /// The broker of this agent, if its adapter comes with Muster.
     package var broker: BrokerKind? { settings.broker }
+    /// The address of `api.listen`.
+    package var listenAddress: Endpoint? { listener?.address }
     /// The words for messages about that broker.
     var words: BrokerWords { broker?.words ?? BrokerWords() }
     /// The defaults that are in force because of the broker: the settings' paths and their values.

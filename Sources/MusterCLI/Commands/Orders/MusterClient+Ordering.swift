@@ -7,7 +7,7 @@ extension MusterClient {
         do {
             return try await body()
         } catch MusterClientError.refused(let problem) where problem.status == 409 {
-            throw CommandFailure(problem.description.noting(problem.type), status: Exit.refused)
+            throw CommandFailure(problem.description.noting(problem.type) + problem.advice, status: Exit.refused)
         } catch MusterClientError.refused(let problem) where problem.type == "not-found" {
             throw CommandFailure("this agent runs a release before 0.4.0: upgrade it first", status: Exit.refused)
         }
@@ -20,5 +20,12 @@ extension MusterClient {
         } catch let error as MusterClientError where error.isTemporary {
             return nil
         }
+    }
+}
+
+extension Problem {
+    /// What only the command line can add to a refusal.
+    var advice: String {
+        type == "no-voters" ? "; to try this out, start three agents with '\(Playground.command)'" : ""
     }
 }
