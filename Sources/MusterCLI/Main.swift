@@ -9,7 +9,7 @@ enum Main {
         // Writing to a closed pager must not kill the process.
         signal(SIGPIPE, SIG_IGN)
         do {
-            var command = try MusterCommand.parseAsRoot()
+            var command = try MusterCommand.read(Array(CommandLine.arguments.dropFirst()))
             // Before any other thread has a heap.
             if command is AgentCommand { Heap.share() }
             SimCommand.adviseIfSlow(command)

@@ -61,6 +61,7 @@ struct MusterCommand: AsyncParsableCommand {
                 ]),
             CommandGroup(name: "Placement", subcommands: [PlanCommand.self, TopicsCommand.self, VotersCommand.self]),
             CommandGroup(
-                name: "Troubleshooting", subcommands: [DoctorCommand.self, AdapterCommand.self, DebugCommand.self]),
+                name: "Troubleshooting",
+                subcommands: [DoctorCommand.self, AdapterCommand.self, DebugCommand.self, VersionCommand.self]),
         ])
 }

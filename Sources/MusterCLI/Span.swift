@@ -5,6 +5,8 @@ import InputDiagnostics
 struct Span: ExpressibleByArgument, Hashable, CustomStringConvertible {
     private static let range: ClosedRange<UInt64> = 1_000_000...100 * 86_400_000_000_000
 
+    static let longest = Span(argument: "100d")!
+
     let nanoseconds: UInt64
 
     var seconds: Double { Double(nanoseconds) / 1e9 }
@@ -28,6 +30,11 @@ struct Span: ExpressibleByArgument, Hashable, CustomStringConvertible {
             Span.range.contains(nanoseconds)
         else { return nil }
         self.nanoseconds = nanoseconds
+    }
+
+    /// Reads the value of `--timeout`, where a number without a unit is seconds.
+    static func timeout(_ text: String) throws -> Span {
+        try PlainNumber.read(Double(text) == nil ? text : text + "s")
     }
 
     static var allValueStrings: [String] { [] }

@@ -72,7 +72,7 @@ import Testing
     @Test func everyCommandLineIsTaken() throws {
         for line in try Recorded.lines("commands/lines.txt") {
             #expect(throws: Never.self, "muster \(line)") {
-                _ = try MusterCommand.parseAsRoot(line.split(separator: " ").map(String.init))
+                _ = try MusterCommand.read(line.split(separator: " ").map(String.init))
             }
         }
     }

@@ -5,10 +5,10 @@ import Testing
 
 @Suite struct PlainNumberTests {
     @Test func aNumberThatSomeTakeForEightIsNotRead() throws {
-        #expect(try SocketOptions.parse(["--timeout", "10"]).timeout == 10)
+        #expect(try SocketOptions.parse(["--timeout", "10"]).answer.duration() == .seconds(10))
         let error = #expect(throws: (any Error).self) { try SocketOptions.parse(["--timeout", "010"]) }
         let message = SocketOptions.message(for: try #require(error))
-        #expect(message == "The value '010' is invalid for '--timeout <seconds>': write 10")
+        #expect(message == "The value '010' is invalid for '--timeout <time>': write 10")
         #expect(PartitionName(argument: "orders/010") == nil && PartitionName(argument: "010/0")?.topic == "010")
     }
 }

@@ -30,6 +30,15 @@ import Testing
         #expect(text.hasPrefix("healthy") && text.contains("3 being reassigned by the broker"))
     }
 
+    @Test func aHealthyStatusOmitsHandshakeDrops() {
+        var status = status { $0.traffic.dropped = ["pending_full": 12] }
+        #expect(!StatusTable.render(status, isColoured: false).contains("dropped"))
+        status.traffic.dropped["auth"] = 3
+        #expect(StatusTable.render(status, isColoured: false).hasSuffix(" 3 auth"))
+        status.ready = false
+        #expect(StatusTable.render(status, isColoured: false).hasSuffix(" 3 auth, 12 pending_full"))
+    }
+
     private static func dead(_ status: inout Status) {
         status.members = .init(alive: 2, suspect: 0, dead: 1, left: 0)
         status.absent = ["n3"]

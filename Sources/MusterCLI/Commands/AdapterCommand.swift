@@ -27,17 +27,16 @@ struct AdapterCommand: AsyncParsableCommand {
                   5 something is wrong
                 """)
 
-        @Option(help: ArgumentHelp("How long an answer may take. (default: 30s)", valueName: "duration"))
+        @Option(
+            help: ArgumentHelp("How long an answer may take. (default: 30s)", valueName: "time"),
+            transform: { try Span(argument: $0) ?? Span.timeout($0) })
         var timeout: Span?
 
         @Flag(help: "Ask for no change and no hand-over.")
         var looksOnly = false
 
-        @Option(name: [.short, .long], help: "The output format.")
-        var output: OutputFormat = .table
-
-        @Flag(help: "The same as --output json.")
-        var json = false
+        @OptionGroup
+        var output: OutputOptions
 
         @Argument(parsing: .postTerminator, help: ArgumentHelp("The adapter and its arguments.", valueName: "command"))
         var command: [String] = []
@@ -53,7 +52,7 @@ struct AdapterCommand: AsyncParsableCommand {
                 environment: environment, timeout: timeout?.duration ?? .seconds(30), asksForChanges: !looksOnly)
             let findings = await trial.run()
             Terminal.print(
-                json || output == .json
+                output.isJSON
                     ? try OutputFormat.json(findings)
                     : AdapterTable.render(findings, isColoured: Terminal.hasColour(STDOUT_FILENO)))
             if findings.contains(where: { $0.result == .wrong }) { throw ExitCode(Exit.unhealthy) }

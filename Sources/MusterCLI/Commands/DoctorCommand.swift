@@ -23,15 +23,17 @@ struct DoctorCommand: AsyncParsableCommand {
     @OptionGroup
     var place: SocketPath
 
-    @Option(name: [.short, .long], help: "The output format.")
-    var output: OutputFormat = .table
+    @OptionGroup
+    var answer: AnswerTimeout
 
-    @Flag(help: "The same as --output json.")
-    var json = false
+    @OptionGroup
+    var output: OutputOptions
 
     func run() async throws {
-        let records = try await place.withClient(timeout: .seconds(15)) { try await $0.examination() }
-        if json || output == .json {
+        let records = try await place.withClient(timeout: answer.duration(or: .seconds(15))) {
+            try await $0.examination()
+        }
+        if output.isJSON {
             Terminal.print(try OutputFormat.json(records))
         } else {
             Terminal.print(DoctorTable.render(records, isColoured: Terminal.hasColour(1)))

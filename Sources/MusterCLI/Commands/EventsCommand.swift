@@ -39,6 +39,11 @@ struct EventsCommand: AsyncParsableCommand {
               muster events --json | jq 'select(.change == "left" and .member.departure == "forGood") | .member.name'
               muster events --partitions --json | jq -c '.partitions[]? | [.topic, .index, .leader]'
               muster events --changes --json | jq 'select(.removed) | [.removed[].name]'
+
+            EXIT STATUS
+              0 the agent has ended the stream
+              1 no agent is listening, or the connection is lost
+              4 the agent does not answer within --timeout
             """)
 
     @OptionGroup

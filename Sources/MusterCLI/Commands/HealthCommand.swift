@@ -4,7 +4,8 @@ import MusterAPI
 import MusterClient
 
 /// `muster health`.
-struct HealthCommand: AsyncParsableCommand {
+struct HealthCommand: AsyncParsableCommand, WaitingCommand {
+    static let waitSyntax = WaitSyntax.option
     static let configuration = CommandConfiguration(
         commandName: "health",
         abstract: "Print one line that says whether the cluster is healthy.",
@@ -26,12 +27,21 @@ struct HealthCommand: AsyncParsableCommand {
     var agent: SocketOptions
 
     @Option(
-        help: ArgumentHelp("Wait until the cluster is healthy, at most this long, for example 5m.", valueName: "time"),
+        help: ArgumentHelp(
+            "Wait until the cluster is healthy, at most this long. The time is optional.", valueName: "time"),
         transform: PlainNumber.read)
     var wait: Span?
 
     @Flag(name: [.short, .long], help: "Print nothing.")
     var quiet = false
+
+    @OptionGroup
+    var output: OutputOptions
+
+    private struct Record: Encodable {
+        var healthy: Bool
+        var headline: String
+    }
 
     func run() async throws {
         let deadline = ContinuousClock().now + (wait?.duration ?? .zero)
@@ -49,7 +59,11 @@ struct HealthCommand: AsyncParsableCommand {
             }
         }
         let line = StatusTable.headline(status)
-        if !quiet { Terminal.print(line.style.apply(line.text, Terminal.hasColour(STDOUT_FILENO))) }
+        let text =
+            output.isJSON
+            ? try OutputFormat.json(Record(healthy: status.isHealthy, headline: line.text), isPretty: false)
+            : line.style.apply(line.text, Terminal.hasColour(STDOUT_FILENO))
+        if !quiet { Terminal.print(text) }
         if !status.isHealthy { throw ExitCode(wait == nil ? Exit.unhealthy : Exit.timedOut) }
     }
 }

@@ -35,6 +35,10 @@ struct IdentityCommand: ParsableCommand {
 
                 EXAMPLES
                   muster identity generate operator.key
+
+                EXIT STATUS
+                  0 done
+                  1 the file exists, or cannot be written
                 """)
 
         @Argument(help: "The file to write.", completion: .file())
@@ -62,6 +66,11 @@ struct IdentityCommand: ParsableCommand {
                 EXAMPLES
                   muster identity admit n4 9f3c… --cluster prod --key operator.key >admission
                   muster identity admit n4 9f3c… --cluster prod --key operator.key --days 365
+
+                EXIT STATUS
+                  0 done
+                  1 the key cannot be read
+                  2 wrong name or identity
                 """)
 
         @Argument(help: "The node's name.")
@@ -133,8 +142,8 @@ struct IdentityCommand: ParsableCommand {
             completion: .file(extensions: ["yaml", "yml"]))
         var config: String
 
-        @Option(name: [.short, .long], help: "The output format.")
-        var output: OutputFormat = .table
+        @OptionGroup
+        var output: OutputOptions
 
         func run() throws {
             let configuration: NodeConfiguration
@@ -153,7 +162,7 @@ struct IdentityCommand: ParsableCommand {
                 throw CommandFailure("\(error)", status: Exit.usage)
             }
             let standing = files.standing(at: UInt64(Date().timeIntervalSince1970))
-            if output == .json {
+            if output.isJSON {
                 let record = Record(
                     name: configuration.name, holder: files.holder, fault: standing.fault, warning: standing.warning)
                 Terminal.print(try OutputFormat.json(record))

@@ -22,6 +22,10 @@ extension IdentityCommand {
                     install -m 600 /dev/stdin n4.token
                   muster identity token --config /etc/muster/muster.yaml --for 10m |
                     ssh n4 'install -o muster -m 600 /dev/stdin /etc/muster/token'
+
+                EXIT STATUS
+                  0 done
+                  2 the configuration is wrong, or has no operator's key
                 """)
 
         @Option(
@@ -33,7 +37,9 @@ extension IdentityCommand {
             help: ArgumentHelp("The name of the node that may use the token. (default: any node)", valueName: "name"))
         var node: String?
 
-        @Option(name: .customLong("for"), help: "How long the token can be used, for example 10m.")
+        @Option(
+            name: .customLong("for"),
+            help: ArgumentHelp("How long the token can be used, for example 10m.", valueName: "time"))
         var span = Span(argument: "1h")!
 
         @Option(help: "How many days the node stays admitted. (default: no limit)")

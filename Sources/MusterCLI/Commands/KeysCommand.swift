@@ -31,6 +31,10 @@ struct KeysCommand: AsyncParsableCommand {
                 EXAMPLES
                   muster keys generate keyring.json
                   muster keys generate --force keyring.json     replaces the old keys
+
+                EXIT STATUS
+                  0 done
+                  1 the file exists, or cannot be written
                 """)
 
         @Argument(help: "The file to write.", completion: .file())
@@ -56,20 +60,24 @@ struct KeysCommand: AsyncParsableCommand {
                 EXAMPLES
                   muster keys show keyring.json
                   muster keys show keyring.json --output json
+
+                EXIT STATUS
+                  0 done
+                  1 the file cannot be read, or is no valid keyring
                 """)
 
         @Argument(help: "The file to read.", completion: .file())
         var file: String
 
-        @Option(name: [.short, .long], help: "The output format.")
-        var output: OutputFormat = .table
+        @OptionGroup
+        var output: OutputOptions
 
         func run() throws {
             let keyring = try keyringResult { () throws(KeyringError) in try Keyring(contentsOf: file) }
             let records = keyring.entries.map {
                 KeyRecord(fingerprint: $0.fingerprint.description, state: $0.state.rawValue)
             }
-            switch output {
+            switch output.format {
             case .json: Terminal.print(try OutputFormat.json(records))
             case .table, .wide:
                 var table = Table(["FINGERPRINT", "STATE"])

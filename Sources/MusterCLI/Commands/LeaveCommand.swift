@@ -3,7 +3,8 @@ import MusterAPI
 import MusterClient
 
 /// `muster leave`.
-struct LeaveCommand: AsyncParsableCommand {
+struct LeaveCommand: AsyncParsableCommand, WaitingCommand {
+    static let waitSyntax = WaitSyntax.limit
     static let configuration = CommandConfiguration(
         commandName: "leave",
         abstract: "Take this host's node out of the cluster for good.",
@@ -46,19 +47,23 @@ struct LeaveCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "How long the agent may then take to stop, in seconds: more than 'membership.leave_duration'. (default: 15)",
-            valueName: "seconds"),
-        transform: PlainNumber.read)
-    var wait: Double = 15
+            "Give up waiting for the drain after this time, and likewise for the agent's exit. A number without a unit limits only the latter. (default: no limit, and 15s)",
+            valueName: "time"),
+        transform: TimeLimit.read)
+    var wait = TimeLimit.seconds(15)
+
+    @OptionGroup
+    var output: OutputOptions
+
+    func validate() throws { try preflight.requireDryRun(for: output) }
 
     func run() async throws {
-        guard wait >= 0, wait <= 3600 else { throw ValidationError("--wait must be from 0 to 3600") }
         try await agent.withClient { client in
             try client.requireOneAgent()
             let status = try await client.status()
             let flags = (force ? ["force"] : []) + (now ? ["now"] : [])
             let findings = try await preflight.check(
-                PreflightRequest(leave: now ? .immediately : .drained, flags: flags), client
+                PreflightRequest(leave: now ? .immediately : .drained, flags: flags), client, isJSON: output.isJSON
             ) {
                 Self.failure(of: status.name, $0)
             }
@@ -70,7 +75,7 @@ struct LeaveCommand: AsyncParsableCommand {
                 PreflightRequest(leave: .immediately, flags: flags), acceptingEarlierAgents: true)
             if let refusal = last.findings.first(where: \.refuses) { throw Self.failure(of: status.name, refusal) }
             await aftermath?.tell(client)
-            let deadline = ContinuousClock().now + .milliseconds(Int64(wait * 1000))
+            let deadline = ContinuousClock().now + wait.duration
             try await MusterClient.ordering { try await client.leave(flags: flags) }
             while ContinuousClock().now < deadline {
                 do throws(MusterClientError) {
@@ -101,12 +106,14 @@ struct LeaveCommand: AsyncParsableCommand {
         guard own.replicas > 0 || status.broker?.state == .waiting else { return true }
         let drain = Directing(
             client: client, request: DirectiveRequest(.drain, node: own.name, force: isForced ? true : nil))
-        let (failure, isTaken) = try await drain.carryOut(within: within)
+        let limit = [within, wait.span].compactMap(\.self).min { $0.duration < $1.duration }
+        let leavesAtLimit = within != nil && limit == within
+        let (failure, isTaken) = try await drain.carryOut(within: limit)
         if failure == nil || failure?.status == Exit.refused, isTaken {
             // Ends the drain, so that the node gets replicas if it stays, or ever joins again.
             try? await client.direct(DirectiveRequest(.uncordon, node: own.name))
         }
-        if let failure, failure.status != Exit.timedOut || within == nil {
+        if let failure, failure.status != Exit.timedOut || !leavesAtLimit {
             throw Self.stay(of: own.name, because: failure.message, status: failure.status)
         }
         guard let failure else { return true }

@@ -15,10 +15,16 @@ struct MembersCommand: AsyncParsableCommand {
               muster members --tag role=gateway --rack eu-a
               muster members -o wide                  with releases and keys
               muster members --json | jq -r '.[] | select(.state == "alive") | .address'
+
+            EXIT STATUS
+              0 done
+              1 no agent is listening
+              3 there is no such member
+              4 the agent does not answer within --timeout
             """)
 
-    @Argument(help: "Show only the member with this name.")
-    var name: String?
+    @Argument(help: "Show only these members, separated by spaces or commas.")
+    var node: [String] = []
 
     @Option(
         help: ArgumentHelp(
@@ -53,19 +59,27 @@ struct MembersCommand: AsyncParsableCommand {
             let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
             return member.tags[String(parts[0])].map { parts.count == 1 || $0 == parts[1] } ?? false
         }
-        let isInRack = rack.contains(where: member.isIn)
+        let isInRack = (rack + rack.splitAtCommas).contains(where: member.isIn)
         return hasTags && (rack.isEmpty || isInRack) && (state.isEmpty || state.contains(member.state))
     }
 
+    /// All members if there are no names.
+    private static func members(_ names: [String], _ client: MusterClient) async throws -> [MemberRecord] {
+        var members = names.isEmpty ? try await client.members() : []
+        for name in names { members.append(try await client.member(name)) }
+        return members
+    }
+
     func run() async throws {
-        let isWide = query.output == .wide
-        if let name {
+        let isWide = query.format == .wide
+        let names = node.splitAtCommas
+        if names.count == 1 {
             try await query.show(
-                { try await $0.member(name) }, table: { MemberTable.render([$0], isWide: isWide, isColoured: $1) },
+                { try await $0.member(names[0]) }, table: { MemberTable.render([$0], isWide: isWide, isColoured: $1) },
                 lines: { MemberTable.lines([$0]) })
         } else {
             try await query.show(
-                { try await $0.members().filter(selects) },
+                { try await Self.members(names, $0).filter(selects) },
                 table: { MemberTable.render($0, isWide: isWide, isColoured: $1) }, lines: MemberTable.lines)
         }
     }

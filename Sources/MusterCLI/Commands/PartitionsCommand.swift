@@ -27,6 +27,12 @@ struct PartitionsCommand: AsyncParsableCommand {
                   muster partitions list --topic orders
                   muster partitions list --under-replicated
                   muster partitions list --json | jq '.[] | select(.leader == null)'
+
+                EXIT STATUS
+                  0 done
+                  1 no agent is listening
+                  3 there is no such topic
+                  4 the agent does not answer within --timeout
                 """)
 
         @Option(help: "Show only partitions of this topic.")
@@ -61,6 +67,12 @@ struct PartitionsCommand: AsyncParsableCommand {
                 EXAMPLES
                   muster partitions who orders/3
                   muster partitions who orders/3 --json | jq -r .leader
+
+                EXIT STATUS
+                  0 done
+                  1 no agent is listening
+                  3 there is no such partition
+                  4 the agent does not answer within --timeout
                 """)
 
         @Argument(help: ArgumentHelp("The partition.", valueName: "topic/index"), transform: PartitionName.parse)
@@ -89,12 +101,18 @@ struct PartitionsCommand: AsyncParsableCommand {
                   muster partitions explain orders/3
                   muster partitions explain orders/3 --node n7
                   muster partitions explain orders/3 --json | jq .blockedBy
+
+                EXIT STATUS
+                  0 done
+                  1 no agent is listening
+                  3 there is no such partition or node
+                  4 the agent does not answer within --timeout
                 """)
 
         @Argument(help: ArgumentHelp("The partition.", valueName: "topic/index"), transform: PartitionName.parse)
         var partition: PartitionName
 
-        @Option(help: ArgumentHelp("Show only this node.", valueName: "name"))
+        @Option(help: ArgumentHelp("Show only these nodes, separated by commas.", valueName: "name"))
         var node: String?
 
         @OptionGroup
@@ -105,12 +123,9 @@ struct PartitionsCommand: AsyncParsableCommand {
             try await query.show(
                 { client in
                     var explanation = try await client.explanation(partition.topic, partition.index)
-                    if let node {
-                        explanation.nodes.removeAll { $0.node != node }
-                        guard !explanation.nodes.isEmpty else {
-                            throw CommandFailure(
-                                "there is no node \"\(node)\"; see 'muster members'", status: Exit.notFound)
-                        }
+                    if let node, let unknown = explanation.keep(nodes: node) {
+                        throw CommandFailure(
+                            "there is no node \"\(unknown)\"; see 'muster members'", status: Exit.notFound)
                     }
                     return explanation
                 }, table: { ExplanationTable.render($0, isColoured: $1) }, lines: ExplanationTable.lines)

@@ -7,6 +7,18 @@ struct PreflightOptions: ParsableArguments {
     @Flag(help: "Show what would be unavailable or weaker, and the moves. Change nothing.")
     var dryRun = false
 
+    /// For a command whose only output is that of its dry run.
+    func requireDryRun(for output: OutputOptions) throws {
+        if output.isJSON, !dryRun { throw ValidationError("--json needs --dry-run") }
+    }
+
+    /// Prints a dry run. Returns whether the operation would be accepted.
+    func show(_ request: PreflightRequest, _ client: MusterClient, isJSON: Bool) async throws -> Bool {
+        let record = try await client.preflight(request, acceptingEarlierAgents: false)
+        Terminal.print(isJSON ? try OutputFormat.json(record, isPretty: false) : PreflightText.render(record))
+        return !record.findings.contains(where: \.refuses)
+    }
+
     /// Returns the findings if the command goes on to the operation. A dry run ends the command.
     ///
     /// - Parameter failure: the error for a risk that a flag would accept.
@@ -15,13 +27,9 @@ struct PreflightOptions: ParsableArguments {
         _ request: PreflightRequest, _ client: MusterClient, isJSON: Bool = false,
         failure: (PreflightRecord.Finding) -> CommandFailure = { CommandFailure($0) }
     ) async throws -> [PreflightRecord.Finding] {
-        let record = try await client.preflight(request, acceptingEarlierAgents: !dryRun)
-        let refusal = record.findings.first(where: \.refuses)
-        if dryRun {
-            Terminal.print(isJSON ? try OutputFormat.json(record, isPretty: false) : PreflightText.render(record))
-            throw ExitCode(refusal == nil ? 0 : Exit.refused)
-        }
-        guard let refusal else {
+        if dryRun { throw ExitCode(try await show(request, client, isJSON: isJSON) ? 0 : Exit.refused) }
+        let record = try await client.preflight(request, acceptingEarlierAgents: true)
+        guard let refusal = record.findings.first(where: \.refuses) else {
             for finding in record.findings { Terminal.say("warning: \(finding.text)") }
             return record.findings
         }

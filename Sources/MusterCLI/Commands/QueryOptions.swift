@@ -30,25 +30,31 @@ struct SocketPath: ParsableArguments {
     }
 }
 
+/// `--timeout` in a command that only waits for the agent's answer.
+struct AnswerTimeout: ParsableArguments {
+    @Option(
+        help: ArgumentHelp("How long the agent may take to answer. (default: 5s in most commands)", valueName: "time"),
+        transform: TimeLimit.read)
+    var timeout: TimeLimit?
+
+    func validate() throws {
+        if timeout == .seconds(0) { throw ValidationError("--timeout must be more than 0") }
+    }
+
+    func duration(or usual: Duration = .seconds(5)) -> Duration { timeout?.duration ?? usual }
+}
+
 /// The options for the agent's socket and for its time to answer.
 struct SocketOptions: ParsableArguments {
     @OptionGroup
     var place: SocketPath
 
-    @Option(
-        help: ArgumentHelp("How long the agent may take to answer, in seconds. (default: 5)", valueName: "seconds"),
-        transform: PlainNumber.read)
-    var timeout: Double = 5
-
-    func validate() throws {
-        guard timeout > 0, timeout <= 3600 else {
-            throw ValidationError("--timeout must be more than 0 and at most 3600")
-        }
-    }
+    @OptionGroup
+    var answer: AnswerTimeout
 
     /// Calls a function with a client for the agent.
     func withClient<Result>(_ body: (MusterClient) async throws -> Result) async throws -> Result {
-        try await place.withClient(timeout: .milliseconds(Int64(timeout * 1000)), body)
+        try await place.withClient(timeout: answer.duration(), body)
     }
 }
 
@@ -57,13 +63,8 @@ struct QueryOptions: ParsableArguments {
     @OptionGroup
     var agent: SocketOptions
 
-    @Option(
-        name: [.short, .long],
-        help: "The output format; 'wide' adds columns to some tables.")
-    var output: OutputFormat = .table
-
-    @Flag(help: "The same as --output json.")
-    var json = false
+    @OptionGroup
+    var output: OutputOptions
 
     @Flag(
         name: [.short, .long],
@@ -77,7 +78,7 @@ struct QueryOptions: ParsableArguments {
     var every = Span(argument: "1s")!
 
     /// The output format.
-    var format: OutputFormat { json ? .json : output }
+    var format: OutputFormat { output.format }
 
     /// Asks and shows the answer, once or until the process is stopped.
     ///

@@ -23,11 +23,8 @@ struct ReloadCommand: AsyncParsableCommand {
     @OptionGroup
     var agent: SocketOptions
 
-    @Option(name: [.short, .long], help: "The output format.")
-    var output: OutputFormat = .table
-
-    @Flag(help: "The same as --output json.")
-    var json = false
+    @OptionGroup
+    var output: OutputOptions
 
     func run() async throws {
         let record: ReloadRecord
@@ -36,7 +33,7 @@ struct ReloadCommand: AsyncParsableCommand {
         } catch MusterClientError.refused(let problem) where problem.type == "bad-configuration" {
             throw CommandFailure("nothing has changed: \(problem)", status: Exit.usage)
         }
-        guard output != .json, !json else { return Terminal.print(try OutputFormat.json(record)) }
+        guard !output.isJSON else { return Terminal.print(try OutputFormat.json(record)) }
         for line in ReloadCommand.lines(record) { Terminal.print(line) }
         for warning in record.warnings { Terminal.say("warning: \(warning)") }
     }

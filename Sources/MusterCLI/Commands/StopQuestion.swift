@@ -3,13 +3,13 @@ import LocalCluster
 import MusterAPI
 import MusterClient
 
-/// Asks whether a node can stop, until the answer is yes or the time is over.
+/// Asks whether some nodes can be down at the same time, until the answer is yes or the time is over.
 struct StopQuestion: Sendable {
     static let interval = Duration.seconds(1)
 
     let client: MusterClient
-    /// The node; nil for the agent's own node, which is about to stop and hands its leaders over.
-    let node: String?
+    /// The nodes; nil for the agent's own node, which is about to stop and hands its leaders over.
+    let nodes: [String]?
     /// How long to wait; nil to ask only once.
     let wait: Duration?
     /// Whether to print on standard error what the node waits for, whenever that changes.
@@ -17,36 +17,55 @@ struct StopQuestion: Sendable {
     /// Whether the node may stop although partitions that need all their replicas then refuse writes.
     var acceptsStalls = false
 
-    /// Returns the last answer. On Ctrl-C, and if no waiting can help, the agent is told that the node does not stop after all.
-    func ask() async throws -> StopRecord {
+    /// Returns the last answers. On Ctrl-C, and if no waiting can help, the agent is told that the node does not stop after all.
+    func ask() async throws -> [StopRecord] {
         do {
-            let record = try await Interruption.ending { try await follow() }
-            if node == nil, record.onlyStalls == true, !record.safe { try? await client.cancelStop() }
-            return record
+            let records = try await Interruption.ending { try await follow() }
+            if nodes == nil, records.contains(where: \.isFinalNo) { try? await client.cancelStop() }
+            return records
         } catch let interruption as Interruption {
-            if node == nil { try? await client.cancelStop() }
+            if nodes == nil { try? await client.cancelStop() }
             throw ExitCode(interruption.exitStatus)
         }
     }
 
-    private func follow() async throws -> StopRecord {
+    private func follow() async throws -> [StopRecord] {
         let deadline = ContinuousClock.now + (wait ?? .zero)
-        var told: String?
+        var told: [String] = []
         while true {
             let isLate = wait == nil || .now >= deadline
-            do throws(MusterClientError) {
-                var record =
-                    if let node { try await client.stopRecord(of: node) } else { try await client.prepareStop() }
-                if acceptsStalls, record.onlyStalls == true { record.safe = true }
-                if record.safe || record.onlyStalls == true || isLate { return record }
-                let line = StopText.line(record)
-                if isTold, line != told { Terminal.say(line) }
-                told = line
-            } catch {
-                // The agent may be starting or restarting.
-                guard !isLate, error.isTemporary else { throw error }
+            // The agent may be starting or restarting.
+            if var records = isLate ? try await answers() : try await MusterClient.unlessAway(answers) {
+                for place in records.indices where acceptsStalls && records[place].onlyStalls == true {
+                    records[place].safe = true
+                }
+                if records.allSatisfy(\.safe) || records.contains(where: \.isFinalNo) || isLate { return records }
+                let lines = records.filter { !$0.safe }.map(StopText.line)
+                for line in lines where isTold && !told.contains(line) { Terminal.say(line) }
+                told = lines
             }
             try await Task.sleep(for: StopQuestion.interval)
         }
     }
+
+    private func answers() async throws -> [StopRecord] {
+        guard let nodes else { return [try await client.prepareStop()] }
+        var records: [StopRecord] = []
+        for node in nodes {
+            let others = nodes.filter { $0 != node }
+            let record = try await client.stopRecord(of: node, with: others)
+            guard record.with ?? [] == others else {
+                throw CommandFailure(
+                    "this agent runs a release before 0.5.0, which checks only one node: upgrade it first",
+                    status: Exit.refused)
+            }
+            records.append(record)
+        }
+        return records
+    }
+}
+
+extension StopRecord {
+    /// Whether the node cannot stop, however long it waits.
+    var isFinalNo: Bool { !safe && onlyStalls == true }
 }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Cluster
 import Foundation
 import MusterAPI
 import MusterClient
@@ -28,6 +29,11 @@ struct TopicsCommand: AsyncParsableCommand {
                 EXAMPLES
                   muster topics list
                   muster topics list --json | jq -r '.[] | select(.agreed) | .name'
+
+                EXIT STATUS
+                  0 done
+                  1 no agent is listening
+                  4 the agent does not answer within --timeout
                 """)
 
         @OptionGroup
@@ -40,7 +46,8 @@ struct TopicsCommand: AsyncParsableCommand {
     }
 
     /// `muster topics set`.
-    struct Set: AsyncParsableCommand {
+    struct Set: AsyncParsableCommand, WaitingCommand {
+        static let waitSyntax = WaitSyntax.flag
         static let configuration = CommandConfiguration(
             abstract: "Declare a topic, or all topics in a file, for all members.",
             discussion: """
@@ -54,11 +61,12 @@ struct TopicsCommand: AsyncParsableCommand {
                 EXAMPLES
                   muster topics set 'orders.*' --replicas 3 --wait
                   muster topics set orders --partitions 24 --replicas 3
-                  muster topics set --file topics.yaml && muster plan wait
+                  muster topics set --file topics.yaml --wait 10m
 
                 EXIT STATUS
-                  0 the members agree on the topics
+                  0 the members agree on the topics; with --wait: all replicas are in sync
                   2 the file is wrong
+                  4 with --wait: not done in time
                   7 refused
                 """)
 
@@ -80,11 +88,11 @@ struct TopicsCommand: AsyncParsableCommand {
         @Flag(help: "Confirm that replicas are deleted, or that writes stop during the copy.")
         var yes = false
 
-        @Flag(help: "With --replicas alone: wait until it is done, and show the progress.")
-        var wait = false
+        @OptionGroup
+        var waiting: WaitFlag
 
-        @Flag(help: "With --replicas alone: print the order as JSON.")
-        var json = false
+        @OptionGroup
+        var output: OutputOptions
 
         @OptionGroup
         var preflight: PreflightOptions
@@ -97,31 +105,36 @@ struct TopicsCommand: AsyncParsableCommand {
             else {
                 throw ValidationError("give a name with --partitions and --replicas, a name with --replicas, or --file")
             }
-            if wait || (json && !preflight.dryRun), file != nil || partitions != nil {
-                throw ValidationError("--wait and --json need a name with --replicas alone")
-            }
         }
+
+        /// The limit of the wait. Seconds without a unit only limit each answer, as before 0.5.0.
+        var limit: Span? { waiting.limit ?? agent.answer.timeout?.span }
 
         func run() async throws {
             if let name, let replicas, partitions == nil {
                 let order = ResizeRecord(topics: name, replicas: replicas, lower: yes ? true : nil)
                 return try await agent.withClient {
-                    try await preflight.check(PreflightRequest(resize: order), $0, isJSON: json)
-                    try await Resizing(client: $0, order: order).run(waits: wait, isJSON: json)
+                    try await preflight.check(PreflightRequest(resize: order), $0, isJSON: output.isJSON)
+                    try await Resizing(client: $0, order: order, limit: limit).run(
+                        waits: waiting.wait, isJSON: output.isJSON)
                 }
             }
             let text = try document()
             // Parsed here first, so that an error names the file and the line.
-            let count = try AgentSettings.topics(parsing: text, file: file ?? "topics").count
+            let names = try AgentSettings.topics(parsing: text, file: file ?? "topics").map(\.name)
             if let note = AgentSettings.quotedNumber(inTopics: text, file: file ?? "topics") {
                 Terminal.say("warning: \(note)")
             }
             let flags = yes ? ["yes"] : []
             try await agent.withClient { client in
-                try await preflight.check(PreflightRequest(topics: text, flags: flags), client, isJSON: json)
+                try await preflight.check(PreflightRequest(topics: text, flags: flags), client, isJSON: output.isJSON)
                 try await MusterClient.ordering { try await client.declareTopics(text, flags: flags) }
+                if !output.isJSON { Terminal.say("the members agree on \(name ?? Units.count(names.count, "topic"))") }
+                guard waiting.wait || output.isJSON else { return }
+                let topics = try await client.topics().filter { names.contains($0.name) }
+                if waiting.wait { try await TopicWait(client: client, limit: limit).untilReplicated(topics) }
+                if output.isJSON { Terminal.print(try OutputFormat.json(topics, isPretty: false)) }
             }
-            Terminal.say("the members agree on \(name ?? Units.count(count, "topic"))")
         }
 
         private func document() throws -> String {

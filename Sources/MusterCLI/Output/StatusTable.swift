@@ -1,4 +1,5 @@
 import MusterAPI
+import PacketSecurity
 
 /// An agent's status: the headline, then a table.
 enum StatusTable {
@@ -53,14 +54,17 @@ enum StatusTable {
         table.add([
             "received", "\(Units.count(traffic.packetsReceived, "packet")), \(Units.bytes(traffic.bytesReceived))",
         ])
-        let dropped = traffic.dropped.keys.sorted().filter { traffic.dropped[$0] != 0 }
-        table.add([
-            "dropped",
-            .init(
-                dropped.isEmpty ? "none" : dropped.map { "\(traffic.dropped[$0] ?? 0) \($0)" }.joined(separator: ", ")),
-        ])
+        if let text = dropped(status) { table.add(["dropped", .init(text)]) }
         for (name, value) in oddities(status.membership) { table.add([.init(name), .init(value, .yellow)]) }
         return table.render(isColoured: isColoured)
+    }
+
+    /// The dropped packets. Every join and restart drops a few during the handshake, so a healthy status omits those.
+    private static func dropped(_ status: Status) -> String? {
+        let routine: [DropReason] = status.isHealthy ? [.pendingFull, .pendingExpired, .stale, .unsolicited] : []
+        let counts = status.traffic.dropped.filter { name, count in count > 0 && !routine.contains { $0.name == name } }
+        guard !counts.isEmpty else { return nil }
+        return counts.sorted { $0.key < $1.key }.map { "\($0.value) \($0.key)" }.joined(separator: ", ")
     }
 
     /// The rows about partitions, the coordinator, moves and notes.

@@ -22,6 +22,11 @@ struct DebugBundleCommand: AsyncParsableCommand {
               muster debug bundle n1.json
               muster sim replay --recording n1.json --recording n2.json --html night.html
               jq .status n1.json
+
+            EXIT STATUS
+              0 done
+              1 no agent is listening, or the file cannot be written
+              4 the agent does not answer within --timeout
             """)
 
     @Argument(

@@ -5,24 +5,39 @@ import MusterAPI
 struct CordonCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "cordon",
-        abstract: "Give a node no new replicas; it keeps those that it has.",
+        abstract: "Give nodes no new replicas; they keep those that they have.",
         discussion: """
             EXAMPLES
-              muster cordon n3
+              muster cordon n3 n4
+              muster cordon --rack eu-c
               muster uncordon n3
+
+            EXIT STATUS
+              0 accepted
+              1 no agent is listening
+              3 there is no such rack
+              7 refused, or there is no such node
             """)
 
     @OptionGroup
-    var node: NodeArgument
+    var choice: NodeChoice
 
     @OptionGroup
     var options: DirectiveOptions
 
+    @OptionGroup
+    var answer: AnswerTimeout
+
+    func validate() throws { try choice.require() }
+
     func run() async throws {
-        try await options.place.withClient { client in
-            let name = try await node.name(client)
-            try await Directing(client: client, request: DirectiveRequest(.cordon, node: name)).run(
-                options, next: "\(name) gets no new replicas; 'muster uncordon \(name)' ends this")
+        try await options.place.withClient(timeout: answer.duration()) { client in
+            let requests = try await choice.names(client, includingStopped: true).map {
+                DirectiveRequest(.cordon, node: $0)
+            }
+            try await Directing.run(requests, client, options) { name in
+                "\(name) gets no new replicas; 'muster uncordon \(name)' ends this"
+            }
         }
     }
 }

@@ -73,7 +73,7 @@ struct Directing: Sendable {
             }
             return
         }
-        let (record, failure) = try await wait(since: start, limit: waiting.timeout)
+        let (record, failure) = try await wait(since: start, limit: waiting.limit)
         await aftermath?.tell(client)
         if options.isJSON { Terminal.print(try OutputFormat.json(record, isPretty: false)) }
         if let failure { throw failure }
@@ -118,7 +118,7 @@ struct Directing: Sendable {
         if ["unknown-node", "bad-name", "successor-not-alive"].contains(problem.type), let near = await nearest() {
             text += "; did you mean '\(near)'?"
         }
-        return CommandFailure(text.noting(problem.type), status: refusedStatus)
+        return CommandFailure(text.noting(problem.type) + problem.advice, status: refusedStatus)
     }
 
     /// The member with the most similar name; nil if no name is similar.

@@ -2,7 +2,8 @@ import ArgumentParser
 import MusterAPI
 
 /// `muster drain`.
-struct DrainCommand: AsyncParsableCommand {
+struct DrainCommand: AsyncParsableCommand, WaitingCommand {
+    static let waitSyntax = WaitSyntax.flag
     static let configuration = CommandConfiguration(
         commandName: "drain",
         abstract: "Move all leaders and replicas off some nodes.",
@@ -20,7 +21,7 @@ struct DrainCommand: AsyncParsableCommand {
               muster drain n3
               muster drain n3 --wait --timeout 1h
               muster drain --self --wait          this host's node
-              muster drain n4 n5 --wait
+              muster drain n4,n5 --wait 2h
               muster drain --rack eu-c
 
             EXIT STATUS
@@ -55,6 +56,9 @@ struct DrainCommand: AsyncParsableCommand {
 
     func run() async throws {
         try await options.place.withClient { client in
+            var choice = choice
+            var waiting = waiting
+            try await choice.reclaimName(from: &waiting.flag, client)
             let requests = try await choice.names(client).map {
                 DirectiveRequest(.drain, node: $0, seconds: within?.seconds, force: insistence.word)
             }

@@ -3,12 +3,14 @@ import MusterAPI
 import MusterClient
 
 /// `muster maintenance`.
-struct MaintenanceCommand: AsyncParsableCommand {
+struct MaintenanceCommand: AsyncParsableCommand, WaitingCommand {
+    static let waitSyntax = WaitSyntax.flag
     static let configuration = CommandConfiguration(
         commandName: "maintenance",
-        abstract: "Announce that a node will be away: its replicas stay where they are.",
+        abstract: "Announce that nodes will be away: their replicas stay where they are.",
         discussion: """
-            The node's leaders move off first. With --wait the command ends once the node can stop, as 'muster ok-to-stop' says.
+            The node's leaders move off first. With --wait the command ends once the node can stop, as 'muster ok-to-stop' says. \
+            With several nodes it ends once all can be down at the same time.
 
             After the time given by --for, Muster treats the absence like any other, and counts it from its beginning. If the node has \
             been away for longer than 'placement.recover_after' by then, its replicas are replaced at once.
@@ -17,6 +19,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
 
             EXAMPLES
               muster maintenance n3 --for 30m
+              muster maintenance --rack eu-c --for 2h --wait 10m
               muster maintenance --self --for 30m --wait && systemctl restart kafka
 
             EXIT STATUS
@@ -26,7 +29,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
             """)
 
     @OptionGroup
-    var node: NodeArgument
+    var choice: NodeChoice
 
     @Option(
         name: .customLong("for"),
@@ -40,34 +43,46 @@ struct MaintenanceCommand: AsyncParsableCommand {
     @OptionGroup
     var options: DirectiveOptions
 
+    func validate() throws { try choice.require() }
+
     func run() async throws {
         try await options.place.withClient { client in
-            let name = try await node.name(client)
-            let leaders = (try? await client.member(name))?.leaders ?? 0
-            let advice =
-                leaders == 0
-                ? "it leads no partition, and can stop"
-                : "\(Units.count(leaders, "leader")) to move off: stop the node once 'muster ok-to-stop \(name)' says that it can"
-            let request = DirectiveRequest(.maintenance, node: name, seconds: span.seconds)
+            var choice = choice
+            var waiting = waiting
+            try await choice.reclaimName(from: &waiting.flag, client)
+            let names = try await choice.names(client, includingStopped: true)
+            let advice = await Self.advice(for: names, client)
+            let requests = names.map { DirectiveRequest(.maintenance, node: $0, seconds: span.seconds) }
             let start = ContinuousClock.now
-            try await Directing(client: client, request: request).run(
-                options, waiting, next: "\(name) is in maintenance for \(span); \(advice)")
+            try await Directing.run(requests, client, options, waiting) {
+                "\($0) is in maintenance for \(span); \(advice)"
+            }
             guard waiting.wait else { return }
-            let rest = max(.zero, (waiting.timeout ?? span).duration - (.now - start))
-            try await waitUntilSafe(name, client, atMost: rest)
+            let rest = max(.zero, (waiting.limit ?? span).duration - (.now - start))
+            try await waitUntilSafe(names, client, atMost: rest)
         }
     }
 
-    /// Waits until no partition needs the node's replicas. The node already leads nothing.
-    private func waitUntilSafe(_ name: String, _ client: MusterClient, atMost limit: Duration) async throws {
-        let record: StopRecord
+    private static func advice(for names: [String], _ client: MusterClient) async -> String {
+        let question = "'muster ok-to-stop \(names.joined(separator: " "))'"
+        guard names.count == 1 else { return "stop the nodes once \(question) says that they can" }
+        let leaders = (try? await client.member(names[0]))?.leaders ?? 0
+        guard leaders > 0 else { return "it leads no partition, and can stop" }
+        return "\(Units.count(leaders, "leader")) to move off: stop the node once \(question) says that it can"
+    }
+
+    /// Waits until no partition needs the nodes' replicas. The nodes already lead nothing.
+    private func waitUntilSafe(_ names: [String], _ client: MusterClient, atMost limit: Duration) async throws {
+        let question = StopQuestion(client: client, nodes: names, wait: limit, isTold: true, acceptsStalls: true)
         do {
-            record = try await StopQuestion(client: client, node: name, wait: limit, isTold: true, acceptsStalls: true)
-                .ask()
-        } catch MusterClientError.refused(let problem) where problem.status == 404 {
+            for record in try await question.ask() { try Self.check(record) }
+        } catch MusterClientError.refused(let problem) where problem.status == 404 && names.count == 1 {
             // An older agent does not know this question.
-            return
         }
+    }
+
+    private static func check(_ record: StopRecord) throws {
+        let name = record.node
         if record.safe, let lost = record.loses {
             throw CommandFailure(
                 "a stop of \(name) loses the messages of \(lost); to accept that, ask 'muster ok-to-stop \(name) --accept-stalls'",

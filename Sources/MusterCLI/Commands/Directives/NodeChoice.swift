@@ -5,7 +5,7 @@ import MusterClient
 
 /// The nodes that a command is about.
 struct NodeChoice: ParsableArguments {
-    @Argument(help: "The nodes' names.")
+    @Argument(help: "The nodes' names, separated by spaces or commas.")
     var node: [String] = []
 
     @Flag(name: .customLong("self"), help: "The node of this host's agent.")
@@ -19,7 +19,8 @@ struct NodeChoice: ParsableArguments {
     var isEmpty: Bool { node.isEmpty && !isSelf && rack.isEmpty }
     var namesOneNode: Bool { rack.isEmpty && node.count + (isSelf ? 1 : 0) == 1 }
 
-    func validate() throws {
+    mutating func validate() throws {
+        node = node.splitAtCommas
         if isSelf, !node.isEmpty { throw ValidationError("name nodes, or give --self") }
         if node.contains("") { throw ValidationError("a node's name is not empty") }
     }
@@ -29,13 +30,29 @@ struct NodeChoice: ParsableArguments {
         if isEmpty { throw ValidationError("name a node, or give --self or --rack") }
     }
 
+    /// In `drain 1c --wait 1d`, the last word is no time if a member has that name.
+    mutating func reclaimName(from flag: inout WaitFlag, _ client: MusterClient) async throws {
+        guard !isSelf, let word = flag.waitLimit, try await client.members().contains(where: { $0.name == word }) else {
+            return
+        }
+        node.append(word)
+        flag.waitLimit = nil
+    }
+
     /// The names, each once.
     ///
-    /// - Parameter isMeant: whether a member of a rack counts.
-    func names(_ client: MusterClient, where isMeant: (MemberRecord) -> Bool = { _ in true }) async throws -> [String] {
+    /// - Parameters:
+    ///   - includingStopped: whether a rack includes the members that hold replicas while their agents are stopped.
+    ///   - isMeant: whether a member of a rack counts.
+    func names(
+        _ client: MusterClient, includingStopped: Bool = false, where isMeant: (MemberRecord) -> Bool = { _ in true }
+    ) async throws -> [String] {
         var names = isSelf ? [try await client.ownName()] : node
-        let members = rack.isEmpty ? [] : try await client.members().filter { $0.state != .left }
-        for rack in rack {
+        var members = rack.isEmpty ? [] : try await client.members()
+        members.removeAll { $0.state == .left && !(includingStopped && $0.replicas > 0) }
+        // A rack's own name may contain a comma.
+        let racks = rack.flatMap { word in members.contains { $0.isIn(word) } ? [word] : [word].splitAtCommas }
+        for rack in racks {
             let inside = members.filter { $0.isIn(rack) }
             guard !inside.isEmpty else {
                 throw CommandFailure("no member is in the rack \(rack)", status: Exit.notFound)
@@ -60,4 +77,9 @@ struct NodeChoice: ParsableArguments {
 extension MemberRecord {
     /// Whether it is in a failure domain. `eu-a/r1` is how tables show a rack within a zone.
     func isIn(_ rack: String) -> Bool { "/\(domain.joined(separator: "/"))/".contains("/\(rack)/") }
+}
+
+extension [String] {
+    /// `n1,n2 n3` as three words.
+    var splitAtCommas: [String] { flatMap { $0.components(separatedBy: ",") } }
 }

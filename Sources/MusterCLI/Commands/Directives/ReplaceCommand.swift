@@ -3,7 +3,8 @@ import MusterAPI
 import MusterClient
 
 /// `muster replace`.
-struct ReplaceCommand: AsyncParsableCommand {
+struct ReplaceCommand: AsyncParsableCommand, WaitingCommand {
+    static let waitSyntax = WaitSyntax.flag
     static let configuration = CommandConfiguration(
         commandName: "replace",
         abstract: "Move everything that one node holds to another.",

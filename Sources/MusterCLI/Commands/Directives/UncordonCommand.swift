@@ -13,6 +13,12 @@ struct UncordonCommand: AsyncParsableCommand {
             EXAMPLES
               muster uncordon n3
               muster uncordon --rack eu-c
+
+            EXIT STATUS
+              0 accepted
+              1 no agent is listening
+              3 there is no such rack
+              7 refused, or there is no such node
             """)
 
     @OptionGroup
@@ -21,13 +27,16 @@ struct UncordonCommand: AsyncParsableCommand {
     @OptionGroup
     var options: DirectiveOptions
 
+    @OptionGroup
+    var answer: AnswerTimeout
+
     func validate() throws { try choice.require() }
 
     func run() async throws {
-        try await options.place.withClient { client in
+        try await options.place.withClient(timeout: answer.duration()) { client in
             let ordered =
                 choice.rack.isEmpty ? [] : try await client.directives().filter { $0.state != .void }.map(\.request)
-            let names = try await choice.names(client) { member in
+            let names = try await choice.names(client, includingStopped: true) { member in
                 ordered.contains { $0.node == member.name && $0.action != .uncordon }
             }
             if names.isEmpty { Terminal.say("no order applies to these nodes") }

@@ -24,6 +24,12 @@ struct InitCommand: AsyncParsableCommand {
               ssh root@mq1 cat /etc/muster/keyring.json | muster init --key -
               muster init --output -                only print the configuration
               muster init --node-domain eu-a,r1     with any setting of 'muster agent'
+
+            EXIT STATUS
+              0 the configuration is written
+              1 it cannot be completed or written
+              2 wrong option or setting
+              3 no broker is found
             """)
 
     @Option(

@@ -1,4 +1,3 @@
-import Glibc
 import MusterAPI
 import MusterClient
 
@@ -6,6 +5,7 @@ import MusterClient
 struct Resizing: Sendable {
     let client: MusterClient
     let order: ResizeRecord
+    let limit: Span?
 
     private var wish: String { "\(Units.count(order.replicas, "replica")) for \(order.topics)" }
 
@@ -26,29 +26,15 @@ struct Resizing: Sendable {
     }
 
     private func end() async throws -> ResizeRecord {
-        var watch = Watch(STDERR_FILENO)
-        while true {
-            try await Task.sleep(for: Directing.interval)
-            guard let (record, status) = try await MusterClient.unlessAway({ try await (shown(), client.status()) })
-            else {
-                continue
+        try await TopicWait(client: client, limit: limit).until { status -> ResizeRecord? in
+            guard let record = try await shown() else {
+                let moves = (status.moves?.waiting ?? 0) + (status.moves?.running ?? 0)
+                return status.isHealthy && moves == 0 ? order : nil
             }
-            if let record, record.replicas != order.replicas {
+            guard record.replicas == order.replicas else {
                 throw CommandFailure("another order has ended that of \(wish)", status: Exit.refused)
             }
-            if let record, record.ending != nil { return record }
-            let verdict = PlanVerdict(status)
-            if record == nil, status.isHealthy, (status.moves?.waiting ?? 0) + (status.moves?.running ?? 0) == 0 {
-                return order
-            }
-            if verdict == .infeasible, let refusal = status.refused.first {
-                throw CommandFailure("cannot place \(RefusalText.line(refusal)); the order stays", status: Exit.refused)
-            }
-            let holds = status.coordination.holds
-            let lines =
-                (status.moves.map { MoveText.lines($0, holds: holds) } ?? [])
-                + Notes.lines(refused: [], holds: holds, directives: []) + Notes.lines(status.copyWarnings)
-            watch.show({ lines.map(\.text).joined(separator: "\n") }, lines: { lines })
+            return record.ending == nil ? nil : record
         }
     }
 }

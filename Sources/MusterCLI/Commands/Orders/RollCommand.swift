@@ -53,7 +53,7 @@ struct RollCommand: AsyncParsableCommand {
         help: ArgumentHelp(
             "How long a node may take to hand over, your command to end, and the node to be back, each. (default: 30m)",
             valueName: "time"),
-        transform: PlainNumber.read)
+        transform: Span.timeout)
     var timeout = Span(argument: "30m")!
 
     @OptionGroup

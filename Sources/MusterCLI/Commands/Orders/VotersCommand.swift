@@ -25,6 +25,11 @@ struct VotersCommand: AsyncParsableCommand {
                 EXAMPLES
                   muster voters list
                   muster voters list --json | jq .spare
+
+                EXIT STATUS
+                  0 done
+                  1 no agent is listening
+                  4 the agent does not answer within --timeout
                 """)
 
         @OptionGroup
@@ -65,7 +70,7 @@ struct VotersCommand: AsyncParsableCommand {
 
         @Option(
             help: ArgumentHelp("Give up waiting after this time. (default: 2m)", valueName: "time"),
-            transform: PlainNumber.read)
+            transform: Span.timeout)
         var timeout = Span(argument: "2m")!
 
         @OptionGroup

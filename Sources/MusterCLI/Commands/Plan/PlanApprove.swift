@@ -26,11 +26,14 @@ extension PlanCommand {
         @OptionGroup
         var options: DirectiveOptions
 
+        @OptionGroup
+        var answer: AnswerTimeout
+
         /// How long the coordinator may take to begin.
         private static let patience = Duration.seconds(15)
 
         func run() async throws {
-            try await options.place.withClient { client in
+            try await options.place.withClient(timeout: answer.duration()) { client in
                 guard let shown = try await client.status().proposal else {
                     throw CommandFailure("nothing is proposed", status: Exit.planRefused)
                 }

@@ -28,13 +28,13 @@ extension PlanCommand {
         @Argument(help: "The cluster or plan after.", completion: .file(extensions: ["json"]))
         var after: String
 
-        @Option(name: [.short, .long], help: "The output format.")
-        var output: OutputFormat = .table
+        @OptionGroup
+        var output: OutputOptions
 
         func run() async throws {
             let difference = AssignmentDifference(
                 from: try PlanInput.readAssignment(before), to: try PlanInput.readAssignment(after))
-            switch output {
+            switch output.format {
             case .table, .wide:
                 Terminal.print(DifferenceTable.render(difference, isColoured: Terminal.hasColour(STDOUT_FILENO)))
             case .json: Terminal.print(try OutputFormat.json(difference))

@@ -5,9 +5,10 @@ import MusterClient
 extension PlanCommand {
     /// Sends a directive about the plan. Failures get the exit statuses of `muster plan`.
     fileprivate static func direct(
-        _ request: DirectiveRequest, _ options: DirectiveOptions, _ waiting: WaitOptions? = nil, next: String
+        _ request: DirectiveRequest, _ options: DirectiveOptions, _ waiting: WaitOptions? = nil,
+        timeout: Duration = .seconds(5), next: String
     ) async throws {
-        try await options.place.withClient { client in
+        try await options.place.withClient(timeout: timeout) { client in
             try await Directing(
                 client: client, request: request, refusedStatus: Exit.planRefused, timedOutStatus: Exit.planUnfinished
             ).run(options, waiting, next: next)
@@ -18,15 +19,26 @@ extension PlanCommand {
     struct Pause: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Start no new steps of any plan until 'muster plan resume'.",
-            discussion:
-                "Moves that are under way finish their present step. The exit status is 4 if the command is refused.")
+            discussion: """
+                Moves that are under way finish their present step.
+
+                EXIT STATUS
+                  0 accepted
+                  1 no agent is listening
+                  2 the agent does not answer within --timeout
+                  4 refused
+                """)
 
         @OptionGroup
         var options: DirectiveOptions
 
+        @OptionGroup
+        var answer: AnswerTimeout
+
         func run() async throws {
             try await PlanCommand.direct(
-                DirectiveRequest(.pause), options, next: "plans are paused; 'muster plan resume' continues them")
+                DirectiveRequest(.pause), options, timeout: answer.duration(),
+                next: "plans are paused; 'muster plan resume' continues them")
         }
     }
 
@@ -34,13 +46,25 @@ extension PlanCommand {
     struct Resume: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Continue after 'pause', 'cancel' or 'rollback'.",
-            discussion: "The exit status is 4 if the command is refused.")
+            discussion: """
+                Muster plans and moves replicas again.
+
+                EXIT STATUS
+                  0 accepted
+                  1 no agent is listening
+                  2 the agent does not answer within --timeout
+                  4 refused
+                """)
 
         @OptionGroup
         var options: DirectiveOptions
 
+        @OptionGroup
+        var answer: AnswerTimeout
+
         func run() async throws {
-            try await PlanCommand.direct(DirectiveRequest(.resume), options, next: "plans continue")
+            try await PlanCommand.direct(
+                DirectiveRequest(.resume), options, timeout: answer.duration(), next: "plans continue")
         }
     }
 
@@ -53,11 +77,17 @@ extension PlanCommand {
                 release cannot stop a copy: then the copy ends by itself, and 'muster plan show' says so.
 
                 Muster then leaves the partition alone until a member joins or is lost, or until 'muster plan resume'. Later commands for \
-                its nodes, such as 'muster drain', still move it. The exit status is 4 if the command is refused.
+                its nodes, such as 'muster drain', still move it.
 
                 EXAMPLES
                   muster plan cancel orders/3
                   muster plan cancel --all
+
+                EXIT STATUS
+                  0 accepted
+                  1 no agent is listening
+                  2 the agent does not answer within --timeout
+                  4 refused
                 """)
 
         @Argument(help: ArgumentHelp("The partition.", valueName: "topic/index"), transform: PartitionName.parse)
@@ -69,20 +99,24 @@ extension PlanCommand {
         @OptionGroup
         var options: DirectiveOptions
 
+        @OptionGroup
+        var answer: AnswerTimeout
+
         func validate() throws {
             guard (partition == nil) == all else { throw ValidationError("name a partition, or give --all") }
         }
 
         func run() async throws {
             try await PlanCommand.direct(
-                DirectiveRequest(.cancel, partition: partition?.description), options,
+                DirectiveRequest(.cancel, partition: partition?.description), options, timeout: answer.duration(),
                 next: "\(partition.map { "the move of \($0) is" } ?? "all moves are") given up; "
                     + "'muster plan show' names each copy that the broker has not stopped")
         }
     }
 
     /// `muster plan rollback`.
-    struct Rollback: AsyncParsableCommand {
+    struct Rollback: AsyncParsableCommand, WaitingCommand {
+        static let waitSyntax = WaitSyntax.flag
         static let configuration = CommandConfiguration(
             abstract: "Undo the finished moves of the present plan in reverse order, then pause.",
             discussion: """
@@ -117,15 +151,24 @@ extension PlanCommand {
                 Muster stops waiting for the members that are missing now. It still waits for members that go missing later.
 
                 If very many members are missing at once, the fault is probably elsewhere, for example in the network. Then Muster moves \
-                nothing until you run this command. The exit status is 4 if the command is refused.
+                nothing until you run this command.
+
+                EXIT STATUS
+                  0 accepted
+                  1 no agent is listening
+                  2 the agent does not answer within --timeout
+                  4 refused
                 """)
 
         @OptionGroup
         var options: DirectiveOptions
 
+        @OptionGroup
+        var answer: AnswerTimeout
+
         func run() async throws {
             try await PlanCommand.direct(
-                DirectiveRequest(.confirm), options,
+                DirectiveRequest(.confirm), options, timeout: answer.duration(),
                 next: "the missing members are given up; their replicas are being replaced")
         }
     }

@@ -14,6 +14,10 @@ extension PlanCommand {
                 EXAMPLES
                   muster plan explain orders/3 --cluster cluster.json
                   muster plan explain orders/3 --cluster cluster.json --node b7 --output json
+
+                EXIT STATUS
+                  0 done
+                  1 wrong input, or there is no such partition or node
                 """)
 
         @Argument(help: ArgumentHelp("The partition.", valueName: "topic/n"))
@@ -25,11 +29,11 @@ extension PlanCommand {
         @OptionGroup
         var choice: PlanChoice
 
-        @Option(help: ArgumentHelp("Show only this node.", valueName: "id"))
+        @Option(help: ArgumentHelp("Show only these nodes, separated by commas.", valueName: "id"))
         var node: String?
 
-        @Option(name: [.short, .long], help: "The output format.")
-        var output: OutputFormat = .table
+        @OptionGroup
+        var output: OutputOptions
 
         func validate() throws {
             guard PartitionID(partition) != nil else {
@@ -42,11 +46,10 @@ extension PlanCommand {
             guard let id = PartitionID(partition), var explanation = ExplanationRecord(id, in: result) else {
                 throw CommandFailure("there is no partition \(partition)")
             }
-            if let node {
-                explanation.nodes.removeAll { $0.node != node }
-                guard !explanation.nodes.isEmpty else { throw CommandFailure("there is no node \(node)") }
+            if let node, let unknown = explanation.keep(nodes: node) {
+                throw CommandFailure("there is no node \(unknown)")
             }
-            switch output {
+            switch output.format {
             case .table, .wide:
                 Terminal.print(ExplanationTable.render(explanation, isColoured: Terminal.hasColour(STDOUT_FILENO)))
             case .json: Terminal.print(try OutputFormat.json(explanation))
@@ -56,6 +59,14 @@ extension PlanCommand {
 }
 
 extension ExplanationRecord {
+    /// Keeps only the nodes of `--node`. Returns a name that no node has.
+    mutating func keep(nodes list: String) -> String? {
+        // An id in a file may contain a comma.
+        let names = nodes.contains { $0.node == list } ? [list] : [list].splitAtCommas
+        nodes.removeAll { !names.contains($0.node) }
+        return names.first { name in !nodes.contains { $0.node == name } }
+    }
+
     /// Explains one partition of a computed plan; nil if there is no such partition.
     fileprivate init?(_ id: PartitionID, in result: PlanResult) {
         guard

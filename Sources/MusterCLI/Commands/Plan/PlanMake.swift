@@ -22,6 +22,13 @@ extension PlanCommand {
                   muster plan --cluster cluster.json --balance load
                   muster plan --cluster cluster.json --goal recover --max-moves 100 -o json
                   muster plan --cluster topics.txt --brokers brokers.txt -o kafka > moves.json
+
+                EXIT STATUS
+                  0 nothing to do
+                  1 wrong input
+                  2 there are moves to make
+                  3 no moves to make, but not every requirement can be met
+                  4 a partition has lost all its replicas, or all that were in sync
                 """)
 
         /// How many replicas without a place are listed beside Kafka's JSON.
@@ -36,6 +43,9 @@ extension PlanCommand {
         @Option(name: [.short, .long], help: "The output format; 'kafka' is for kafka-reassign-partitions.")
         var output: Format = .table
 
+        @Flag(help: "The same as --output json.")
+        var json = false
+
         @Option(
             help: ArgumentHelp(
                 "Write files for Kafka's tools into this directory: for each wave, a reassignment and its rollback.",
@@ -48,15 +58,16 @@ extension PlanCommand {
 
         func run() async throws {
             let result = try choice.plan(for: input.read(warns: false))
+            let format = json ? .json : output
             var hasMoves = !result.moves.isEmpty
             do {
-                let isForKafka = output == .kafka || kafkaDir != nil || result.cluster.isKafkas
+                let isForKafka = format == .kafka || kafkaDir != nil || result.cluster.isKafkas
                 let kafka = try isForKafka ? KafkaWaves(result) : nil
                 // Moves that Kafka makes by itself are no reason to plan again.
                 if let kafka { hasMoves = !kafka.waves.isEmpty }
                 if let omission = kafka?.omission { Terminal.say("muster: \(omission)") }
                 if let kafka, let kafkaDir { try WaveFiles.write(kafka, to: kafkaDir) }
-                switch output {
+                switch format {
                 case .table:
                     Terminal.print(
                         PlacementTable.render(

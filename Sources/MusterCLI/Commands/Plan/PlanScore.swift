@@ -11,13 +11,20 @@ extension PlanCommand {
                 EXAMPLES
                   muster plan score --cluster cluster.json
                   muster plan score --cluster topics.txt --brokers brokers.txt
+
+                EXIT STATUS
+                  0 nothing to do
+                  1 wrong input
+                  2 there are moves to make
+                  3 no moves to make, but not every requirement can be met
+                  4 a partition has lost all its replicas, or all that were in sync
                 """)
 
         @OptionGroup
         var input: PlanInput
 
-        @Option(name: [.short, .long], help: "The output format.")
-        var output: OutputFormat = .table
+        @OptionGroup
+        var output: OutputOptions
 
         func run() async throws {
             let result: PlanResult
@@ -27,7 +34,7 @@ extension PlanCommand {
             } catch {
                 throw CommandFailure("\(error)")
             }
-            switch output {
+            switch output.format {
             case .table, .wide:
                 let isColoured = Terminal.hasColour(STDOUT_FILENO)
                 Terminal.print(

@@ -26,6 +26,13 @@ extension PlanCommand {
                 EXAMPLES
                   muster plan simulate --cluster cluster.json -e +node:r1 -e -node:b7
                   muster plan simulate --cluster cluster.json -e -rack:r2 --exact --output json
+
+                EXIT STATUS
+                  0 nothing to do
+                  1 wrong input
+                  2 there are moves to make
+                  3 no moves to make, but not every requirement can be met
+                  4 a partition has lost all its replicas, or all that were in sync
                 """)
 
         @OptionGroup
@@ -39,8 +46,8 @@ extension PlanCommand {
             help: ArgumentHelp("An event, as listed above. Can be repeated.", valueName: "event"))
         var event: [String]
 
-        @Option(name: [.short, .long], help: "The output format.")
-        var output: OutputFormat = .table
+        @OptionGroup
+        var output: OutputOptions
 
         func validate() throws {
             guard !event.isEmpty else { throw ValidationError("give at least one --event") }
@@ -73,7 +80,7 @@ extension PlanCommand {
                 if result.verdict.rawValue > verdict.rawValue { verdict = result.verdict }
                 cluster.carryOut(result)
             }
-            switch output {
+            switch output.format {
             case .table, .wide:
                 Terminal.print(SimulatedEvent.table(steps, isColoured: Terminal.hasColour(STDOUT_FILENO)))
             case .json: Terminal.print(try OutputFormat.json(steps))

@@ -27,7 +27,7 @@ extension PlanCommand {
 
         @Option(
             help: ArgumentHelp("Stop waiting after this time, for example 10m. (default: no limit)", valueName: "time"),
-            transform: PlainNumber.read)
+            transform: Span.timeout)
         var timeout: Span?
 
         @OptionGroup

@@ -11,6 +11,10 @@ extension SidecarCommand {
 
                 EXAMPLES
                   muster sidecar copy /opt/muster
+
+                EXIT STATUS
+                  0 done
+                  1 the copy has failed
                 """)
 
         @Argument(help: "The directory, usually a volume of the Pod.", completion: .directory)

@@ -18,6 +18,9 @@ extension SidecarCommand {
                 EXAMPLES
                   muster sidecar run --config /etc/muster/muster.yaml
                   muster sidecar run --config muster.yaml --guard-key --copy-to /opt/muster
+
+                EXIT STATUS
+                  0 stopped by SIGTERM or SIGINT
                 """)
 
         @Option(

@@ -7,7 +7,8 @@ import SystemCalls
 
 extension SidecarCommand {
     /// `muster sidecar stop`.
-    struct Stop: AsyncParsableCommand {
+    struct Stop: AsyncParsableCommand, WaitingCommand {
+        static let waitSyntax = WaitSyntax.limit
         static let configuration = CommandConfiguration(
             abstract: "Hand the leaders over, and wait while the agent knows that stopping would hurt.",
             discussion: """
@@ -32,15 +33,22 @@ extension SidecarCommand {
         @OptionGroup
         var agent: SocketPath
 
+        @OptionGroup
+        var answer: AnswerTimeout
+
         @Argument(parsing: .postTerminator, help: ArgumentHelp("The broker's own stop hook.", valueName: "command"))
         var command: [String] = []
+
+        private static let longestAnswer = Duration.seconds(10)
 
         func validate() throws {
             if agent.remote.isGiven { throw ValidationError("the hook asks its own Pod's agent: leave out --address") }
         }
 
         func run() async throws {
-            Terminal.print(try await agent.withClient(timeout: .seconds(10), hold))
+            // A hung agent must not hold the broker for the whole wait.
+            let timeout = min(answer.duration(or: Self.longestAnswer), Self.longestAnswer)
+            Terminal.print(try await agent.withClient(timeout: timeout, hold))
             guard let program = command.first else { return }
             fflush(nil)
             signal(SIGPIPE, SIG_DFL)

@@ -22,6 +22,11 @@ struct SimInit: AsyncParsableCommand {
               muster sim init mine > mine.yaml && muster sim run mine.yaml
               muster inspect --output cluster | muster sim init mine --cluster - > mine.yaml
               muster sim init mine --nodes 12 --racks 3 --topic orders:24:3 > mine.yaml
+
+            EXIT STATUS
+              0 done
+              1 no agent is listening, or a file cannot be read
+              2 wrong option
             """)
 
     @Argument(help: "The scenario's name: letters, digits, '-', '_' and '.'.")

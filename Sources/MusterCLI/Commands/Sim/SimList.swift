@@ -10,9 +10,14 @@ struct SimList: ParsableCommand {
         abstract: "List scenario files, and what each one shows.",
         discussion: """
             EXAMPLES
-              muster sim list
+              muster sim list                     a dozen to begin with
+              muster sim list --all
               muster sim list membership
               muster sim list some/folder
+
+            EXIT STATUS
+              0 done
+              2 the folder or a file cannot be read
             """)
 
     @Argument(
@@ -22,6 +27,17 @@ struct SimList: ParsableCommand {
 
     @Flag(help: "Print one JSON object per file, each on a line.")
     var json = false
+
+    @Flag(help: "List all of Muster's scenarios. A folder and --json always list all their files.")
+    var all = false
+
+    /// The scenarios to begin with, the simplest first.
+    private static let featured = [
+        "single-crash", "broker-death-replacement", "partition-heals", "loss-20-percent", "coordinator-death",
+        "zone-loss",
+        "failed-disk", "roll-of-all-brokers", "rack-is-drained", "joiner-gets-its-share", "load-is-balanced",
+        "fault-swarm",
+    ]
 
     /// A line of the list.
     private struct Row: Encodable {
@@ -42,7 +58,9 @@ struct SimList: ParsableCommand {
                     : "there is no folder \(folder) in \(place); name another one, install Muster's package, or run this in its source folder",
                 status: Exit.usage)
         }
-        let rows = try ScenarioSearch.files(in: folder).map { file in
+        let files = try ScenarioSearch.files(in: folder)
+        let shown = selection(from: files)
+        let rows = try shown.map { file in
             let scenario = try ScenarioFile.read(file)
             return Row(file: file, name: scenario.name, about: scenario.about, seeds: scenario.seeds.count)
         }
@@ -61,5 +79,18 @@ struct SimList: ParsableCommand {
             table.add(([row.name, "\(row.seeds)"] + place + [row.about]).map { Table.Cell($0.printable) })
         }
         Terminal.print(table.render(isColoured: Terminal.hasColour(1)))
+        if shown.count < files.count {
+            Terminal.print(
+                "\n'muster sim run NAME' runs one; 'muster sim list --all' shows \(files.count - shown.count) more")
+        }
+    }
+
+    /// The files to list, in their order.
+    func selection(from files: [String]) -> [String] {
+        guard folder == nil, !json else { return files }
+        let first = Self.featured.compactMap { name in files.first { $0.hasSuffix("/\(name).yaml") } }
+        // The user's own folder may be called Simulations, too.
+        guard first.count == Self.featured.count else { return files }
+        return all ? first + files.filter { !first.contains($0) } : first
     }
 }

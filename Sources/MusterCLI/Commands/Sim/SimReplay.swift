@@ -80,7 +80,8 @@ struct SimReplay: ParsableCommand {
     @Flag(help: "Print one JSON object per line.")
     var json = false
 
-    func validate() throws {
+    mutating func validate() throws {
+        node = node.splitAtCommas
         if recording.isEmpty {
             if file == nil { throw ValidationError("Missing expected argument '<file>'") }
         } else if file != nil || seed != nil || until != nil || log {

@@ -1,0 +1,76 @@
+import ArgumentParser
+
+/// A command with `--wait`.
+protocol WaitingCommand: ParsableCommand {
+    static var waitSyntax: WaitSyntax { get }
+}
+
+/// How a command declares `--wait`. Users need not know: all take `--wait`, `--wait 5m` and `--wait --timeout 5m`.
+///
+/// The parser's own optional values would take the node in `drain --wait n3` for a time. So the words are translated to
+/// the declared form.
+enum WaitSyntax {
+    /// A ``WaitFlag``.
+    case flag
+    /// An option with a time. Without it the command does not wait.
+    case option
+    /// An option with a time, in a command that always waits.
+    case limit
+
+    /// The ways to read a command line, the more likely one first.
+    func readings(of words: [String]) -> [[String]] {
+        let options = words.prefix { $0 != "--" }
+        guard let wait = Occurrence(of: "--wait", in: options) else { return [words] }
+        var translated = words
+        if self == .flag {
+            guard let time = wait.value, Span(argument: time) != nil else { return [words] }
+            translated.replaceSubrange(wait.range, with: ["--wait", "--wait-limit", time])
+            return [translated, words]
+        }
+        let place = wait.range.lowerBound
+        guard words[place] == "--wait" else { return [words] }
+        if let timeout = Occurrence(of: "--timeout", in: options)?.value, let limit = try? Span.timeout(timeout) {
+            translated[place] = "--wait=\(limit)"
+        } else if self == .option {
+            translated[place] = "--wait=\(Span.longest)"
+        } else {
+            translated.remove(at: place)
+        }
+        return wait.value?.first?.isNumber == true ? [words, translated] : [translated, words]
+    }
+
+    /// An option, and what may be its value.
+    private struct Occurrence {
+        var range: ClosedRange<Int>
+        var value: String?
+
+        init?(of name: String, in words: ArraySlice<String>) {
+            guard let place = words.lastIndex(where: { $0 == name || $0.hasPrefix(name + "=") }) else { return nil }
+            range = place...place
+            if words[place] != name {
+                value = String(words[place].dropFirst(name.count + 1))
+            } else if place + 1 < words.endIndex {
+                range = place...place + 1
+                value = words[place + 1]
+            }
+        }
+    }
+}
+
+extension MusterCommand {
+    /// Parses a command line without the program's name.
+    static func read(_ words: [String]) throws -> any ParsableCommand {
+        var command: any ParsableCommand.Type = MusterCommand.self
+        for word in words {
+            guard let next = command.configuration.subcommands.first(where: { $0._commandName == word }) else { break }
+            command = next
+        }
+        let readings = (command as? any WaitingCommand.Type)?.waitSyntax.readings(of: words) ?? [words]
+        do {
+            return try parseAsRoot(readings[0])
+        } catch {
+            guard readings.count > 1, let other = try? parseAsRoot(readings[1]) else { throw error }
+            return other
+        }
+    }
+}
