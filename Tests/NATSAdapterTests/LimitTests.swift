@@ -34,6 +34,7 @@ import Testing
         let look = host.look(contract: 5)
         #expect(look.json("limits")?.contains("peer-remove n3") == isRecommended)
         #expect(look.json("remedies")?.contains("peer-remove") == isRecommended)
+        #expect(look.json("remedies")?.contains("nats stream rm {2} --force") == true)
     }
 
     @Test func anAccountWithoutLimitsHasNone() {

@@ -1,6 +1,7 @@
 /// The commands of the `nats` tool that Muster recommends. The tool takes the server and the user from its context.
 enum Advice {
-    static let deleteStream = "nats stream rm {2} # in the account {1}"
+    /// Without `--force` the tool first asks the offline stream for its state, and gives up.
+    static let deleteStream = "nats stream rm {2} --force # in the account {1}; works although it reports a timeout"
 
     static func remove(server: String) -> String { "nats server cluster peer-remove \(server) # in the system account" }
 
