@@ -13,17 +13,17 @@ import Testing
         let files = try PurityTests.sources(of: name)
         #expect(files.count > 3, "found no source files in \(name)")
         let rules = SourceRules(allowedImports: imports)
-        for (file, text) in files { #expect(rules.violations(in: text).isEmpty, "\(file)") }
+        for (file, text) in files { #expect(try rules.violations(in: text).isEmpty, "\(file)") }
     }
 
     /// No scenario could find a seeded bug that no code checks for.
     @Test func everySeededBugIsInTheCode() throws {
         let files = try ["SWIM", "Placement", "Cluster", "Simulator"].flatMap(PurityTests.sources)
         let list = try #require(files.first { $0.name == "Mutant.swift" }?.text)
-        let bugs = list.matches(of: /(?m)^ +case (\w+) = "/).map(\.output.1)
+        let bugs = try Pattern(#"(?m)^ +case (\w+) = ""#).matches(in: list, group: 1)
         #expect(bugs.count > 100)
-        let uses = files.flatMap { $0.text.components(separatedBy: "Mutant.").dropFirst() }
-        let used = Set(uses.compactMap { $0.prefixMatch(of: /(\w+)\.isActive/)?.output.1 })
+        let use = try Pattern(#"Mutant\.(\w+)\.isActive"#)
+        let used = Set(files.flatMap { use.matches(in: $0.text, group: 1) })
         #expect(bugs.filter { !used.contains($0) } == [])
     }
 
@@ -33,20 +33,17 @@ import Testing
         let lacking = #"(Formatter|\b(Calendar|Locale|TimeZone|URLComponents|localized\w*Compare))\b|\bURL\(string:"#
         let files = try PurityTests.sources(of: "")
         #expect(files.count > 500, "found no source files")
-        for (file, text) in files {
-            let found = text.range(of: lacking, options: .regularExpression).map { text[$0] }
-            #expect(found == nil, "\(file)")
-        }
+        let pattern = try Pattern(lacking)
+        for (file, text) in files { #expect(pattern.matches(in: text) == [], "\(file)") }
     }
 
     /// A new kind of broker is added in one folder, beside its adapter. Kafka is not searched for, because `muster plan` also reads its files.
     /// The simulator's models of brokers are optional: a new kind can be simulated as the one that it resembles.
     @Test func oneFolderKnowsTheKindsOfBrokers() throws {
         let models = try ["Simulator", "Adapters"].flatMap(PurityTests.sources).map(\.text)
-        let knowing = try PurityTests.sources(of: "").filter { !models.contains($0.text) }.filter { file in
-            file.text.split(separator: "\n").contains { line in
-                !line.contains("// ") && (line.contains("NATS") || line.lowercased().contains("rabbitmq"))
-            }
+        let mention = try Pattern(#"(?m)^(?!.*// ).*(NATS|(?i:rabbitmq))"#)
+        let knowing = try PurityTests.sources(of: "").filter {
+            !models.contains($0.text) && !mention.matches(in: $0.text).isEmpty
         }
         let kinds = try PurityTests.sources(of: "SidecarConfiguration/Kinds").map(\.name)
         #expect(
@@ -76,8 +73,8 @@ import Testing
         ("iterates a hash table", "let seen = Set<Int>(); seen.sorted()"),
         ("iterates a hash table", "var index = [String: Int](); index.values.max()"),
         ("iterates a hash table", "func f(_ names: Set<String>) { names.forEach(g) }"),
-    ]) func aPlantedViolationIsFound(rule: String, line: String) {
-        let found = SourceRules(allowedImports: []).violations(in: line)
+    ]) func aPlantedViolationIsFound(rule: String, line: String) throws {
+        let found = try SourceRules(allowedImports: []).violations(in: line)
         #expect(found.map(\.rule).contains(rule))
     }
 
@@ -86,7 +83,7 @@ import Testing
         "slots[id] = nil", "var slots: [MemberID: Int32] = [:]", "for slot in order {}", "// import Foundation",
         "random.shuffle(&slots)", "if let slot = slots[id] {}", "let printed = description",
         "func hash(into hasher: inout Hasher) {",
-    ]) func whatIsAllowedIsNotFound(line: String) {
-        #expect(SourceRules(allowedImports: []).violations(in: line).isEmpty)
+    ]) func whatIsAllowedIsNotFound(line: String) throws {
+        #expect(try SourceRules(allowedImports: []).violations(in: line).isEmpty)
     }
 }
