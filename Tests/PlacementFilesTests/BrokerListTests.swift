@@ -175,10 +175,15 @@ import Testing
             "k:1 (id: 1 rack: \(String(repeating: "r", count: 1_001))) -> (\n",
             "b: line 1: has a name of more than 1000 bytes"
         ),
-        ("1 a\n2 \(String(repeating: "r", count: 10_000_000))\n", "b: line 2: is longer than 64 KiB"),
     ])
     func whatIsWrongWithBrokersIsNamedWithItsLine(text: String, message: String) {
         let error = #expect(throws: ClusterFileError.self) { try KafkaBrokers(parsing: text, file: "b") }
         #expect(error?.description.hasPrefix(message) == true, "\(String(describing: error))")
+    }
+
+    /// The text is no argument, because Swift Testing takes half a minute to encode and print it.
+    @Test func aHugeLineIsRejected() {
+        whatIsWrongWithBrokersIsNamedWithItsLine(
+            text: "1 a\n2 \(String(repeating: "r", count: 10_000_000))\n", message: "b: line 2: is longer than 64 KiB")
     }
 }
