@@ -15,7 +15,16 @@ public struct RealTime: SuiteTrait, TestTrait, TestScoping {
     ) async throws {
         await Turnstile.shared.enter()
         defer { Task { await Turnstile.shared.leave() } }
+        let began = ContinuousClock.now
+        log("turn begins: \(test.id)")
+        defer { log("turn ends: \(test.id) after \((ContinuousClock.now - began).components.seconds) s") }
         try await function()
+    }
+
+    /// Lets `Tests/Tools/run` tell a test that hangs from those that wait behind it.
+    private func log(_ line: String) {
+        guard getenv("LOG_TURNS") != nil else { return }
+        write(STDERR_FILENO, line + "\n", line.utf8.count + 1)
     }
 }
 
