@@ -1,10 +1,11 @@
 import Foundation
 import LocalCluster
+import TestSupport
 import Testing
 
 extension SystemTests {
     /// An operator admits a node with the commands that Muster prints, and the running agent notices it.
-    @Test
+    @Test(.long)
     func anOperatorAdmitsANode() async throws {
         let directory = try LocalDirectory(prefix: "muster-system")
         func path(_ name: String) -> String { directory.path + "/" + name }
@@ -44,7 +45,7 @@ extension SystemTests {
         #expect(try await eventually(within: .seconds(10)) { try await !status().contains("not-admitted") })
     }
     /// A token admits one node without an operator. Both sides report why it does not admit a second one.
-    @Test
+    @Test(.long)
     func aTokenAdmitsANode() async throws {
         let directory = try LocalDirectory(prefix: "muster-system")
         func path(_ name: String) -> String { directory.path + "/" + name }

@@ -3,13 +3,14 @@ import Glibc
 import LocalCluster
 import MusterAPI
 import MusterClient
+import TestSupport
 import Testing
 
 extension SystemTests {
     /// Agents with the example broker, which was written in Python from the article alone. The agents show the same as
     /// the brokers' own files. Replicas survive the loss of a host, move to a new one, and stay in place when a broker
     /// restarts.
-    @Test
+    @Test(.long)
     func theExampleBrokerKeepsTheContract() async throws {
         try await LocalCluster.with { cluster in
             let names = ["n1", "n2", "n3", "n4"]

@@ -2,11 +2,12 @@ import Foundation
 import LocalCluster
 import MusterAPI
 import MusterClient
+import TestSupport
 import Testing
 
 extension SystemTests {
     /// The exit statuses that scripts rely on, and which output goes to which stream.
-    @Test
+    @Test(.long)
     func exitStatuses() async throws {
         let directory = try LocalDirectory(prefix: "muster-system")
         let key = directory.path + "/keyring.json"
@@ -77,7 +78,7 @@ extension SystemTests {
         #expect(refused.errors.hasSuffix("did you mean \"name\"?\n"))
     }
 
-    @Test
+    @Test(.long)
     func answersAndAbsences() async throws {
         try await LocalCluster.with { cluster in
             let port = try LoopbackSocket.freePorts(1)[0]

@@ -2,11 +2,12 @@ import Foundation
 import LocalCluster
 import MusterAPI
 import MusterClient
+import TestSupport
 import Testing
 
 extension SystemTests {
     /// A host is lost for good: what an operator sees, how the node is removed, and what the log says.
-    @Test
+    @Test(.long)
     func aDayWithADeadHost() async throws {
         let names = (1...4).map { "n\($0)" }
         try await LocalCluster.with { cluster in

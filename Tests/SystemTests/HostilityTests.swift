@@ -2,12 +2,13 @@ import Foundation
 import LocalCluster
 import MusterAPI
 import MusterClient
+import TestSupport
 import Testing
 
 extension SystemTests {
     /// For five seconds the agents get ten thousand datagrams per second, some random and some damaged real ones.
     /// Another agent with a wrong key tries to join. Nothing changes.
-    @Test
+    @Test(.long)
     func garbageAndStrangersChangeNothing() async throws {
         try await LocalCluster.with { cluster in
             let names = ["n1", "n2", "n3"]

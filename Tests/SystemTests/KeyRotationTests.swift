@@ -7,7 +7,7 @@ import Testing
 
 extension SystemTests {
     /// The whole cluster gets a new key while one datagram in twenty is lost, and no member is declared dead.
-    @Test(.needs("root, ip and nft", isMet: NetworkNamespace.isAvailable))
+    @Test(.long, .needs("root, ip and nft", isMet: NetworkNamespace.isAvailable))
     func keysAreExchangedUnderLoss() async throws {
         let namespace = try await NetworkNamespace()
         defer { namespace.remove() }

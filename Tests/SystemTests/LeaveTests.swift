@@ -34,7 +34,7 @@ import Testing
         try await Program.run(["leave", "--socket", cluster.path("n3.sock")] + options)
     }
 
-    @Test func theMovesGoOnAfterTheAgentHasGone() async throws {
+    @Test(.long) func theMovesGoOnAfterTheAgentHasGone() async throws {
         try await LocalCluster.with { cluster in
             try await start(
                 cluster, groups: #"{"key": ["orders"], "wants": 2, "leader": "r1", "members": {"r1": 0, "r3": 0}}"#)

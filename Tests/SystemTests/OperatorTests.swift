@@ -2,11 +2,12 @@ import Foundation
 import LocalCluster
 import MusterAPI
 import MusterClient
+import TestSupport
 import Testing
 
 extension SystemTests {
     /// An operator's commands are carried out, and their effect is visible: drain, uncordon, pause, maintenance.
-    @Test
+    @Test(.long)
     func operatorsDirectTheCluster() async throws {
         let names = (1...4).map { "n\($0)" }
         try await LocalCluster.with { cluster in

@@ -2,6 +2,7 @@ import Foundation
 import LocalCluster
 import MusterAPI
 import MusterClient
+import TestSupport
 import Testing
 
 extension SystemTests {
@@ -41,7 +42,7 @@ extension SystemTests {
         }
     }
 
-    @Test func aRollFailsIfItsCommandDoesNothingOrHangs() async throws {
+    @Test(.long) func aRollFailsIfItsCommandDoesNothingOrHangs() async throws {
         try await Self.withCluster(["a", "b", "c"]) { cluster in
             func roll(_ command: String, _ words: String...) async throws -> Program.Result {
                 let options = ["--accept-stalls", "--timeout", "8s", "--socket", cluster.path("n1.sock")]
@@ -74,7 +75,7 @@ extension SystemTests {
         }
     }
 
-    @Test func aRollStopsAtAFailureAndResumes() async throws {
+    @Test(.long) func aRollStopsAtAFailureAndResumes() async throws {
         try await Self.withCluster(["a", "b", "c"]) { cluster in
             let (log, obstacle) = (cluster.path("restarts"), cluster.path("broken-n2"))
             func roll(_ words: String...) async throws -> Program.Result {
@@ -106,7 +107,7 @@ extension SystemTests {
         }
     }
 
-    @Test func votersAreSpreadAndARackIsDrained() async throws {
+    @Test(.long) func votersAreSpreadAndARackIsDrained() async throws {
         try await Self.withCluster(["a", "a", "b", "c", "d"]) { cluster in
             func muster(_ line: String, at name: String = "n4") async throws -> Program.Result {
                 try await Program.run(

@@ -2,11 +2,12 @@ import Foundation
 import LocalCluster
 import MusterAPI
 import MusterClient
+import TestSupport
 import Testing
 
 extension SystemTests {
     /// A changed weight is no event, so its moves wait: with `never` for good, and with `on-events` for an approval.
-    @Test
+    @Test(.long)
     func balancingWaitsForAnApproval() async throws {
         let names = (1...4).map { "n\($0)" }
         try await LocalCluster.with { cluster in

@@ -2,12 +2,13 @@ import Foundation
 import LocalCluster
 import MusterAPI
 import MusterClient
+import TestSupport
 import Testing
 
 extension SystemTests {
     /// An operator examines a failure: a host dies, the other agents write bundles, and their recorded input is
     /// replayed.
-    @Test
+    @Test(.long)
     func whatAgentsRecordedIsPlayedAgain() async throws {
         struct Bundle: Codable {
             var node: String

@@ -2,12 +2,13 @@ import Foundation
 import LocalCluster
 import MusterAPI
 import MusterClient
+import TestSupport
 import Testing
 
 extension SystemTests {
     /// A running agent applies a changed file, names the settings that need a restart, and refuses a wrong file as a
     /// whole.
-    @Test
+    @Test(.long)
     func aChangedFileCountsWithoutARestart() async throws {
         try await LocalCluster.with { cluster in
             let ports = try LoopbackSocket.freePorts(2)

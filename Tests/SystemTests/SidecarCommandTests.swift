@@ -3,10 +3,11 @@ import Glibc
 import LocalCluster
 import MusterAPI
 import MusterClient
+import TestSupport
 import Testing
 
 extension SystemTests {
-    @Test
+    @Test(.long)
     func aSidecarOutlivesEveryFaultOfItsAgent() async throws {
         try await LocalCluster.with { cluster in
             let socket = cluster.path("n1.sock")
@@ -71,7 +72,7 @@ extension SystemTests {
     }
 
     /// The sidecar stops answering for a moment whenever the fault changes.
-    @Test
+    @Test(.long)
     func aSidecarOutlivesConnectionsAmidAChange() async throws {
         let directory = try LocalDirectory(prefix: "muster-system")
         let (socket, file) = (directory.path + "/api.sock", directory.path + "/muster.yaml")
@@ -122,7 +123,7 @@ extension SystemTests {
     }
 
     /// `make check-image` runs a copy where there is no other library.
-    @Test
+    @Test(.long)
     func aCopyUsesItsOwnLibraries() async throws {
         let directory = try LocalDirectory(prefix: "muster-system")
         let (adapters, copy) = (directory.path + "/adapters", directory.path + "/copy")

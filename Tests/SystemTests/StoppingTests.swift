@@ -1,11 +1,12 @@
 import LocalCluster
 import MusterAPI
 import MusterClient
+import TestSupport
 import Testing
 
 extension SystemTests {
     /// The command that a Pod's hook runs, and that a script runs before it restarts each broker.
-    @Test
+    @Test(.long)
     func aNodeIsAskedWhetherItCanStop() async throws {
         let names = (1...3).map { "n\($0)" }
         try await LocalCluster.with { cluster in

@@ -54,7 +54,7 @@ import Testing
         #expect(account.words[F.partition(1)] == nil && account.words[F.partition(0)] != nil)
     }
 
-    @Test func thereIsALimitToReplicas() throws {
+    @Test(.long) func thereIsALimitToReplicas() throws {
         var account = BrokerAccount(expireAfter: .seconds(30), at: start)
         let all = try F.read((0..<BrokerContract.largestReport).map { F.replica($0) })
         account.replace(with: all, at: start)

@@ -180,7 +180,7 @@ import Testing
         }
     }
 
-    @Test func tooManyReplicas() {
+    @Test(.long) func tooManyReplicas() {
         let records = (0...BrokerContract.largestReport).map { ContractFixture.replica($0) }
         #expect(throws: ContractViolation("replicas", "50001 replicas are more than 50000")) {
             try ReportReading.replicas(records)
