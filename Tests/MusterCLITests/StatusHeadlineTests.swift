@@ -39,6 +39,13 @@ import Testing
         #expect(StatusTable.render(status, isColoured: false).hasSuffix(" 3 auth, 12 pending_full"))
     }
 
+    @Test func aHealthyStatusOmitsLateAnswers() {
+        var status = status { $0.membership.refusedPages = ["unsolicited": 2] }
+        #expect(!StatusTable.render(status, isColoured: false).contains("unsolicited"))
+        status.ready = false
+        #expect(StatusTable.render(status, isColoured: false).contains("2 unsolicited"))
+    }
+
     private static func dead(_ status: inout Status) {
         status.members = .init(alive: 2, suspect: 0, dead: 1, left: 0)
         status.absent = ["n3"]

@@ -55,7 +55,10 @@ enum StatusTable {
             "received", "\(Units.count(traffic.packetsReceived, "packet")), \(Units.bytes(traffic.bytesReceived))",
         ])
         if let text = dropped(status) { table.add(["dropped", .init(text)]) }
-        for (name, value) in oddities(status.membership) { table.add([.init(name), .init(value, .yellow)]) }
+        var membership = status.membership
+        // A late or repeated answer is as routine as the drops of a handshake.
+        if status.isHealthy { membership.refusedPages["unsolicited"] = nil }
+        for (name, value) in oddities(membership) { table.add([.init(name), .init(value, .yellow)]) }
         return table.render(isColoured: isColoured)
     }
 
