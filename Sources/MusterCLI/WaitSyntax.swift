@@ -57,10 +57,10 @@ enum WaitSyntax {
     }
 }
 
-extension MusterCommand {
-    /// Parses a command line without the program's name.
+extension ParsableCommand {
+    /// Parses the words after this command's name.
     static func read(_ words: [String]) throws -> any ParsableCommand {
-        var command: any ParsableCommand.Type = MusterCommand.self
+        var command: any ParsableCommand.Type = Self.self
         for word in words {
             guard let next = command.configuration.subcommands.first(where: { $0._commandName == word }) else { break }
             command = next

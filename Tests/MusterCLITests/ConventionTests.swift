@@ -56,8 +56,19 @@ import Testing
         "sim check",
     ]
 
+    /// Starts at the named command, because a debug build checks all commands below the root for each line.
+    private func read(_ line: String) throws -> any ParsableCommand {
+        var words = line.split(separator: " ").map(String.init)
+        var command: any ParsableCommand.Type = MusterCommand.self
+        while let next = command.configuration.subcommands.first(where: { $0._commandName == words.first }) {
+            command = next
+            words.removeFirst()
+        }
+        return try command.read(words)
+    }
+
     private func read<Parsed>(_ line: String, as _: Parsed.Type) throws -> Parsed {
-        let command = try MusterCommand.read(line.split(separator: " ").map(String.init))
+        let command = try read(line)
         return try #require(command as? Parsed)
     }
 
@@ -87,7 +98,7 @@ import Testing
             for form in forms {
                 let line = "\(name) \(form) \(Self.required[name] ?? "")"
                 #expect(throws: Never.self, "\(line)") {
-                    try MusterCommand.read(line.split(separator: " ").map(String.init))
+                    try read(line)
                 }
             }
         }
@@ -118,7 +129,7 @@ import Testing
         "ok-to-stop --self --rack r1 --hand-over", "remove n1 --json",
     ])
     func wrongFormsAreRefused(line: String) {
-        #expect(throws: (any Error).self) { try MusterCommand.read(line.split(separator: " ").map(String.init)) }
+        #expect(throws: (any Error).self) { try read(line) }
     }
 
     @Test func simListBeginsWithADozenScenarios() throws {
