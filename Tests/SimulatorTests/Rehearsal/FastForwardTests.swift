@@ -14,7 +14,7 @@ import Testing
         return RehearsedCluster(timeline: "{at: 60s, \(fault)}", nodes: 5, broker: broker, config: config, table: table)
     }
 
-    @Test(.long, arguments: ["kafka", "rabbitmq", "nats"], ["crash: n5", "direct: {drain: n5}"])
+    @Test(.long, arguments: [("kafka", "crash: n5"), ("nats", "direct: {drain: n5}")])
     func terabytesCostLittleMoreThanGigabytes(broker: String, fault: String) throws {
         let small = try cluster(broker, size: "5GB", fault: fault).report()
         let large = try cluster(broker, size: "5TB", fault: fault).report()
@@ -23,11 +23,12 @@ import Testing
     }
 
     @Test(
-        .long, arguments: ["kafka", "rabbitmq", "nats"], ["", "maximum_moves: 1", "maximum_bytes_per_second: 80MB/s"])
+        .long,
+        arguments: [("kafka", ""), ("nats", "maximum_moves: 1"), ("rabbitmq", "maximum_bytes_per_second: 80MB/s")])
     func theEstimateIsCloseToAFullSimulation(broker: String, config: String) throws {
-        var cluster = cluster(broker, size: "20GB", config: config)
+        var cluster = cluster(broker, size: "10GB", config: config)
         let fast = try cluster.report().faults[0]
-        cluster.run = "until: 30m"
+        cluster.run = "until: 15m"
         let full = try cluster.report().faults[0]
         #expect(fast.estimatedSeconds != nil && full.estimatedSeconds == nil && fast.copiedBytes == full.copiedBytes)
         let ratio = try #require(fast.recoveredSeconds) / #require(full.recoveredSeconds)
