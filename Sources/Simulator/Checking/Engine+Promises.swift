@@ -239,6 +239,8 @@ extension Engine {
         let isFaulty = brokers.processes.contains { $0.lie != nil || $0.slowness > 1_000 }
         let since = max(placement.disturbedAt, promises.progress.at, promises.hinderedAt ?? 0)
         guard now - since > Engine.endingTime, !isFaulty, let node = actingCoordinator else { return }
+        // A replica that the scenario holds out of sync is a fault that has not ended.
+        if now <= brokers.catchUpAt, scenario.brokers.placed.contains(where: { !$0.behind.isEmpty }) { return }
         let open = brokers.groups.filter { group in
             group.isWanted && (!group.upcoming.isEmpty || !brokers.isReplicated(group) { hosts[$0].isBrokerUp })
         }

@@ -45,6 +45,12 @@ import Testing
         #expect(report.faults[0].outages.filter { $0.seconds > 19 }.map(\.topic) == ["behind"])
     }
 
+    @Test(.long) func aReplicaStaysBehindUntilALateFault() throws {
+        let report = try RehearsedCluster(timeline: "{at: 200s, crash: n4}", table: ["t/0 1MB n1 n2 n3 behind=n3"])
+            .report()
+        #expect(report.passed && report.faults[0].copiedBytes == 1_000_000, "\(report)")
+    }
+
     @Test(.long, arguments: ["roll: {nodes: all, down: 12s}", "stop-when-safe: {nodes: n1, down: 12s}"])
     func aControlledShutdownStopsNoWrites(line: String) throws {
         let report = try RehearsedCluster(timeline: "{at: 30s, \(line)}").report()
