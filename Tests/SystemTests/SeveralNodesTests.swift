@@ -2,10 +2,11 @@ import Foundation
 import LocalCluster
 import MusterAPI
 import MusterClient
+import TestSupport
 import Testing
 
 extension SystemTests {
-    @Test
+    @Test(.long)
     func commandsTakeSeveralNodes() async throws {
         // One name is also a duration.
         let nodes = [("1b", "r1"), ("1c", "r2"), ("1d", "r2")]
