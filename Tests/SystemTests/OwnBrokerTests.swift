@@ -5,7 +5,7 @@ import Testing
 
 /// The examples for broker authors, as their pages print them. Each kills a node.
 @Suite(.realTime) struct OwnBrokerTests {
-    /// Runs a page's commands, and returns the lines after the heading of `partitions list`.
+    /// Runs a page's commands, and returns the lines after the first heading of `partitions list`.
     private func runExample(of name: String, in cluster: LocalCluster) async throws -> [Substring] {
         // Other tests use ports of 127.0.0.1 at the same time.
         let host = "127.1.\(Int.random(in: 1...250)).\(Int.random(in: 1...250))"
@@ -37,7 +37,8 @@ import Testing
     @Test func theFollowerExampleIsRepairedAndKeepsItsMessage() async throws {
         try await LocalCluster.with { cluster in
             let rows = try await runExample(of: "OwnBroker.md", in: cluster)
-            #expect(rows.first?.contains("2/2") == true && rows.contains("hello"), "\(rows)")
+            #expect(rows.first?.split(separator: " ").starts(with: ["orders/0", "n3"]) == true, "\(rows)")
+            #expect(rows.contains { $0.contains("2/2") && !$0.contains("n3") } && rows.contains("hello"), "\(rows)")
             #expect(try String(contentsOfFile: cluster.path("example/data/n1/orders"), encoding: .utf8) == "hello\n")
         }
     }

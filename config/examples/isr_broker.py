@@ -49,7 +49,7 @@ def serve(node: str) -> None:
         with metadata() as cluster:
             cluster["nodes"][node] = {"heartbeat": time.time(), "started": started}
             for name, topic in cluster["topics"].items():
-                fail_over(topic, live_nodes(cluster))
+                fail_over(topic, set(cluster["nodes"]) - live_nodes(cluster))
                 if node not in topic["replicas"]:
                     log(node, name).unlink(missing_ok=True)
                 elif node not in topic["isr"] and topic["leader"]:
@@ -58,8 +58,8 @@ def serve(node: str) -> None:
         time.sleep(0.5)
 
 
-def fail_over(topic: Json, live: set[str]) -> None:
-    survivors = [node for node in topic["isr"] if node in live]
+def fail_over(topic: Json, expired: set[str]) -> None:
+    survivors = [node for node in topic["isr"] if node not in expired]
     topic["isr"] = survivors or topic["isr"]  # Without survivors, wait for a replica that has every message.
     if topic["leader"] not in survivors:
         topic["leader"] = survivors[0] if survivors else None
