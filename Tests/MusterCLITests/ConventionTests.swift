@@ -72,7 +72,7 @@ import Testing
         return try #require(command as? Parsed)
     }
 
-    @Test func everyCommandKeepsTheConventions() throws {
+    @Test(.long) func everyCommandKeepsTheConventions() throws {
         let commands = try JSONDecoder().decode(Tool.self, from: Data(MusterCommand._dumpHelp().utf8)).command.leaves
         #expect(commands.count > 50)
         for command in commands where command.commandName != "help" {
