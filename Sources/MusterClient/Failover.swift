@@ -7,8 +7,10 @@ import Synchronization
 final class Failover: Sendable {
     private enum Agents {
         case known([AgentEndpoint])
-        /// No agent has been found on this host yet. The client stays with the first one that it finds.
+        /// No agent has been found on this host yet.
         case sought(SocketDiscovery)
+        /// An agent of `muster agent --dev`. When it ends, another one of its folder takes over, but never a real agent.
+        case development(DevelopmentFolder, path: String)
     }
 
     private let agents: Mutex<Agents>
@@ -27,13 +29,25 @@ final class Failover: Sendable {
         switch agents.withLock({ $0 }) {
         case .known(let endpoints): endpoints
         case .sought(let discovery): [.socket(path: discovery.serviceSocket)]
+        case .development(_, let path): [.socket(path: path)]
         }
     }
 
     private func discover() {
         agents.withLock { agents in
-            guard case .sought(let discovery) = agents, let path = discovery.found else { return }
-            agents = .known([.socket(path: path)])
+            switch agents {
+            case .known:
+                break
+            case .sought(let discovery):
+                if let path = discovery.configured {
+                    agents = .known([.socket(path: path)])
+                } else if let path = discovery.folder.sockets.first {
+                    agents = .development(discovery.folder, path: path)
+                }
+            case .development(let folder, let path):
+                let running = folder.sockets
+                if !running.contains(path), let next = running.first { agents = .development(folder, path: next) }
+            }
         }
     }
 

@@ -37,7 +37,7 @@ public final class MusterClient: Sendable {
     ///
     /// It finds the agent as the command `muster` does: at `$MUSTER_SOCKET`, else at ``defaultSocketPath`` if this host has
     /// such an agent, else the first `muster agent --dev` of this user. It searches with each request until there is an agent,
-    /// and then stays with that one.
+    /// and then stays with that one. Only when a `--dev` agent ends does it move on, to the next of them.
     ///
     /// - Parameter timeout: as in ``init(socketPath:timeout:)``.
     public convenience init(timeout: Duration = .seconds(5)) {

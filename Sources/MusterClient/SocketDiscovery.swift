@@ -13,14 +13,16 @@ package struct SocketDiscovery: Sendable {
     package init() {}
 
     /// The socket to connect to now.
-    package var path: String { found ?? serviceSocket }
+    package var path: String { configured ?? folder.sockets.first ?? serviceSocket }
 
-    /// Nil if there is no sign of an agent. A host with a real agent never gets one of `muster agent --dev`, even while the
+    var folder: DevelopmentFolder { DevelopmentFolder(environment: environment) }
+
+    /// The named or the real agent, if any. A host with a real agent never gets one of `muster agent --dev`, even while the
     /// real one is down: an operation must not go to the wrong cluster.
-    var found: String? {
+    var configured: String? {
         if let named = environment["MUSTER_SOCKET"], !named.isEmpty { return named }
         if FileStatus(of: serviceSocket)?.kind == .socket { return serviceSocket }
         if FileStatus(of: serviceConfiguration) != nil { return serviceSocket }
-        return DevelopmentFolder(environment: environment).sockets.first
+        return nil
     }
 }

@@ -32,16 +32,16 @@ import Testing
         #expect(discovery.path == root + "/named.sock")
     }
 
-    /// Otherwise `leave()` could go to another node than the requests before it.
-    @Test func aClientFindsALaterAgentAndStaysWithIt() async throws {
+    @Test func aClientFindsALaterAgentAndStaysWithItWhileItRuns() async throws {
         let client = MusterClient(discovery, timeout: .seconds(30))
-        await #expect(throws: MusterClientError.noAgent(path: discovery.serviceSocket)) { try await client.members() }
-        for name in ["n2", "n1"] {
-            let seat = try FileLock.exclusive(folder.file(name, "lock"))
-            defer { seat?.release() }
-            await #expect(throws: MusterClientError.noAgent(path: folder.file("n2", "sock"))) {
-                try await client.members()
-            }
+        let steps: [(running: [String], asked: String?)] = [
+            ([], nil), (["n2"], "n2"), (["n1", "n2"], "n2"), (["n1"], "n1"), ([], "n1"),
+        ]
+        for step in steps {
+            let seats = try step.running.compactMap { try FileLock.exclusive(folder.file($0, "lock")) }
+            defer { for seat in seats { seat.release() } }
+            let path = step.asked.map { folder.file($0, "sock") } ?? discovery.serviceSocket
+            await #expect(throws: MusterClientError.noAgent(path: path)) { try await client.members() }
         }
     }
 }
