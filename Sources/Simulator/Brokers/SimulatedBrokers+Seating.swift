@@ -37,6 +37,7 @@ extension SimulatedBrokers {
                 node: node, bytes: isBehind ? 0 : placed.bytes, known: configuration, wasWhole: true,
                 startsBehind: isBehind)
         }
+        if !placed.behind.isEmpty { areCopiesStale = true }
         if model.voting == .none { groups[index].preferred = ids[placed.prefers ?? leader] }
     }
 }

@@ -42,7 +42,7 @@ import Testing
         let table = ["behind/0 2GB n1 n2 n3 needs=2 behind=n3", "sound/0 2GB n1 n2 n3 needs=2"]
         let report = try RehearsedCluster(timeline: "{at: 60s, crash: n2}", broker: broker, table: table).report()
         #expect(report.passed, "\(report)")
-        #expect(report.faults[0].outages.filter { $0.seconds > 19 }.map(\.topic) == ["behind"])
+        #expect(report.faults[0].outages.filter { (19...22).contains($0.seconds) }.map(\.topic) == ["behind"])
     }
 
     @Test(.long) func aReplicaStaysBehindUntilALateFault() throws {
