@@ -75,6 +75,7 @@ import Testing
         let table = LossTable(
             of: .rack, losses.map { .init(lost: $0.name, report: Simulation.run($0.scenario, seed: 1)) })
         #expect(table.rows.map(\.lost) == ["b", "a"] && table.rows.map(\.isSurvived) == [false, true])
+        #expect(table.rows.allSatisfy { $0.report.simulatedSeconds < 1_800 })
         let text = table.text(isColoured: false)
         #expect(text.contains("for good") && text.contains("without b:") && !text.contains("without a:"), "\(text)")
         #expect(text.contains("status says: no answer from b1, b2, b3"), "\(text)")

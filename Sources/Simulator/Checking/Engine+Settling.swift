@@ -32,7 +32,7 @@ extension Engine {
         let since = max(settling.lastActionAt, settling.progress.at, scenario.warmup)
         guard now >= since, now - since >= Engine.calm.whole, !isExpectationAwaited else { return }
         let said = (actingCoordinator ?? operatorsAgent).map { view(of: $0) }
-        guard said?.coordination.holds.allSatisfy({ $0.remaining == nil }) ?? true else { return }
+        guard said?.coordination.holds.allSatisfy({ $0.remaining ?? 0 == 0 }) ?? true else { return }
         let isMoving = said?.plan?.moves.contains { !$0.state.isOver } ?? false
         if isMoving || !areAllReplicated() {
             guard now - since >= Engine.calm.short else { return }
