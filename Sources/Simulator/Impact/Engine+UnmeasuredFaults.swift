@@ -18,8 +18,15 @@ extension Engine {
         let gaps = scenario.timeline.indices.compactMap { line in
             gap(in: line).map { "'\(scenario.timeline[line].words)' \($0)" }
         }
-        guard !gaps.isEmpty else { return [] }
+        guard !gaps.isEmpty else { return initialState }
         return [.init(name: "every fault is measured", passed: false, detail: gaps.joined(separator: "; "))]
+    }
+
+    /// Lists the lines of the warm-up, which have no figures of their own.
+    private var initialState: [SimulationReport.Result] {
+        let lines = scenario.timeline.filter { $0.at < scenario.warmup && $0.trigger == nil }.map(\.words)
+        guard !lines.isEmpty else { return [] }
+        return [.init(name: "initial state, not measured", passed: true, detail: lines.joined(separator: "; "))]
     }
 
     /// Why a line was not measured in full; nil if it was.

@@ -29,7 +29,7 @@ extension Scenario {
         let time = firstFaultAt
         return places(of: loss).map { name, selector in
             var scenario = base
-            let duration = canReplace(selector.fixedNodes ?? []) ? nil : downtime
+            let duration = canReplace(initiallyDown + (selector.fixedNodes ?? [])) ? nil : downtime
             let text = "at \(time) for \(duration ?? 0) crash \(selector.text)"
             scenario.timeline.append(Fault(at: time, duration: duration, action: .crash(selector), text: text))
             return (name, scenario)
@@ -42,6 +42,14 @@ extension Scenario {
     /// After how many nanoseconds the nodes of the first crash after the warm-up return; nil if they do not.
     package var downtime: UInt64? {
         timeline.first { if case .crash = $0.action { $0.at >= warmup } else { false } }?.duration
+    }
+
+    /// The nodes that crash permanently during the warm-up.
+    private var initiallyDown: [Int] {
+        timeline.flatMap { fault -> [Int] in
+            guard fault.at < warmup, fault.duration == nil, case .crash(let selector) = fault.action else { return [] }
+            return selector.fixedNodes ?? []
+        }
     }
 
     /// Whether the other brokers are enough for all replicas of each partition in the table.

@@ -22,8 +22,12 @@ import Testing
     }
 
     @Test func aNodeMayBeDownFromTheWarmUpOn() throws {
-        #expect(
-            try gap(RehearsedCluster(timeline: "{at: 5s, crash: n4}, {at: 10s, crash: n3}", run: "until: 11s")) == nil)
+        let cluster = RehearsedCluster(
+            timeline: "{at: 5s, crash: n4}, {at: 10s, for: 1s, crash: n3}", run: "until: 11s")
+        let note = SimulationReport.Result(name: "initial state, not measured", passed: true, detail: "crash n4")
+        #expect(try cluster.report().expectations.last == note)
+        // It cannot replace another node.
+        #expect(try cluster.scenario().losing(each: .node)[0].scenario.downtime == 1_000_000_000)
     }
 
     @Test(.long, arguments: ["direct: {drain: n3}", "join: 1"])
