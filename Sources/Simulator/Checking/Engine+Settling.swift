@@ -32,7 +32,7 @@ extension Engine {
         let since = max(settling.lastActionAt, settling.progress.at, scenario.warmup)
         guard now >= since, now - since >= Engine.calm.whole, !isExpectationAwaited else { return }
         let said = (actingCoordinator ?? operatorsAgent).map { view(of: $0) }
-        guard said?.coordination.holds.allSatisfy({ $0.remaining ?? 0 == 0 }) ?? true else { return }
+        guard said?.awaitsDelay != true else { return }
         let isMoving = said?.plan?.moves.contains { !$0.state.isOver } ?? false
         if isMoving || !areAllReplicated() {
             guard now - since >= Engine.calm.short else { return }
@@ -43,5 +43,13 @@ extension Engine {
             else { return }
         }
         settling.endedAt = now
+    }
+}
+
+extension ClusterView {
+    /// Whether the coordinator may act once some delay is over. Without a quorum it renews its delay for ever.
+    var awaitsDelay: Bool {
+        guard !coordination.holds.contains(where: { $0.rule == "no-quorum" }) else { return false }
+        return coordination.holds.contains { $0.remaining != nil }
     }
 }

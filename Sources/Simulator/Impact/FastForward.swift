@@ -87,7 +87,7 @@ extension Engine {
         let isAnyDown = hosts.indices.contains { hosts[$0].brokerCrashedAt != nil }
         if isAnyDown, now - settling.lastActionAt < scenario.configuration.recoverAfter { return false }
         guard let coordinator = actingCoordinator else { return true }
-        return view(of: coordinator).coordination.holds.allSatisfy { $0.remaining ?? 0 == 0 }
+        return !view(of: coordinator).awaitsDelay
     }
 
     private mutating func doubleSpeed() {
