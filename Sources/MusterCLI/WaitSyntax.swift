@@ -28,7 +28,8 @@ enum WaitSyntax {
             return [translated, words]
         }
         let place = wait.range.lowerBound
-        guard words[place] == "--wait" else { return [words] }
+        // A mistyped time must not become a node and an endless wait.
+        guard words[place] == "--wait", wait.value?.first?.isNumber != true else { return [words] }
         if let timeout = Occurrence(of: "--timeout", in: options)?.value, let limit = try? Span.timeout(timeout) {
             translated[place] = "--wait=\(limit)"
         } else if self == .option {
@@ -36,7 +37,7 @@ enum WaitSyntax {
         } else {
             translated.remove(at: place)
         }
-        return wait.value?.first?.isNumber == true ? [words, translated] : [translated, words]
+        return [translated, words]
     }
 
     /// An option, and what may be its value.

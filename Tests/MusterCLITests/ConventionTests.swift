@@ -126,7 +126,7 @@ import Testing
 
     @Test(arguments: [
         "members --timeout 0", "members --timeout nan", "members --timeout 1e30", "health --wait soon", "cordon n1,",
-        "ok-to-stop --self --rack r1 --hand-over", "remove n1 --json",
+        "ok-to-stop --self --rack r1 --hand-over", "remove n1 --json", "ok-to-stop n1 --wait 30",
     ])
     func wrongFormsAreRefused(line: String) {
         #expect(throws: (any Error).self) { try read(line) }

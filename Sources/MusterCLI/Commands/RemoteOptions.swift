@@ -50,7 +50,7 @@ struct RemoteOptions: ParsableArguments {
     }
 
     private func addresses() throws -> [AgentAddress] {
-        try address.flatMap { $0.components(separatedBy: ",") }.map { text in
+        try address.splitAtCommas.map { text in
             if let address = AgentAddress(text.trimmingCharacters(in: .whitespaces)) { return address }
             if text.hasPrefix("https:") {
                 throw ValidationError("--address does not support TLS: use a tunnel, such as 'ssh -L'")
