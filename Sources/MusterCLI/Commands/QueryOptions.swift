@@ -10,10 +10,23 @@ struct SocketPath: ParsableArguments {
             valueName: "path"))
     var socket: String?
 
-    @OptionGroup
-    var remote: RemoteOptions
+    @Option(
+        help: ArgumentHelp(
+            "Ask the agent at this 'api.listen' address. For failover, give several, separated by commas.",
+            valueName: "host:port"))
+    var address: [String] = []
+
+    @Option(
+        help: ArgumentHelp(
+            "With --address: the file with the API token. (default: $\(RemoteOptions.tokenFileVariable), "
+                + "or the token in $\(RemoteOptions.tokenVariable))",
+            valueName: "file"), completion: .file())
+    var tokenFile: String?
+
+    var remote: RemoteOptions { RemoteOptions(address: address, tokenFile: tokenFile) }
 
     func validate() throws {
+        try remote.validate()
         if let socket, socket.isEmpty { throw ValidationError("--socket must not be empty") }
         if socket != nil, remote.isGiven { throw ValidationError("give either --socket or --address") }
     }
@@ -59,9 +72,14 @@ struct SocketOptions: ParsableArguments {
 }
 
 /// The options of all commands that show what an agent knows.
+///
+/// It does not contain ``SocketOptions``, because each level of option groups multiplies the start time of a debug build.
 struct QueryOptions: ParsableArguments {
     @OptionGroup
-    var agent: SocketOptions
+    var place: SocketPath
+
+    @OptionGroup
+    var answer: AnswerTimeout
 
     @OptionGroup
     var output: OutputOptions
@@ -76,6 +94,13 @@ struct QueryOptions: ParsableArguments {
             "With --watch: how often to ask the agent, for example 500ms. (default: 1s)", valueName: "time"),
         transform: PlainNumber.read)
     var every = Span(argument: "1s")!
+
+    var agent: SocketOptions {
+        var agent = SocketOptions()
+        agent.place = place
+        agent.answer = answer
+        return agent
+    }
 
     /// The output format.
     var format: OutputFormat { output.format }

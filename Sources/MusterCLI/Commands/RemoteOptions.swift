@@ -7,20 +7,11 @@ import SidecarConfiguration
 /// The options for agents on other hosts.
 ///
 /// No environment variable sets the addresses: a forgotten one would apply `leave` or `--self` to another host.
-struct RemoteOptions: ParsableArguments {
+struct RemoteOptions {
     static let tokenVariable = "MUSTER_API_TOKEN"
     static let tokenFileVariable = "MUSTER_API_TOKEN_FILE"
 
-    @Option(
-        help: ArgumentHelp(
-            "Ask the agent at this 'api.listen' address. For failover, give several, separated by commas.",
-            valueName: "host:port"))
-    var address: [String] = []
-
-    @Option(
-        help: ArgumentHelp(
-            "With --address: the file with the API token. (default: $\(tokenFileVariable), or the token in $\(tokenVariable))",
-            valueName: "file"), completion: .file())
+    var address: [String]
     var tokenFile: String?
 
     var isGiven: Bool { !address.isEmpty }
