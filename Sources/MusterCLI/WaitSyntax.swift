@@ -28,8 +28,8 @@ enum WaitSyntax {
             return [translated, words]
         }
         let place = wait.range.lowerBound
-        // A mistyped time must not become a node and an endless wait.
-        guard words[place] == "--wait", wait.value?.first?.isNumber != true else { return [words] }
+        // A time without its unit must not become a node and an endless wait.
+        guard words[place] == "--wait", wait.value.flatMap({ Double($0) }) == nil else { return [words] }
         if let timeout = Occurrence(of: "--timeout", in: options)?.value, let limit = try? Span.timeout(timeout) {
             translated[place] = "--wait=\(limit)"
         } else if self == .option {
@@ -37,7 +37,7 @@ enum WaitSyntax {
         } else {
             translated.remove(at: place)
         }
-        return [translated, words]
+        return wait.value?.first?.isNumber == true ? [words, translated] : [translated, words]
     }
 
     /// An option, and what may be its value.
