@@ -18,6 +18,19 @@ import Testing
         done
         """
 
+    @Test func anAgentThatCannotPollGivesNoRehearsal() async throws {
+        try await LocalCluster.with { cluster in
+            try cluster.start([("n1", "rack")], cluster: "system-test") { agent in
+                agent.more = "driver: {kind: adapter, adapter: {command: [/bin/false]}}\n"
+            }
+            try await cluster.wait(for: "the agent", within: .seconds(10)) {
+                (try? await cluster.agent("n1").client.status()) != nil
+            }
+            let result = try await Program.run("sim", "init", "--socket", cluster.path("n1.sock"))
+            #expect(result.status == 1 && result.errors.contains("has not reported"), "\(result)")
+        }
+    }
+
     @Test func aReloadKeepsCredentialsThatWorkBetter() async throws {
         try await LocalCluster.with { cluster in
             try cluster.write(Self.adapter, to: "adapter")

@@ -55,6 +55,8 @@ import Testing
             return try await client.status()
         }
         #expect(try await Program.run("members", "--address", victim.address).status == 0)
+        let rehearsal = try await Program.run("sim", "init", "--address", victim.address)
+        #expect(rehearsal.output.contains("votes: none"), "\(rehearsal)")
         try #require(agents.first { $0.identifier == victim.processID }).killAndReap()
         try await MusterClient.withClient(socketPath: "\(folder)/n2.sock") { client in
             try #require(await eventually(within: .seconds(30)) { await Self.holders(client) == ["n2", "n3"] })

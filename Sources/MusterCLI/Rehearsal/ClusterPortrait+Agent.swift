@@ -43,9 +43,11 @@ extension ClusterPortrait {
 
     private static func brokers(of driver: String?, _ partitions: [PartitionRecord]) -> Brokers {
         if let kind = driver.flatMap(BrokerKind.init) { return .like(kind) }
-        guard driver == "adapter" else { return .own }
-        return .foreign(
-            hasVotes: partitions.allSatisfy { 2 * ($0.neededForWrites ?? $0.replicas.count) > $0.replicas.count })
+        let needsMajority = partitions.allSatisfy { partition in
+            let voters = partition.replicas.count { $0.role != .learner }
+            return voters == 0 || 2 * (partition.neededForWrites ?? voters) > voters
+        }
+        return driver == "adapter" || !needsMajority ? .foreign(hasVotes: needsMajority) : .own
     }
 
     /// A partition that is being moved counts with its complete replicas first.

@@ -134,10 +134,16 @@ struct SimInit: AsyncParsableCommand {
         do {
             return try await agent.withClient { client in
                 let status = try await client.status()
-                return ClusterPortrait(
+                let trouble = status.broker?.trouble
+                if let trouble, status.broker?.reportAgeSeconds == nil {
+                    throw CommandFailure("the scenario could lack partitions, because \(trouble)")
+                }
+                var portrait = ClusterPortrait(
                     agent: status.name, driver: status.broker?.driver, voters: status.coordination.voters,
                     try await client.members(), topics: try await client.topics(),
                     try await client.partitions(), try await client.setup())
+                if trouble != nil { portrait.cluster.omissions.append("changes since the broker's last report") }
+                return portrait
             }
         } catch MusterClientError.noAgent(let path) {
             throw CommandFailure(
