@@ -120,6 +120,8 @@ def change(cluster: Json, request: Json) -> Json:
             topic["leader"] = node
         case _:
             return {"refused": "the topic would have no leader in the ISR"}
+    if request.get("resizes") and set(topic["replicas"]) == set(request["replicas"]):
+        topic["factor"] = len(topic["replicas"])
     return {}
 
 
