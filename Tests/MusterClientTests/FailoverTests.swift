@@ -29,7 +29,8 @@ import Testing
         #expect(working.writes == 1)
     }
 
-    @Test(arguments: [RemoteAgent.Reply.silence, .hangUp, .problem("unknown-node", 409)])
+    /// The client waits a minute for a silent agent.
+    @Test(.long, arguments: [RemoteAgent.Reply.silence, .hangUp, .problem("unknown-node", 409)])
     func aWriteThatHasArrivedIsNotRepeated(_ failure: RemoteAgent.Reply) async throws {
         let first = try await RemoteAgent { $0 == .GET ? .answer(200, "{}") : failure }
         let second = try await RemoteAgent()
