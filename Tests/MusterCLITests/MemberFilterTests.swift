@@ -20,6 +20,7 @@ import Testing
         ("--tag v=a=b", "n1"),
         ("--tag role=store --tag v", ""), ("--rack r1", "n1 n2"), ("--rack b", "n2 n3"), ("--rack b/r1", "n2"),
         ("--rack a --rack r10", "n1 n3"), ("--rack a,r10", "n1 n3"), ("--rack b --state alive", "n3"),
+        ("--rack a --state left,alive", "n1"),
     ])
     func filtersSelect(options: String, names: String) throws {
         let command = try MembersCommand.parse(options.split(separator: " ").map(String.init))

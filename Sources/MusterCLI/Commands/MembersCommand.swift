@@ -29,8 +29,8 @@ struct MembersCommand: AsyncParsableCommand {
     @Option(
         help: ArgumentHelp(
             "Show only members in this state: alive, suspect, dead or left. Can be repeated.", valueName: "state"),
-        transform: MembersCommand.state)
-    var state: [MemberRecordState] = []
+        transform: { try [$0].splitAtCommas.map(MembersCommand.state) })
+    var state: [[MemberRecordState]] = []
 
     @Option(
         help: ArgumentHelp(
@@ -60,7 +60,7 @@ struct MembersCommand: AsyncParsableCommand {
             return member.tags[String(parts[0])].map { parts.count == 1 || $0 == parts[1] } ?? false
         }
         let isInRack = (rack + rack.splitAtCommas).contains(where: member.isIn)
-        return hasTags && (rack.isEmpty || isInRack) && (state.isEmpty || state.contains(member.state))
+        return hasTags && (rack.isEmpty || isInRack) && (state.isEmpty || state.joined().contains(member.state))
     }
 
     /// All members if there are no names.
