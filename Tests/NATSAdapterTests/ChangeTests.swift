@@ -41,9 +41,10 @@ import Testing
     }
 
     @Test(arguments: [
-        ("n1", ["n3", "n4", "n5"], true), ("n2", ["n3", "n4", "n5"], false), ("n1", ["n2", "n3", "n4"], false),
+        ("n1", ["n4", "n3", "n5"], true), ("n2", ["n3", "n4", "n5"], false), ("n1", ["n4", "n2", "n3"], false),
+        ("n1", ["n3", "n2", "n4"], true),
     ])
-    func theFirstOfTwoReplacedMembersHandsItsLeadToOneThatStays(going: String, goal: [String], handsOver: Bool) {
+    func aReplacedLeaderStepsDownFirstIfThatSavesAnElection(going: String, goal: [String], handsOver: Bool) {
         let (info, stepDown) = ("$JS.API.STREAM.INFO.s", "$JS.API.STREAM.LEADER.STEPDOWN.s")
         host.greeting["version"] = "2.11.0"
         host.reports = [
@@ -54,7 +55,8 @@ import Testing
         host.onRequest = { [unowned host] in
             if $0 == stepDown { host.answers[info] = [["cluster": ["leader": "n3"]]] }
         }
-        #expect(change(["add": "n4"], now: ["n1", "n2", "n3"], to: goal, ["replaces": going]) == "{}")
+        let answer = change(["add": "n4"], now: ["n1", "n2", "n3"], to: goal, ["replaces": going, "leader": goal[0]])
+        #expect(answer == "{}")
         #expect(
             host.orders.filter { !$0.hasPrefix(info) }
                 == (handsOver ? [stepDown + #" {"placement":{"preferred":"n3"}}"#] : [])

@@ -67,12 +67,17 @@ struct StreamChange {
         return .electing(election) { _ throws(Failure) in try move(from: going, to: target) }
     }
 
-    /// The member that takes the lead before a leader is replaced; nil if NATS may elect any. Otherwise it could elect
-    /// the member that is replaced next, and would have to elect once more.
+    /// The member that takes the lead before a leader is replaced; nil if NATS may elect any. A second election would
+    /// follow if NATS elected another member than the planned leader, or the one that is replaced next.
     private func heir(of going: String) throws(Failure) -> String? {
         let goal = request["replicas"].texts
-        guard present.count(where: { !goal.contains($0) }) > 1, try batch.system().greeting.letsClientsChooseLeaders,
-            (try? batch.account(key.account)) != nil, let group = try batch.stream(key)?.group, group.leader == going
+        guard try batch.system().greeting.letsClientsChooseLeaders, (try? batch.account(key.account)) != nil
+        else { return nil }
+        if let planned = request["leader"].text, present.contains(planned), !request["replacedIsDead"].isTrue {
+            return planned
+        }
+        guard present.count(where: { !goal.contains($0) }) > 1, let group = try batch.stream(key)?.group,
+            group.leader == going
         else { return nil }
         return goal.first { present.contains($0) && group.isInSync($0) }
     }
