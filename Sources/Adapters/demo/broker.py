@@ -81,6 +81,8 @@ class Broker(ABC):
     """The free bytes at which a node counts its disk as full."""
     keeps_consumed = True
     """Whether a message that was consumed can be read again."""
+    moves_elect = False
+    """Whether a move of the leader's replica ends with an election whose winner no client can choose."""
     starters_win = False
     """Whether a member that starts may win the election of a group that has a leader."""
     names_leaders = True

@@ -17,6 +17,7 @@ class Habits:
     names_leaders: bool
     full_disk_blocks_all: bool
     starters_win: bool = False
+    moves_elect: bool = False
 
 
 @dataclass

@@ -253,6 +253,9 @@ class Judge:
         changes = [(time, old, new) for (_, old), (time, new) in itertools.pairwise(leaders) if old != new]
         times, series = [], list[tuple[float, str, str]]()
         for time, old, new in changes:
+            if series and self.completes_move(name, series[-1], time, new):
+                series = []
+                continue
             if series and time - series[-1][0] > 5:
                 series = []
             series.append((time, old, new))
@@ -260,6 +263,13 @@ class Judge:
             if not self.habits.names_leaders and len(series) > 1 and all(new != each[1] for each in series):
                 times[-len(series):], series = [time], []
         return times
+
+    def completes_move(self, name: str, election: tuple[float, str, str], time: float, leader: str) -> bool:
+        """Whether the lead goes to the replica that has just replaced the former leader, after the election that the move caused."""
+        elected, former, _ = election
+        views = self.views(name, elected - self.habits.two_looks, time)
+        return (self.habits.moves_elect and time - elected <= self.habits.two_looks and former not in views[-1].members
+            and any(leader not in view.members for view in views))
 
     def elections(self) -> Iterator[Breach]:
         faults = [fault for fault in self.history.faults if fault.kind != "starve"]
@@ -269,7 +279,9 @@ class Judge:
             for begin in times:
                 count = sum(begin <= time <= begin + WINDOW for time in times)
                 if count > ELECTIONS + sum(begin - self.habits.two_looks <= time <= begin + WINDOW for time in reasons):
-                    yield Breach(HARM, begin, name, f"it changed its leader {count} times in {WINDOW} s")
+                    states = [f"{view.leader} of {' '.join(view.members)}" for view in self.views(name, begin - 2, begin + WINDOW)]
+                    course = ", ".join(state for state, _ in itertools.groupby(states))
+                    yield Breach(HARM, begin, name, f"it changed its leader {count} times in {WINDOW} s: {course}")
                     break
 
     def filled_disks(self) -> Iterator[Breach]:

@@ -321,6 +321,23 @@ class NoHarm(Day):
         self.history.habits = replace(self.history.habits, names_leaders=True)
         self.expect((HARM, 60, "orders"))
 
+    def test_the_move_of_a_leader_counts_once_if_the_broker_elects_on_the_way(self):
+        for time, new in ((60, "n4"), (70, "n5")):
+            self.group(time, 201, leader="n2", members=["n2", "n3", new], in_sync=["n2", "n3", new])
+            self.group(time + 2, 201, leader=new)
+        self.expect((HARM, 60, "orders"))
+        self.history.habits = replace(self.history.habits, moves_elect=True)
+        self.expect()
+        # A member that stays could have been elected at once.
+        self.group(62, 70, leader="n3")
+        self.group(72, 201, leader="n3")
+        self.expect((HARM, 60, "orders"))
+
+    def test_elections_without_a_move_all_count(self):
+        self.history.habits = replace(self.history.habits, moves_elect=True)
+        self.flap(4)
+        self.expect((HARM, 60, "orders"))
+
     def test_a_copy_must_not_fill_a_disk_that_muster_could_know(self):
         self.history.events.append(Event("start", "agent", "n4", 0))
         self.fault("small", "disk", "n4", 50, 100)
