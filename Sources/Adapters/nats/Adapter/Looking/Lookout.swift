@@ -4,8 +4,8 @@ struct Lookout {
     static let mostConsumers: UInt64 = 30_000
     /// NATS ends a move within a second or two after the copy, unless it waits for a consumer.
     private static let longestEndOfMove = Duration.seconds(5)
-    /// Messages that are older than this are no longer on their way to a replica.
-    private static let longestTransit = Duration.seconds(60)
+    /// Messages and Raft entries that are older than this are no longer on their way to a replica.
+    static let longestTransit = Duration.seconds(60)
 
     private let servers: Servers
     private var connection: Connection?
@@ -21,6 +21,8 @@ struct Lookout {
     private var waitingSince: [GroupKey: Duration] = [:]
     private var arrivals = Arrivals()
     private var gaps = GapWatch()
+    private var metaStalls = StallWatch()
+    private var consumerStalls = StallWatch()
     private var figures = Figures()
     private var quorums = Quorums()
     private var limits = Limits()
@@ -44,7 +46,8 @@ struct Lookout {
                     "\(connection.name) did not report its JetStream state in time; backing off")
             }
             let (census, listing) = try survey(through: connection, contract: contract, isFresh: isFresh)
-            let meta = WatchedGroup.meta(in: census, own: connection.name, known: metaMembers, names: &names)
+            var meta = WatchedGroup.meta(in: census, own: connection.name, known: metaMembers, names: &names)
+            meta = metaStalls.mark(meta.map { [$0] } ?? [], by: census, names: &names, at: now).first
             if let meta, meta.group.leader != nil { metaMembers = meta.group.members.keys.sorted() }
             var look = Look(connection: connection, servers: servers, census: census, listing: listing, meta: meta)
             look.isRemovalUnsafe = limits.isRemovalUnsafe
@@ -102,11 +105,12 @@ struct Lookout {
             quorums.update(for: report, through: connection, isFresh: isFresh, at: taken)
             for key in streams.keys where quorums[key] != nil { streams[key]?.needs = quorums[key] }
         }
-        let consumers =
-            listsConsumers
-            ? WatchedGroup.consumers(
+        var consumers: [WatchedGroup]?
+        if listsConsumers {
+            let listed = WatchedGroup.consumers(
                 in: census, own: own, isForAll: contract >= 5, quorums: quorums, users: servers.users, names: &names)
-            : nil
+            consumers = consumerStalls.mark(listed, by: census, names: &names, at: taken)
+        }
         let limits =
             contract >= 5 ? limits.mark(&streams, by: census, servers: servers, greeting: connection.greeting) : .absent
         let listing = Listing(

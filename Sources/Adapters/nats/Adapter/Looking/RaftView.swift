@@ -34,6 +34,8 @@ struct RaftView {
     var id: String?
     var leader: String?
     var peers: [Peer]
+    /// For a consumer: grows with the deliveries and acknowledgements that this server has applied.
+    var position: UInt64 = 0
 
     /// - Parameter server: the server whose view this is. It leads whatever has no group.
     init(_ cluster: JSON, of server: String) {

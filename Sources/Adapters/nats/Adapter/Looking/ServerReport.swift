@@ -130,7 +130,9 @@ struct ServerReport {
             guard let title = stream["name"].text else { continue }
             streams[GroupKey(account: id, stream: title)] = Stream(stream, of: name)
             for consumer in stream["consumer_detail"].elements {
-                let raft = RaftView(consumer["cluster"], of: name)
+                var raft = RaftView(consumer["cluster"], of: name)
+                raft.position = consumer["delivered"]["consumer_seq"].number ?? 0
+                raft.position &+= consumer["ack_floor"]["consumer_seq"].number ?? 0
                 guard let label = consumer["name"].text,
                     consumer["config"]["durable_name"].exists || !raft.peers.isEmpty
                 else { continue }

@@ -3,7 +3,7 @@ struct WatchedGroup {
     static let metaKind = "quorum"
     static let consumerKind = "consumer"
     /// In a busy group NATS calls a member "not current" for the moment in which entries are on their way to it. A member
-    /// that follows the leader and lacks at most this many is in sync.
+    /// that follows the leader and lacks at most this many is in sync, unless ``StallWatch`` finds it stalled.
     private static let entriesOnTheirWay: UInt64 = 256
 
     var kind: String
@@ -12,6 +12,8 @@ struct WatchedGroup {
     /// How many members must be in sync, if that is not their majority.
     var needs: UInt64?
     var handsOver: Bool
+    /// Nil if it is not a consumer.
+    var consumer: GroupKey?
 
     /// JetStream's own group; nil if no server is in a cluster.
     ///
@@ -58,8 +60,15 @@ struct WatchedGroup {
             group.depose(own, unlessItReaches: UInt64(group.members.count / 2 + 1))
             let handsOver = group.members.count > 1 && users.accounts[key.account] != nil
             return WatchedGroup(
-                kind: consumerKind, key: key.parts, group: group, needs: quorums[key], handsOver: handsOver)
+                kind: consumerKind, key: key.parts, group: group, needs: quorums[key], handsOver: handsOver,
+                consumer: key)
         }
+    }
+
+    /// The consumer, or else the meta group, as one server sees it.
+    func view(of server: String, in census: Census) -> RaftView? {
+        guard let consumer else { return census.reports[server]?.meta }
+        return census.reports[server]?.consumers[consumer]
     }
 
     /// - Parameter isFollowing: whether the member's own server names the same leader.
