@@ -86,4 +86,14 @@ def forgets_counters(cluster: Cluster, adapter: Adapter) -> None:
         expect("written", adapter.rules(contract=4)["groups"]["orders"].get("written"), wanted)
 
 
-TESTS = [forgets_the_cluster, forgets_minimums, forgets_rights, forgets_sizes, forgets_counters]
+def accepts_extra_replicas(cluster: Cluster, adapter: Adapter) -> None:
+    """an extra replica in the ISR counts as stale metadata for 2 s"""
+    adapter.look()
+    with cluster.change():
+        cluster.partitions[ORDERS] = Partition([1, 2, 3, 4], [1, 2, 3, 4], 1)
+    for seconds, wanted in [(0, 3), (2, 4)]:
+        skip(cluster, seconds)
+        expect("the replication factor", adapter.look()[ORDERS]["wants"], wanted)
+
+
+TESTS = [forgets_the_cluster, forgets_minimums, forgets_rights, forgets_sizes, forgets_counters, accepts_extra_replicas]
