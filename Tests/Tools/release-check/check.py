@@ -35,4 +35,4 @@ class Check:
     variables: tuple[str, ...] = ()
     """Environment variables that are inputs. If one names a file, the file's content is the input."""
     clone: str = "main"
-    """Checks with the same clone share its build folder."""
+    """Checks with the same clone share its build folder and take turns. Those in `main` may overlap, so each needs its own."""

@@ -13,6 +13,8 @@ from results import Results, git
 
 # They would change what make, the build or the tests do.
 UNSET = ("MAKEFLAGS", "MFLAGS", "MAKELEVEL", "MAKEOVERRIDES", "CI", "LONG", "ONLY", "BROKER", "VERSION")
+# `nohup` and `&` pass on ignored signals, and some checks send these.
+SHELL = ("env", "--default-signal=HUP,INT,QUIT", "bash", "-euo", "pipefail", "-c")
 # A command that takes this long hangs. Idle work has no limit, because it may get no CPU time.
 LIMIT_SECONDS = 3600
 
@@ -26,6 +28,10 @@ class Job:
     lane: str = ""
     started: float = 0
     seconds: float = 0
+
+    def blocks(self, other: "Job") -> bool:
+        """Whether it occupies the lane or the build folder of the other's next step."""
+        return bool(self.process) and (self.lane == next(iter(other.steps)) or self.check.clone == other.check.clone != "main")
 
 
 class Runner:
@@ -63,7 +69,7 @@ class Runner:
             return
         if not job.lane and self.results.obstacle(job.check.name):
             self.jobs.remove(job)
-        elif not any(other.process and other.lane == next(iter(job.steps)) for other in self.jobs):
+        elif not any(other.blocks(job) for other in self.jobs):
             self.start(job)
 
     def start(self, job: Job) -> None:
@@ -84,7 +90,7 @@ class Runner:
             for line in (f"cd {clone}", *(f"{key}={value}" for key, value in variables.items()), command):
                 print("$", line, file=log, flush=True)
             job.started, job.process = time.monotonic(), subprocess.Popen(
-                [*priority, "bash", "-euo", "pipefail", "-c", command], cwd=clone, env=inherited | variables, stdin=subprocess.DEVNULL,
+                [*priority, *SHELL, command], cwd=clone, env=inherited | variables, stdin=subprocess.DEVNULL,
                 stdout=log, stderr=log, process_group=0)
 
     def finish(self, job: Job, failure: str) -> None:

@@ -16,7 +16,7 @@ SCENARIOS = f"Simulations {NO_PAGES}"
 DEMO = "Sources/Adapters/demo"
 # `ci` has all pages as inputs, and runs the tests that read them.
 TESTS = f"""{BUILD} Sources Simulations config Tests/*Tests/* Tests/Support Tests/Fuzz Tests/Mutants/findings.txt Tests/Tools/run
-    Tests/Tools/briefly {NO_PAGES}"""
+    Tests/Tools/briefly Tests/Integration/nats_versions.py {NO_PAGES}"""
 
 
 def scripts(*names: str) -> str:
@@ -150,13 +150,13 @@ CHECKS = [
         idle='make mutants; git diff -- Tests/Mutants | tee "$OUT/findings.patch"'),
     Check(
         "fuzz", (SIMULATOR, DECODERS, "Tests/Fuzz"), idle="Tests/Fuzz/run build", command='FUZZ_SEED=$SEED Tests/Fuzz/run fuzz 60'),
-    Check("readme", (TESTS,), "git clean -ffdxq; make demo; make test", clone="readme"),
+    Check("readme", (TESTS,), f"git clean -ffdxq; make demo; {WITH_BROKER['nats']}; make test", clone="readme"),
     Check(
         "same-results", (SIMULATOR, SCENARIOS), f"make check-release MUSTER={MUSTER}", uses=("package",), clone="readme"),
     Check("ci", (".",), ".ci/run", requires=(NAMESPACES,), clone="long"),
     Check(
         "long-tests", (TESTS, scripts("rabbitmq_versions.py")),
-        idle="make build-tests LONG=1", command=f"{WITH_BROKER['rabbitmq']}; CI=true make test LONG=1",
+        idle="make build-tests LONG=1", command=f"{WITH_BROKER['nats']}; {WITH_BROKER['rabbitmq']}; CI=true make test LONG=1",
         requires=(NAMESPACES, MICROMAMBA), clone="long"),
-    Check("swift-test", (TESTS,), idle="swift build --build-tests", command="swift test", clone="plain"),
+    Check("swift-test", (TESTS,), idle="swift build --build-tests", command=f"{WITH_BROKER['nats']}; swift test", clone="plain"),
 ]

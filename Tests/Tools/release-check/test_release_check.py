@@ -113,6 +113,17 @@ class RunnerTests(unittest.TestCase):
         self.assertEqual((self.folder / "runs").read_text().split(), ["SCHED_IDLE", "waited", "command"])
         self.assertEqual([results.status(check.name)[0] for check in checks], ["passed", "passed", "failed"])
 
+    def test_checks_that_share_a_build_folder_take_turns(self) -> None:
+        checks = [
+            Check("testing", (), 'sleep 0.5; echo tested >>"$RUNS"', clone="long"),
+            Check("building", (), idle='echo built >>"$RUNS"', clone="long")]
+        self.assertEqual(self.gate(checks), (0, ["tested", "built"]))
+
+    def test_a_check_can_use_a_signal_that_the_runner_ignores(self) -> None:
+        self.addCleanup(signal.signal, signal.SIGINT, signal.signal(signal.SIGINT, signal.SIG_IGN))
+        check = Check("interrupted", (), """trap 'echo caught >>"$RUNS"' INT; kill -INT $$""")
+        self.assertEqual(self.gate([check]), (0, ["caught"]))
+
     def test_a_command_that_hangs_fails(self) -> None:
         with contextlib.redirect_stdout(io.StringIO()):
             results = Results(self.root, [Check("hanging", (), "sleep 60")], "")
