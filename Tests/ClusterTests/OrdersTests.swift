@@ -95,17 +95,13 @@ import Testing
         #expect(remaining == [Self.topic])
     }
 
-    /// Checkpoints of 0.1.0 (protocol 3) have a directive in every record, even in one about a topic.
-    @Test func aRecordIsWrittenAsTheFirstReleaseDid() throws {
+    @Test func aRecordSurvivesACheckpoint() throws {
         for record in DirectiveEntry.all + [
             DirectiveEntry(.topic(Self.topic), stamp: 7, author: .fixture(1), elapsed: 5, asOf: at(1))
         ] {
             let encoder = CheckpointEncoder()
             try encoder.write(record)
             #expect(try CheckpointDecoder(encoder.bytes).read(DirectiveEntry.self) == record)
-            let decoder = CheckpointDecoder(encoder.bytes)
-            #expect(try decoder.read(Directive.self) == record.directive ?? .resume)
-            #expect(try decoder.readByte() == (record.lost == nil ? 0 : 1))
         }
     }
 }

@@ -2,7 +2,7 @@ import Placement
 import SWIM
 
 /// An order as it is kept: which node took it, after which others, how long ago, and whether it is over.
-struct DirectiveEntry: Hashable {
+struct DirectiveEntry: Hashable, Codable {
     /// What it says.
     enum Content: Hashable, Codable {
         case directive(Directive)
@@ -142,47 +142,4 @@ struct DirectiveEntry: Hashable {
 
     /// Whether both are copies of the same record.
     func isCopy(of other: DirectiveEntry) -> Bool { stamp == other.stamp && author == other.author }
-}
-
-/// In the format of the checkpoints of 0.1.0 (protocol 3), where a record of a topic or a loss had a directive, too.
-extension DirectiveEntry: Codable {
-    private enum CodingKeys: CodingKey {
-        case directive, lost, topic, stamp, author, elapsed, asOf, ending, endedAt, claim, approval, content
-    }
-
-    init(from decoder: any Decoder) throws {
-        let container = try decoder.container(keyedBy: CodingKeys.self)
-        let directive = try container.decode(Directive.self, forKey: .directive)
-        let lost = try container.decodeIfPresent(MemberID.self, forKey: .lost)
-        let topic = try container.decodeIfPresent(TopicDeclaration.self, forKey: .topic)
-        stamp = try container.decode(UInt64.self, forKey: .stamp)
-        author = try container.decode(MemberID.self, forKey: .author)
-        elapsed = try container.decode(Nanoseconds.self, forKey: .elapsed)
-        asOf = try container.decodeIfPresent(Instant.self, forKey: .asOf)
-        ending = try container.decodeIfPresent(Reason.self, forKey: .ending)
-        endedAt = try container.decodeIfPresent(Instant.self, forKey: .endedAt)
-        let others: [Content?] = [
-            topic.map { .topic($0) }, lost.map { .loss(of: $0) },
-            try container.decodeIfPresent(Claim.self, forKey: .claim).map { .claim($0) },
-            try container.decodeIfPresent(Approval.self, forKey: .approval).map { .approval($0) },
-            try container.decodeIfPresent(Content.self, forKey: .content),
-        ]
-        content = others.compactMap(\.self).first ?? .directive(directive)
-    }
-
-    func encode(to encoder: any Encoder) throws {
-        var container = encoder.container(keyedBy: CodingKeys.self)
-        try container.encode(directive ?? .resume, forKey: .directive)
-        try container.encodeIfPresent(lost, forKey: .lost)
-        try container.encodeIfPresent(topic, forKey: .topic)
-        try container.encode(stamp, forKey: .stamp)
-        try container.encode(author, forKey: .author)
-        try container.encode(elapsed, forKey: .elapsed)
-        try container.encodeIfPresent(asOf, forKey: .asOf)
-        try container.encodeIfPresent(ending, forKey: .ending)
-        try container.encodeIfPresent(endedAt, forKey: .endedAt)
-        try container.encodeIfPresent(claim, forKey: .claim)
-        try container.encodeIfPresent(approval, forKey: .approval)
-        try container.encodeIfPresent(firstVersion >= ClusterNode.standingVersion ? content : nil, forKey: .content)
-    }
 }
