@@ -8,14 +8,12 @@ struct Claim: Hashable, Codable {
     /// Whether it gets its share of the replicas. In any case it gets leaders.
     var isForReplicas: Bool
     /// It gets no more leaders than this, and no more than its share. Only 0.3.0 sets a limit here.
-    var leaders: Int
+    var leaders = Claim.anyLeaders
 
     static let anyLeaders = Int(Int32.max)
+}
 
-    init(node: String, isForReplicas: Bool, leaders: Int = Claim.anyLeaders) {
-        (self.node, self.isForReplicas, self.leaders) = (node, isForReplicas, leaders)
-    }
-
+extension Claim {
     init(from reader: inout PacketReader) throws(WireError) {
         node = try reader.readName()
         isForReplicas = try reader.readFlag()

@@ -50,14 +50,10 @@ extension Coordinator {
             pages.append((StateKey(.holds, page: UInt16(number)), .holds(page.holds), page.bytes))
         }
 
-        var tenure = TenureAnnouncement(epoch: epoch, isActive: true)
-        tenure.generation = generation
-        tenure.lowerBound = target.lowerBound
-        tenure.stepPages = stepPages.pages.count
-        tenure.movePages = movePages.pages.count
-        tenure.refusalPages = refusalPages.count
-        tenure.holdPages = holdPages.count
-        tenure.floor = floor
+        var tenure = TenureAnnouncement(
+            epoch: epoch, isActive: true, generation: generation, lowerBound: target.lowerBound,
+            stepPages: stepPages.pages.count, movePages: movePages.pages.count, refusalPages: refusalPages.count,
+            holdPages: holdPages.count, floor: floor)
         let proposal = tellsRefusals ? consent.proposal : nil
         if force || proposal?.summary != toldProposal.summary {
             let proposed = proposal.map(proposalPages) ?? []

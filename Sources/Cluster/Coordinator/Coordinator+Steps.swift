@@ -250,7 +250,8 @@ extension Coordinator {
     /// move ended.
     mutating func settle(_ goal: Goal, as outcome: PlanView.MoveState) {
         guard let transfer = goal.transfer else { return }
-        endedMoves.append(EndedMove(goal, transfer, as: outcome, at: situation.now))
+        let duration = transfer.startedAt.map { situation.now - $0 }
+        endedMoves.append(EndedMove(move: goal.move, state: outcome, duration: duration))
         byteBudget.refund(transfer.owed)
         if let sender = transfer.sender { rates[sender]?.refund(transfer.owed) }
         if transfer.step != nil { haveStepsChanged = true }

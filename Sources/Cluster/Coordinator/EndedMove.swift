@@ -10,9 +10,3 @@ package struct EndedMove: Hashable, Codable, Sendable {
     /// How long it took; nil if an earlier coordinator started it.
     package var duration: Nanoseconds?
 }
-
-extension EndedMove {
-    init(_ goal: PlacementTarget.Goal, _ transfer: Transfer, as state: PlanView.MoveState, at now: Instant) {
-        self.init(move: goal.move, state: state, duration: transfer.startedAt.map { now - $0 })
-    }
-}

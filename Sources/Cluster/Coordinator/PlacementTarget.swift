@@ -140,12 +140,6 @@ extension PlacementTarget {
             var wait: MoveWait?
         }
 
-        init(move: Move, change: GroupChange, receivers: [MemberID]) {
-            self.move = move
-            self.change = change
-            self.receivers = receivers
-        }
-
         var partition: PartitionID { move.partition }
         var state: PlanView.MoveState { outcome ?? transfer?.state ?? .waiting }
         var isWaiting: Bool { !$transfer && outcome == nil }

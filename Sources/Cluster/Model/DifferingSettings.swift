@@ -14,10 +14,6 @@ struct DifferingSettings: Codable {
     /// The members that differ, in the order of their identities.
     private(set) var entries: [Entry] = []
 
-    init(own: SharedSettings) {
-        self.own = own
-    }
-
     /// Records a member's settings. Returns whether that changes anything.
     mutating func note(_ settings: SharedSettings, of member: MemberID) -> Bool {
         let place = entries.firstIndex { $0.member >= member } ?? entries.count

@@ -126,11 +126,6 @@ struct PlanPage<Element: PlanElement>: StatePage, Codable {
     private(set) var elements: [Element] = []
     private(set) var size = 20
 
-    init(epoch: UInt64, generation: UInt64) {
-        self.epoch = epoch
-        self.generation = generation
-    }
-
     func cost(of element: Element) -> Int { element.encoded().count }
 
     mutating func append(_ element: Element) {

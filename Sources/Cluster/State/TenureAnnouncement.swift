@@ -25,11 +25,6 @@ struct TenureAnnouncement: Hashable, Codable, Sendable {
     /// The number of pages of the proposal's moves.
     var proposalPages = 0
 
-    init(epoch: UInt64, isActive: Bool) {
-        self.epoch = epoch
-        self.isActive = isActive
-    }
-
     /// Whether the moves stay valid that the owner published in an earlier tenure, or before it was restarted. Until
     /// there is a new plan, the old one is continued, and can be undone.
     private var keepsMoves: Bool { generation == 0 && movePages == 0 }
@@ -50,7 +45,9 @@ struct TenureAnnouncement: Hashable, Codable, Sendable {
             }
         return version < floor || Int(page) >= pages && version < own
     }
+}
 
+extension TenureAnnouncement {
     init(from reader: inout PacketReader) throws(WireError) {
         epoch = try reader.readEpoch()
         isActive = try reader.readFlag()

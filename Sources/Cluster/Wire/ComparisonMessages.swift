@@ -9,12 +9,9 @@ struct DigestMessage: Hashable {
     var start: UInt64
     /// The sum of the entries' hashes, by bucket.
     var hashes: [UInt64]
+}
 
-    init(start: UInt64, hashes: [UInt64]) {
-        self.start = start
-        self.hashes = hashes
-    }
-
+extension DigestMessage {
     init(from reader: inout PacketReader) throws(WireError) {
         start = try reader.read()
         hashes = []
@@ -50,14 +47,9 @@ struct VersionsMessage: Hashable {
     var first: UInt64
     var last: UInt64
     var items: [Item]
+}
 
-    init(buckets: UInt64, first: UInt64, last: UInt64, items: [Item]) {
-        self.buckets = buckets
-        self.first = first
-        self.last = last
-        self.items = items
-    }
-
+extension VersionsMessage {
     init(from reader: inout PacketReader) throws(WireError) {
         buckets = try reader.read()
         first = try reader.read()
@@ -94,11 +86,9 @@ struct RequestMessage: Hashable {
 
     /// The requested entries.
     var references: [StateEntry.Reference]
+}
 
-    init(references: [StateEntry.Reference]) {
-        self.references = references
-    }
-
+extension RequestMessage {
     init(from reader: inout PacketReader) throws(WireError) {
         references = []
         references.reserveCapacity(reader.remaining / 19)

@@ -6,12 +6,9 @@ struct PromiseRequest: Hashable {
     var epoch: UInt64
     /// Chosen by the candidate and repeated in the reply, so that a late reply does not count for a later round.
     var round: UInt32
+}
 
-    init(epoch: UInt64, round: UInt32) {
-        self.epoch = epoch
-        self.round = round
-    }
-
+extension PromiseRequest {
     init(from reader: inout PacketReader) throws(WireError) {
         round = try reader.read()
         epoch = try reader.readFixedEpoch()
@@ -35,14 +32,9 @@ struct PromiseReply: Hashable {
     var isGranted: Bool
     /// The highest epoch that the voter has promised to any node.
     var promisedEpoch: UInt64
+}
 
-    init(epoch: UInt64, round: UInt32, isGranted: Bool, promisedEpoch: UInt64) {
-        self.epoch = epoch
-        self.round = round
-        self.isGranted = isGranted
-        self.promisedEpoch = promisedEpoch
-    }
-
+extension PromiseReply {
     init(from reader: inout PacketReader) throws(WireError) {
         round = try reader.read()
         epoch = try reader.readFixedEpoch()

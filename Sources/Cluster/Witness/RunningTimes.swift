@@ -17,15 +17,9 @@ struct RunningTimes {
     var voters: VoterList?
     var observations: [Observation] = []
     var openMoves = OpenMoves()
+}
 
-    init(
-        directives: [DirectiveEntry], voters: VoterList? = nil, observations: [Observation],
-        openMoves: OpenMoves = OpenMoves()
-    ) {
-        (self.directives, self.voters) = (directives, voters)
-        (self.observations, self.openMoves) = (observations, openMoves)
-    }
-
+extension RunningTimes {
     /// Reads what was saved. What cannot be read is left out, because the other members know it too.
     init(restored bytes: [UInt8]) {
         var reader = PacketReader(bytes.span.bytes)
