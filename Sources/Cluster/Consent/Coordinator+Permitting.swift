@@ -138,8 +138,7 @@ extension Coordinator {
 
     /// Whether ``adopt(_:input:in:isPartial:)`` takes a move up, now or later.
     func isAdoptable(_ move: Move) -> Bool {
-        let place = basis.refused.partitioningIndex { $0.partition >= move.partition }
-        return (place == basis.refused.count || basis.refused[place].partition != move.partition)
+        basis.refused.element(move.partition, sortedBy: \.partition) == nil
             && !isCancelled(move.partition, relieving: Coordinator.nodesRelieved(by: move))
     }
 }

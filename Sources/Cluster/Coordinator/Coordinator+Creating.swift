@@ -16,10 +16,7 @@ extension Coordinator {
         guard goal.change.isCreation, let remembered = rememberedCreators, !Mutant.createsUnremembered.isActive else {
             return false
         }
-        return !goal.change.target.allSatisfy { id in
-            let place = remembered.partitioningIndex { $0 >= id }
-            return place < remembered.count && remembered[place] == id
-        }
+        return !goal.change.target.allSatisfy { remembered.element($0, sortedBy: \.self) != nil }
     }
 
     /// Why a declared partition that no member reports is not created; nil if it is.

@@ -225,8 +225,5 @@ struct PlanBasis: Equatable, Codable {
     var leavesOut = false
 
     /// - Complexity: O(log partitions)
-    func partition(_ id: PartitionID) -> Partition? {
-        let place = partitions.partitioningIndex { $0.id >= id }
-        return place < partitions.count && partitions[place].id == id ? partitions[place] : nil
-    }
+    func partition(_ id: PartitionID) -> Partition? { partitions.element(id, sortedBy: \.id) }
 }

@@ -116,9 +116,8 @@ extension Situation {
     /// - Parameter partitions: the planner's input, in order. A member that has the replica or the lead keeps it.
     func refusedRules(among partitions: [Partition]) -> [PlacementRule] {
         refusedTargets.firm.compactMap { item in
-            let (name, place) = (roster.name(of: item.member), partitions.partitioningIndex { $0.id >= item.partition })
-            guard place < partitions.count, partitions[place].id == item.partition else { return nil }
-            let replicas = partitions[place].replicas
+            guard let replicas = partitions.element(item.partition, sortedBy: \.id)?.replicas else { return nil }
+            let name = roster.name(of: item.member)
             guard item.isLead ? replicas.first != name : !replicas.contains(name) else { return nil }
             return PlacementRule(item.partition, item.isLead ? .excludeLeader([.node(name)]) : .exclude([.node(name)]))
         }

@@ -47,16 +47,10 @@ struct BrokerNames: Equatable, Codable {
     }
 
     /// The member whose broker has this name; nil if it is unknown.
-    subscript(name: String) -> MemberID? {
-        let place = known.partitioningIndex { $0.name >= name }
-        return place < known.count && known[place].name == name ? known[place].member : nil
-    }
+    subscript(name: String) -> MemberID? { known.element(name, sortedBy: \.name)?.member }
 
     /// The name of a member's broker.
-    func name(of id: MemberID) -> String? {
-        let place = brokers.partitioningIndex { $0.member >= id }
-        return place < brokers.count && brokers[place].member == id ? brokers[place].name : nil
-    }
+    func name(of id: MemberID) -> String? { brokers.element(id, sortedBy: \.member)?.name }
 }
 
 /// A broker's own name, and the member beside it.

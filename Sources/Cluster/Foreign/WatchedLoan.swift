@@ -51,10 +51,7 @@ struct WatchedLoan: Codable {
         return due
     }
 
-    private func item(for mark: Loan.Mark) -> Item? {
-        let place = items.partitioningIndex { $0.mark >= mark }
-        return place < items.count && items[place].mark == mark ? items[place] : nil
-    }
+    private func item(for mark: Loan.Mark) -> Item? { items.element(mark, sortedBy: \.mark) }
 }
 
 extension WatchedGroup.ID {

@@ -38,10 +38,7 @@ struct DirectiveRegister: Codable {
     // MARK: - Reading
 
     /// The last record about a subject.
-    subscript(subject: DirectiveSubject) -> DirectiveEntry? {
-        let position = position(of: subject)
-        return position < records.count && records[position].subject == subject ? records[position] : nil
-    }
+    subscript(subject: DirectiveSubject) -> DirectiveEntry? { records.element(subject, sortedBy: \.subject) }
 
     /// The record about a subject, if it still applies.
     func active(_ subject: DirectiveSubject) -> DirectiveEntry? {

@@ -12,10 +12,7 @@ struct SendingRates: Codable {
     fileprivate var senders: [Sender] = []
 
     subscript(id: MemberID) -> SendingRate? {
-        get {
-            let place = senders.partitioningIndex { $0.id >= id }
-            return place < senders.count && senders[place].id == id ? senders[place].rate : nil
-        }
+        get { senders.element(id, sortedBy: \.id)?.rate }
         set {
             let place = senders.partitioningIndex { $0.id >= id }
             let isKnown = place < senders.count && senders[place].id == id

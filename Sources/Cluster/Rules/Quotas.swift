@@ -48,10 +48,7 @@ package struct Quotas: Equatable, Codable, Sendable {
         return named
     }
 
-    private func claim(of partition: PartitionID) -> Claim? {
-        let place = claims.partitioningIndex { $0.partition >= partition }
-        return place < claims.count && claims[place].partition == partition ? claims[place] : nil
-    }
+    private func claim(of partition: PartitionID) -> Claim? { claims.element(partition, sortedBy: \.partition) }
 
     private func places(of claim: Claim) -> [Int] {
         claim.limits.flatMap { name in

@@ -23,16 +23,15 @@ extension Situation {
         var lacking: [[String]: [String]] = [:]
         return requirements.compactMap { requirement in
             let (id, tags) = (requirement.partition, requirement.tags)
-            let place = partitions.partitioningIndex { $0.id >= id }
-            guard place < partitions.count, partitions[place].id == id else { return nil }
+            guard let partition = partitions.element(id, sortedBy: \.id) else { return nil }
             let unfit =
                 lacking[tags]
                 ?? roster.entries.filter { entry in
                     entry.attributes?.facts.tags.map { !tags.allSatisfy($0.contains) } ?? false
                 }.map(\.name)
             lacking[tags] = unfit
-            let excluded = unfit.filter { !partitions[place].replicas.contains($0) }.map(PlacementRule.Selector.node)
-            return excluded.isEmpty ? nil : PlacementRule(topic: id.topic, index: id.index, .exclude(excluded))
+            let excluded = unfit.filter { !partition.replicas.contains($0) }.map(PlacementRule.Selector.node)
+            return excluded.isEmpty ? nil : PlacementRule(id, .exclude(excluded))
         }
     }
 }

@@ -16,4 +16,10 @@ extension RandomAccessCollection {
         }
         return low
     }
+
+    /// The first element with a key, in a collection that is sorted by that key. O(log count).
+    func element<Key: Comparable>(_ key: Key, sortedBy keyOf: (Element) -> Key) -> Element? {
+        let place = partitioningIndex { keyOf($0) >= key }
+        return place < endIndex && keyOf(self[place]) == key ? self[place] : nil
+    }
 }

@@ -21,10 +21,7 @@ struct AgentlessBrokers: Codable {
     /// Whether no such broker is known.
     var isEmpty: Bool { records.isEmpty }
 
-    private subscript(member: MemberID) -> Record? {
-        let place = records.partitioningIndex { $0.member >= member }
-        return place < records.count && records[place].member == member ? records[place] : nil
-    }
+    private subscript(member: MemberID) -> Record? { records.element(member, sortedBy: \.member) }
 
     /// Replaces what is known. Returns whether a broker has come into sight or gone out of it.
     ///

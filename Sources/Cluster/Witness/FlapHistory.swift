@@ -83,10 +83,7 @@ struct FlapHistory: Codable {
     }
 
     /// The last copy at which a member failed; nil if there is none, or if it is forgotten.
-    func failure(of member: MemberID) -> Failure? {
-        let position = position(of: member)
-        return position < items.count && items[position].member == member ? items[position].failure : nil
-    }
+    func failure(of member: MemberID) -> Failure? { items.element(member, sortedBy: \.member)?.failure }
 
     /// A member returned.
     mutating func noteReturn(of member: MemberID, at now: Instant) {
