@@ -11,14 +11,12 @@ extension ClusterNode {
         guard !isSilent, let attributes = replication.state.attributes(of: local),
             attributes.brokerName != brokerName || attributes.isBrokerDrained != isDrained
         else { return }
-        firstEvent = effects.network.events.count
-        anchorDirectives(at: now)
+        beginInput(at: now, effects)
         describeItself(at: now) { attributes in
             attributes.brokerName = brokerName
             attributes.isBrokerDrained = isDrained
         }
-        settle(at: now, into: &effects)
-        updateDeadline()
+        endInput(at: now, into: &effects)
     }
 
     /// Publishes the fingerprints of this node's keys, beginning with the one that encrypts.
@@ -26,12 +24,10 @@ extension ClusterNode {
         if isRecorded { record(.announceKeys(keys), at: now) }
         defer { if isRecorded { record(effects) } }
         guard !isSilent else { return }
-        firstEvent = effects.network.events.count
-        anchorDirectives(at: now)
+        beginInput(at: now, effects)
         configuration.attributes.keys = keys
         describeItself(at: now) { $0.keys = keys }
-        settle(at: now, into: &effects)
-        updateDeadline()
+        endInput(at: now, into: &effects)
     }
 
     /// Changes the attributes that this node publishes. Publishes nothing if they stay the same. Troubles and facts

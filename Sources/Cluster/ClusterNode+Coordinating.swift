@@ -49,8 +49,7 @@ extension ClusterNode {
             coordinator?.resume(as: result.coordinator, at: now)
             follow(result.outcome, at: now, into: &effects)
         }
-        settle(at: now, into: &effects)
-        updateDeadline()
+        endInput(at: now, into: &effects)
     }
 
     /// Tells the coordinator what other parts of the node know.

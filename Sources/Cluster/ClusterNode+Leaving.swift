@@ -8,11 +8,9 @@ extension ClusterNode {
     package mutating func stop(at now: Instant, into effects: inout ClusterEffects) {
         if isRecorded { record(.stop, at: now) }
         defer { if isRecorded { record(effects) } }
-        firstEvent = effects.network.events.count
-        anchorDirectives(at: now)
+        beginInput(at: now, effects)
         announceLeave(at: now, into: &effects)
-        settle(at: now, into: &effects)
-        updateDeadline()
+        endInput(at: now, into: &effects)
     }
 
     /// Leaves for good. The replicas that this node still has are placed elsewhere at once, and it gets no new ones.

@@ -10,8 +10,7 @@ extension ClusterNode {
     ) {
         if isRecorded { record(.reconfigure(wanted), at: now) }
         defer { if isRecorded { record(effects) } }
-        firstEvent = effects.network.events.count
-        anchorDirectives(at: now)
+        beginInput(at: now, effects)
         let (former, formerTopics) = (configuration, orders.declaredTopics)
         configuration = wanted
         configuration.membership = former.membership
@@ -40,8 +39,7 @@ extension ClusterNode {
         if wanted.topics != formerTopics || wanted.act != former.act || wanted.balance != former.balance {
             compareSettings(at: now)
         }
-        settle(at: now, into: &effects)
-        updateDeadline()
+        endInput(at: now, into: &effects)
     }
 
     /// Settings that should be equal on all members have changed on this node. Publishes them, and checks again which

@@ -11,8 +11,7 @@ extension ClusterNode {
     ) -> Reason? {
         if isRecorded { record(.remove(name: name, isForced: isForced), at: now) }
         defer { if isRecorded { record(effects) } }
-        firstEvent = effects.network.events.count
-        anchorDirectives(at: now)
+        beginInput(at: now, effects)
         if let objection = objection(toRemoving: name, isForced: isForced) { return objection }
         let gone = members(removedAs: name, isForced: isForced)
         let counted = counted(among: gone)
@@ -22,8 +21,7 @@ extension ClusterNode {
         }
         for id in gone where membership.member(id) != nil { membership.remove(id, at: now, into: &effects.network) }
         effects.markViewChanged()
-        settle(at: now, into: &effects)
-        updateDeadline()
+        endInput(at: now, into: &effects)
         return nil
     }
 

@@ -47,8 +47,7 @@ extension ClusterNode {
         witness.noteSaved()
         if !isSilent { publishMemory(at: now) }
         publishVoters(at: now)
-        settle(at: now, into: &effects)
-        updateDeadline()
+        endInput(at: now, into: &effects)
     }
 
     private mutating func publishMemory(force: Bool = false, at now: Instant) {

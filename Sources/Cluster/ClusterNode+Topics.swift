@@ -46,12 +46,10 @@ extension ClusterNode {
     private mutating func change(
         _ topics: [TopicDeclaration], ending: Reason?, at now: Instant, into effects: inout ClusterEffects
     ) {
-        firstEvent = effects.network.events.count
-        anchorDirectives(at: now)
+        beginInput(at: now, effects)
         orders.agree(on: topics, ending: ending, isInformed: replication.comparison.hasAgreed, at: now)
         keepDirectives(isOwn: true, at: now, into: &effects)
-        settle(at: now, into: &effects)
-        updateDeadline()
+        endInput(at: now, into: &effects)
     }
 
     func objection(toAgreeingOn topics: [TopicDeclaration]) -> Reason? {

@@ -145,8 +145,7 @@ public struct ClusterNode: ~Copyable {
     ) {
         if isRecorded { record(packet, from: sender, at: now) }
         defer { if isRecorded { record(effects) } }
-        firstEvent = effects.network.events.count
-        anchorDirectives(at: now)
+        beginInput(at: now, effects)
         let isOwn = packet.byteCount > 0 && packet.unsafeLoad(as: UInt8.self) >= ClusterMessageKind.first
         var isStateTouched = isOwn
         let hadAgreed = replication.comparison.hasAgreed
@@ -175,8 +174,7 @@ public struct ClusterNode: ~Copyable {
     public mutating func advance(to now: Instant, into effects: inout ClusterEffects) {
         if isRecorded { recordTimer(at: now) }
         defer { if isRecorded { record(effects) } }
-        firstEvent = effects.network.events.count
-        anchorDirectives(at: now)
+        beginInput(at: now, effects)
         membership.advance(to: now, into: &effects.network)
         if reach.isDue(membership.statistics) { watchReach(at: now) }
         let isStateTouched = settle(at: now, into: &effects)
@@ -208,8 +206,7 @@ public struct ClusterNode: ~Copyable {
     public mutating func command(_ command: Command, at now: Instant, into effects: inout ClusterEffects) {
         if isRecorded { record(.command(command), at: now) }
         defer { if isRecorded { record(effects) } }
-        firstEvent = effects.network.events.count
-        anchorDirectives(at: now)
+        beginInput(at: now, effects)
         switch command {
         case .join(let seeds, let remembered):
             membership.join(through: seeds, remembered: remembered, at: now, into: &effects.network)
@@ -222,8 +219,7 @@ public struct ClusterNode: ~Copyable {
         case .brokerAbsent:
             noteBrokerAbsent(at: now)
         }
-        settle(at: now, into: &effects)
-        updateDeadline()
+        endInput(at: now, into: &effects)
     }
 
     /// Works out ``nextDeadline``. Every call ends with this. The deadline is stored, because the driver reads it after
@@ -249,5 +245,18 @@ public struct ClusterNode: ~Copyable {
     private mutating func updateMembershipDeadline() {
         let earliest = membership.nextDeadline
         nextDeadline = isSilent ? earliest : Instant.earlier(earliest, stateDeadline)
+    }
+
+    /// Comes before an input changes the node. The events that `effects` holds by now are not handled again.
+    @inline(__always)
+    mutating func beginInput(at now: Instant, _ effects: borrowing ClusterEffects) {
+        firstEvent = effects.network.events.count
+        anchorDirectives(at: now)
+    }
+
+    /// Passes on what an input has changed, and sets the next deadline.
+    mutating func endInput(at now: Instant, into effects: inout ClusterEffects) {
+        settle(at: now, into: &effects)
+        updateDeadline()
     }
 }

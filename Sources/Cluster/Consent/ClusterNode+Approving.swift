@@ -71,12 +71,10 @@ extension ClusterNode {
             return Reason(
                 rule: "other-proposal", text: "the proposal has changed: review the new one with 'muster plan show'")
         }
-        firstEvent = effects.network.events.count
-        anchorDirectives(at: now)
+        beginInput(at: now, effects)
         orders.take([.approval(Approval(of: summary))], isInformed: replication.comparison.hasAgreed, at: now)
         keepDirectives(isOwn: true, at: now, into: &effects)
-        settle(at: now, into: &effects)
-        updateDeadline()
+        endInput(at: now, into: &effects)
         return nil
     }
 }

@@ -24,8 +24,7 @@ extension ClusterNode {
         if isRecorded { record(.order(order), at: now) }
         defer { if isRecorded { record(effects) } }
         if let objection = objection(to: order, at: now) { return objection }
-        firstEvent = effects.network.events.count
-        anchorDirectives(at: now)
+        beginInput(at: now, effects)
         let isInformed = replication.comparison.hasAgreed
         switch order {
         case .directives(let directives):
@@ -45,8 +44,7 @@ extension ClusterNode {
         keepDirectives(isOwn: true, at: now, into: &effects)
         followVoters(at: now, into: &effects)
         followRoll(at: now)
-        settle(at: now, into: &effects)
-        updateDeadline()
+        endInput(at: now, into: &effects)
         return nil
     }
 

@@ -7,12 +7,10 @@ extension ClusterNode {
     package mutating func announce(_ rules: BrokerRules, at now: Instant, into effects: inout ClusterEffects) {
         if isRecorded { record(.announceRules(rules), at: now) }
         defer { if isRecorded { record(effects) } }
-        firstEvent = effects.network.events.count
-        anchorDirectives(at: now)
+        beginInput(at: now, effects)
         let facts = takeFacts(from: rules, at: now)
         describeItself(at: now) { ($0.facts, $0.troubles.complaints) = (facts, rules.complaints) }
-        settle(at: now, into: &effects)
-        updateDeadline()
+        endInput(at: now, into: &effects)
     }
 
     /// The node's failure domains: those of its settings, or else its broker's rack.

@@ -18,15 +18,13 @@ extension ClusterNode {
     ) -> StopAnswer? {
         if isRecorded { record(.prepareStop(askedAt: askedAt ?? now), at: now) }
         defer { if isRecorded { record(effects) } }
-        firstEvent = effects.network.events.count
-        anchorDirectives(at: now)
+        beginInput(at: now, effects)
         guard !isSilent else { return nil }
         requestStop(at: now)
         let answer = stopAnswer(for: local, askedAt: askedAt, at: now)
         if answer.isYesIfStallsAreAccepted { stopRequest?.stage = .agreed }
         describeItself(at: now) { [stopRequest] in $0.stopping = stopRequest?.stage }
-        settle(at: now, into: &effects)
-        updateDeadline()
+        endInput(at: now, into: &effects)
         return answer
     }
 
@@ -40,24 +38,20 @@ extension ClusterNode {
     package mutating func stopAnyway(at now: Instant, into effects: inout ClusterEffects) {
         if isRecorded { record(.stopAnyway, at: now) }
         defer { if isRecorded { record(effects) } }
-        firstEvent = effects.network.events.count
-        anchorDirectives(at: now)
+        beginInput(at: now, effects)
         guard stopRequest != nil, !isSilent else { return }
         stopRequest?.stage = .agreed
         describeItself(at: now) { $0.stopping = .agreed }
-        settle(at: now, into: &effects)
-        updateDeadline()
+        endInput(at: now, into: &effects)
     }
 
     /// Announces that this node does not stop after all.
     package mutating func cancelStop(at now: Instant, into effects: inout ClusterEffects) {
         if isRecorded { record(.cancelStop, at: now) }
         defer { if isRecorded { record(effects) } }
-        firstEvent = effects.network.events.count
-        anchorDirectives(at: now)
+        beginInput(at: now, effects)
         endStopRequest(at: now)
-        settle(at: now, into: &effects)
-        updateDeadline()
+        endInput(at: now, into: &effects)
     }
 
     /// The watched groups whose lead the broker should give up now, because this node is about to stop. At most once for
