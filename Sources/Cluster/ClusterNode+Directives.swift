@@ -80,7 +80,7 @@ extension ClusterNode {
     var missing: [MemberID] {
         let table = replication.state.partitions
         let evidence = nodeStandings.noting(table.contacts)
-        var missing = ClusterNode.absentees(membership)
+        var missing = membership.members.filter { $0.state == .suspect || $0.state == .dead }.map(\.id)
         for row in table.rows {
             guard let group = evidence.group(of: row) else { continue }
             missing += (group.voters + group.learners).filter { id in
@@ -90,20 +90,6 @@ extension ClusterNode {
         }
         let agentless = witness.voterObservations.agentless
         missing.removeAll(where: agentless.isSeen)
-        missing.sort()
-        var last: MemberID?
-        return missing.filter { id in
-            defer { last = id }
-            return id != last
-        }
-    }
-
-    private static func absentees(_ membership: borrowing Membership) -> [MemberID] {
-        var absentees: [MemberID] = []
-        for slot in 0..<membership.slotCount {
-            guard let member = membership.member(at: slot) else { continue }
-            if member.state == .suspect || member.state == .dead { absentees.append(member.id) }
-        }
-        return absentees
+        return Set(missing).sorted()
     }
 }

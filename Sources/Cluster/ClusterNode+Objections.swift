@@ -37,7 +37,7 @@ extension ClusterNode {
         guard orders.directives.hasRoom(for: directives.count) else {
             return DirectiveObjection(.tooMany, "too many operations at once")
         }
-        return drained.isEmpty ? nil : ClusterNode.objection(toEmptying: drained, membership, orders.directives)
+        return drained.isEmpty ? nil : objection(toEmptying: drained)
     }
 
     private func ownObjection(to directive: Directive) -> DirectiveObjection? {
@@ -59,7 +59,7 @@ extension ClusterNode {
         switch directive {
         case .drain(let node, let within):
             return objection(toNaming: node) ?? within.flatMap { ClusterNode.objection(toDuration: $0) }
-                ?? objection(toEmptying: node) ?? objection(toEmptyingSuccessor: node)
+                ?? objection(toEmptying: [node]) ?? objection(toEmptyingSuccessor: node)
         case .cordon(let node):
             return objection(toNaming: node)
         case .uncordon(let node):
@@ -125,19 +125,9 @@ extension ClusterNode {
     }
 
     /// A drain would never do anything if no other node can take replicas.
-    private func objection(toEmptying node: String) -> DirectiveObjection? {
-        ClusterNode.objection(toEmptying: [node], membership, orders.directives)
-    }
-
-    private static func objection(
-        toEmptying nodes: [String], _ membership: borrowing Membership, _ directives: DirectiveRegister
-    ) -> DirectiveObjection? {
-        for slot in 0..<membership.slotCount {
-            guard let member = membership.member(at: slot), member.state.isPresent, !nodes.contains(member.name) else {
-                continue
-            }
-            guard directives.hasOrder(for: member.name) else { return nil }
-        }
+    private func objection(toEmptying nodes: [String]) -> DirectiveObjection? {
+        let others = membership.members.filter { $0.state.isPresent && !nodes.contains($0.name) }
+        guard others.map(\.name).allSatisfy(orders.directives.hasOrder(for:)) else { return nil }
         return DirectiveObjection(.nowhereToGo, "no other node can take the replicas of \(NameList(nodes).text)")
     }
 
@@ -164,12 +154,7 @@ extension ClusterNode {
         guard members(named: successor).contains(where: { $0.state == .alive }) else {
             return DirectiveObjection(.successorNotAlive, "\(successor) is not a live member")
         }
-        var isFree = directives.active(.window(successor)) == nil
-        switch directives.active(.node(successor))?.directive {
-        case .drain?, .replace?: isFree = false
-        default: break
-        }
-        guard isFree else {
+        guard directives.active(.window(successor)) == nil, directives.emptying(of: successor) == nil else {
             return DirectiveObjection(
                 .successorNotFree, "\(successor) is itself being drained or replaced, or in maintenance")
         }

@@ -7,15 +7,9 @@ extension ClusterNode {
 
     /// The name of a present member that reads only earlier versions; nil if there is none.
     func firstReader(below version: Int) -> String? {
-        ClusterNode.firstReader(below: version, membership, replication.state)
-    }
-
-    private static func firstReader(
-        below version: Int, _ membership: borrowing Membership, _ state: ReplicatedState
-    ) -> String? {
         for slot in 0..<membership.slotCount {
             guard let member = membership.member(at: slot), member.state.isPresent,
-                let attributes = state.attributes(of: member.id)
+                let attributes = replication.state.attributes(of: member.id)
             else { continue }
             if attributes.protocolVersion ?? NodeAttributes.firstProtocolVersion < version { return member.name }
         }

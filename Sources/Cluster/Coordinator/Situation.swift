@@ -169,9 +169,8 @@ struct Situation: Codable {
             var entry = Roster.Entry(
                 id: id, name: voterObservations.name(of: id) ?? Roster.nameOfUnknown(id), state: nil,
                 since: min(since, voterObservations.deadSince(id) ?? since),
-                attributes: attributes(of: id, state, voterObservations), hasReported: false,
+                attributes: attributes(of: id, state, voterObservations), isSelfDescribed: false, hasReported: false,
                 isWitnessed: witnessed.contains(id))
-            entry.isSelfDescribed = false
             entry.noteBroker(voterObservations)
             return entry
         }

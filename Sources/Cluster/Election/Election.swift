@@ -212,9 +212,7 @@ struct Election: ~Copyable {
             random: &random)
         if candidate.epoch == nil { outcome.endedTenure = epoch }
         guard case .ask(let voters, let request) = action else { return outcome }
-        for index in voters {
-            if let id = electorate[index] { outcome.asked.append(id) }
-        }
+        outcome.asked = voters.compactMap { [electorate] in electorate[$0] }
         outcome.request = request
         promiseToSelf(membership, at: now, &outcome)
         return outcome

@@ -17,11 +17,9 @@ struct HeardHolds: Codable {
     mutating func note(_ coordinator: MemberID, _ entries: ArraySlice<StateEntry>, at now: Instant) {
         let known = self.coordinator == coordinator ? pages : []
         self.coordinator = coordinator
-        pages = []
-        for entry in entries {
+        pages = entries.map { entry in
             // The state never goes back to an older version. A page with the same version was heard before.
-            let heardAt = known.first { $0.version == entry.version }?.heardAt
-            pages.append(Page(version: entry.version, heardAt: heardAt ?? now))
+            known.first { $0.version == entry.version } ?? Page(version: entry.version, heardAt: now)
         }
     }
 

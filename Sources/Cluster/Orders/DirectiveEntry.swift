@@ -125,10 +125,7 @@ struct DirectiveEntry: Hashable, Codable {
     var isActive: Bool { ending == nil }
 
     /// How long ago it was given.
-    func age(at now: Instant) -> Nanoseconds {
-        let (age, overflow) = elapsed.addingReportingOverflow(asOf.map { now - $0 } ?? 0)
-        return overflow ? .max : age
-    }
+    func age(at now: Instant) -> Nanoseconds { elapsed.addingSaturating(asOf.map { now - $0 } ?? 0) }
 
     /// The time that is left; nil if it has no limit.
     func remaining(at now: Instant) -> Nanoseconds? {

@@ -24,8 +24,7 @@ struct CopyPace: Hashable, Codable {
         let current = high >= time ? .max : time.dividingFullWidth((high, low)).quotient
         // A moving average with a quarter of the newest value, because reports come only about once a second.
         let kept = bytesPerSecond - bytesPerSecond / 4
-        let (sum, overflow) = kept.addingReportingOverflow(current / 4)
-        bytesPerSecond = bytesPerSecond == 0 ? current : overflow ? .max : sum
+        bytesPerSecond = bytesPerSecond == 0 ? current : kept.addingSaturating(current / 4)
         bytes = total
         self.measuredAt = now
     }

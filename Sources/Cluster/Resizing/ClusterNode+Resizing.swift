@@ -65,10 +65,9 @@ extension ClusterNode {
                     "\(row.id.topic) needs \(minimum) in-sync replicas for writes: lower its min.insync.replicas first")
         }
         guard let first = rows.first, !resize.mayLower else { return nil }
-        let others = rows.count > 1 ? " and \(rows.count - 1) more" : ""
         return Reason(
             rule: "lowers-replicas",
-            text: "this deletes replicas of \(first.id)\(others), which has \(first.replicationFactor)")
+            text: "this deletes replicas of \(rows.map(\.id).summary), which has \(first.replicationFactor)")
     }
 
     /// Why a broker that does not know Muster cannot follow a declaration; nil if it can.

@@ -93,8 +93,7 @@ package struct Quotas: Equatable, Codable, Sendable {
             let full = short.contains { $0.node == nil } ? nodes.map(\.id) : short.compactMap(\.node)
             let excluded = nodes.map(\.id).filter { full.contains($0) && !partition.replicas.contains($0) }
             guard !excluded.isEmpty else { return nil }
-            return PlacementRule(
-                topic: partition.id.topic, index: partition.id.index, .exclude(excluded.map { .node($0) }))
+            return PlacementRule(partition.id, .exclude(excluded.map { .node($0) }))
         }
     }
 

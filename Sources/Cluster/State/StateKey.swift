@@ -38,14 +38,7 @@ struct StateKey: Hashable, Codable, Sendable {
         case proposal = 16
 
         /// Whether there are several entries of this kind, numbered from 0.
-        var isPaged: Bool {
-            switch self {
-            case .attributes, .inventory, .tenure, .directives, .observations, .existence, .agentless: false
-            case .replicas, .steps, .moves, .refusals, .directivePages, .observationPages, .holds, .existencePages,
-                .agentlessPages, .proposal:
-                true
-            }
-        }
+        var isPaged: Bool { index != nil }
 
         /// The kind of the entry that says how many pages of this kind there are.
         var index: Kind? {
