@@ -126,6 +126,9 @@ struct EpochCandidate: Codable {
         if case .coordinator(let epoch) = role { epoch } else { nil }
     }
 
+    /// The epoch for which this node asks for promises, as a candidate or as the coordinator.
+    private var askedEpoch: UInt64? { if case .candidate(let asked) = role { asked } else { epoch } }
+
     /// Whether a majority has promised recently enough for new steps.
     func hasQuorum(at now: Instant) -> Bool {
         guard epoch != nil, let majorityAt else { return false }
@@ -165,30 +168,20 @@ struct EpochCandidate: Codable {
         guard epoch > highestEpoch, epoch <= epochLimit else { return false }
         highestEpoch = epoch
         heardAt = nil
-        switch role {
-        case .follower:
-            return false
-        case .candidate(let own), .coordinator(let own):
-            guard epoch > own else { return false }
-            let wasCoordinator = self.epoch != nil
-            becomeFollower()
-            return wasCoordinator
-        }
+        guard let askedEpoch, epoch > askedEpoch else { return false }
+        return giveUp(askedEpoch)
     }
 
     /// Groups have taken steps in an epoch, but this node has made none. If that is this node's epoch, another
     /// coordinator had it before, and the voters have forgotten their promises. So this node needs a higher epoch.
     /// Returns whether that ends its tenure.
     mutating func giveUp(_ epoch: UInt64) -> Bool {
-        switch role {
-        case .candidate(epoch), .coordinator(epoch):
-            let wasCoordinator = self.epoch != nil
-            highestEpoch = max(highestEpoch, epoch)
-            becomeFollower()
-            heardAt = nil
-            return wasCoordinator
-        case .follower, .candidate, .coordinator: return false
-        }
+        guard epoch == askedEpoch else { return false }
+        let wasCoordinator = self.epoch != nil
+        highestEpoch = max(highestEpoch, epoch)
+        becomeFollower()
+        heardAt = nil
+        return wasCoordinator
     }
 
     /// A node says that it has or had an epoch. An implausible one is ignored.
@@ -211,13 +204,7 @@ struct EpochCandidate: Codable {
 
     /// A voter has answered. Returns whether this node coordinates from now on.
     mutating func record(_ reply: PromiseReply, from voter: Int, at now: Instant) -> Bool {
-        guard reply.round == round else { return false }
-        switch role {
-        case .follower:
-            return false
-        case .candidate(let epoch), .coordinator(let epoch):
-            guard reply.epoch == epoch else { return false }
-        }
+        guard reply.round == round, reply.epoch == askedEpoch else { return false }
         guard reply.isGranted else {
             if reply.promisedEpoch == reply.epoch { isEpochDivided = true }
             return false
@@ -308,10 +295,7 @@ struct EpochCandidate: Codable {
         var promises = granted
         promises[own] = true
         guard isMajority(promises) else { return nil }
-        switch role {
-        case .follower: return nil
-        case .candidate(let epoch), .coordinator(let epoch): return PromiseRequest(epoch: epoch, round: round)
-        }
+        return askedEpoch.map { PromiseRequest(epoch: $0, round: round) }
     }
 
     private mutating func considerStanding(
