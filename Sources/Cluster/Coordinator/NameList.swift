@@ -29,7 +29,6 @@ struct NameList: Hashable, Codable {
 
     init(from reader: inout PacketReader) throws(WireError) {
         count = try reader.readNumber(upTo: Int(Int32.max))
-        names = []
-        for _ in 0..<(try reader.readNumber(upTo: NameList.mostNames)) { names.append(try reader.readText()) }
+        names = try reader.readTexts(upTo: NameList.mostNames)
     }
 }

@@ -83,8 +83,6 @@ extension VoterList {
 
     @_lifetime(reader: copy reader)
     static func readNames(from reader: inout PacketReader) throws(WireError) -> [String] {
-        var names: [String] = []
-        for _ in 0..<(try reader.readNumber(upTo: SharedSettings.mostVoters)) { names.append(try reader.readText()) }
-        return VoterList(names).voters
+        VoterList(try reader.readTexts(upTo: SharedSettings.mostVoters)).voters
     }
 }

@@ -74,14 +74,8 @@ extension TopicDeclaration {
     private static func readPlaces(from reader: inout PacketReader) throws(WireError) -> [PlacementRule.Selector] {
         var places: [PlacementRule.Selector] = []
         for _ in 0..<(try reader.readNumber(upTo: mostDemands)) {
-            let count = try reader.readNumber(upTo: NodeAttributes.largestDomain)
-            guard count > 0 else {
-                places.append(.node(try reader.readText()))
-                continue
-            }
-            var path: [String] = []
-            for _ in 0..<count { path.append(try reader.readText()) }
-            places.append(.domain(path))
+            let path = try reader.readTexts(upTo: NodeAttributes.largestDomain)
+            places.append(path.isEmpty ? .node(try reader.readText()) : .domain(path))
         }
         return places
     }

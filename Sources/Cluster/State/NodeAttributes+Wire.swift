@@ -81,10 +81,7 @@ extension NodeAttributes {
 
     /// Reads what ``writePlacement(to:)`` has written. There are no tags.
     init(placementFrom reader: inout PacketReader) throws(WireError) {
-        self.init()
-        for _ in 0..<(try reader.readNumber(upTo: NodeAttributes.largestDomain)) {
-            domain.append(try reader.readText())
-        }
+        self.init(domain: try reader.readTexts(upTo: NodeAttributes.largestDomain))
         weight = try reader.read()
         let limit = try reader.readNumber()
         capacity = limit == 0 ? nil : limit

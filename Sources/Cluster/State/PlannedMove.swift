@@ -80,8 +80,8 @@ extension PlannedMove: PageElement {
         let rule = try reader.readText()
         wait = rule.isEmpty ? nil : Reason(rule: rule, text: try reader.readText())
         let bytes = try reader.readNumber()
-        let add = try PlannedMove.readNames(from: &reader)
-        let remove = try PlannedMove.readNames(from: &reader)
+        let add = try reader.readTexts(upTo: PlannedMove.longestList)
+        let remove = try reader.readTexts(upTo: PlannedMove.longestList)
         let before = try reader.readText()
         let after = try reader.readText()
         var reasons: [Reason] = []
@@ -94,13 +94,6 @@ extension PlannedMove: PageElement {
             partition: partition, class: `class`, add: add, remove: remove, leaderBefore: before.isEmpty ? nil : before,
             leaderAfter: after.isEmpty ? nil : after, bytes: bytes, reasons: reasons)
         move.cause = place.cause ?? Move.Cause(firstRelease: move)
-    }
-
-    @_lifetime(reader: copy reader)
-    private static func readNames(from reader: inout PacketReader) throws(WireError) -> [String] {
-        var names: [String] = []
-        for _ in 0..<(try reader.readNumber(upTo: longestList)) { names.append(try reader.readText()) }
-        return names
     }
 }
 

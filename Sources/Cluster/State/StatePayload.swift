@@ -52,8 +52,7 @@ enum StatePayload: Hashable, Codable, Sendable {
         case .attributes:
             self = .attributes(try NodeAttributes(from: &reader))
         case .inventory:
-            self = .inventory(
-                Inventory(pages: try reader.readNumber(upTo: Int(UInt16.max)), floor: try reader.readNumber()))
+            self = .inventory(try Inventory(from: &reader))
         case .replicas:
             self = .replicas(try ReplicaPage.read(from: &reader))
         case .tenure:
@@ -73,15 +72,13 @@ enum StatePayload: Hashable, Codable, Sendable {
             while reader.remaining > 0 { page.elements.append(try Refusal(from: &reader)) }
             self = .refusals(page)
         case .directives:
-            self = .directives(
-                Inventory(pages: try reader.readNumber(upTo: Int(UInt16.max)), floor: try reader.readNumber()))
+            self = .directives(try Inventory(from: &reader))
         case .directivePages:
             var records: [DirectiveEntry] = []
             while reader.remaining > 0 { records.append(try DirectiveEntry(from: &reader)) }
             self = .directivePages(records)
         case .observations:
-            self = .observations(
-                Inventory(pages: try reader.readNumber(upTo: Int(UInt16.max)), floor: try reader.readNumber()))
+            self = .observations(try Inventory(from: &reader))
         case .observationPages:
             var observations: [Observation] = []
             while reader.remaining > 0 { observations.append(try Observation(from: &reader)) }
@@ -91,8 +88,7 @@ enum StatePayload: Hashable, Codable, Sendable {
             while reader.remaining > 0 { holds.append(try Hold(from: &reader)) }
             self = .holds(holds)
         case .existence:
-            self = .existence(
-                Inventory(pages: try reader.readNumber(upTo: Int(UInt16.max)), floor: try reader.readNumber()))
+            self = .existence(try Inventory(from: &reader))
         case .existencePages:
             var (ranges, creators): ([PartitionRange], [MemberID]) = ([], [])
             // No range begins with a zero.
@@ -109,8 +105,7 @@ enum StatePayload: Hashable, Codable, Sendable {
             }
             self = .existencePages(ranges, creators: creators)
         case .agentless:
-            self = .agentless(
-                Inventory(pages: try reader.readNumber(upTo: Int(UInt16.max)), floor: try reader.readNumber()))
+            self = .agentless(try Inventory(from: &reader))
         case .agentlessPages:
             var brokers: [AgentlessBroker] = []
             while reader.remaining > 0 { brokers.append(try AgentlessBroker(from: &reader)) }
@@ -121,6 +116,10 @@ enum StatePayload: Hashable, Codable, Sendable {
 }
 
 extension StatePayload.Inventory {
+    init(from reader: inout PacketReader) throws(WireError) {
+        self.init(pages: try reader.readNumber(upTo: Int(UInt16.max)), floor: try reader.readNumber())
+    }
+
     func encoded() -> [UInt8] {
         var writer = ValueWriter()
         writer.write(number: pages)

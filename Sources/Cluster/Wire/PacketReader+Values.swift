@@ -65,6 +65,14 @@ extension PacketReader {
         return ids
     }
 
+    /// Reads a count, and as many texts.
+    @_lifetime(self: copy self)
+    mutating func readTexts(upTo limit: Int) throws(WireError) -> [String] {
+        var texts: [String] = []
+        for _ in 0..<(try readNumber(upTo: limit)) { texts.append(try readText()) }
+        return texts
+    }
+
     /// Throws if any bytes are left.
     func end() throws(WireError) {
         guard remaining == 0 else { throw .trailing }
