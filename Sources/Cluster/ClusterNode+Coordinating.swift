@@ -101,9 +101,7 @@ extension ClusterNode {
         guard coordinator != nil else { return }
         coordinator!.abandonTick()
         let audience = audience(force: true)
-        let pages = coordinator!.takePages(
-            force: true, tellsGoals: audience.readsGoals, tellsRefusals: audience.readsRefusals, floor: audience.floor,
-            at: now)
+        let pages = coordinator!.takePages(force: true, for: audience, at: now)
         replication.publish(pages, at: now)
     }
 

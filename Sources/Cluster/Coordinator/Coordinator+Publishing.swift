@@ -8,28 +8,19 @@ extension Coordinator {
         var pages = 0
     }
 
-    /// An entry to publish.
-    typealias Page = (key: StateKey, payload: StatePayload, value: [UInt8])
-
     /// The changes of the plan and of the steps, as entries. The announcement comes first: it says which pages are
     /// valid.
     ///
-    /// - Parameters:
-    ///   - force: whether to publish everything, changed or not.
-    ///   - tellsGoals: whether every member can read the goal of a step. Members of 0.1.0 cannot.
-    ///   - tellsRefusals: whether every member can read ``Hold/refused(name:_:_:until:)``, and proposals.
-    ///   - floor: versions below this are from an earlier tenure.
-    mutating func takePages(
-        force: Bool, tellsGoals: Bool, tellsRefusals: Bool = true, floor: UInt64, at now: Instant
-    ) -> [Page] {
-        var pages: [Page] = []
+    /// - Parameter force: whether to publish everything, changed or not.
+    mutating func takePages(force: Bool, for audience: CoordinatorTick.Audience, at now: Instant) -> [Publication] {
+        var pages: [Publication] = []
         let generation = target.generation
         if force || arePlanPagesNew { movePages = Pager(empty: MovePage(epoch: epoch, generation: generation)) }
         if force { stepPages = Pager(empty: StepPage()) }
-        if force || haveStepsChanged || tellsGoals != haveToldGoals {
-            haveToldGoals = tellsGoals
+        if force || haveStepsChanged || audience.readsGoals != haveToldGoals {
+            haveToldGoals = audience.readsGoals
             var steps = steps
-            if !tellsGoals { for index in steps.indices { steps[index].goal = nil } }
+            if !audience.readsGoals { for index in steps.indices { steps[index].goal = nil } }
             for change in stepPages.update(steps.filter { stepPages.accepts($0) }) {
                 let page = stepPages.pages[change.page]
                 pages.append((StateKey(.steps, page: UInt16(change.page)), .steps(page.elements), page.encoded()))
@@ -45,7 +36,7 @@ extension Coordinator {
         }
         let refusalPages = refusalPages()
         if force || arePlanPagesNew { pages += refusalPages }
-        let told = holds.filter { tellsRefusals || $0.parts.tag != .refused }
+        let told = holds.filter { audience.readsRefusals || $0.parts.tag != .refused }
         for (number, page) in holdPages.update(told, all: force, at: now) {
             pages.append((StateKey(.holds, page: UInt16(number)), .holds(page.holds), page.bytes))
         }
@@ -53,8 +44,8 @@ extension Coordinator {
         var tenure = TenureAnnouncement(
             epoch: epoch, isActive: true, generation: generation, lowerBound: target.lowerBound,
             stepPages: stepPages.pages.count, movePages: movePages.pages.count, refusalPages: refusalPages.count,
-            holdPages: holdPages.count, floor: floor)
-        let proposal = tellsRefusals ? consent.proposal : nil
+            holdPages: holdPages.count, floor: audience.floor)
+        let proposal = audience.readsRefusals ? consent.proposal : nil
         if force || proposal?.summary != toldProposal.summary {
             let proposed = proposal.map(proposalPages) ?? []
             toldProposal = ToldProposal(summary: proposal?.summary, pages: proposed.count)
@@ -82,7 +73,7 @@ extension Coordinator {
         }
     }
 
-    private func proposalPages(of proposal: Proposal) -> [Page] {
+    private func proposalPages(of proposal: Proposal) -> [Publication] {
         let id = UInt64(proposal.summary.id)
         let listed = proposal.changes.prefix(Proposal.mostListed).enumerated().map { ordinal, change in
             PlannedMove(ordinal: ordinal, move: change.move, state: .waiting, tellsCause: true)
@@ -95,7 +86,7 @@ extension Coordinator {
         }
     }
 
-    private func refusalPages() -> [Page] {
+    private func refusalPages() -> [Publication] {
         var pager = Pager(empty: PlanPage<Refusal>(epoch: epoch, generation: target.generation))
         _ = pager.update(target.refused)
         return pager.pages.enumerated().map { number, page in

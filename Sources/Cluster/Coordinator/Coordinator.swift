@@ -192,9 +192,7 @@ struct Coordinator: Codable {
         let isReadOtherwise =
             haveToldGoals != audience.readsGoals || toldProposal.summary != (audience.readsRefusals ? proposal : nil)
         guard hasChanged || isReadOtherwise else { return CoordinatorTick.Outcome(hasChanged: false, pages: []) }
-        let pages = takePages(
-            force: false, tellsGoals: audience.readsGoals, tellsRefusals: audience.readsRefusals, floor: audience.floor,
-            at: now)
+        let pages = takePages(force: false, for: audience, at: now)
         return CoordinatorTick.Outcome(hasChanged: hasChanged, pages: pages)
     }
 

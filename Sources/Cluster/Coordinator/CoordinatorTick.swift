@@ -20,9 +20,11 @@ package final class CoordinatorTick: Sendable {
 
     /// What every member can read, and where the tenure's versions begin.
     struct Audience {
-        /// ``Coordinator/takePages(force:tellsGoals:tellsRefusals:floor:at:)``
+        /// Whether every member can read the goal of a step. Members of 0.1.0 cannot.
         var readsGoals: Bool
+        /// Whether every member can read ``Hold/refused(name:_:_:until:)``, and proposals.
         var readsRefusals: Bool
+        /// Versions below this are from an earlier tenure.
         var floor: UInt64
     }
 
@@ -30,7 +32,7 @@ package final class CoordinatorTick: Sendable {
     struct Outcome {
         /// Whether anything has changed that is published.
         var hasChanged: Bool
-        var pages: [Coordinator.Page]
+        var pages: [Publication]
     }
 
     /// The coordinator after a tick.

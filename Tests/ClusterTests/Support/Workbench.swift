@@ -131,7 +131,8 @@ struct Workbench {
     /// How many pages of moves have to be published.
     mutating func toldPages() -> Int {
         coordinator.showProgress(Brakes())
-        return coordinator.takePages(force: false, tellsGoals: true, floor: 0, at: now).count { $0.key.kind == .moves }
+        let audience = CoordinatorTick.Audience(readsGoals: true, readsRefusals: true, floor: 0)
+        return coordinator.takePages(force: false, for: audience, at: now).count { $0.key.kind == .moves }
     }
 
     /// Gives an operator's order.
