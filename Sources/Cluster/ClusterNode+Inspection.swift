@@ -68,7 +68,7 @@ extension ClusterNode {
         guard let situation = coordinator?.situation, let id = situation.roster.id(named: name),
             let entry = situation.roster[id]
         else { return false }
-        return situation.isSuccessor(entry) || situation.isOnProbation(entry) || !entry.standing.canTake
+        return situation.predecessor(of: entry) != nil || situation.isOnProbation(entry) || !entry.standing.canTake
             || entry.isSteppingAside || situation.hasNoRoom(entry)
     }
 

@@ -47,7 +47,7 @@ extension ClusterNode {
         _ topics: [TopicDeclaration], ending: Reason?, at now: Instant, into effects: inout ClusterEffects
     ) {
         beginInput(at: now, effects)
-        orders.agree(on: topics, ending: ending, isInformed: replication.comparison.hasAgreed, at: now)
+        orders.take(topics.map { .topic($0) }, ending: ending, isInformed: replication.comparison.hasAgreed, at: now)
         keepDirectives(isOwn: true, at: now, into: &effects)
         endInput(at: now, into: &effects)
     }

@@ -78,7 +78,7 @@ import Testing
         var orders = orders()
         var agreed = Self.topic
         agreed.replicationFactor = 2
-        orders.agree(on: [agreed], ending: nil, isInformed: true, at: at(1))
+        orders.take([.topic(agreed)], ending: nil, isInformed: true, at: at(1))
         let withoutTopics = orders.takePages(readableIn: 2, lastVersion: 0, at: at(1))
         let pages = orders.takePages(readableIn: 5, lastVersion: 0, at: at(1))
         let counting = orders.topics
@@ -90,7 +90,7 @@ import Testing
         let due = orders.takeDue(at: at(6))
         #expect(deadline == at(6) && due == (publish: true, persist: false))
 
-        orders.agree(on: [agreed], ending: Reason(rule: "done", text: ""), isInformed: true, at: at(7))
+        orders.take([.topic(agreed)], ending: Reason(rule: "done", text: ""), isInformed: true, at: at(7))
         let remaining = orders.topics
         #expect(remaining == [Self.topic])
     }

@@ -63,9 +63,8 @@ extension Coordinator {
 
     /// Returns the directives that were found to be over, each once.
     mutating func takeEndings() -> [DirectiveProgress.Ending] {
-        let endings = directiveProgress.endings
-        directiveProgress.endings = []
-        return endings
+        defer { directiveProgress.endings = [] }
+        return directiveProgress.endings
     }
 
     mutating func end(_ record: DirectiveEntry, _ rule: String, _ text: String) {

@@ -60,7 +60,7 @@ extension Coordinator {
     /// Counts on members that came a moment ago: they will have reported what they hold before the plan gets to them.
     private mutating func expectReports(in table: ReplicaTable) {
         let entries = situation.roster.entries.map { entry in
-            guard entry.owesReport, situation.now - entry.since < situation.startPatience else {
+            guard entry.owesReport, situation.now - entry.since < configuration.startPatience else {
                 return entry
             }
             var expected = entry

@@ -11,20 +11,23 @@ extension Coordinator {
         // First the moves that are under way, then the finished ones, the last one first. Those of a rollback that the
         // previous coordinator has begun are left out.
         let begun = target.goals.filter { !$0.isRollback && !Mutant.rollbackStopsOnly.isActive }
+        let rule = "rollback-impossible"
         var refused: [Refusal] = []
         var ways: [Goal] = []
         for goal in begun.filter(\.isActive) + begun.reversed().filter({ $0.outcome == .done }) {
             guard !goal.change.isCreation, let former = goal.former else {
-                if goal.outcome == .done { refused.append(.withoutOrigin(goal.partition)) }
+                let text = "\(goal.partition) did not exist before: a rollback deletes nothing"
+                if goal.outcome == .done { refused.append(Refusal(goal.partition, rule, text)) }
                 continue
             }
             guard let partition = situation.diagnosis(of: goal.partition, in: table) else { continue }
             if partition.voting == .none, goal.outcome == .done, former.target.count != partition.replicationFactor {
-                refused.append(.resized(partition.id))
+                refused.append(Refusal(partition.id, rule, "use 'muster topics set' to restore the replication factor"))
                 continue
             }
             if let absent = former.target.first(where: { !partition.group.voters.contains($0) && !isExpected($0) }) {
-                refused.append(.withoutReceiver(partition.id, name: situation.roster.name(of: absent)))
+                let text = "\(situation.roster.name(of: absent)) is down and cannot take its replica back"
+                refused.append(Refusal(partition.id, rule, text))
                 continue
             }
             let reason = Reason(rule: "rollback", text: "an operator rolled the plan back")
@@ -82,19 +85,5 @@ extension Coordinator {
         target.endRollback()
         basis.leavesOut = true
         reviewAt = situation.now
-    }
-}
-
-extension Refusal {
-    fileprivate static func withoutOrigin(_ partition: PartitionID) -> Refusal {
-        Refusal(partition, "rollback-impossible", "\(partition) did not exist before: a rollback deletes nothing")
-    }
-
-    fileprivate static func resized(_ partition: PartitionID) -> Refusal {
-        Refusal(partition, "rollback-impossible", "use 'muster topics set' to restore the replication factor")
-    }
-
-    fileprivate static func withoutReceiver(_ partition: PartitionID, name: String) -> Refusal {
-        Refusal(partition, "rollback-impossible", "\(name) is down and cannot take its replica back")
     }
 }

@@ -52,12 +52,9 @@ extension Situation {
             // Otherwise its agent has been gone for long, and only its broker went just now.
             entry.brokerLostAt == nil
         else { return nil }
-        let end = entry.since + startPatience
+        let end = entry.since + configuration.startPatience
         return end > now ? end : nil
     }
-
-    /// How long a member may take to start.
-    var startPatience: Nanoseconds { configuration.startPatience }
 
     /// Whether a member's agent is probably restarting while its broker runs on: the agent left a moment ago.
     func isRestarting(_ entry: Roster.Entry) -> Bool {
@@ -71,7 +68,9 @@ extension Situation {
 
     /// Whether a copy to a member is not worth waiting for: its broker has been gone for longer than a start takes.
     func isLostAsTarget(_ entry: Roster.Entry) -> Bool {
-        guard !entry.isPresent else { return brokerGoneSince(entry).map { $0 + startPatience <= now } ?? false }
+        guard !entry.isPresent else {
+            return brokerGoneSince(entry).map { $0 + configuration.startPatience <= now } ?? false
+        }
         // A broker whose replicas are all still catching up is not seen as healthy, but their leaders reach it.
         if entry.contact == .reached, !Mutant.losesReachedTargets.isActive { return false }
         return !hasLivingBroker(entry) && awaitedUntil(entry) == nil

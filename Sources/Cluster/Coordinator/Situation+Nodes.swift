@@ -78,10 +78,7 @@ extension Situation {
         return roster.id(named: name)
     }
 
-    /// Whether a node replaces one that is not empty yet. Until that one is empty, its successor receives nothing else.
-    func isSuccessor(_ entry: Roster.Entry) -> Bool { predecessor(of: entry) != nil }
-
-    /// The node that this one replaces, while that is not empty yet.
+    /// The node that this one replaces, while that is not empty yet. Until then this one receives nothing else.
     func predecessor(of entry: Roster.Entry) -> String? {
         let names = predecessors(of: entry.name)
         guard !names.isEmpty else { return nil }

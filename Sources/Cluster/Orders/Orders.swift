@@ -84,13 +84,6 @@ struct Orders: ~Copyable {
         take(members.map { .loss(of: $0) }, ending: nil, isInformed: isInformed, at: now)
     }
 
-    /// Records topics on which the members agree.
-    ///
-    /// - Parameter ending: why the files' declarations of these topics apply again; nil if they do not.
-    mutating func agree(on topics: [TopicDeclaration], ending: Reason?, isInformed: Bool, at now: Instant) {
-        take(topics.map { .topic($0) }, ending: ending, isInformed: isInformed, at: now)
-    }
-
     mutating func take(
         _ contents: [DirectiveEntry.Content], ending: Reason? = nil, isInformed: Bool, at now: Instant
     ) {

@@ -43,10 +43,8 @@ struct StateEntry: Sendable, Codable {
         RandomGenerator.mix(place ^ RandomGenerator.mix(version &+ 0x9E37_79B9_7F4A_7C15))
     }
 
-    static func place(owner: MemberID, key: StateKey) -> UInt64 { place(owner: owner, rawKey: key.rawValue) }
-
-    static func place(owner: MemberID, rawKey: UInt32) -> UInt64 {
-        RandomGenerator.mix(owner.high ^ RandomGenerator.mix(owner.low &+ UInt64(rawKey)))
+    static func place(owner: MemberID, key: StateKey) -> UInt64 {
+        RandomGenerator.mix(owner.high ^ RandomGenerator.mix(owner.low &+ UInt64(key.rawValue)))
     }
 
     /// An entry without its value, as it is compared and asked for.
