@@ -14,11 +14,6 @@ extension ClusterNode {
             placement: objection?.severity == .invalid ? nil : placementTrial(of: operation, at: now))
     }
 
-    /// Why a node cannot be emptied as a directive asks; nil if it can, or if that is not known yet.
-    package func obstacle(to directive: Directive, at now: Instant) -> DirectiveObjection? {
-        trial(of: .order(.directives([directive])), at: now).preflight.obstacle
-    }
-
     private func objection(to operation: ClusterOperation, at now: Instant) -> Preflight.Finding? {
         let reason: Reason? =
             switch operation {
