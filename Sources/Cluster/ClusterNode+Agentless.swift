@@ -22,7 +22,7 @@ extension ClusterNode {
 
     /// Handles a report of the local broker.
     mutating func takeReport(_ reports: [ReplicaReport], at now: Instant) {
-        witness.noteSightings(in: reports, at: now)
+        witness.noteSightings(in: reports.lazy.map(\.seenBrokers), at: now)
         let reports = trafficMeter.measure(reports, in: replication.state.partitions, at: now)
         replication.report(readable(openMoves.labelled(reports)), at: now)
         statistics.rejectedReports = replication.rejectedReports

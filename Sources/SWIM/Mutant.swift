@@ -722,6 +722,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case remembersOnePlan = "remembers-one-plan"
     /// A drained broker hands over the leadership of a small partition just before the reassignment changes it again.
     case changesLeadersTwice = "changes-leaders-twice"
+    /// Between two surveys of its reports, an agent does not note which other brokers its own one sees.
+    case seesOnlyInSurveys = "sees-only-in-surveys"
 
     // In the brokers.
 

@@ -21,11 +21,11 @@ import Testing
         var sightings = BrokerSightings()
         func members(_ seconds: UInt64) -> [MemberID] { sightings.members(at: at(seconds), lasting: .seconds(60)) }
         sightings.update(
-            from: [report(1, seeing: [3, 2]), report(2, seeing: [2])], patience: .seconds(3), at: at(1))
+            from: [[.fixture(3), .fixture(2)], [.fixture(2)]], patience: .seconds(3), at: at(1))
         #expect(Set(members(1)) == [.fixture(2), .fixture(3)])
-        sightings.update(from: [report(1, seeing: [2])], patience: .seconds(3), at: at(3))
+        sightings.update(from: [[.fixture(2)]], patience: .seconds(3), at: at(3))
         #expect(Set(members(3)) == [.fixture(2), .fixture(3)])
-        sightings.update(from: [report(1, seeing: [2])], patience: .seconds(3), at: at(4))
+        sightings.update(from: [[.fixture(2)]], patience: .seconds(3), at: at(4))
         #expect(members(4) == [.fixture(2)])
         // A broker that does not report any more has not seen other brokers lately.
         #expect(members(63) == [.fixture(2)] && members(64) == [])

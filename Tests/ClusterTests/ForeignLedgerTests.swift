@@ -33,6 +33,47 @@ import Testing
         #expect(bench.look(["r1": 0, "r2": 0], clock: 200)?.group.index == 501)
     }
 
+    /// Between two surveys, the ledger visits only the groups that have changed.
+    @Test(arguments: 1...4 as ClosedRange<UInt64>) func changesAddUpToTheFullReport(seed: UInt64) throws {
+        var random = RandomGenerator(seed: seed)
+        var bench = LedgerBench(scale: Scale(factor: 1_000))
+        var groups = [Look.Group?](repeating: nil, count: 4)
+        var taken: [PartitionID: ReplicaReport] = [:]
+        var surveys = 0
+        for second in 0..<200 as Range<UInt64> {
+            var lags: [String: UInt64?] = [:]
+            for name in ["r1", "r2", "r3"] { lags[name] = [0, 0, 7, .some(nil), .none][Int(random.next() % 5)] }
+            let place = Int(random.next() % 4)
+            let leader = random.next() % 5 == 0 ? nil : lags.keys.min()
+            groups[place] = lags.count < 2 ? nil : LedgerBench.group(lags, leader: leader, topic: "t\(place)")
+            let polled = bench.look(groups.compactMap(\.self), second: second)
+            let all = try #require(polled)
+            switch bench.ledger.takeReports() {
+            case .all(let reports)?:
+                taken = Dictionary(uniqueKeysWithValues: reports.map { ($0.partition, $0) })
+                surveys += 1
+            case .changes(let reports, let removed)?:
+                for partition in removed { taken[partition] = nil }
+                for report in reports { taken[report.partition] = report }
+            case nil: break
+            }
+            #expect(taken.values.sorted { $0.partition < $1.partition } == all)
+            #expect(Set(bench.ledger.seenBrokers ?? []) == Set(all.flatMap(\.seenBrokers)))
+        }
+        #expect((6...25).contains(surveys))
+    }
+
+    @Test func aHigherNumberIsNoticedBetweenSurveys() throws {
+        var bench = LedgerBench(scale: Scale(factor: 1_000))
+        let own = bench.look(["r1": 0, "r2": 0])
+        _ = bench.ledger.takeReports()
+        _ = bench.table.replace(page: 0, of: .fixture(1), with: [try #require(own)], version: 1)
+        bench.look(["r1": 0, "r2": 0], second: 1)
+        #expect(bench.ledger.unsettled.isEmpty)
+        bench.hear(index: 500)
+        #expect(bench.look(["r1": 0, "r2": 0], second: 2)?.group.index == 501)
+    }
+
     @Test func aCopyShowsHowFarItIs() {
         var bench = LedgerBench(3)
         let shares = [800, 400, 1600, 0].map { (lag: UInt64) in

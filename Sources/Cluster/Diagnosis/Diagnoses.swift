@@ -115,13 +115,3 @@ struct Diagnoses: Codable {
 extension Diagnosis {
     fileprivate var isStranded: Bool { if case .stranded = need { replicationFactor > 0 } else { false } }
 }
-
-extension Array where Element: Comparable {
-    /// Inserts an element into a sorted array, or removes it.
-    fileprivate mutating func include(_ element: Element, if isIncluded: Bool) {
-        let place = partitioningIndex { $0 >= element }
-        let isThere = place < count && self[place] == element
-        if isIncluded, !isThere { insert(element, at: place) }
-        if !isIncluded, isThere { remove(at: place) }
-    }
-}

@@ -66,8 +66,7 @@ extension ClusterNode {
         }
         if isRecorded { record(.foreign(input), at: now) }
         defer { if isRecorded { record(effects) } }
-        firstEvent = effects.network.events.count
-        anchorDirectives(at: now)
+        beginInput(at: now, effects)
         var output = ForeignOutput()
         switch input {
         case .attach(let memory, let changeTimeout):
@@ -103,8 +102,7 @@ extension ClusterNode {
             output.memory = foreign?.memory
             output.memory?.traffic = trafficMeter.saved
         }
-        settle(at: now, into: &effects)
-        updateDeadline()
+        endInput(at: now, into: &effects)
         return output
     }
 
@@ -134,6 +132,10 @@ extension ClusterNode {
         // The view shows these from the look itself.
         if shown != (foreign?.look?.rules.nodes, foreign?.unmoved?.text) { replication.noteChange(.progress) }
         noteLook(at: now, &output)
+        // Sightings expire sooner than the next survey of a large broker is due.
+        guard !changes.isNarrow, output.reports == nil, let seen = foreign?.seenBrokers else { return }
+        if !Mutant.seesOnlyInSurveys.isActive { witness.noteSightings(in: [seen], at: now) }
+        publishAgentless(at: now)
     }
 
     /// Publishes what follows from a look, whether it has succeeded or not.

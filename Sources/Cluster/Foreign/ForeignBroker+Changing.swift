@@ -40,6 +40,7 @@ extension ForeignBroker {
             return .refused(
                 Reason(rule: "no-group", text: "the broker has no such partition, and only applications create them"))
         }
+        unsettled.include(place)
         do throws(ChangeCheck.Objection) {
             guard step.epoch >= epoch || Mutant.obeysFormerCoordinators.isActive else {
                 // The next report tells the coordinator the higher epoch.
@@ -76,6 +77,7 @@ extension ForeignBroker {
     /// Handles the adapter's answer to the change for a step.
     mutating func end(_ step: ReplicaStep, _ answer: ChangeAnswer, at now: Instant) {
         guard let place = look?.place(of: step.partition) else { return }
+        unsettled.include(place)
         switch answer {
         case .begun:
             entries[place].underWay?.until = now + changeTimeout
@@ -93,23 +95,22 @@ extension ForeignBroker {
     /// Nil if a look at all groups is needed.
     func focus(on partitions: [PartitionID]) -> [Look.Group]? {
         guard isAnswering, hasReported, let look else { return nil }
-        var isAsked = entries.indices.map { place in
+        var asked = unsettled.filter { place in
             entries[place].$underWay || entries[place].isStale || entries[place].leaderlessSince != nil
                 || (entries[place].$report && look.groups[place].becomes != nil)
         }
         for partition in partitions {
             guard let place = look.place(of: partition) else { return nil }
-            isAsked[place] = true
+            asked.append(place)
         }
-        let groups = isAsked.indices.filter { isAsked[$0] }.map { look.groups[$0] }
-        return groups.isEmpty ? nil : groups
+        return asked.isEmpty ? nil : Set(asked).sorted().map { look.groups[$0] }
     }
 
     /// Forgets the refusals of steps that are not desired any more.
     ///
     /// - Parameter steps: in the order of their partitions.
     mutating func keepRefusals(of steps: [ReplicaStep]) {
-        for place in entries.indices where entries[place].$refusal {
+        for place in unsettled where entries[place].$refusal {
             guard let refused = entries[place].refusal?.step else { continue }
             let index = steps.partitioningIndex { $0.partition >= refused.partition }
             if index == steps.count || !refused.isRepeated(by: steps[index]) { entries[place].note(nil) }

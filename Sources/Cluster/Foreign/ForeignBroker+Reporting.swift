@@ -29,6 +29,11 @@ extension ForeignBroker {
         return reports
     }
 
+    /// The other brokers that ``reports`` see.
+    var seenBrokers: [MemberID]? {
+        hasReported && isAnswering ? names.known.map(\.member).filter { sightings[$0] != nil } : nil
+    }
+
     private func report(at place: Int) -> ReplicaReport? {
         guard var report = entries[place].report else { return nil }
         report.refusal = entries[place].refusal?.text
@@ -38,7 +43,7 @@ extension ForeignBroker {
     /// What is new since the last call; nil if nothing is, or if ``reports`` is.
     mutating func takeReports() -> Reports? {
         guard hasReported, isAnswering else { return nil }
-        let places = entries.indices.filter { entries[$0].isUntold }
+        let places = unsettled.filter { entries[$0].isUntold }
         for place in places { entries[place].isUntold = false }
         defer { (untold.isAll, untold.removed) = (false, []) }
         guard !untold.isAll else { return reports.map(Reports.all) }
@@ -57,7 +62,7 @@ extension ForeignBroker {
     mutating func takeSave(at now: Instant) -> Bool {
         guard isUnsaved, epoch != untold.epoch || untold.saveAt <= now else { return false }
         (isUnsaved, untold.epoch) = (false, epoch)
-        untold.saveAt = now + scale.pause(after: entries.count, each: .microseconds(300), atMost: .seconds(30))
+        untold.saveAt = now + scale.pause(after: entries.count, each: .milliseconds(10), atMost: .seconds(300))
         return true
     }
 }

@@ -29,6 +29,9 @@ struct ForeignBroker: Codable {
         var farthest: UInt64 = 0
         @Indirect var underWay: UnderWay?
         @Indirect var refusal: Refused?
+
+        /// Whether nothing has to be done or shown until its group changes.
+        var isSettled: Bool { !(isStale || isUntold || hasStranger || $underWay || $refusal) && leaderlessSince == nil }
     }
 
     /// A change that was begun and whose effect is not visible yet.
@@ -57,6 +60,10 @@ struct ForeignBroker: Codable {
     private(set) var look: Look?
     /// One for each group of ``look``.
     var entries: [Entry] = []
+    /// The places of the entries that may not be settled, and of the groups that are being reassigned, in order.
+    var unsettled: [Int] = []
+    /// In how many reports the broker sees each other one. Never iterated.
+    private(set) var sightings: [MemberID: Int] = [:]
     private(set) var names = BrokerNames()
     /// For the members in ``names`` that are not in the member list.
     private var unlisted = RetentionTimers()
@@ -101,6 +108,8 @@ struct ForeignBroker: Codable {
     var untold = Untold()
     /// When a poll next reports all groups, to notice what no change of a group shows: its traffic, for example.
     private var surveyAt = Instant(nanoseconds: 0)
+    /// The revision of the cluster's reports at the last poll of all groups.
+    private var heardRevision: UInt64 = 0
     let scale: Scale
 
     init(local: MemberID, memory: ForeignMemory, changeTimeout: Nanoseconds, scale: Scale = Scale()) {
@@ -126,10 +135,7 @@ struct ForeignBroker: Codable {
     }
 
     /// The groups with a member that no agent reports as its broker, in order.
-    var groupsWithStrangers: [Look.Group] {
-        let groups = look?.groups ?? []
-        return groups.indices.filter { entries[$0].hasStranger }.map { groups[$0] }
-    }
+    var groupsWithStrangers: [Look.Group] { unsettled.compactMap { entries[$0].hasStranger ? look?.groups[$0] : nil } }
 
     /// The first member of a group that no agent reports as its broker.
     func stranger(in group: Look.Group) -> String? {
@@ -147,7 +153,7 @@ struct ForeignBroker: Codable {
         guard isAnswering, look?.heading.relays == true, let lookedAt, !Mutant.missesHungLeaders.isActive else {
             return false
         }
-        return entries.indices.contains { place in
+        return unsettled.contains { place in
             entries[place].leaderlessSince.map { $0 + Self.electionPatience <= lookedAt } ?? false
         }
     }
@@ -200,7 +206,7 @@ struct ForeignBroker: Codable {
     ///
     /// - Parameter clock: milliseconds since 1970. They number the configurations, so that the next leader has a higher
     ///   number.
-    /// - Complexity: O(changes), and a glance at each entry.
+    /// - Complexity: O(changes + unsettled groups), and O(groups) for a survey.
     mutating func take(
         _ changes: LookChanges, beganAt: Instant, clock: UInt64, in cluster: Surroundings, at now: Instant
     ) -> Member? {
@@ -215,25 +221,28 @@ struct ForeignBroker: Codable {
         }
         let speaking = members.map(\.member.id).filter { cluster.evidence.standing(of: $0).isSpeaking }
         let isAllStale = names != self.names || speaking != self.speaking || heading != look?.heading
+        if isAllStale { surveyAt = now }
         let isSurvey = !isAnswering || !hasReported || (!changes.isNarrow && surveyAt <= now)
         let look = apply(changes, known: cluster.table, at: now)
         // A broker that is shutting down may not tell its rack any more.
         let keepsRack = heading.isDrained && !Mutant.forgetsRacksAtShutdown.isActive
         let rack = look.rules.rack ?? (keepsRack ? self.rack : nil)
-        if names != self.names || rack != self.rack { isUnsaved = true }
+        if names != self.names || rack != self.rack { saveAtOnce() }
         (self.rack, self.names, self.speaking, isAnswering, restored) = (rack, names, speaking, true, ForeignMemory())
         if !changes.isNarrow { lookedAt = beganAt }
         if isPassOver { (cursor, isPassOver) = (nil, false) }
         if isSurvey {
             untold.isAll = true
-            surveyAt = now + scale.pause(after: entries.count, each: .microseconds(100), atMost: .seconds(4))
+            surveyAt = now + scale.pause(after: entries.count, each: .milliseconds(10), atMost: .seconds(30))
         }
 
+        if !changes.isNarrow { noteReports(in: cluster.table) }
+        let places = isAllStale || isSurvey ? Array(entries.indices) : Set(unsettled).sorted()
         var isWaiting = false
-        for place in entries.indices {
+        for place in places {
             if entries[place].$underWay { followChange(at: place, in: look, at: now) }
             let isStale = isAllStale || entries[place].isStale
-            guard isStale || (isSurvey && entries[place].$configuration) else { continue }
+            guard isStale || (!changes.isNarrow && entries[place].$configuration) else { continue }
             let (partition, leader) = (look.groups[place].partition, look.groups[place].leader)
             // Another broker may have led meanwhile. Then its configuration has the higher number.
             let heard = leader == heading.node ? cluster.group(of: partition)?.0.index ?? 0 : 0
@@ -243,6 +252,7 @@ struct ForeignBroker: Codable {
             entries[place].leaderlessSince = leaderlessSince
             if entries[place].hasStranger, entries[place].isStale { isWaiting = true }
         }
+        unsettled = places.filter { !entries[$0].isSettled || look.groups[$0].becomes != nil }
         // The first report must be complete, because other members would treat missing replicas as lost.
         if !isWaiting { hasReported = true }
         // A node without replicas may be about to leave.
@@ -250,6 +260,22 @@ struct ForeignBroker: Codable {
             unmoved = UnmovedGroups(of: look, at: now)
         }
         return nil
+    }
+
+    /// Unsettles the groups that this broker leads, and on which other agents may have reported since the last call.
+    private mutating func noteReports(in table: ReplicaTable) {
+        for row in table.rowsChanged(since: heardRevision).lazy.map({ table.rows[$0] }) {
+            guard let own = row.place(of: local), row.holders[own].report.group.leader == local else { continue }
+            if let place = look?.place(of: row.id) { unsettled.append(place) }
+        }
+        heardRevision = table.revision
+    }
+
+    private mutating func countSightings(in report: ReplicaReport?, _ change: Int) {
+        for id in report?.seenBrokers ?? [] {
+            let count = sightings[id, default: 0] + change
+            sightings[id] = count > 0 ? count : nil
+        }
     }
 
     /// The names that were known before this poll. A name expires if its member has not been listed for the retention
@@ -285,7 +311,10 @@ struct ForeignBroker: Codable {
                 hasOtherGroups = true
                 continue
             }
-            if look.groups[place] != group { (look.groups[place], entries[place].isStale) = (group, true) }
+            guard look.groups[place] != group else { continue }
+            look.groups[place] = group
+            entries[place].isStale = true
+            unsettled.append(place)
         }
         if hasOtherGroups {
             let groups = changes.groups.applied(to: look.groups, id: \.partition)
@@ -312,6 +341,7 @@ struct ForeignBroker: Codable {
         func drop(while isGone: (PartitionID) -> Bool) {
             while place < former.count, isGone(former[place].partition) {
                 if entries[place].$report || entries[place].isUntold { untold.removed.append(former[place].partition) }
+                countSightings(in: entries[place].report, -1)
                 place += 1
             }
         }
@@ -331,6 +361,7 @@ struct ForeignBroker: Codable {
         }
         drop { _ in true }
         entries = renumbered
+        unsettled = groups.indices.filter { !entries[$0].isSettled || groups[$0].becomes != nil }
     }
 
     /// Makes the report on one group.
@@ -340,7 +371,12 @@ struct ForeignBroker: Codable {
         let (group, former) = (look.groups[place], entries[place])
         var entry = former
         defer {
-            entry.isUntold = former.isUntold || entry.report != former.report
+            entry.isUntold = former.isUntold
+            if entry.report != former.report {
+                entry.isUntold = true
+                countSightings(in: entry.report, 1)
+                countSightings(in: former.report, -1)
+            }
             entries[place] = entry
             if entry.configuration != former.configuration { isUnsaved = true }
         }

@@ -36,12 +36,10 @@ extension ForeignBroker {
     }
 
     /// Whether the broker sends or receives a copy whose rate follows its progress, so that looks should be frequent.
-    ///
-    /// - Complexity: O(groups)
     var isPaced: Bool {
         guard isAnswering, let look, look.heading.throttles != nil else { return false }
         let node = look.heading.node
-        return look.groups.indices.lazy.filter { look.groups[$0].becomes != nil }.contains { place in
+        return unsettled.lazy.filter { look.groups[$0].becomes != nil }.contains { place in
             look.groups[place].leader == node || look.groups[place].member(node)?.lag ?? 0 > 0
         }
     }

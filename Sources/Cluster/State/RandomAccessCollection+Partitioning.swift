@@ -23,3 +23,13 @@ extension RandomAccessCollection {
         return place < endIndex && keyOf(self[place]) == key ? self[place] : nil
     }
 }
+
+extension Array where Element: Comparable {
+    /// Inserts an element into a sorted array, or removes it.
+    mutating func include(_ element: Element, if isIncluded: Bool = true) {
+        let place = partitioningIndex { $0 >= element }
+        let isThere = place < count && self[place] == element
+        if isIncluded, !isThere { insert(element, at: place) }
+        if !isIncluded, isThere { remove(at: place) }
+    }
+}

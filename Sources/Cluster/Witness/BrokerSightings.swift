@@ -26,19 +26,17 @@ struct BrokerSightings: Codable {
 
     /// Handles a report of the local broker.
     ///
-    /// - Parameter patience: how long a broker still counts as seen if reports do not name it any more. A busy follower
-    ///   is a little behind now and then.
-    /// - Complexity: O(replicas)
-    mutating func update(from reports: [ReplicaReport], patience: Nanoseconds, at now: Instant) {
+    /// - Parameters:
+    ///   - groups: ``ReplicaReport/seenBrokers`` of its groups.
+    ///   - patience: how long a broker still counts as seen if reports do not name it any more. A busy follower is a
+    ///     little behind now and then.
+    mutating func update(from groups: some Sequence<[MemberID]>, patience: Nanoseconds, at now: Instant) {
         var isFound: Set<MemberID> = []
         var found: [Sighting] = []
         var last: [MemberID] = []
         // Most groups have the same members as the group before.
-        for report in reports {
-            // A broker that is copying runs, too.
-            let behind = Mutant.missesCopyingBrokers.isActive ? [] : report.peers?.behind ?? []
-            guard !behind.isEmpty || report.inSync != last else { continue }
-            last = behind.isEmpty ? report.inSync : report.inSync + behind
+        for seen in groups where seen != last {
+            last = seen
             for id in last where found.count < BrokerSightings.largestCount && isFound.insert(id).inserted {
                 found.append(Sighting(member: id, at: now))
             }
@@ -76,4 +74,12 @@ struct BrokerSightings: Codable {
 
     /// Other members hold pages of an earlier run of this node.
     mutating func expectIndex() { pages.expectIndex() }
+}
+
+extension ReplicaReport {
+    /// The other brokers that are known to run: those in sync, and those that are copying.
+    var seenBrokers: [MemberID] {
+        guard let behind = peers?.behind, !behind.isEmpty, !Mutant.missesCopyingBrokers.isActive else { return inSync }
+        return inSync + behind
+    }
 }

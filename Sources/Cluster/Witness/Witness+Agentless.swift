@@ -7,8 +7,8 @@ extension Witness {
     private static let enoughWitnesses = 3
 
     /// The local broker reports which other ones it sees.
-    mutating func noteSightings(in reports: [ReplicaReport], at now: Instant) {
-        sightings.update(from: reports, patience: sightingPatience, at: now)
+    mutating func noteSightings(in groups: some Sequence<[MemberID]>, at now: Instant) {
+        sightings.update(from: groups, patience: sightingPatience, at: now)
     }
 
     /// The local broker is gone, and sees no other one.

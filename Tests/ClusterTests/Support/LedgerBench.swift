@@ -20,8 +20,8 @@ struct LedgerBench {
     var watched: [WatchedGroup] = []
     var now = Instant(nanoseconds: 0)
 
-    init(_ local: UInt64 = 1, memory: ForeignMemory = ForeignMemory()) {
-        ledger = ForeignBroker(local: .fixture(local), memory: memory, changeTimeout: .seconds(30))
+    init(_ local: UInt64 = 1, memory: ForeignMemory = ForeignMemory(), scale: Scale = Scale()) {
+        ledger = ForeignBroker(local: .fixture(local), memory: memory, changeTimeout: .seconds(30), scale: scale)
         heading = Look.Heading(node: "r\(local)")
         heading.relays = true
     }
