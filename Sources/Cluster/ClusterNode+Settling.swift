@@ -108,21 +108,14 @@ extension ClusterNode {
     mutating func updateInbox(at now: Instant, into effects: inout ClusterEffects) {
         guard inbox.isStale, inbox.updateAt <= now else { return }
         let (pages, epoch) = stepPages
-        var steps: [ReplicaStep] = []
-        // The remaining steps follow when these are done.
-        for page in pages where steps.count < StepInbox.largestCount {
-            for place in page.indices where page[place].epoch == epoch && page[place].involves(local) {
-                steps.append(page[place])
-            }
-        }
-        let fresh = inbox.update(steps, partitions: replication.state.partitions, at: now, local: local)
+        let fresh = inbox.update(pages, epoch: epoch, for: local, at: now)
         inbox.isStale = false
         let count = pages.reduce(0) { $0 + $1.count }
         inbox.updateAt =
             now + configuration.scale.pause(after: count, each: .microseconds(100), atMost: .milliseconds(200))
         let (table, local) = (replication.state.partitions, local)
         let mustPersist = openMoves.update(
-            fresh.filter { $0.leader == local }, own: { table.row(of: $0)?.holder(local)?.report },
+            fresh.filter { $0.leader == local }, own: { table.report(on: $0, by: local) },
             patience: configuration.stallAfter, at: now)
         if mustPersist { effects.persisted = persistedState(at: now) }
         for step in fresh { effects.perform(step) }

@@ -9,7 +9,8 @@ extension ClusterNode {
         replication.advance(to: now, &membership, into: &effects, counting: &statistics)
         updateInbox(at: now, into: &effects)
         if let deadline = inbox.deadline, deadline <= now {
-            for step in inbox.takeOverdue(at: now) { effects.perform(step) }
+            let overdue = inbox.takeOverdue(for: local, in: replication.state.partitions, at: now)
+            for step in overdue { effects.perform(step) }
         }
         republishIfDue(at: now)
     }

@@ -15,7 +15,7 @@ import Testing
     }
 
     private func update(_ inbox: inout StepInbox, _ steps: [ReplicaStep], at now: Instant) -> [ReplicaStep] {
-        inbox.update(steps, partitions: table, at: now, local: .fixture(1))
+        inbox.update([steps], epoch: 9, for: .fixture(1), at: now)
     }
 
     @Test func aStepIsHandedOverWhenItIsNewAndEverySecond() {
@@ -26,7 +26,7 @@ import Testing
         let later = start + .milliseconds(300)
         let next = [step(3), step(2), step(1, generation: 2)]
         #expect(update(&inbox, next, at: later) == [step(1, generation: 2), step(3)])
-        let overdue = inbox.takeOverdue(at: start + .seconds(1))
+        let overdue = inbox.takeOverdue(for: .fixture(1), in: table, at: start + .seconds(1))
         #expect(overdue == [step(2)])
         #expect(inbox.deadline == later + .seconds(1))
         #expect(update(&inbox, [], at: later) == [] && inbox.deadline == nil)

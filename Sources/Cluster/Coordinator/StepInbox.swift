@@ -15,12 +15,14 @@ struct StepInbox: Codable {
     private struct Item: Codable {
         var step: ReplicaStep
         var handedOverAt: Instant
-        var isDone: Bool
     }
 
     /// In the order of their partitions, one for each.
     private var items: [Item] = []
 
+    /// The coordinator's pages at the last update. Unchanged ones share their storage, and compare at once.
+    private var pages: [[ReplicaStep]] = []
+    private var epoch: UInt64 = 0
     /// When the next step has to be handed over again; nil if there is none.
     private var repeatsAt: Instant?
     /// Whether the coordinator's steps or the reports have changed since the last update.
@@ -35,31 +37,38 @@ struct StepInbox: Codable {
     /// All steps that are followed, in the order of the partitions. O(*n*).
     var steps: [ReplicaStep] { items.map(\.step) }
 
-    /// Replaces the steps by the coordinator's present ones. Returns those that are new.
+    /// Replaces the steps by those of an epoch that concern a member. Returns those that are new.
     ///
     /// A coordinator makes one step per partition; of several, the newest counts. If there are too many, only those of
     /// the first partitions are taken. The others follow when these are done.
     ///
     /// - Complexity: O(*n* log *n*)
-    mutating func update(
-        _ steps: [ReplicaStep], partitions: ReplicaTable, at now: Instant, local: MemberID
-    ) -> [ReplicaStep] {
-        var sorted = steps
-        sorted.sort { $0.partition != $1.partition ? $0.partition < $1.partition : $0.generation > $1.generation }
+    mutating func update(_ pages: [[ReplicaStep]], epoch: UInt64, for local: MemberID, at now: Instant) -> [ReplicaStep]
+    {
+        hasChanged = false
+        guard pages != self.pages || epoch != self.epoch else { return [] }
+        self.pages = pages
+        self.epoch = epoch
+        var steps: [ReplicaStep] = []
+        for page in pages where steps.count < StepInbox.largestCount {
+            for place in page.indices where page[place].epoch == epoch && page[place].involves(local) {
+                steps.append(page[place])
+            }
+        }
+        // By index, because steps are large.
+        let order = steps.indices.sorted {
+            (steps[$0].partition, steps[$1].generation) < (steps[$1].partition, steps[$0].generation)
+        }
         var fresh: [ReplicaStep] = []
         var updated: [Item] = []
-        var known = items[...]
-        for step in sorted {
-            guard updated.last?.step.partition != step.partition else { continue }
-            guard updated.count < StepInbox.largestCount else { break }
-            while let first = known.first, first.step.partition < step.partition { known.removeFirst() }
-            let isDone = step.isDone(at: local, report: partitions.row(of: step.partition)?.holder(local)?.report)
-            if let first = known.first, first.step == step {
-                updated.append(Item(step: step, handedOverAt: first.handedOverAt, isDone: isDone))
-            } else {
-                fresh.append(step)
-                updated.append(Item(step: step, handedOverAt: now, isDone: isDone))
-            }
+        var known = 0
+        for index in order where updated.count < StepInbox.largestCount {
+            let partition = steps[index].partition
+            guard updated.isEmpty || updated[updated.count - 1].step.partition != partition else { continue }
+            while known < items.count, items[known].step.partition < partition { known += 1 }
+            let isKnown = known < items.count && items[known].step == steps[index]
+            if !isKnown { fresh.append(steps[index]) }
+            updated.append(Item(step: steps[index], handedOverAt: isKnown ? items[known].handedOverAt : now))
         }
         // Steps that are not new were there before, so the number alone tells whether any was removed.
         hasChanged = !fresh.isEmpty || updated.count != items.count
@@ -68,21 +77,19 @@ struct StepInbox: Codable {
         return fresh
     }
 
-    /// The steps that have to be handed over again.
-    mutating func takeOverdue(at now: Instant) -> [ReplicaStep] {
+    /// The steps that have to be handed over again, because a member's own reports do not show them as done.
+    mutating func takeOverdue(for local: MemberID, in table: ReplicaTable, at now: Instant) -> [ReplicaStep] {
         var overdue: [ReplicaStep] = []
         for index in items.indices where items[index].handedOverAt + StepInbox.repetition <= now {
-            guard !items[index].isDone else { continue }
             items[index].handedOverAt = now
-            overdue.append(items[index].step)
+            let step = items[index].step
+            if !step.isDone(at: local, report: table.report(on: step.partition, by: local)) { overdue.append(step) }
         }
         repeatsAt = nextDeadline
         return overdue
     }
 
-    private var nextDeadline: Instant? {
-        items.lazy.filter { !$0.isDone }.map { $0.handedOverAt + StepInbox.repetition }.min()
-    }
+    private var nextDeadline: Instant? { items.indices.lazy.map { items[$0].handedOverAt + Self.repetition }.min() }
 }
 
 extension ReplicaStep {

@@ -163,6 +163,10 @@ struct ReplicaTable: Codable {
         numbers[id].map { rows[Int($0)] }
     }
 
+    func report(on id: PartitionID, by owner: MemberID) -> ReplicaReport? {
+        row(of: id).flatMap { row in row.place(of: owner).map { row.holders[$0].report } }
+    }
+
     /// The numbers of the rows that have changed after a revision.
     func rowsChanged(since earlier: UInt64) -> [Int] {
         earlier == revision ? [] : rows.indices.filter { rows[$0].revision > earlier }
