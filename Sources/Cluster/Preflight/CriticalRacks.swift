@@ -43,8 +43,13 @@ extension ClusterView {
         }
         guard placed.contains(where: { $0.rack != placed[0].rack }) else { return nil }
         let rackOfMember = Dictionary(placed.map { ($0.id, $0.rack) }) { first, _ in first }
+        var numberOfRack: [MemberID: Int] = [:]
+        for (id, rack) in placed { numberOfRack[id] = placed.firstIndex { $0.rack == rack } }
         var critical = CriticalRacks()
         for index in partitions.indices {
+            // Few partitions have two replicas in one rack.
+            let racks = partitions[index].replicas.lazy.map { numberOfRack[$0.member] }
+            guard racks.indices.contains(where: { racks[..<$0].contains(racks[$0]) }) else { continue }
             let group = partitions[index].standing
             // During a move the old and the new replica may share a rack.
             guard group.voters.count <= group.replicationFactor, let rack = group.criticalRack({ rackOfMember[$0] })

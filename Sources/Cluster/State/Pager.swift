@@ -110,6 +110,10 @@ struct Pager<Page: StatePage>: Codable {
 
     /// Fills a page again. Returns the elements that no longer fit.
     private mutating func refill(_ page: Int, with elements: [Page.Element]) -> [Page.Element] {
+        pages[page] = empty
+        for element in elements { pages[page].append(element) }
+        // Nearly always they all fit, and each was measured only once.
+        guard pages[page].size > StateEntry.largestValue else { return [] }
         var outgrown: [Page.Element] = []
         pages[page] = empty
         for element in elements {

@@ -105,9 +105,9 @@ struct ReplicaPage: StatePage, Codable {
 
     static func read(from reader: inout PacketReader) throws(WireError) -> [ReplicaReport] {
         let members = try reader.readMemberIDs(upTo: StateEntry.largestValue / 16)
-        var topics: [String] = []
-        for _ in 0..<(try reader.readNumber(upTo: 255)) { topics.append(try reader.readText()) }
+        let topics = try reader.readTexts(upTo: 255)
         var reports: [ReplicaReport] = []
+        reports.reserveCapacity(32)
         while reader.remaining > 0 {
             let topic = try reader.readNumber(upTo: 255)
             guard topic < topics.count, !topics[topic].isEmpty else { throw .badValue }
@@ -166,6 +166,7 @@ struct ReplicaPage: StatePage, Codable {
     ) throws(WireError) -> [MemberID] {
         var ids: [MemberID] = []
         for _ in 0..<(try reader.readNumber(upTo: largestGroup)) {
+            if ids.isEmpty { ids.reserveCapacity(3) }
             let reference = try reader.readNumber(upTo: 255)
             guard reference < members.count else { throw .badValue }
             ids.append(members[reference])

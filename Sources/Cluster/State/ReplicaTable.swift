@@ -140,7 +140,7 @@ struct ReplicaTable: Codable {
         if rows[row].hasExisted { existedCount -= 1 }
         let holders = rows[row].holders
         rows[row] = Row(id: rows[row].id, replicationFactor: 0, isDeclared: false, holders: holders)
-        for holder in holders { _ = noteDemand(of: holder, in: row) }
+        for holder in holders { _ = noteDemand(of: holder.report, by: holder.owner, in: row) }
         guard holders.isEmpty else { return }
         numbers[rows[row].id] = nil
         free.append(Int32(row))
@@ -182,43 +182,52 @@ struct ReplicaTable: Codable {
         var changes: StateChanges = []
         var named: [Int32] = []
         named.reserveCapacity(reports.count)
-        for report in reports {
-            let row = number(of: report.partition)
-            named.append(Int32(row))
-            changes.formUnion(insert(Holder(owner: owner, page: page, version: version, report: report), into: row))
-        }
         let id = PageID(owner: owner, page: page)
-        for row in listed[id] ?? [] where !named.contains(row) { changes.formUnion(remove(id, from: Int(row))) }
+        let former = listed[id] ?? []
+        for report in reports {
+            // Most reports keep their places in the page, and need no lookup.
+            let kept = former.dropFirst(named.count).prefix(2).first {
+                rows[Int($0)].id == report.partition && !rows[Int($0)].holders.isEmpty
+            }
+            let row = kept.map { Int($0) } ?? number(of: report.partition)
+            named.append(Int32(row))
+            changes.formUnion(insert(report, from: id, version: version, into: row))
+        }
+        for row in former where !named.contains(row) { changes.formUnion(remove(id, from: Int(row))) }
         listed[id] = named.isEmpty ? nil : named
         return changes
     }
 
-    private mutating func insert(_ holder: Holder, into row: Int) -> StateChanges {
-        let hasDemandChanged = noteDemand(of: holder, in: row)
+    private mutating func insert(_ report: ReplicaReport, from id: PageID, version: UInt64, into row: Int)
+        -> StateChanges
+    {
+        let hasDemandChanged = noteDemand(of: report, by: id.owner, in: row)
         if hasDemandChanged { rows[row].revision = revision }
-        if !holder.report.group.voters.isEmpty { noteExistence(of: row) }
-        if rows[row].withdrawn?.index ?? .max <= holder.report.group.index { rows[row].withdrawn = nil }
-        guard let position = rows[row].place(of: holder.owner) else {
-            let (holder, count) = (rows[row].sharingMemory(holder), rows[row].holders.count)
-            let position = (0..<count).first { holder.owner < rows[row].holders[$0].owner } ?? count
-            rows[row].holders.reserveCapacity(max(count + 1, min(holder.report.group.voters.count, 5)))
+        if !report.group.voters.isEmpty { noteExistence(of: row) }
+        if rows[row].withdrawn?.index ?? .max <= report.group.index { rows[row].withdrawn = nil }
+        guard let position = rows[row].place(of: id.owner) else {
+            let holder = Holder(
+                owner: id.owner, page: id.page, version: version, report: rows[row].sharingMemory(report))
+            let count = rows[row].holders.count
+            let position = (0..<count).first { id.owner < rows[row].holders[$0].owner } ?? count
+            rows[row].holders.reserveCapacity(max(count + 1, min(report.group.voters.count, 5)))
             changeHolders(of: row) { $0.insert(holder, at: position) }
-            held[holder.owner, default: 0] += 1
+            held[id.owner, default: 0] += 1
             return .groups
         }
-        let (page, version) = (rows[row].holders[position].page, rows[row].holders[position].version)
+        let former = rows[row].holders[position].version
         // A replica that moves from one page to another may be in both for a while.
-        guard holder.page == page || holder.version > version else { return [] }
-        (rows[row].holders[position].page, rows[row].holders[position].version) = (holder.page, holder.version)
+        guard rows[row].holders[position].page == id.page || version > former else { return [] }
+        rows[row].holders[position].page = id.page
+        rows[row].holders[position].version = version
         // The same report counts again once a restarted agent has repeated it.
-        let isRenewed = Incarnation(rawValue: version).bootEpoch != Incarnation(rawValue: holder.version).bootEpoch
-        guard isRenewed || rows[row].holders[position].report != holder.report else {
-            return hasDemandChanged ? .groups : []
-        }
-        let (before, shared) = (rows[row].holders[position].report, rows[row].sharingMemory(holder))
-        changeHolders(of: row) { $0[position] = shared }
-        let hasReachChanged = before.peers?.unreached != holder.report.peers?.unreached
-        return before.group != holder.report.group || hasDemandChanged || hasReachChanged ? .groups : .progress
+        let isRenewed = Incarnation(rawValue: former).bootEpoch != Incarnation(rawValue: version).bootEpoch
+        let before = rows[row].holders[position].report
+        guard isRenewed || before != report else { return hasDemandChanged ? .groups : [] }
+        let shared = rows[row].sharingMemory(report)
+        changeHolders(of: row) { $0[position].report = shared }
+        let hasReachChanged = before.peers?.unreached != report.peers?.unreached
+        return before.group != report.group || hasDemandChanged || hasReachChanged ? .groups : .progress
     }
 
     private mutating func remove(_ page: PageID, from number: Int) -> StateChanges {
@@ -254,15 +263,15 @@ struct ReplicaTable: Codable {
 
     /// Notes how many replicas an undeclared partition should have: as many as its broker says, otherwise as many as it
     /// had in its first report. Returns whether that number has changed.
-    private mutating func noteDemand(of holder: Holder, in row: Int) -> Bool {
-        let (former, report) = (rows[row].replicationFactor, holder.report)
+    private mutating func noteDemand(of report: ReplicaReport, by owner: MemberID, in row: Int) -> Bool {
+        let former = rows[row].replicationFactor
         guard !rows[row].isDeclared, former == 0 || report.wantedReplicas != former,
             TopicPatterns(patterns).select(report.partition.topic)
                 || brokersTopics?.contains(report.partition.topic) == true
         else { return false }
         // The number changes with the members, so it is taken from the report that they are taken from.
         let isOutranked = rows[row].holders.contains { other in
-            other.owner != holder.owner && other.report.group.index > report.group.index
+            other.owner != owner && other.report.group.index > report.group.index
                 && other.report.wantedReplicas != nil
         }
         guard former == 0 || !isOutranked || Mutant.takesAnyFactor.isActive else { return false }
@@ -376,12 +385,12 @@ extension ReplicaTable.Row {
         holders.indices.contains { holders[$0].report.copyStopsWrites == true && holders[$0].report.group == group }
     }
 
-    /// The same holder, with this row's copy of the topic's name and of the voters.
-    fileprivate func sharingMemory(_ holder: ReplicaTable.Holder) -> ReplicaTable.Holder {
-        var shared = holder
-        shared.report.partition = id
-        if let twin = holders.indices.first(where: { holders[$0].report.group.voters == holder.report.group.voters }) {
-            shared.report.group.voters = holders[twin].report.group.voters
+    /// The same report, with this row's copy of the topic's name and of the voters.
+    fileprivate func sharingMemory(_ report: ReplicaReport) -> ReplicaReport {
+        var shared = report
+        shared.partition = id
+        if let twin = holders.indices.first(where: { holders[$0].report.group.voters == report.group.voters }) {
+            shared.group.voters = holders[twin].report.group.voters
         }
         return shared
     }

@@ -59,9 +59,11 @@ struct VoterMemory: Codable {
 
     /// Something has changed. The check follows soon, but not at each change, because its time grows with the number of
     /// partitions.
-    mutating func noteChange(partitions count: Int, at now: Instant) {
-        guard lookAt == nil else { return }
-        lookAt = now + max(.seconds(1), .milliseconds(UInt64(count / 20)))
+    ///
+    /// - Parameter isOfMembers: false if only groups have changed, which they do all the time during a drain.
+    mutating func noteChange(isOfMembers: Bool, partitions count: Int, at now: Instant) {
+        let pause = Nanoseconds.microseconds(isOfMembers ? 50 : 200) * UInt64(count)
+        lookAt = Instant.earlier(lookAt, now + max(.seconds(1), pause))
     }
 
     /// Updates the members that groups name now, and the partitions that are known to exist. Returns whether that has

@@ -121,8 +121,9 @@ struct Witness: ~Copyable {
     mutating func note(_ changes: StateChanges, partitions count: Int, at now: Instant) {
         guard isVoter else { return }
         let mayDescribe = changes.contains(.observations) && memory.lacksDescriptions
-        guard mayDescribe || !changes.isDisjoint(with: [.presence, .attributes, .groups]) else { return }
-        memory.noteChange(partitions: count, at: now)
+        let isOfMembers = mayDescribe || !changes.isDisjoint(with: [.presence, .attributes])
+        guard isOfMembers || changes.contains(.groups) else { return }
+        memory.noteChange(isOfMembers: isOfMembers, partitions: count, at: now)
     }
 
     /// A member failed to copy a partition, as far as this node, the coordinator, can tell.

@@ -1,15 +1,14 @@
 extension Decoder {
     /// Throws an error if an object has keys that its type does not have. Otherwise a misspelt optional key would be ignored.
     package func refuseUnknownKeys<Keys: CodingKey & CaseIterable>(besides known: Keys.Type) throws {
-        let names = known.allCases.map(\.stringValue)
         let container = try container(keyedBy: AnyKey.self)
-        let strangers = container.allKeys.filter { !names.contains($0.stringValue) }
+        let strangers = container.allKeys.filter { Keys(stringValue: $0.stringValue) == nil }
         guard let stranger = strangers.min(by: { $0.stringValue < $1.stringValue }) else { return }
         throw DecodingError.dataCorrupted(
             DecodingError.Context(
                 codingPath: codingPath,
                 debugDescription: "unknown key \"\(stranger.stringValue.prefix(64))\"; expected only "
-                    + names.sorted().joined(separator: ", ")))
+                    + known.allCases.map(\.stringValue).sorted().joined(separator: ", ")))
     }
 }
 

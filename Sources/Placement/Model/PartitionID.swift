@@ -20,7 +20,10 @@ public struct PartitionID: Hashable, Codable, Sendable {
 extension PartitionID: Comparable {
     /// Orders by topic (by its UTF-8 bytes), then by index.
     public static func < (lhs: PartitionID, rhs: PartitionID) -> Bool {
-        lhs.topic != rhs.topic ? lhs.topic.utf8.lexicographicallyPrecedes(rhs.topic.utf8) : lhs.index < rhs.index
+        guard lhs.topic != rhs.topic else { return lhs.index < rhs.index }
+        // ASCII strings have the order of their bytes, and compare much faster as strings.
+        if lhs.topic.utf8Span.isKnownASCII, rhs.topic.utf8Span.isKnownASCII { return lhs.topic < rhs.topic }
+        return lhs.topic.utf8.lexicographicallyPrecedes(rhs.topic.utf8)
     }
 }
 

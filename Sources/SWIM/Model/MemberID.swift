@@ -14,6 +14,12 @@ public struct MemberID: Hashable, Codable, Sendable {
         self.high = high
         self.low = low
     }
+
+    /// The hash value in a `Set` or a `Dictionary`, keyed by the table's seed. SipHash would be a tenth of the work on
+    /// a partition.
+    public func _rawHashValue(seed: Int) -> Int {
+        Int(truncatingIfNeeded: RandomGenerator.mix(high ^ RandomGenerator.mix(low ^ UInt64(truncatingIfNeeded: seed))))
+    }
 }
 
 extension MemberID: Comparable {
