@@ -13,9 +13,10 @@ package struct ClusterHealth {
     /// Whether nothing is wrong, and nothing is unknown.
     package var isGreen: Bool { faults.isEmpty }
 
+    /// - Parameter tally: that of the view, if it is at hand.
     /// - Complexity: O(members + replicas)
-    package init(_ view: ClusterView, words: BrokerWords = BrokerWords()) {
-        partitions = PartitionTally(view)
+    package init(_ view: ClusterView, words: BrokerWords = BrokerWords(), tally: PartitionTally? = nil) {
+        partitions = tally ?? PartitionTally(view)
         noteBrokers(of: view)
         noteMembers(of: view)
         noteGroups(in: words)

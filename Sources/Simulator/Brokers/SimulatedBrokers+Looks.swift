@@ -59,14 +59,31 @@ extension SimulatedBrokers {
     struct Accounts {
         fileprivate var groups: [Look.Group] = []
         fileprivate var bookmark = Bookmark()
+        /// The groups that may have changed since a poll has last asked about them, in order.
+        fileprivate var unread: [Int] = []
+        /// Whether the polls so far add up to ``groups``: none is left out, and none has a leftover.
+        fileprivate var isPlain = false
+        /// The groups in which the last poll may differ from those before it; nil if that is not known.
+        fileprivate(set) var changed: [Look.Group]?
     }
 
-    private func renew(_ accounts: inout Accounts, from node: Int, at time: UInt64, _ reach: Reach) {
-        let changed = news(since: &accounts.bookmark, at: time)
-        guard changed.count < groups.count else {
-            return accounts.groups = order.map { account(of: $0, from: node, at: time, reach) }
+    /// Reads the groups again that may have changed. Returns their places, in order.
+    ///
+    /// - Parameter asked: the only groups to read; nil: all.
+    private func renew(
+        _ accounts: inout Accounts, asked: [Int]?, from node: Int, at time: UInt64, _ reach: Reach
+    ) -> [Int] {
+        let unread = news(since: &accounts.bookmark, and: accounts.unread, at: time)
+        guard accounts.groups.count == order.count else {
+            accounts.groups = order.map { account(of: $0, from: node, at: time, reach) }
+            return Array(order.indices)
         }
-        for index in changed { accounts.groups[places[index]] = account(of: index, from: node, at: time, reach) }
+        var isAsked = [Bool](repeating: asked == nil, count: groups.count)
+        for index in asked ?? [] { isAsked[index] = true }
+        accounts.unread = unread.filter { !isAsked[$0] }
+        let read = unread.filter { isAsked[$0] }.map { places[$0] }.sorted()
+        for place in read { accounts.groups[place] = account(of: order[place], from: node, at: time, reach) }
+        return read
     }
 
     /// What the adapter beside a running broker reads now; nil if that fails.
@@ -83,6 +100,9 @@ extension SimulatedBrokers {
     func look(
         from node: Int, about focus: [PartitionID]?, after accounts: inout Accounts, at time: UInt64, _ reach: Reach
     ) -> Look? {
+        let wasPlain = accounts.isPlain
+        accounts.isPlain = false
+        accounts.changed = nil
         guard !processes[node].faults.contains(.adapterFails) else { return nil }
         var heading = Look.Heading(node: names[node])
         heading.isDrained = processes[node].drainedSince != nil
@@ -91,20 +111,25 @@ extension SimulatedBrokers {
         heading.cancels = model.cancels && model.kind != .rabbitmq
         (heading.relays, heading.throttles, heading.showsAll) = (model.relays, model.throttles, model.showsAll)
         if !model.hiddenTopics.isEmpty { heading.hidden = groups.count { $0.isHidden && $0.replica(at: node) != nil } }
-        let shown = (focus?.compactMap(group(of:)) ?? order).filter { index in
+        let asked = focus?.compactMap(group(of:))
+        let shown = (asked ?? order).filter { index in
             guard groups[index].exists, !groups[index].isHidden, processes[node].lie != .empty else { return false }
             return model.showsAll || groups[index].configuration.voters.contains(ids[node])
         }
         var look = Look(heading, groups: [], rules: rules(of: node))
         guard !processes[node].faults.contains(.otherCluster) else { return look }
-        if focus == nil {
-            renew(&accounts, from: node, at: time, reach)
-            look.groups = shown.count == order.count ? accounts.groups : shown.map { accounts.groups[places[$0]] }
+        let read = renew(&accounts, asked: asked, from: node, at: time, reach)
+        let isComplete = focus.map { wasPlain && shown.count == $0.count } ?? (shown.count == order.count)
+        accounts.isPlain = isComplete && processes[node].leftovers.isEmpty
+        if accounts.isPlain {
+            if wasPlain { accounts.changed = read.map { accounts.groups[$0] } }
+            look.groups = accounts.groups
         } else {
-            look.groups = shown.map { account(of: $0, from: node, at: time, reach) }
-        }
-        for place in shown.indices where processes[node].leftovers.contains(shown[place]) {
-            look.groups[place].hasLeftover = true
+            look.groups = shown.map { index in
+                var group = accounts.groups[places[index]]
+                if processes[node].leftovers.contains(index) { group.hasLeftover = true }
+                return group
+            }
         }
         if !model.consumers.isEmpty {
             look.heading.takesOver = true

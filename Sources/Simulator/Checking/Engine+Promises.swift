@@ -29,7 +29,15 @@ extension Engine {
     }
 
     /// Whether a node says that the cluster is healthy.
-    mutating func isGreen(at node: Int) -> Bool { ClusterHealth(view(of: node)).isGreen }
+    mutating func isGreen(at node: Int) -> Bool {
+        let view = view(of: node)
+        let members = view.members.map(\.member)
+        // While no partition changes, both lists have the same storage, and compare at once.
+        if promises.tallies[node].map({ $0.members != members || $0.partitions != view.partitions }) ?? true {
+            promises.tallies[node] = (PartitionTally(view), view.partitions, members)
+        }
+        return ClusterHealth(view, tally: promises.tallies[node]?.tally).isGreen
+    }
 
     /// Whether a text is part of a node's faults, warnings, holds, refusals, drains, proposal or approval, or of the
     /// groups that Muster does not move, or of what it knows of its name and of the voters.

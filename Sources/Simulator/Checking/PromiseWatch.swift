@@ -1,4 +1,5 @@
 import Cluster
+import SWIM
 
 /// What the checks of the promises to operators remember from one second to the next.
 struct PromiseWatch {
@@ -16,6 +17,8 @@ struct PromiseWatch {
     var replicated = (areAll: true, bookmark: SimulatedBrokers.Bookmark())
     var unreached = (nodes: [Bool](), bookmark: SimulatedBrokers.Bookmark())
     var held = (isAll: false, nodes: [String](), partitions: [PartitionView](), bookmark: SimulatedBrokers.Bookmark())
+    /// By node: the tally of its last view, and what that was made from.
+    var tallies: [Int: (tally: PartitionTally, partitions: [PartitionView], members: [Member])] = [:]
     /// When the network or a host last kept updates from spreading.
     var hinderedAt: UInt64?
     /// When a group last changed or copied, and the counters then.

@@ -52,6 +52,7 @@ extension Engine {
             // A look that a pause of the whole host has interrupted has timed out.
             if hosts[node].pausedUntil > looking.beganAt {
                 (adapters[node].lookAt, adapters[node].wholeLookAt) = (now, now)
+                adapters[node].isLookTaken = false
             } else {
                 end(looking, at: node)
             }
@@ -93,28 +94,25 @@ extension Engine {
     private func input(after looking: SimulatedAdapter.Looking, at node: Int) -> ForeignInput {
         let clock = UInt64(max(1, (1_700_000_000 + hosts[node].wallOffset) * 1_000 + Int(now / 1_000_000)))
         let beganAt = hosts[node].clock(at: looking.beganAt)
-        // While no group changes, both lists have the same storage, and compare at once.
-        if let look = looking.look, looking.focus == nil, look.groups == adapters[node].takenGroups {
-            let changes = LookChanges(
-                look.heading, rules: look.rules, groups: .init(), watched: .init(changed: look.watched))
-            return .changes(changes, beganAt: beganAt, clock: clock)
-        }
-        guard let look = looking.look, let focus = looking.focus else {
+        let changed = adapters[node].isLookTaken ? adapters[node].accounts.changed : nil
+        guard let look = looking.look, changed != nil || looking.focus != nil else {
             return .look(looking.look, beganAt: beganAt, clock: clock)
         }
-        let shown = Set(look.groups.map(\.partition))
+        var removed: [PartitionID] = []
+        if changed == nil, let focus = looking.focus {
+            let shown = Set(look.groups.map(\.partition))
+            removed = focus.filter { !shown.contains($0) }
+        }
         var changes = LookChanges(
-            look.heading, rules: look.rules,
-            groups: .init(changed: look.groups, removed: focus.filter { !shown.contains($0) }),
+            look.heading, rules: look.rules, groups: .init(changed: changed ?? look.groups, removed: removed),
             watched: .init(changed: look.watched))
-        changes.isNarrow = true
+        changes.isNarrow = looking.focus != nil
         return .changes(changes, beganAt: beganAt, clock: clock)
     }
 
     private mutating func end(_ looking: SimulatedAdapter.Looking, at node: Int) {
         let output = tell(input(after: looking, at: node), node)
         adapters[node].isLookTaken = output.isLookTaken
-        adapters[node].takenGroups = output.isLookTaken && looking.focus == nil ? looking.look?.groups : nil
         if output.isPaced { wantLook(node, after: Engine.pacedPause, isWhole: false) }
         if output.needsFreshLook { wantLook(node) }
         adapters[node].unseen.removeAll { $0.at <= looking.beganAt }

@@ -21,8 +21,6 @@ struct SimulatedAdapter {
     var wholeLookAt: UInt64 = 0
     /// Whether the node has taken the last look as it was.
     var isLookTaken = false
-    /// The groups of that look, if it was about all of them.
-    var takenGroups: [Look.Group]?
     var looking: Looking?
     var accounts = SimulatedBrokers.Accounts()
     /// The groups that the last look at all groups showed without a leader.
