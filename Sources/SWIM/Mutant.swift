@@ -724,6 +724,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case changesLeadersTwice = "changes-leaders-twice"
     /// Between two surveys of its reports, an agent does not note which other brokers its own one sees.
     case seesOnlyInSurveys = "sees-only-in-surveys"
+    /// A replica that is lost on a healthy node is repaired only when the present plan has ended.
+    case repairsAfterThePlan = "repairs-after-the-plan"
 
     // In the brokers.
 

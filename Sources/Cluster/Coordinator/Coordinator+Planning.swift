@@ -32,6 +32,7 @@ extension Coordinator {
         var input = input(from: table)
         let hasCapacities = input.basis.nodes.contains { $0.capacity != nil }
         reviewAt = Instant(nanoseconds: .max)
+        reviewedLosses = situation.diagnoses.losses
         defer {
             // A replica without a place may fit later.
             let mayLackRoom =

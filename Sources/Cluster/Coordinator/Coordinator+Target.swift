@@ -17,7 +17,9 @@ extension Coordinator {
         if !target.backlog.isEmpty, !isSuperseded, target.refill(limit: configuration.scale.largestPlan) {
             publishTarget()
         }
-        guard target.isReached || target.open != basis.open || isSuperseded else { return }
+        // A single replica can be lost while no node changes. Its repair must not wait for the end of a long plan.
+        let hasLosses = situation.diagnoses.losses != reviewedLosses && !Mutant.repairsAfterThePlan.isActive
+        guard target.isReached || target.open != basis.open || isSuperseded || hasLosses else { return }
         let obstacles = obstacles()
         holds += obstacles
         if brakes.permitPlans, obstacles.isEmpty, reviewAt <= situation.now { review(in: table) }

@@ -57,6 +57,8 @@ struct Coordinator: Codable {
     var basis = PlanBasis()
     /// When this is checked next: at once after a change, else when time alone may change it.
     var reviewAt = Instant(nanoseconds: 0)
+    /// ``Diagnoses/losses`` at the last check.
+    var reviewedLosses: UInt64 = 0
     /// What the newest plan refused.
     var plannedRefusals: [Refusal] = []
     /// How many partitions are not created, because members that have not been seen yet may hold them.

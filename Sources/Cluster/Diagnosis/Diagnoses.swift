@@ -39,6 +39,8 @@ struct Diagnoses: Codable {
     private(set) var updated: Update?
     /// Counts the changes that may call for another plan.
     private(set) var generation: UInt64 = 0
+    /// Counts the times that a partition without steps has come to need a repair.
+    private(set) var losses: UInt64 = 0
 
     subscript(row: Int) -> Diagnosis? { row < partitions.count ? partitions[row].wrappedValue : nil }
     subscript(node id: MemberID) -> NodeDiagnosis { nodes[id] ?? NodeDiagnosis() }
@@ -71,7 +73,12 @@ struct Diagnoses: Codable {
             }
         }
         updated = Update(at: diagnoser.now, revision: table.revision)
-        for row in stale { store(diagnoser.diagnosis(of: table.rows[row], after: self[row]), at: row) }
+        for row in stale {
+            let diagnosis = diagnoser.diagnosis(of: table.rows[row], after: self[row])
+            let isLoss = diagnosis?.need == .repair && self[row]?.need != .repair
+            if isLoss, !diagnoser.changing.contains(table.rows[row].id) { losses += 1 }
+            store(diagnosis, at: row)
+        }
     }
 
     private mutating func store(_ diagnosis: Diagnosis?, at row: Int) {
@@ -98,6 +105,7 @@ struct Diagnoses: Codable {
             if replica.id == partition.group.leader || replica.id == partition.preferredLeader {
                 share.leaders += change
             }
+            assert(share.leaders >= 0 && share.replaceable <= share.replicas, "only what was counted is subtracted")
             shares[replica.id] = share == Share() ? nil : share
             if share.replicas <= 1 { named.include(replica.id, if: share.replicas > 0) }
         }
