@@ -726,6 +726,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case seesOnlyInSurveys = "sees-only-in-surveys"
     /// A replica that is lost on a healthy node is repaired only when the present plan has ended.
     case repairsAfterThePlan = "repairs-after-the-plan"
+    /// A move that has begun does not say that a pause keeps it from its next step.
+    case hidesPausedSteps = "hides-paused-steps"
 
     // In the brokers.
 

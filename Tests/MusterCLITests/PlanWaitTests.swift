@@ -175,6 +175,13 @@ import Testing
         #expect(MoveText.lines(moves, holds: []).map(\.text).last == "refused: " + text)
     }
 
+    @Test func aTimeThatTheAgentWithholdsIsNotEstimated() {
+        var moves = Status.Moves(
+            waiting: 0, running: 2, done: 0, failed: 0, bytesDone: 0, bytesTotal: 5 << 20, bytesPerSecond: 1 << 20)
+        moves.repairs = 1
+        #expect(MoveText.summary(moves).text.hasSuffix("copied, 1.0 MiB/s"))
+    }
+
     /// While all moves are held, no remaining time is shown.
     @Test func noTimeIsPromisedForWhatIsHeld() {
         let moves = Status.Moves(

@@ -108,6 +108,8 @@ extension Coordinator {
                 transfer.step = step(action, keeping: transfer.step, of: partition, to: change)
                 if case .addLearner(let learner) = action { transfer.added = learner }
                 transfer.state = state
+            } else if transfer.step?.action != action, !Mutant.hidesPausedSteps.isActive {
+                goal.wait = brakes.wait
             }
             guard let step = transfer.step else { return nil }
             let refusal = row.holder(step.leader)?.report.refusal

@@ -37,9 +37,9 @@ enum MoveText {
         [watched(moves, holds: holds)] + obstacles(to: moves).map { WatchedLine("\($0.title): \($0.text)") }
     }
 
-    /// Agents before 0.4.0 tell only bytes.
+    /// Agents before 0.4.0 tell only bytes. Later ones give no time while a move is blocked.
     private static func secondsLeft(_ moves: Status.Moves) -> Double? {
-        guard moves.remainingSeconds == nil else { return moves.remainingSeconds }
+        guard moves.remainingSeconds == nil, moves.repairs == nil else { return moves.remainingSeconds }
         guard moves.bytesPerSecond > 0, moves.running + moves.waiting > 0, moves.bytesTotal > 0 else { return nil }
         return Double(moves.bytesTotal - min(moves.bytesDone, moves.bytesTotal)) / Double(moves.bytesPerSecond)
     }

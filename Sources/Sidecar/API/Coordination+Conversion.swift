@@ -64,8 +64,8 @@ extension Status.Moves {
             failed: moves.count { $0.state.isOver && $0.state != .done && !$0.isNeedless },
             bytesDone: Status.Moves.sum(moves.map(\.bytesDone)), bytesTotal: Status.Moves.sum(moves.map(\.bytesTotal)),
             bytesPerSecond: Status.Moves.sum(moves.filter { !$0.state.isOver }.map(\.bytesPerSecond)))
-        // The moves that wait for their turn do not get it while all that have begun are blocked.
-        let isStuck = !begun.isEmpty && begun.allSatisfy { $0.obstacle != nil }
+        // The moves that wait for their turn do not get it while all that have begun are blocked, or the first cannot begin.
+        let isStuck = begun.isEmpty ? open.first?.isDeferred == true : begun.allSatisfy { $0.obstacle != nil }
         let going = isStuck ? [] : open.filter { $0.obstacle == nil }
         repairs = going.count { $0.class == .recover }
         let left = bytesTotal - min(bytesDone, bytesTotal)
@@ -95,6 +95,11 @@ extension Status.Moves {
 
 extension PlanRecord.Move {
     fileprivate var isRefused: Bool { wait?.rule == PlanView.MoveView.refusedRule }
+
+    /// Whether it waits for something that takes an unknown time, unless other moves bring it about.
+    fileprivate var isDeferred: Bool {
+        ["recovery-first", "broker-limit", "leader-first", "superseded"].contains(wait?.rule)
+    }
 
     /// Why it copies nothing, and is not about to; nil if it only waits for its turn.
     fileprivate var obstacle: ReasonRecord? {

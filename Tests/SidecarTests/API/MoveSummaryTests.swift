@@ -33,6 +33,13 @@ import Testing
         #expect(moves.blocked?.map(\.partition) == ["orders/1"])
     }
 
+    @Test(arguments: ["recovery-first", "broker-limit", "leader-first", "superseded"])
+    func aPlanThatCannotBeginHasNoTimeLeft(rule: String) {
+        let moves = summary(repair(0, .waiting, waitsFor: rule), repair(1, .waiting, waitsFor: "behind"))
+        #expect(moves.repairs == 0 && moves.remainingSeconds == nil)
+        #expect(summary(repair(0, .catchingUp), repair(1, .waiting, waitsFor: rule)).remainingSeconds != nil)
+    }
+
     @Test func movesBehindStalledOnesAreNoRepairs() {
         let moves = summary(repair(0, .catchingUp, idleSeconds: 30), repair(1, .waiting, waitsFor: "budget"))
         #expect(moves.repairs == 0 && moves.remainingSeconds == nil)
