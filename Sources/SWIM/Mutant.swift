@@ -728,6 +728,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case repairsAfterThePlan = "repairs-after-the-plan"
     /// A move that has begun does not say that a pause keeps it from its next step.
     case hidesPausedSteps = "hides-paused-steps"
+    /// For `status`, a stopped node may still hold a replica after an operator has confirmed its loss.
+    case countsConfirmedLeavers = "counts-confirmed-leavers"
 
     // In the brokers.
 

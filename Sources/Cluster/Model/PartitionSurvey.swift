@@ -168,7 +168,8 @@ extension ClusterNode {
         (0..<membership.slotCount).count { slot in
             guard let member = membership.member(at: slot), !membership.isRemoved(at: slot) else { return false }
             // The coordinator no longer counts it either.
-            if member.state == .dead, orders.directives.isConfirmed(member.id), !Mutant.countsConfirmedLosses.isActive {
+            let isGone = member.state == .dead || (member.state == .left && !Mutant.countsConfirmedLeavers.isActive)
+            if isGone, orders.directives.isConfirmed(member.id), !Mutant.countsConfirmedLosses.isActive {
                 return false
             }
             return member.state != .left || replication.state.hasFullReport(of: member.id)
