@@ -99,10 +99,11 @@ extension Coordinator {
     /// The moves of the target, or else those of the proposal, as a plan.
     fileprivate func nextMoves(in table: ReplicaTable) throws(PlacementError) -> Plan {
         var plan = try plan(basis, for: [])
-        let moves = target.goals.map(\.move)
+        let goals = target.goals + target.backlog
+        let moves = goals.map(\.move)
         plan.moves = moves.isEmpty ? consent.proposal?.changes.map(\.move) ?? [] : moves
         // The planner knows neither a replica on a failed disk, nor a change of the broker that is given up.
-        for (place, goal) in target.goals.enumerated() {
+        for (place, goal) in goals.enumerated() {
             guard let partition = situation.diagnosis(of: goal.partition, in: table) else { continue }
             let (upcoming, group) = (partition.upcomingVoters, partition.group)
             let (before, after) = (upcoming.isEmpty ? group.voters : upcoming, goal.change.target)
