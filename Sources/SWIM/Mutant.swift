@@ -730,6 +730,18 @@ package enum Mutant: String, CaseIterable, Sendable {
     case hidesPausedSteps = "hides-paused-steps"
     /// For `status`, a stopped node may still hold a replica after an operator has confirmed its loss.
     case countsConfirmedLeavers = "counts-confirmed-leavers"
+    /// The rest of a long plan is published although the nodes have changed since.
+    case refillsSupersededPlans = "refills-superseded-plans"
+    /// Rebalancing by load moves leaders whenever it finds nothing to copy.
+    case movesLeadersForCopies = "moves-leaders-for-copies"
+    /// A group that is still forming does not count as new if another agent has reported it first.
+    case missesReportedBirths = "misses-reported-births"
+    /// A dead node without replicas counts for `status`, but not for the planner.
+    case overlooksEmptyDead = "overlooks-empty-dead"
+    /// A finished copy waits for an old member that is behind, although another replica needs a repair.
+    case movesHoldUpRepairs = "moves-hold-up-repairs"
+    /// A replica without a place is not explained while another node has its recovery delay.
+    case delaysRefusals = "delays-refusals"
 
     // In the brokers.
 

@@ -107,7 +107,7 @@ extension Coordinator {
             // Its leaders are balanced for copies that may have been left out.
             if plan.moves.contains(where: { $0.class != .leader && isAdoptable($0) }) { return plan }
         }
-        if licence.isLeaderPause { licence.due = .none }
+        if licence.isLeaderPause, !Mutant.movesLeadersForCopies.isActive { licence.due = .none }
         let plan = try plan(basis, for: duties.union([.leader]))
         return plan.keeping(licence.permitted(among: plan.moves, on: basis))
     }

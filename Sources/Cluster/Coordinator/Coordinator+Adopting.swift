@@ -80,7 +80,8 @@ extension Coordinator {
         plannedRefusals = Coordinator.merged(plan.refused + cramped, with: input.basis.refused)
         let refused = publishable(plannedRefusals)
         // No hold explains a replica without a place, or names a member of a partition that has no known group.
-        let (told, unplaced) = (Set(target.refused.map(\.partition)), Set(plan.refused.map(\.partition)))
+        let told = Set(target.refused.map(\.partition))
+        let unplaced = Mutant.delaysRefusals.isActive ? [] : Set(plan.refused.map(\.partition))
         let isUnexplained = refused.lazy.map(\.partition).contains {
             !told.contains($0) && (unplaced.contains($0) || situation.diagnosis(of: $0, in: table) == nil)
         }

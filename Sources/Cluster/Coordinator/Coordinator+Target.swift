@@ -14,7 +14,9 @@ extension Coordinator {
         }
         takeOver(in: table)
         if Mutant.dropsLongPlans.isActive { target.backlog = [] }
-        if !target.backlog.isEmpty, !isSuperseded, target.refill(limit: configuration.scale.largestPlan) {
+        if !target.backlog.isEmpty, !isSuperseded || Mutant.refillsSupersededPlans.isActive,
+            target.refill(limit: configuration.scale.largestPlan)
+        {
             publishTarget()
         }
         // A single replica can be lost while no node changes. Its repair must not wait for the end of a long plan.

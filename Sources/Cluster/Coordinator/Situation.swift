@@ -80,7 +80,7 @@ struct Situation: Codable {
     /// gives it up. So it does in `status`, which would otherwise miss a replica for which no plan has a reason.
     var nodeCount: Int {
         roster.entries.count { entry in
-            let isExpected = entry.state == .dead || isNamed(entry.id)
+            let isExpected = (entry.state == .dead && !Mutant.overlooksEmptyDead.isActive) || isNamed(entry.id)
             return entry.isPresent || isExpected && !entry.isRemoved && !directives.isConfirmed(entry.id)
         }
     }

@@ -154,7 +154,7 @@ struct StepRules {
     }
 
     /// Whether another replica has been lost during this change, and its repair begins when the change ends.
-    var holdsUpRepair: Bool { !receivers.isEmpty && partition.need == .repair }
+    var holdsUpRepair: Bool { !receivers.isEmpty && partition.need == .repair && !Mutant.movesHoldUpRepairs.isActive }
 
     private var addition: Next? { nextToJoin.map { .step(.addLearner($0), .adding) } }
 

@@ -355,7 +355,8 @@ struct ForeignBroker: Codable {
             } else {
                 var entry = Entry(configuration: saved.first?.partition == partition ? saved.first : nil)
                 // The report from a later poll of another agent may have arrived already.
-                if let table, table.numbers[partition] == nil || groups[index].bytes == 0 { entry.isNew = true }
+                let isEmpty = groups[index].bytes == 0 && !Mutant.missesReportedBirths.isActive
+                if let table, table.numbers[partition] == nil || isEmpty { entry.isNew = true }
                 renumbered.append(entry)
             }
         }
