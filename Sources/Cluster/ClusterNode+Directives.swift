@@ -90,6 +90,6 @@ extension ClusterNode {
         }
         let agentless = witness.voterObservations.agentless
         missing.removeAll(where: agentless.isSeen)
-        return Set(missing).sorted()
+        return missing.sorted().withoutRepetitions
     }
 }

@@ -9,12 +9,6 @@ import Testing
 @Suite struct AgentlessBrokerTests {
     private func at(_ seconds: UInt64) -> Instant { Instant(nanoseconds: seconds * 1_000_000_000) }
 
-    private func report(_ index: Int, seeing members: [UInt64]) -> ReplicaReport {
-        var report = ReplicaReport.fixture(index)
-        report.inSync = members.map { .fixture($0) }
-        return report
-    }
-
     // MARK: - Values
 
     @Test func whoIsNotNamedAnyMoreIsSeenForAMoment() {

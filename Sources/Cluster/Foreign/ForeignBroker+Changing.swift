@@ -103,7 +103,7 @@ extension ForeignBroker {
             guard let place = look.place(of: partition) else { return nil }
             asked.append(place)
         }
-        return asked.isEmpty ? nil : Set(asked).sorted().map { look.groups[$0] }
+        return asked.isEmpty ? nil : asked.sorted().withoutRepetitions.map { look.groups[$0] }
     }
 
     /// Forgets the refusals of steps that are not desired any more.

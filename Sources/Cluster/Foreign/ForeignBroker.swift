@@ -237,7 +237,7 @@ struct ForeignBroker: Codable {
         }
 
         if !changes.isNarrow { noteReports(in: cluster.table) }
-        let places = isAllStale || isSurvey ? Array(entries.indices) : Set(unsettled).sorted()
+        let places = isAllStale || isSurvey ? Array(entries.indices) : unsettled.sorted().withoutRepetitions
         var isWaiting = false
         for place in places {
             if entries[place].$underWay { followChange(at: place, in: look, at: now) }

@@ -25,6 +25,12 @@ extension RandomAccessCollection {
 }
 
 extension Array where Element: Comparable {
+    /// The elements of a sorted array, each once.
+    @inlinable
+    package var withoutRepetitions: [Element] {
+        indices.filter { $0 == 0 || self[$0 - 1] != self[$0] }.map { self[$0] }
+    }
+
     /// Inserts an element into a sorted array, or removes it.
     mutating func include(_ element: Element, if isIncluded: Bool = true) {
         let place = partitioningIndex { $0 >= element }

@@ -174,8 +174,3 @@ extension SimulatedBrokers {
         learnersPeak = max(learnersPeak, perNode.reduce(0, +))
     }
 }
-
-extension [Int] {
-    /// The same sorted numbers, each once.
-    var withoutRepetitions: [Int] { indices.filter { $0 == 0 || self[$0 - 1] != self[$0] }.map { self[$0] } }
-}

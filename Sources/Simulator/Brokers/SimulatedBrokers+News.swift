@@ -1,3 +1,5 @@
+import Cluster
+
 /// Tells which groups are worth another look. A run among many partitions is mostly waiting, while none of them changes.
 extension SimulatedBrokers {
     /// When a reader has last looked at the groups.

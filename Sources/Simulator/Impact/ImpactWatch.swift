@@ -1,3 +1,5 @@
+import Cluster
+
 /// Follows what each line of the timeline does to the groups. It does not influence the run.
 struct ImpactWatch {
     /// The figures of one line so far. Times are in nanoseconds.
