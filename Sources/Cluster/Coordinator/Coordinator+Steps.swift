@@ -97,6 +97,9 @@ extension Coordinator {
             // The intended leader is gone. When it is back the planner's input may be the same as now, and yet the lead
             // still has to change.
             if let leader = change.leader, leader != partition.group.leader { basis.leavesOut = true }
+            // A replica that was lost on the way is repaired next.
+            let hasLoss = goal.lane == .other && partition.voters.contains { $0.condition == .failed }
+            if hasLoss, !Mutant.repairsAfterThePlan.isActive { goal.isOutdated = true }
             return goal.ending?.outcome ?? .done
         case .impossible:
             guard let away = awaitedReceiver(by: rules) else { return .failed }

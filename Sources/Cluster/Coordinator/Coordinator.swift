@@ -176,7 +176,7 @@ struct Coordinator: Codable {
 
     /// Takes the four steps.
     ///
-    /// - Complexity: O(members + goals + changed partitions), and O(partitions) for a plan.
+    /// - Complexity: O(members + goals + changed partitions) and a glance at each partition; O(partitions) for a plan.
     mutating func tick(_ input: CoordinatorTick.Input, for audience: CoordinatorTick.Audience)
         -> CoordinatorTick.Outcome
     {
@@ -226,7 +226,7 @@ struct Coordinator: Codable {
         }
         for partition in situation.excuseTargets(in: table) { reconsider(partition, in: table) }
         if input.hasQuorum { followDirectives(input.directives, in: table) }
-        if !directiveProgress.endings.isEmpty { situation.diagnose(table) }
+        if !directiveProgress.endings.isEmpty { situation.diagnose(table, changing: changing) }
         let isNews = situation.advance(to: now) || situation.diagnoses.generation != generation
         if isNews { reviewAt = min(reviewAt, now) }
         guard isNews || !input.changes.isDisjoint(with: [.surveyed, .directives]) else { return false }
