@@ -37,10 +37,15 @@ extension ClusterNode {
         statistics.rejectedReports = replication.rejectedReports
     }
 
+    /// The newest protocol version with other reports that every member reads.
+    var reportVersion: Int {
+        let versions = [Self.restartVersion, Self.standingVersion, Self.evidenceVersion, Self.votingVersion, 2]
+        return versions.first { everybodyReads(version: $0) } ?? 1
+    }
+
     /// The reports as every member can read them.
     private func readable(_ reports: [ReplicaReport]) -> [ReplicaReport] {
-        let versions = [Self.restartVersion, Self.standingVersion, Self.evidenceVersion, Self.votingVersion, 2]
-        let (version, local) = (versions.first { everybodyReads(version: $0) } ?? 1, local)
+        let (version, local) = (reportVersion, local)
         let isPlain = version == Self.restartVersion && reports.allSatisfy { $0.inSync.isEmpty }
         return isPlain ? reports : reports.map { $0.readable(inVersion: version, of: local) }
     }

@@ -117,7 +117,11 @@ extension ClusterNode {
         let mustPersist = openMoves.update(
             fresh.filter { $0.leader == local }, own: { table.report(on: $0, by: local) },
             patience: configuration.stallAfter, at: now)
-        if mustPersist { effects.persisted = persistedState(at: now) }
+        if mustPersist {
+            effects.persisted = persistedState(at: now)
+            // Their surplus voters may have changed.
+            for step in fresh where step.leader == local { foreign?.repeatReport(on: step.partition) }
+        }
         for step in fresh { effects.perform(step) }
         if inbox.hasChanged { effects.markDesiredChanged() }
     }

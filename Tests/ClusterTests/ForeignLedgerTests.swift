@@ -63,6 +63,16 @@ import Testing
         #expect((6...25).contains(surveys))
     }
 
+    @Test func anotherProtocolVersionDoesNotWaitForASurvey() {
+        var bench = LedgerBench(scale: Scale(factor: 1_000))
+        bench.look(["r1": 0, "r2": 0])
+        let areAll = [7, 7, 6].map { version in
+            bench.ledger.untold.version = version
+            return if case .all? = bench.ledger.takeReports() { true } else { false }
+        }
+        #expect(areAll == [true, false, true])
+    }
+
     @Test func aHigherNumberIsNoticedBetweenSurveys() throws {
         var bench = LedgerBench(scale: Scale(factor: 1_000))
         let own = bench.look(["r1": 0, "r2": 0])

@@ -191,7 +191,9 @@ extension ClusterNode {
     @discardableResult
     private mutating func reportForeign(at now: Instant) -> [ReplicaReport]? {
         let steps = inbox.steps
+        let version = reportVersion
         foreign?.keepRefusals(of: steps)
+        foreign?.untold.version = version
         switch foreign?.takeReports() {
         case .all(let reports)?:
             takeReport(reports, at: now)

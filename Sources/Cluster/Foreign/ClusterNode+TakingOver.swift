@@ -56,7 +56,7 @@ extension ForeignBroker {
         // A broker that is still starting lists only some groups. The others would count as deleted.
         guard look.watched.allSatisfy({ $0.id.isWorthReturning || $0.leader != nil }) else { return [] }
         let due = rest.takeDue(in: look, polledAt: lookedAt, at: now)
-        if rest.count != loan?.count { isUnsaved = true }
+        if rest.count != loan?.count { saveAtOnce() }
         loan = rest.count > 0 ? rest : nil
         return due
     }

@@ -7,6 +7,10 @@ extension ForeignBroker {
     struct Untold: Codable {
         /// Whether it is to take all reports.
         var isAll = false
+        /// The protocol version in which it publishes them. Another one changes all reports.
+        var version = 0 {
+            didSet { if version != oldValue { isAll = true } }
+        }
         /// The groups that are gone.
         var removed: [PartitionID] = []
         /// The epoch that it has taken for saving, and when it may save again.
@@ -50,6 +54,13 @@ extension ForeignBroker {
         guard !places.isEmpty || !untold.removed.isEmpty else { return nil }
         let left = places.filter { !entries[$0].$report }.compactMap { look?.groups[$0].partition }
         return .changes(places.compactMap(report(at:)), removed: untold.removed + left)
+    }
+
+    /// Makes the next ``takeReports()`` include a partition, whether it has changed or not.
+    mutating func repeatReport(on partition: PartitionID) {
+        guard let place = look?.place(of: partition) else { return }
+        entries[place].isUntold = true
+        unsettled.include(place)
     }
 
     /// Makes the next ``takeSave(at:)`` return true.

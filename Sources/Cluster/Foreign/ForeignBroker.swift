@@ -206,7 +206,8 @@ struct ForeignBroker: Codable {
     ///
     /// - Parameter clock: milliseconds since 1970. They number the configurations, so that the next leader has a higher
     ///   number.
-    /// - Complexity: O(changes + unsettled groups), and O(groups) for a survey.
+    /// - Complexity: O(changes + unsettled groups), a glance at each partition unless the look is narrow, and
+    ///   O(groups) for a survey.
     mutating func take(
         _ changes: LookChanges, beganAt: Instant, clock: UInt64, in cluster: Surroundings, at now: Instant
     ) -> Member? {

@@ -31,10 +31,10 @@ extension Engine {
     /// Whether a node says that the cluster is healthy.
     mutating func isGreen(at node: Int) -> Bool {
         let view = view(of: node)
-        let members = view.members.map(\.member)
+        let alive = view.members.filter { $0.member.state == .alive }.map(\.member.id) + view.strangers.map(\.member)
         // While no partition changes, both lists have the same storage, and compare at once.
-        if promises.tallies[node].map({ $0.members != members || $0.partitions != view.partitions }) ?? true {
-            promises.tallies[node] = (PartitionTally(view), view.partitions, members)
+        if promises.tallies[node].map({ $0.alive != alive || $0.partitions != view.partitions }) ?? true {
+            promises.tallies[node] = (PartitionTally(view), view.partitions, alive)
         }
         return ClusterHealth(view, tally: promises.tallies[node]?.tally).isGreen
     }

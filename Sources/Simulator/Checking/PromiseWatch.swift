@@ -18,7 +18,7 @@ struct PromiseWatch {
     var unreached = (nodes: [Bool](), bookmark: SimulatedBrokers.Bookmark())
     var held = (isAll: false, nodes: [String](), partitions: [PartitionView](), bookmark: SimulatedBrokers.Bookmark())
     /// By node: the tally of its last view, and what that was made from.
-    var tallies: [Int: (tally: PartitionTally, partitions: [PartitionView], members: [Member])] = [:]
+    var tallies: [Int: (tally: PartitionTally, partitions: [PartitionView], alive: [MemberID])] = [:]
     /// When the network or a host last kept updates from spreading.
     var hinderedAt: UInt64?
     /// When a group last changed or copied, and the counters then.
