@@ -91,7 +91,11 @@ class Runner:
                 print("$", line, file=log, flush=True)
             job.started, job.process = time.monotonic(), subprocess.Popen(
                 [*priority, *SHELL, command], cwd=clone, env=inherited | variables, stdin=subprocess.DEVNULL,
-                stdout=log, stderr=log, process_group=0)
+                stdout=log, stderr=log, start_new_session=True)
+        # With autogroups, Linux shares the CPU among sessions first. Brokers run in their own, and would get only half of it.
+        if priority:
+            with contextlib.suppress(OSError):
+                Path(f"/proc/{job.process.pid}/autogroup").write_text("19")
 
     def finish(self, job: Job, failure: str) -> None:
         name = job.check.name

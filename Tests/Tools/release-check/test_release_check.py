@@ -113,6 +113,13 @@ class RunnerTests(unittest.TestCase):
         self.assertEqual((self.folder / "runs").read_text().split(), ["SCHED_IDLE", "waited", "command"])
         self.assertEqual([results.status(check.name)[0] for check in checks], ["passed", "passed", "failed"])
 
+    @unittest.skipUnless(Path("/proc/self/autogroup").exists(), "the kernel has no autogroups")
+    def test_idle_work_yields_to_other_sessions(self) -> None:
+        own = Path("/proc/self/autogroup").read_text()
+        check = Check("built", (), idle="timeout 10 sh -c 'until grep -q \"nice 19\" /proc/self/autogroup; do sleep 0.1; done'")
+        self.assertEqual(self.gate([check])[0], 0)
+        self.assertEqual(Path("/proc/self/autogroup").read_text(), own)
+
     def test_checks_that_share_a_build_folder_take_turns(self) -> None:
         checks = [
             Check("testing", (), 'sleep 0.5; echo tested >>"$RUNS"', clone="long"),
