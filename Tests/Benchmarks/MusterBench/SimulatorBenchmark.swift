@@ -24,7 +24,7 @@ enum SimulatorBenchmark {
         table.add("a drain among 1000 partitions", small, "s")
         table.add("the same among 10000", large / small, "×", "budget 12")
         for broker in ["kafka", "rabbitmq", "nats"] {
-            let text = try lostRack(like: broker)
+            let text = try lostRack(like: broker, by: earlier)
             let time = try seconds(text)
             table.add("a rack of 12 nodes with 5000 partitions of 1 MB is lost, like \(broker)", time, "s", "budget 30")
             if let earlier {
@@ -35,9 +35,11 @@ enum SimulatorBenchmark {
     }
 
     /// What `muster sim init` writes, with the loss of a rack: 15 minutes of waiting, and the whole repair.
-    private static func lostRack(like broker: String) throws -> String {
+    ///
+    /// - Parameter program: an earlier release has to write the file, because it cannot read a newer one.
+    private static func lostRack(like broker: String, by program: String?) throws -> String {
         let command = BoundedCommand(
-            path: try MusterBench.program(),
+            path: try program ?? MusterBench.program(),
             arguments: ["sim", "init", "--nodes", "12", "--racks", "3", "--topic", "orders:5000:3", "--like", broker],
             environment: ProcessInfo.processInfo.environment, timeout: .seconds(60), outputLimit: 1 << 20)
         let text = String(decoding: try command.run().output.get(), as: UTF8.self)
