@@ -742,6 +742,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case movesHoldUpRepairs = "moves-hold-up-repairs"
     /// A replica without a place is not explained while another node has its recovery delay.
     case delaysRefusals = "delays-refusals"
+    /// A copy that was last reported amid a reassignment counts as behind after its leader has seen the end.
+    case alarmsAtEndedMoves = "alarms-at-ended-moves"
 
     // In the brokers.
 

@@ -109,7 +109,7 @@ extension Situation {
     var absences: [Hold] {
         let silent = roster.entries.filter { isNamed($0.id) && hasLostBroker($0) }
         var missing: [MemberID: (count: Int, since: Instant)] = [:]
-        for partition in diagnoses.withDeadlines {
+        for partition in diagnoses.withDeadlines where partition.phase == .established {
             for replica in partition.voters where replica.condition == .unreached {
                 guard let since = replica.missingSince else { continue }
                 let former = missing[replica.id] ?? (0, since)

@@ -58,10 +58,13 @@ extension BrokerEvidence {
         guard standing(of: leader).knowsItsGroups else { return .established }
         let hasBadNews = row.holders.indices.contains { place in
             let report = row.holders[place].report
+            guard isHeard(place, in: row) else { return false }
+            if report.peers?.isEmpty == false { return true }
+            // The report is from amid the reassignment whose end has changed the leader. Its copy is complete by now.
+            let isReassigning = report.voting == .none && report.group.voters.count > report.wantedReplicas ?? .max
+            if isReassigning, !Mutant.alarmsAtEndedMoves.isActive { return false }
             // A new leader's last report may be from the time when it still copied.
-            let isBehind =
-                !report.isCaughtUp && (report.group.voters == group.voters || Mutant.alarmsAtFreshLeaders.isActive)
-            return isHeard(place, in: row) && (isBehind || report.peers?.isEmpty == false)
+            return !report.isCaughtUp && (report.group.voters == group.voters || Mutant.alarmsAtFreshLeaders.isActive)
         }
         return hasBadNews ? .established : .comingOrGoing
     }
