@@ -33,6 +33,7 @@ extension ClusterNode {
         view.quotas = foreign?.quotas
         view.isResumable = isResumable
         view.agentlessBrokers = witness.voterObservations.agentless.named
+        view.runningBrokers = witness.voterObservations.agentless.seen
         view.plan = planView(roster: roster)
         dropOutdatedRefusals(in: &view)
         let (members, parts) = (view.members, view.places.parts)

@@ -33,6 +33,8 @@ public struct ClusterView: Sendable {
     package var comparingFor: Nanoseconds = 0
     /// The names of brokers that groups count on and whose agents are missing.
     package var agentlessBrokers: [AgentlessBroker] = []
+    /// The members without agents whose brokers this node knows to be running.
+    var runningBrokers: [MemberID] = []
     /// Brokers that never had an agent, as far as the local broker shows them, with the identities that stand for them
     /// in ``partitions``.
     package var strangers: [BrokerIdentity] = []

@@ -55,7 +55,9 @@ private struct Advisor {
         voters = VoterStanding(view)
         absent = health.missing
         holders = health.partitions.away
-        missingBrokers = Set(missing).subtracting(agentless).sorted()
+        // The command goes by what this node knows now, and the coordinator's holds may be older.
+        let running = view.members.filter { view.runningBrokers.contains($0.member.id) }.map(\.member.name)
+        missingBrokers = Set(missing).subtracting(agentless + running).sorted()
     }
 
     /// Whether the cluster still waits for its first majority: no epoch is known, and the missing voters never joined.

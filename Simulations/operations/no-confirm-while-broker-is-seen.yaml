@@ -1,8 +1,9 @@
-# The smallest part of drawn that was found to fail in the same way.
+# A node has just crashed, and other brokers have not noticed yet.
 #
-# Why this exists: always remedies-work: n1 refuses its own remedy (if n5 is lost permanently, run 'muster plan confirm'): no broker is missing
+# Why this exists: status recommended 'plan confirm' from an older hold, and the command answered that no broker is missing.
 format: 1
-name: drawn
+name: no-confirm-while-broker-is-seen
+about: Status does not recommend confirming the loss of a broker that others still see.
 seeds: [92000967]
 run: {until: 54s}
 nodes: {count: 8, config: {recover_after: 900s, act: always, scale: 4000}}
