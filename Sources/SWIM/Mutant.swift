@@ -744,6 +744,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case delaysRefusals = "delays-refusals"
     /// A copy that was last reported amid a reassignment counts as behind after its leader has seen the end.
     case alarmsAtEndedMoves = "alarms-at-ended-moves"
+    /// For `status`, a stopped node may still hold a replica after all its replicas were rebuilt elsewhere.
+    case countsReplacedLeavers = "counts-replaced-leavers"
 
     // In the brokers.
 

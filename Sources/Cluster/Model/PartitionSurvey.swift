@@ -158,7 +158,7 @@ package struct PartitionSurvey: Sendable {
 }
 
 extension ClusterNode {
-    /// - Complexity: O(members)
+    /// - Complexity: O(members), and O(partitions) for each stopped member whose replicas were rebuilt elsewhere.
     package var partitionSurvey: PartitionSurvey {
         PartitionSurvey(table: replication.state.partitions, evidence: nodeStandings, nodes: nodesForReplicas)
     }
@@ -172,8 +172,21 @@ extension ClusterNode {
             if isGone, orders.directives.isConfirmed(member.id), !Mutant.countsConfirmedLosses.isActive {
                 return false
             }
-            return member.state != .left || replication.state.hasFullReport(of: member.id)
+            return member.state != .left || holdsReplicas(member.id)
         }
+    }
+
+    /// Whether a member has reported a replica whose group still names it.
+    private func holdsReplicas(_ id: MemberID) -> Bool {
+        let table = replication.state.partitions
+        guard table.held[id] != nil else { return false }
+        return Mutant.countsReplacedLeavers.isActive
+            || table.rows.contains { row in
+                guard row.place(of: id) != nil, let group = row.newestGroup(isPresent: { isPresent($0) }) else {
+                    return false
+                }
+                return group.voters.contains(id) || group.learners.contains(id)
+            }
     }
 
     func isPresent(_ id: MemberID) -> Bool { membership.member(id)?.state.isPresent ?? false }
