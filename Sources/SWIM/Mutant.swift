@@ -560,8 +560,6 @@ package enum Mutant: String, CaseIterable, Sendable {
     case forgetsEarlierCopies = "forgets-earlier-copies"
     /// A move counts as a repair because a member that had not joined yet is lost.
     case repairsWholeGroups = "repairs-whole-groups"
-    /// A new coordinator wants the member that an inherited move removes as the leader, and so calls the move done.
-    case inheritsLeavingLeaders = "inherits-leaving-leaders"
     /// A leader that has to hand over keeps a group whose other members were voted out.
     case waitsOutDefeats = "waits-out-defeats"
     /// A stop is judged by reports of a single replica, although the look shows more.

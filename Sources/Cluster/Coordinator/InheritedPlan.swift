@@ -45,7 +45,7 @@ struct InheritedPlan: Codable {
             else { continue }
             // A move that leaves the choice of the leader to the group names the present one, also if that is to go.
             let leader = planned.move.leaderAfter.flatMap { roster.id(named: $0) }
-                .flatMap { target.contains($0) || Mutant.inheritsLeavingLeaders.isActive ? $0 : nil }
+                .flatMap { target.contains($0) ? $0 : nil }
             var goal = PlacementTarget.Goal(
                 move: planned.move, change: GroupChange(target: target, leader: leader), receivers: added)
             let former =
