@@ -10,10 +10,13 @@ nodes: {count: 3, config: {act: on-events, recover_after: 10s}}
 voters: [n1]
 topics: |
   orders/0 1MB n1 n2 n3 wants=4
+  scratch/0 1MB n1 n2 n3
 brokers: {like: rabbitmq}
 timeline:
   - {at: 21s, agent-stop: n3}
   - {at: 23s, broker-crash: n3}
+  # The stopped node's last report still has this queue.
+  - {at: 27s, delete: scratch}
   - {at: 45s, direct: confirm}
   - {at: 50s, join: 1}
 expect:
