@@ -44,6 +44,22 @@ import Testing
         #expect([16, 40].map { condition(at: $0, hasReported: false) } == [.unknown, .unknown])
     }
 
+    @Test func aFormerLeaderIsMissedOnlyIfTheOthersKeepNamingIt() {
+        var configuration = ClusterConfiguration()
+        configuration.recoverAfter = .seconds(900)
+        var (situation, table) = (Situation(configuration, at: at(0)), ReplicaTable(topics: [], managing: ["*"]))
+        var report = ReplicaReport.fixture(1)
+        report.voting = .none
+        for owner: UInt64 in [2, 3] { _ = table.replace(page: 0, of: .fixture(owner), with: [report], version: 1) }
+        func absences(at seconds: UInt64) -> [Hold] {
+            situation.now = at(seconds)
+            situation.update(to: roster(), in: table)
+            return situation.absences
+        }
+        #expect(absences(at: 1).isEmpty && absences(at: 60).isEmpty)
+        #expect(absences(at: 61) == [.unreported(name: "n1", replicas: 1, until: at(901))])
+    }
+
     @Test func aReportIsFullWhenEveryPageIsThere() {
         var state = ReplicatedState.fixture(0, present: [1])
         let id = MemberID.fixture(1)

@@ -109,9 +109,11 @@ extension Situation {
     var absences: [Hold] {
         let silent = roster.entries.filter { isNamed($0.id) && hasLostBroker($0) }
         var missing: [MemberID: (count: Int, since: Instant)] = [:]
-        for partition in diagnoses.withDeadlines where partition.phase == .established {
+        for partition in diagnoses.withDeadlines {
             for replica in partition.voters where replica.condition == .unreached {
                 guard let since = replica.missingSince else { continue }
+                // The group may have dropped it, which the other agents have yet to report.
+                if partition.phase == .comingOrGoing, now - since < configuration.reportPatience { continue }
                 let former = missing[replica.id] ?? (0, since)
                 missing[replica.id] = (former.count + 1, max(former.since, since))
             }
