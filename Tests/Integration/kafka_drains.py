@@ -23,7 +23,7 @@ from own_tools import Placement, is_whole
 
 NAMES = [f"n{number}" for number in range(1, 7)]
 DRAINED = NAMES[-1]
-WRITES_PER_SECOND, WRITE_TIMEOUT = 50, 30
+WRITE_TIMEOUT = 30
 # Seconds between two calls of `muster health`, and the pause in which the brokers delete the last drain's files.
 HEALTH_INTERVAL, PAUSE = 2, 20
 # How many times as long as Kafka's tool Muster may take.
@@ -140,7 +140,7 @@ class Comparison:
             return DRAINED not in view.members and is_whole(view)
 
         began, before = time.monotonic(), self.cpu_seconds()
-        repeaters = [Repeater(write, 1 / WRITES_PER_SECOND), Repeater(ask, HEALTH_INTERVAL)]
+        repeaters = [Repeater(write, 1 / self.options.writes_per_second), Repeater(ask, HEALTH_INTERVAL)]
         try:
             begin()
             self.tools.wait(f"the drain by {who}", self.keys, is_drained)
