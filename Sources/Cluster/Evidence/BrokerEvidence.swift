@@ -60,11 +60,11 @@ extension BrokerEvidence {
             let report = row.holders[place].report
             guard isHeard(place, in: row) else { return false }
             if report.peers?.isEmpty == false { return true }
-            // The report is from amid the reassignment whose end has changed the leader. Its copy is complete by now.
-            let isReassigning = report.voting == .none && report.group.voters.count > report.wantedReplicas ?? .max
-            if isReassigning, !Mutant.alarmsAtEndedMoves.isActive { return false }
-            // A new leader's last report may be from the time when it still copied.
-            return !report.isCaughtUp && (report.group.voters == group.voters || Mutant.alarmsAtFreshLeaders.isActive)
+            // The leader changes at the end of a move, and the new member's last report may be from its copy.
+            let isMoving =
+                report.group.voters.count > report.wantedReplicas ?? .max && !Mutant.alarmsAtEndedMoves.isActive
+            let isOutdated = (isMoving || report.group.voters != group.voters) && !Mutant.alarmsAtFreshLeaders.isActive
+            return !report.isCaughtUp && !isOutdated
         }
         return hasBadNews ? .established : .comingOrGoing
     }
