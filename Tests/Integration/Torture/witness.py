@@ -18,6 +18,8 @@ from subscriber import Subscriber
 
 # A disk with fewer free bytes than this, beyond the broker's reserve, is full.
 LAST_BYTES = 64 << 10
+# The least seconds between two recordings of an alarm.
+ALARM_INTERVAL = 15
 
 
 def merge(reports: dict[str, Report], silent: list[str]) -> dict[str, View]:
@@ -61,7 +63,9 @@ class Witness:
         self.history.looks.append(self.look())
         self.threads = [
             threading.Thread(target=self.repeat, args=(work, seconds), daemon=True)
-            for work, seconds in [(self.watch, 1), (self.question, 1), (self.ask_for_the_plan, 10), (self.doze, 0), (self.guard, 2)]]
+            for work, seconds in [
+                (self.watch, 1), (self.question, 1), (self.ask_for_the_plan, 10), (self.doze, 0), (self.guard, 2),
+                (self.record_alarm, ALARM_INTERVAL)]]
         self.subscribers = [Subscriber(cluster, node) for node in cluster.broker.names]
         self.threads += [threading.Thread(target=self.repeat, args=(each.follow, 1), daemon=True) for each in self.subscribers]
         for thread in self.threads:
@@ -164,6 +168,15 @@ class Witness:
                 time.sleep(2)
             begin, (code, _) = cluster.now(), self.get("/readyz", node)
             self.history.answers.append(Answer("/readyz", node, begin, cluster.now(), {200: 0, 0: 1}.get(code, 5)))
+
+    def record_alarm(self) -> None:
+        """On an ordinary day, saves the recording of an alarm that no stopped process explains. The agent may restart before the end."""
+        history, since = self.history, self.cluster.now() - ALARM_INTERVAL
+        alarms = [
+            answer for answer in history.answers if answer.command == "health" and answer.status == 5 and answer.end >= since
+            and not any(fault.begin <= answer.end and answer.begin - history.habits.two_looks <= fault.end for fault in history.faults)]
+        if history.chores and alarms:
+            self.cluster.keep_recording(alarms[-1].at)
 
     def ask_for_the_plan(self) -> None:
         if node := self.next_agent():
