@@ -744,6 +744,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case alarmsAtEndedMoves = "alarms-at-ended-moves"
     /// For `status`, a stopped node may still hold a replica after all its replicas were rebuilt elsewhere.
     case countsReplacedLeavers = "counts-replaced-leavers"
+    /// A target that dies as its move ends is only to be removed, and no repair replaces that goal.
+    case abandonsEndedMoves = "abandons-ended-moves"
 
     // In the brokers.
 
