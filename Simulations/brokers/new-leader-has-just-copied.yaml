@@ -4,7 +4,7 @@
 format: 1
 name: new-leader-has-just-copied
 about: Health holds while new members take over as leaders.
-seeds: [1, 2, 3, 4, 5, 6, 24, 26, 31]
+seeds: [1, 2, 3, 4, 5, 6, 26, 31]
 run: {warmup: 30s, until: 70s}
 nodes: {count: 6, config: {act: on-events}}
 voters: [n1, n2, n3]

@@ -1,0 +1,18 @@
+# A drain transfers one stream's leadership twice, two seconds apart.
+#
+# Why this exists: two polls in a row each meet one of the elections, so health fails until the next poll.
+format: 1
+name: two-elections-look-like-one
+seeds: [24]
+run: {warmup: 30s, until: 70s}
+nodes: {count: 6, config: {act: on-events}}
+voters: [n1, n2, n3]
+topics:
+  - {name: logs, partitions: 12, replicas: 2, size: 20MB}
+brokers: {like: nats}
+links:
+  default: {latency: {uniform: {min: 1ms, max: 10ms}}}
+timeline:
+  - {at: 35s, direct: {drain: n1}}
+expect:
+  measure: {unhealthy: "== 0"}
