@@ -5,7 +5,7 @@ format: 1
 name: target-dies-as-move-ends
 about: A stream is repaired if the target of its move dies before Muster has seen the copy complete.
 seeds: {count: 4, first: 1}
-run: {warmup: 30s, until: 80s}
+run: {warmup: 30s, until: 70s}
 nodes: {count: 5, config: {act: on-events, recover_after: 10s}}
 voters: [n1, n2, n3]
 topics: |
@@ -20,4 +20,4 @@ timeline:
   - {at: 38s, direct: {uncordon: n5}}
 expect:
   eventually:
-    - {partitions: replicated, within: 5s, after: 70s}
+    - {partitions: replicated, within: 5s, after: 60s}

@@ -186,8 +186,7 @@ extension Coordinator {
     /// nothing. It also does so if it needs no further copy. In the middle of a change a group may have one voter too
     /// many. That voter should not give up its replica only to get it back.
     private func replacement(of old: Goal, by planned: Move, _ subject: Subject) -> Goal? {
-        guard let partition = subject.partition, old.ending == nil || cannotGoBack(old, partition),
-            !old.change.isCreation,
+        guard let partition = subject.partition, old.ending == nil, !old.change.isCreation,
             !Mutant.neverTurns.isActive, let wanted = goal(of: planned, subject)
         else { return nil }
         let (members, group) = (wanted.change.target, partition.group)
@@ -212,14 +211,6 @@ extension Coordinator {
         return difference(
             of: partition, to: GroupChange(target: members, leader: wanted.change.leader), kind, for: cause,
             because: planned.reasons + reasons)
-    }
-
-    /// Whether a copy was abandoned after the broker had removed the replica that it replaces. NATS and Kafka then drop
-    /// the lost member only for another one.
-    private func cannotGoBack(_ goal: Goal, _ partition: Diagnosis) -> Bool {
-        guard case .abandoned? = goal.ending, !Mutant.abandonsEndedMoves.isActive else { return false }
-        return !partition.hasLearners && partition.upcomingVoters.isEmpty
-            && goal.kept(of: partition).target.count < goal.change.target.count
     }
 
     /// The goal that completes a change which an earlier coordinator or plan left unfinished, where the planner sees

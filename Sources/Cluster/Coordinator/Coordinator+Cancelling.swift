@@ -70,6 +70,17 @@ extension Coordinator {
         return isLost || !partition.fallbackVoters.isEmpty ? .abandoned : nil
     }
 
+    /// Whether the broker has already exchanged the old replica for the new one. NATS and Kafka drop a member only for
+    /// another one, so the new member stays until a repair replaces it.
+    func isTooLateToTurnBack(_ goal: Goal, _ partition: Diagnosis) -> Bool {
+        guard !partition.hasLearners, partition.upcomingVoters.isEmpty, !Mutant.abandonsEndedMoves.isActive else {
+            return false
+        }
+        let voters = partition.group.voters
+        return goal.transfer?.fillsGap == false && voters.count == goal.change.target.count
+            && goal.kept(of: partition).target.count < voters.count
+    }
+
     /// A member that has run out of room before it has finished its copy for a goal.
     func fullReceiver(of goal: Goal) -> MemberID? {
         guard !goal.change.isCreation, !Mutant.copiesToFullDisks.isActive else { return nil }

@@ -46,6 +46,7 @@ extension Coordinator {
         var transfer = progress(of: goal, since: former, partition, row)
         goal.transfer = transfer
         if goal.ending == nil { goal.ending = reasonToTurnBack(goal, partition) }
+        if let ending = goal.ending, isTooLateToTurnBack(goal, partition) { return end(&goal, as: ending.outcome) }
         if let outcome = takeNextStep(of: &goal, &transfer, partition, row, brakes) {
             return end(&goal, as: outcome)
         }
@@ -109,7 +110,9 @@ extension Coordinator {
             // A group without a leader gets one even during a pause.
             if brakes.permitSteps(of: goal) || (brakes.permitRepairs && rules.election != nil) {
                 transfer.step = step(action, keeping: transfer.step, of: partition, to: change)
-                if case .addLearner(let learner) = action { transfer.added = learner }
+                if case .addLearner(let learner) = action {
+                    (transfer.added, transfer.fillsGap) = (learner, partition.group.voters.count < change.target.count)
+                }
                 transfer.state = state
             } else if transfer.step?.action != action, !Mutant.hidesPausedSteps.isActive {
                 goal.wait = brakes.wait

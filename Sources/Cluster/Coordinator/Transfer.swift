@@ -8,6 +8,8 @@ struct Transfer: Codable {
     var step: ReplicaStep?
     /// A learner that was added. Its broker may take a moment to report it.
     var added: MemberID?
+    /// Whether the group was short of a member when that one was added.
+    var fillsGap = false
     /// The receivers that have held everything at some time.
     var copied: [MemberID] = []
     /// The voters at the start. They get their votes back if the goal is given up.
