@@ -21,6 +21,7 @@ import Testing
 
         /// The same request in today's types.
         func today() throws -> AdapterRequest {
+            guard `do` != "check" else { return .check }
             guard `do` != "look" else { return fresh == true ? .freshLook : .look }
             let (verb, member) = try #require(next?.first)
             let step: BrokerChange.Next = verb == "add" ? .add(member) : verb == "drop" ? .drop(member) : .lead(member)
@@ -58,9 +59,10 @@ import Testing
     func answersAreUnderstood(release: Release) throws {
         var looks: [BrokerLook] = []
         for (request, answer) in try exchanges(of: release) {
-            if try JSONDecoder().decode(Request.self, from: request).do == "look" {
-                looks.append(try ContractMessage.read(BrokerLook.self, from: answer))
-            } else {
+            switch try JSONDecoder().decode(Request.self, from: request).do {
+            case "look": looks.append(try ContractMessage.read(BrokerLook.self, from: answer))
+            case "check": _ = try ContractMessage.read(BrokerCheckAnswer.self, from: answer)
+            default:
                 let change = try ContractMessage.read(BrokerChangeAnswer.self, from: answer)
                 #expect(change.refused == nil && change.failure == nil)
             }
