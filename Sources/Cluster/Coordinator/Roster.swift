@@ -29,6 +29,8 @@ struct Roster {
         var contact = NodeStanding.Contact.untold
         /// Since when its broker has been gone beside its living agent.
         var brokerGoneSince: Instant?
+        /// Since when its broker has been gone, if its agent went later.
+        var brokerGoneFirstAt: Instant?
         /// Reports with a lower version are from an earlier run of its agent.
         var firstVersion: UInt64 = 0
         /// When its broker was last seen, if it stayed longer than its agent.
@@ -140,6 +142,8 @@ extension Roster: BrokerEvidence {
             entries[index].contact = contacts.contact(of: id, by: self)
             entries[index].brokerGoneSince =
                 entries[index].standing.isBrokerGone ? former[id]?.brokerGoneSince ?? now : nil
+            guard !entries[index].isPresent, !entries[index].isBrokerSeen else { continue }
+            entries[index].brokerGoneFirstAt = former[id].flatMap { $0.brokerGoneSince ?? $0.brokerGoneFirstAt }
         }
         standings = entries.map(\.standing)
     }

@@ -29,6 +29,9 @@ extension Situation {
             // A confirmation covers members that were dead by then. One that was only suspect and died later may be
             // restarting. A member that leaves for good confirms its own loss first, and leaves afterwards.
             if entry.state == nil || entry.since <= time || loss.author == entry.id { return time }
+            // It also covers a broker that was lost by then, whatever becomes of its agent.
+            let wasBrokerLost = entry.brokerGoneFirstAt.map { $0 + configuration.stabilize <= time } ?? false
+            if wasBrokerLost, !Mutant.confirmsOnlyAgents.isActive { return time }
         }
         guard !entry.isBrokerSeen else { return nil }
         return entry.isConfirmed || loss != nil ? entry.goneSince + configuration.recoverAfter : nil
