@@ -77,8 +77,6 @@ def upgrade(broker: str) -> Check:
     return with_broker(
         broker, "upgrade", scripts("measure-moves", "measuring.py", "own_tools.py"),
         f'Tests/Integration/measure-moves {MUSTER} {broker} --adapters {ADAPTERS} --output "$OUT" '
-        # Few moves at a time, so that the drain outlasts the upgrade.
-        "--groups 300 --maximum-moves 10 "
         '--upgrade-from "$PREVIOUS/root/usr/bin/muster" --old-adapters "$PREVIOUS/root/usr/lib/muster"', uses_previous=True)
 
 
