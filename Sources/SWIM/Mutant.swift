@@ -746,6 +746,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case countsReplacedLeavers = "counts-replaced-leavers"
     /// A target that dies as its move ends is only to be removed, and no repair replaces that goal.
     case abandonsEndedMoves = "abandons-ended-moves"
+    /// A failed move is forgotten when the next part of a long plan takes its place.
+    case refillsOverFailures = "refills-over-failures"
 
     // In the brokers.
 

@@ -10,6 +10,8 @@ struct PlacementTarget: Codable {
     var goals: [Goal] = []
     /// The rest of a plan that is too long to publish at once. A successor plans it again.
     var backlog: [Goal] = []
+    /// The ``open`` partitions whose goals have made room for the backlog.
+    private var displaced: [PartitionID] = []
     /// How many goals at the end of the list the newest plan has added.
     private(set) var adoptedCount = 0
     /// What cannot be done, and why.
@@ -31,10 +33,11 @@ struct PlacementTarget: Codable {
 
     /// The partitions for which the planner is asked at once: their goals were given up, or are reached but not enough.
     var open: [PartitionID] {
-        goals.indices.filter { index in
-            guard let outcome = goals[index].outcome else { return false }
-            return outcome != .done || (goals[index].isOutdated && !Mutant.waitsForTheWholePlan.isActive)
-        }.map { goals[$0].partition }
+        displaced
+            + goals.indices.filter { index in
+                guard let outcome = goals[index].outcome else { return false }
+                return outcome != .done || (goals[index].isOutdated && !Mutant.waitsForTheWholePlan.isActive)
+            }.map { goals[$0].partition }
     }
 
     /// Replaces older goals by those of a new plan for the same groups. Groups that are on their way to other goals go
@@ -60,6 +63,7 @@ struct PlacementTarget: Codable {
         }
         goals = Array(finished.suffix(max(0, limit - goingOn.count - adopted.count))) + goingOn + adopted
         adoptedCount = adopted.count
+        displaced = []
     }
 
     /// Replaces finished goals by those of the backlog, before the brokers run out of work. Returns whether it did.
@@ -67,8 +71,11 @@ struct PlacementTarget: Codable {
         guard goals.indices.count(where: { !goals[$0].isOver }) <= limit / 4 else { return false }
         let waiting = goals.filter(\.isWaiting)
         let count = backlog.count
+        let formerlyOpen = open
         adopt(waiting + backlog, limit: limit)
         adoptedCount = count - backlog.count
+        let stillOpen = Set(open)
+        if !Mutant.refillsOverFailures.isActive { displaced = formerlyOpen.filter { !stillOpen.contains($0) } }
         return true
     }
 

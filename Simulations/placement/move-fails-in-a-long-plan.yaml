@@ -1,8 +1,9 @@
 # A node crashes just before it is to create a partition.
 #
-# Why this exists: the creation waits for that node, and status gives no reason for this partition.
+# Why this exists: the next part of the plan displaced the failed move, which then waited for the end of the plan.
 format: 1
-name: creation-waits-unexplained
+name: move-fails-in-a-long-plan
+about: A move that fails in a long plan is planned again at once.
 seeds: [95000350]
 run: {until: 39s}
 nodes:
