@@ -748,6 +748,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case abandonsEndedMoves = "abandons-ended-moves"
     /// A failed move is forgotten when the next part of a long plan takes its place.
     case refillsOverFailures = "refills-over-failures"
+    /// A repair picks another target before the broker has been asked a second time.
+    case believesOneRefusal = "believes-one-refusal"
 
     // In the brokers.
 

@@ -48,8 +48,11 @@ struct RefusedTargets: Codable {
         guard let (member, isLead) = step.target, !Mutant.insistsOnRefused.isActive else { return false }
         let place = place(of: step.partition, member, isLead: isLead)
         if let place, items[place].isFirm { return false }
+        // The agent asks again only at its next poll, and a replica's second choice may be in a worse rack.
+        let awaitsRetry = !isLead && !Mutant.believesOneRefusal.isActive
+        let delay = configuration.stabilize.multipliedSaturating(by: awaitsRetry ? 2 : 1)
         if let place, refusal != nil, items[place].generation == step.generation {
-            items[place].isFirm = now >= items[place].since + configuration.stabilize + patience
+            items[place].isFirm = now >= items[place].since + delay + patience
             return items[place].isFirm
         }
         if let place { items.remove(at: place) }
@@ -57,7 +60,7 @@ struct RefusedTargets: Codable {
         items.insert(
             Item(
                 partition: step.partition, member: member, isLead: isLead, text: refusal, generation: step.generation,
-                since: now, until: now + configuration.stabilize + patience + configuration.stallAfter),
+                since: now, until: now + delay + patience + configuration.stallAfter),
             at: items.partitioningIndex { $0.partition > step.partition })
         return false
     }
@@ -102,7 +105,7 @@ extension Situation {
                 return false
             }
             let isLed = diagnosis.isLed && diagnosis.group.leader.map(hasJustDied) == false
-            return (!isLed || !diagnosis.hasQuorum) && refusedTargets.forget(partition)
+            return (!isLed || !diagnosis.standing.canDecide) && refusedTargets.forget(partition)
         }
     }
 

@@ -1,8 +1,9 @@
 # A replica pauses for three seconds while its queue is repaired, in a cluster with two racks.
 #
-# Why this exists: the new replica joins the other two in their rack, although the other rack has a node left.
+# Why this exists: the broker refused the target once, and the new replica joined the other two in their rack.
 format: 1
-name: repair-crowds-a-rack
+name: pause-during-a-repair
+about: A refusal during a short pause does not send a replica to a worse rack.
 seeds: [95002503]
 run: {until: 246s}
 nodes:
