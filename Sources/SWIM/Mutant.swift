@@ -750,6 +750,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case refillsOverFailures = "refills-over-failures"
     /// A repair picks another target before the broker has been asked a second time.
     case believesOneRefusal = "believes-one-refusal"
+    /// The elections before and after a move count as one long election.
+    case mergesElections = "merges-elections"
 
     // In the brokers.
 

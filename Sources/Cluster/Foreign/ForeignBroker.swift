@@ -313,6 +313,12 @@ struct ForeignBroker: Codable {
                 continue
             }
             guard look.groups[place] != group else { continue }
+            // Only a leader changes the members, so an earlier election has ended.
+            if !group.members.elementsEqual(look.groups[place].members, by: { $0.name == $1.name }),
+                !Mutant.mergesElections.isActive
+            {
+                entries[place].leaderlessSince = nil
+            }
             look.groups[place] = group
             entries[place].isStale = true
             unsettled.append(place)

@@ -1,8 +1,9 @@
 # A drain transfers one stream's leadership twice, two seconds apart.
 #
-# Why this exists: two polls in a row each meet one of the elections, so health fails until the next poll.
+# Why this exists: two polls in a row each met one of the elections, so health failed until the next poll.
 format: 1
-name: two-elections-look-like-one
+name: two-elections-in-one-move
+about: Two leader changes in one move raise no alarm.
 seeds: [24]
 run: {warmup: 30s, until: 70s}
 nodes: {count: 6, config: {act: on-events}}
