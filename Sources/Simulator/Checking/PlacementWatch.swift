@@ -66,6 +66,8 @@ struct PlacementWatch {
     private var brokerGoneSince: [UInt64?]
     /// By node: when a leader began not to reach its broker, and when that ended; the last time only.
     private var unreached: [(since: UInt64, until: UInt64?)?]
+    /// By node: when its broker last returned after `recover_after` had passed.
+    private var returnedLateAt: [UInt64?]
     /// Whether an operator has cancelled moves or rolled them back.
     private(set) var hasTakenBack = false
     /// By node: whether an operator has confirmed its loss, so that its replicas can be recovered at once.
@@ -91,6 +93,7 @@ struct PlacementWatch {
         downSince = [UInt64?](repeating: 0, count: names.count)
         brokerGoneSince = [UInt64?](repeating: nil, count: names.count)
         unreached = [(since: UInt64, until: UInt64?)?](repeating: nil, count: names.count)
+        returnedLateAt = [UInt64?](repeating: nil, count: names.count)
         isGivenUp = [Bool](repeating: false, count: names.count)
         plans = [(epoch: UInt64, generation: UInt64)](repeating: (0, 0), count: names.count)
         newestMoves = [[Move]](repeating: [], count: names.count)
@@ -121,6 +124,11 @@ struct PlacementWatch {
     mutating func brokerChanged(at node: Int, isUp: Bool, at time: UInt64) {
         if isUp, downSince[node] == nil { isGivenUp[node] = false }
         brokerGoneSince[node] = isUp ? nil : brokerGoneSince[node] ?? time
+    }
+
+    /// A node's broker is about to start. If its repair is due, that may still begin until the coordinator has heard of it.
+    mutating func noteReturn(of node: Int, _ views: ObservedViews, at time: UInt64) {
+        if isRepairDue(of: node, views, at: time) { returnedLateAt[node] = time }
     }
 
     /// Records which brokers a leader does not reach now.
@@ -271,7 +279,7 @@ struct PlacementWatch {
             // must be missing, or the partition had too few replicas. And no replica may be taken from a node that went
             // away only recently.
             let isMissing = { (name: String) in
-                abandoned.contains(name) || mayRecover(name, views, processNames, at: time)
+                abandoned.contains(name) || mayRecover(name, views, processNames, newsTime: newsTime, at: time)
                     || wasUnreached(name, processNames, newsTime: newsTime, at: time)
             }
             // A move that replaces an unfinished one repeats what that one takes away.
@@ -314,21 +322,28 @@ struct PlacementWatch {
         }
     }
 
-    /// Whether a node has left, or has been down, or was seen as dead by some node, for nearly `recover_after`.
-    private func mayRecover(_ name: String, _ views: ObservedViews, _ processNames: [String], at time: UInt64) -> Bool {
+    /// Whether a node's repair is due, or was until no more than `newsTime` ago.
+    private func mayRecover(
+        _ name: String, _ views: ObservedViews, _ processNames: [String], newsTime: UInt64, at time: UInt64
+    ) -> Bool {
         let nodes = processNames.indices.filter { processNames[$0] == name }
         // A node that is known only from the reports of others has no name here.
         guard !nodes.isEmpty, views.count > 0 else { return true }
-        let delay = recoverAfter / 10 * 9
         return nodes.contains { node in
-            if let since = brokerGoneSince[node], isGivenUp[node] || since + delay <= time { return true }
-            if let since = downSince[node], isGivenUp[node] || since + delay <= time { return true }
-            return (0..<views.count).contains { observer in
-                switch views.state(of: node, at: observer) {
-                case .left: true
-                case .dead: views.since(of: node, at: observer) + delay <= time + views.tick
-                default: false
-                }
+            isRepairDue(of: node, views, at: time) || returnedLateAt[node].map { time - $0 <= newsTime } ?? false
+        }
+    }
+
+    /// Whether a node has left, or has been down, or was seen as dead by some node, for nearly `recover_after`.
+    private func isRepairDue(of node: Int, _ views: ObservedViews, at time: UInt64) -> Bool {
+        let delay = recoverAfter / 10 * 9
+        if let since = brokerGoneSince[node], isGivenUp[node] || since + delay <= time { return true }
+        if let since = downSince[node], isGivenUp[node] || since + delay <= time { return true }
+        return (0..<views.count).contains { observer in
+            switch views.state(of: node, at: observer) {
+            case .left: true
+            case .dead: views.since(of: node, at: observer) + delay <= time + views.tick
+            default: false
             }
         }
     }

@@ -49,6 +49,7 @@ extension Engine {
         brokers.processes[node].hasJoined = true
         brokers.processes[node].hasShutDown = false
         unsettleBrokers()
+        placement.noteReturn(of: node, observer.views, at: now)
         placement.brokerChanged(at: node, isUp: true, at: now)
         hosts[node].startsBroker = false
         scheduleBroker(node, at: now)

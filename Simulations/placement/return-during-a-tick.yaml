@@ -1,8 +1,9 @@
 # A node crashes during a network split and a change of voters.
 #
-# Why this exists: its replica is rebuilt before the node has been down for recover_after.
+# Why this exists: it has been dead for recover_after, so the repair is not early, although the node is back.
 format: 1
-name: early-repair-after-split
+name: return-during-a-tick
+about: A node returns while its repair is being planned.
 seeds: [95003449]
 run: {until: 70s}
 nodes:

@@ -1,8 +1,9 @@
 # Brokers restart slowly during a roll, and another one hangs.
 #
-# Why this exists: a restarting broker's replica is rebuilt before it has been down for recover_after.
+# Why this exists: it has been down for recover_after, so the repair is not early, although the broker is back.
 format: 1
-name: early-repair-in-roll
+name: return-behind-a-hung-leader
+about: A broker returns too late, and its hung leader cannot report that.
 seeds: [95003837]
 run: {until: 86s}
 nodes:
