@@ -25,10 +25,12 @@ extension Engine {
             observer.violate(.stopsUnnoticed, "a roll stops \(name), and \(loss)", at: now)
         }
         observer.evidence.add(.rolled)
+        // No agent can tell a start between its last poll and the command from one after the command.
+        let polledStarts = adapters.isEmpty ? nil : adapters[node].polledStarts
         promises.rolled = RolledNode(
             node: node, fault: roll.fault, until: now + roll.options.delay + roll.options.down,
             boots: hosts[node].boots,
-            brokerStarts: brokerStarts(of: node))
+            brokerStarts: polledStarts ?? brokerStarts(of: node))
     }
 
     mutating func watchEnd(of roll: SimulatedRoll) {

@@ -85,7 +85,7 @@ extension Engine {
         adapters[node].looking = SimulatedAdapter.Looking(
             look: look,
             focus: focus, beganAt: now, endsAt: now + (isHung ? Engine.lookTimeout : adapterDelay(of: node)),
-            isHung: isHung)
+            isHung: isHung, brokerStarts: brokers.processes[node].starts)
         if focus == nil { adapters[node].wholeLookAt = now + scenario.brokers.reportInterval }
         adapters[node].lookAt = adapters[node].wholeLookAt
     }
@@ -113,6 +113,7 @@ extension Engine {
     private mutating func end(_ looking: SimulatedAdapter.Looking, at node: Int) {
         let output = tell(input(after: looking, at: node), node)
         adapters[node].isLookTaken = output.isLookTaken
+        if looking.look != nil { adapters[node].polledStarts = looking.brokerStarts }
         if output.isPaced { wantLook(node, after: Engine.pacedPause, isWhole: false) }
         if output.needsFreshLook { wantLook(node) }
         adapters[node].unseen.removeAll { $0.at <= looking.beganAt }

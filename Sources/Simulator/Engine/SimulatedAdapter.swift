@@ -13,6 +13,8 @@ struct SimulatedAdapter {
         var endsAt: UInt64
         /// Whether the broker never answers it.
         var isHung: Bool
+        /// How often the broker had started.
+        var brokerStarts: UInt64
     }
 
     /// When the next look begins.
@@ -21,6 +23,8 @@ struct SimulatedAdapter {
     var wholeLookAt: UInt64 = 0
     /// Whether the node has taken the last look as it was.
     var isLookTaken = false
+    /// How often the broker had started at the last poll that succeeded.
+    var polledStarts: UInt64?
     var looking: Looking?
     var accounts = SimulatedBrokers.Accounts()
     /// The groups that the last look at all groups showed without a leader.

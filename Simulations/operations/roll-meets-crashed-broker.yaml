@@ -1,8 +1,9 @@
 # A broker is already down when a roll reaches it. The command does nothing, and the broker returns by itself.
 #
-# Why this exists: the roll counts that return as the restart, and the checker does not.
+# Why this exists: no poll can show that the broker returned just before the command.
 format: 1
 name: roll-meets-crashed-broker
+about: A broker that starts between its last poll and the command has restarted.
 seeds: [95000583]
 run: {until: 76s}
 nodes:
