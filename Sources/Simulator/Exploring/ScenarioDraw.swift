@@ -4,7 +4,7 @@
 /// one death that the cluster can bear, and then every group must become whole. Some seeds draw an ``OrdinaryDay``,
 /// an ``Outage`` or a ``LastingLoss``.
 package struct ScenarioDraw {
-    /// Faults begin before this second, and have ended by the next one. Then the cluster has until the last.
+    /// Faults begin before this second, and have ended by the next one. Then the cluster has at least until the last.
     private static let seconds = (faults: 90, quiet: 135, end: 300)
 
     private var stream: RandomStream
@@ -21,6 +21,8 @@ package struct ScenarioDraw {
     private var topics: [(name: String, replicas: Int)] = []
     /// Whether the broker of n3 has no agent at first.
     private var hasStranger = false
+    /// The size of all replicas together.
+    private var megabytes = 0
 
     private init(seed: UInt64) {
         self.seed = seed
@@ -56,12 +58,7 @@ package struct ScenarioDraw {
         kind = pick([nil, .kafka, .rabbitmq, .nats])
         let racks = pick([0, 0, 2, 3, 3, nodeCount])
         hasStranger = kind != nil && nodeCount > 4 && setUp.below(5) == 0
-        let (times, patience) = (ScenarioDraw.seconds, ScenarioDraw.seconds.end - ScenarioDraw.seconds.quiet)
-        var lines = [
-            "format: 1", "name: drawn", "seeds: [\(seed)]", "run: {until: \(times.end)s, quiet: \(patience)s}",
-            "nodes:",
-            "  count: \(nodeCount)",
-        ]
+        var lines = ["format: 1", "name: drawn", "seeds: [\(seed)]", "nodes:", "  count: \(nodeCount)"]
         if racks > 0 { lines.append("  racks: \(racks)") }
         let (act, isByLoad) = (modes.below(3) == 0 ? "on-events" : "always", modes.below(3) == 0)
         lines += [
@@ -71,16 +68,21 @@ package struct ScenarioDraw {
         ]
         for name in ["orders", "logs"].prefix(number(1...2)) {
             let factors = kind == .kafka ? [1, 2, 2, 3, 3] : nodeCount > 5 ? [3, 3, 3, 5] : [3, 3, 3, 3, 1, 2]
-            topics.append((name, pick(factors)))
+            let (replicas, partitions, size) = (pick(factors), number(1...6), pick([1, 10, 100, 400]))
+            topics.append((name, replicas))
+            megabytes += replicas * partitions * size
             lines.append(
-                "  - {name: \(name), partitions: \(number(1...6)), replicas: \(topics[topics.count - 1].replicas), "
-                    + "size: \(pick([1, 10, 100, 400]))MB\(isByLoad ? ", traffic: 2MB/s, skew: 10x" : "")}")
+                "  - {name: \(name), partitions: \(partitions), replicas: \(replicas), "
+                    + "size: \(size)MB\(isByLoad ? ", traffic: 2MB/s, skew: 10x" : "")}")
         }
         if let kind { lines.append("brokers: {\(brokerKeys(of: kind).joined(separator: ", "))}") }
         lines += ["links:", "  default: {latency: {uniform: {min: 1ms, max: 10ms}}}", "timeline:"]
         lines += timeline(under: act).map { "  - {at: \($0.at)ms, \($0.text)}" }
+        // One leader with a link of 100 MB/s may send every replica twice: to fill it, and to move it.
+        let patience = max(Self.seconds.end - Self.seconds.quiet, 2 * megabytes / 100)
         return lines + [
-            "expect:", "  eventually:", "    - {partitions: replicated, within: \(patience)s, after: quiet}",
+            "run: {until: \(Self.seconds.quiet + patience)s, quiet: \(patience)s}", "expect:", "  eventually:",
+            "    - {partitions: replicated, within: \(patience)s, after: quiet}",
             "    - {views: agree, within: 60s, after: quiet}",
         ]
     }
