@@ -83,6 +83,8 @@ class Broker(ABC):
     """Whether a message that was consumed can be read again."""
     moves_elect = False
     """Whether a move of the leader's replica ends with an election whose winner no client can choose."""
+    moves_end_early = False
+    """Whether a move may remove the old replica before the new one is in sync."""
     starters_win = False
     """Whether a member that starts may win the election of a group that has a leader."""
     names_leaders = True

@@ -37,7 +37,7 @@ class NATS(Broker):
         ("AUDIT", name) for name in ("orders", "y2026", "Aufträge")]
     later = [("SHOP", "refunds")]
     two_looks, failover = 7, 20
-    moves_elect = True
+    moves_elect = moves_end_early = True
 
     def set_up(self) -> None:
         ports = iter(free_ports(socket.SOCK_STREAM, 3 * len(self.names)))

@@ -45,7 +45,8 @@ class Cluster:
     def habits(self) -> Habits:
         broker = self.broker
         return Habits(
-            broker.two_looks, broker.failover, broker.names_leaders, broker.full_disk_blocks_all, broker.starters_win, broker.moves_elect)
+            broker.two_looks, broker.failover, broker.names_leaders, broker.full_disk_blocks_all, broker.starters_win, broker.moves_elect,
+            broker.moves_end_early)
 
     def now(self) -> float:
         return round(time.monotonic() - self.began, 3)

@@ -18,6 +18,7 @@ class Habits:
     full_disk_blocks_all: bool
     starters_win: bool = False
     moves_elect: bool = False
+    moves_end_early: bool = False
 
 
 @dataclass

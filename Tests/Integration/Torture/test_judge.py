@@ -502,6 +502,23 @@ class OrdinaryDay(Day):
         self.group(52, 53, in_sync=["n1", "n2"])
         self.expect()
 
+    def test_a_move_that_may_have_ended_early_excuses_only_under_replication(self):
+        self.chore.moves = True
+        self.group(55, 60, members=["n1", "n2", "n3", "n4"])
+        self.group(60, 201, members=["n1", "n2", "n4"], in_sync=["n1", "n2", "n4"])
+        alarm = Answer("health", "n1", 60, 60.1, 5, "not healthy: 1 stream with too few replicas in sync")
+        self.history.answers = [alarm]
+        self.expect((ALARM, 60, None))
+        self.history.habits = replace(self.history.habits, moves_end_early=True)
+        self.expect()
+        self.history.answers = [replace(alarm, text="not healthy: 1 stream without a leader")]
+        self.expect((ALARM, 60, None))
+        self.history.answers = [replace(alarm, begin=70, end=70.1)]
+        self.expect((ALARM, 70, None))
+        self.history.answers = [alarm]
+        self.group(59, 60, in_sync=["n1", "n2", "n3", "n4"])
+        self.expect((ALARM, 60, None))
+
     def test_a_stopped_process_excuses_an_alarm_for_two_looks(self):
         self.fault("stop", "agent", "n2", 55, 60)
         self.answer("health", 66, status=5)
