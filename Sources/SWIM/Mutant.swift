@@ -752,6 +752,10 @@ package enum Mutant: String, CaseIterable, Sendable {
     case believesOneRefusal = "believes-one-refusal"
     /// The elections before and after a move count as one long election.
     case mergesElections = "merges-elections"
+    /// A confirmed loss of a broker is void once its agent dies, too.
+    case voidsConfirmedLosses = "voids-confirmed-losses"
+    /// `status` recommends confirming the loss of a broker that the local agent knows to run.
+    case confirmsRunningBrokers = "confirms-running-brokers"
 
     // In the brokers.
 

@@ -31,7 +31,7 @@ extension Situation {
             if entry.state == nil || entry.since <= time || loss.author == entry.id { return time }
             // It also covers a broker that was lost by then, whatever becomes of its agent.
             let wasBrokerLost = entry.brokerGoneFirstAt.map { $0 + configuration.stabilize <= time } ?? false
-            if wasBrokerLost, !Mutant.confirmsOnlyAgents.isActive { return time }
+            if wasBrokerLost, !Mutant.voidsConfirmedLosses.isActive { return time }
         }
         guard !entry.isBrokerSeen else { return nil }
         return entry.isConfirmed || loss != nil ? entry.goneSince + configuration.recoverAfter : nil

@@ -57,7 +57,8 @@ private struct Advisor {
         holders = health.partitions.away
         // The command goes by what this node knows now, and the coordinator's holds may be older.
         let running = view.members.filter { view.runningBrokers.contains($0.member.id) }.map(\.member.name)
-        missingBrokers = Set(missing).subtracting(agentless + running).sorted()
+        let excused = Mutant.confirmsRunningBrokers.isActive ? agentless : agentless + running
+        missingBrokers = Set(missing).subtracting(excused).sorted()
     }
 
     /// Whether the cluster still waits for its first majority: no epoch is known, and the missing voters never joined.
