@@ -105,7 +105,8 @@ extension Situation {
                 return false
             }
             let isLed = diagnosis.isLed && diagnosis.group.leader.map(hasJustDied) == false
-            return (!isLed || !diagnosis.standing.canDecide) && refusedTargets.forget(partition)
+            let hasQuorum = diagnosis.hasQuorum && diagnosis.standing.reached >= diagnosis.standing.neededToDecide
+            return (!isLed || !hasQuorum) && refusedTargets.forget(partition)
         }
     }
 
