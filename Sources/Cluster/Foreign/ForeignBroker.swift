@@ -314,8 +314,8 @@ struct ForeignBroker: Codable {
             }
             guard look.groups[place] != group else { continue }
             // Only a leader changes the members, so an earlier election has ended.
-            if !group.members.elementsEqual(look.groups[place].members, by: { $0.name == $1.name }),
-                !Mutant.mergesElections.isActive
+            if entries[place].leaderlessSince != nil, !Mutant.mergesElections.isActive,
+                group.members.map(\.name).sorted() != look.groups[place].members.map(\.name).sorted()
             {
                 entries[place].leaderlessSince = nil
             }
