@@ -322,7 +322,7 @@ struct PlacementWatch {
         }
     }
 
-    /// Whether a node's repair is due, or was until no more than `newsTime` ago.
+    /// Whether a node has left, or its repair is due, or was until no more than `newsTime` ago.
     private func mayRecover(
         _ name: String, _ views: ObservedViews, _ processNames: [String], newsTime: UInt64, at time: UInt64
     ) -> Bool {
@@ -330,21 +330,19 @@ struct PlacementWatch {
         // A node that is known only from the reports of others has no name here.
         guard !nodes.isEmpty, views.count > 0 else { return true }
         return nodes.contains { node in
-            isRepairDue(of: node, views, at: time) || returnedLateAt[node].map { time - $0 <= newsTime } ?? false
+            if (0..<views.count).contains(where: { views.state(of: node, at: $0) == .left }) { return true }
+            return isRepairDue(of: node, views, at: time) || returnedLateAt[node].map { time - $0 <= newsTime } ?? false
         }
     }
 
-    /// Whether a node has left, or has been down, or was seen as dead by some node, for nearly `recover_after`.
+    /// Whether a node has been down, or was seen as dead by some node, for nearly `recover_after`.
     private func isRepairDue(of node: Int, _ views: ObservedViews, at time: UInt64) -> Bool {
         let delay = recoverAfter / 10 * 9
         if let since = brokerGoneSince[node], isGivenUp[node] || since + delay <= time { return true }
         if let since = downSince[node], isGivenUp[node] || since + delay <= time { return true }
         return (0..<views.count).contains { observer in
-            switch views.state(of: node, at: observer) {
-            case .left: true
-            case .dead: views.since(of: node, at: observer) + delay <= time + views.tick
-            default: false
-            }
+            views.state(of: node, at: observer) == .dead
+                && views.since(of: node, at: observer) + delay <= time + views.tick
         }
     }
 

@@ -44,12 +44,14 @@ extension Engine {
         guard !brokers.groups.isEmpty, hasBroker(node) else { return }
         if !keepsDisk { brokers.loseData(of: node, at: now, brokerReach) }
         settleBrokers()
-        if !hosts[node].isBrokerUp { brokers.processes[node].starts += 1 }
+        if !hosts[node].isBrokerUp {
+            brokers.processes[node].starts += 1
+            placement.noteReturn(of: node, observer.views, at: now)
+        }
         (hosts[node].isBrokerUp, hosts[node].brokerCrashedAt) = (true, nil)
         brokers.processes[node].hasJoined = true
         brokers.processes[node].hasShutDown = false
         unsettleBrokers()
-        placement.noteReturn(of: node, observer.views, at: now)
         placement.brokerChanged(at: node, isUp: true, at: now)
         hosts[node].startsBroker = false
         scheduleBroker(node, at: now)
