@@ -5,14 +5,26 @@ from pathlib import Path
 
 # The first import says where the others are.
 from foreign_brokers import Check, Failure
+from children import wait_until
 from nats import NATS
 
 KEY = ("SHOP", "orders")
 MOVES = 12
+MOVE_IN_PROGRESS = 10124
 
 
 class Cluster(NATS):
     queues = [KEY]
+
+    def begin_move(self, old: str, new: str) -> bool:
+        """Returns False while the meta group has not recorded the end of the previous move."""
+        try:
+            self.request_at(old, "SYS", f"ACCOUNT.STREAM.MOVE.{'.'.join(KEY)}", {"server": old, "tags": [f"node:{new}"]})
+        except OSError as error:
+            if str(MOVE_IN_PROGRESS) in str(error):
+                return False
+            raise
+        return True
 
     def flood(self, seconds: float) -> None:
         """Publishes without waiting, so that messages share an entry of the Raft log with the end of a move."""
@@ -55,7 +67,7 @@ class CopiesCheck(Check):
         group = self.observer.groups[KEY]
         old = max(name for name in group.members if name != group.leader)
         new = next(name for name in self.broker.names if name not in group.members)
-        self.broker.request_at(old, "SYS", f"ACCOUNT.STREAM.MOVE.{'.'.join(KEY)}", {"server": old, "tags": [f"node:{new}"]})
+        wait_until("NATS to end the previous move", lambda: self.broker.begin_move(old, new), 30)
         self.broker.flood(1.5)
         with contextlib.suppress(Failure):
             self.observer.wait("the copy", lambda: self.observer.are_whole([*group.members.keys() - {old}, new]), [], 30)
