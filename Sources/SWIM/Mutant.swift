@@ -756,6 +756,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case voidsConfirmedLosses = "voids-confirmed-losses"
     /// `status` recommends confirming the loss of a broker that the local agent knows to run.
     case confirmsRunningBrokers = "confirms-running-brokers"
+    /// A crashed follower counts as in sync while its leader lists no follower at all.
+    case forgetsOmittedFollowers = "forgets-omitted-followers"
 
     // In the brokers.
 
