@@ -299,10 +299,10 @@ extension Engine {
     }
 
     /// The node that receives orders of operators by default: the first one that is up. Nodes that have just started
-    /// and are still catching up are avoided.
+    /// and are still catching up are avoided, and so are those that are leaving.
     var operatorsAgent: Int? {
         let up = hosts.indices.filter { hosts[$0].isUp }
-        return up.first { !nodes[$0].isCatchingUp } ?? up.first
+        return up.first { !nodes[$0].isCatchingUp && !nodes[$0].isLeaving } ?? up.first
     }
 
     /// An operator gives a directive to a node. Objections of the node are counted.
