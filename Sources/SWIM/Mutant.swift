@@ -758,6 +758,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case confirmsRunningBrokers = "confirms-running-brokers"
     /// A crashed follower counts as in sync while its leader lists no follower at all.
     case forgetsOmittedFollowers = "forgets-omitted-followers"
+    /// A rollback brings back the surplus replica of an unfinished move.
+    case restoresHalfMoves = "restores-half-moves"
 
     // In the brokers.
 

@@ -87,3 +87,16 @@ extension Coordinator {
         reviewAt = situation.now
     }
 }
+
+extension PlacementTarget.Goal {
+    /// What a rollback restores: the group as it is now, without the surplus that an unfinished move has left.
+    func origin(in partition: Diagnosis) -> GroupChange {
+        let group = partition.group
+        let surplus = min(partition.surplusVoters.count, max(0, group.voters.count - partition.replicationFactor))
+        let leaving = group.voters.filter { !change.target.contains($0) }
+        let dropped = Mutant.restoresHalfMoves.isActive ? [] : leaving.prefix(surplus)
+        return GroupChange(
+            target: group.voters.filter { !dropped.contains($0) },
+            leader: group.leader.flatMap { dropped.contains($0) ? nil : $0 })
+    }
+}

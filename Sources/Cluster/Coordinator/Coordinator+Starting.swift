@@ -110,7 +110,7 @@ extension Coordinator {
             (rates[source.id], transfer.sender) = (rate, source.id)
         }
         if goal.isBrief { batches.noteStart(configuration.scale, at: now) }
-        if let group, goal.former == nil { goal.former = GroupChange(target: group.voters, leader: group.leader) }
+        if let partition, goal.former == nil { goal.former = goal.origin(in: partition) }
         goal.transfer = transfer
         advance(&goal, transfer, in: table, Brakes())
         tell(&goal)
