@@ -78,7 +78,9 @@ struct GroupRules {
         if let hasty = hastyRemoval(before, after, added: added, removed: removed) {
             result.append((.replacementFirst, "\(change): \(hasty)"))
         }
-        let isUrgent = removed.contains { !isUp($0) || cutOff.contains($0) }
+        let isUrgent = removed.contains { id in
+            !isUp(id) || cutOff.contains(id) || indices[id].flatMap { before.replica(at: $0) }?.isStopped == true
+        }
         // A lost member goes first, whatever its rack. Then only the members that have joined for it are a choice.
         let chosen = isUrgent ? old.voters.dropFirst(before.replicationFactor).filter(new.voters.contains) : new.voters
         let settled = old.voters.count > before.replicationFactor && !after.isRestoring ? chosen : added
