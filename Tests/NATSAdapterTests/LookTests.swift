@@ -57,6 +57,15 @@ import Testing
         #expect(host.stream.json("members") == #"{"n1":0,"n2":0,"n3":0}"#)
     }
 
+    @Test func theFirstPollOfABusyStreamShowsNoLag() {
+        var end = 7
+        host.onRequest = { _ in
+            end += 1
+            lead(end: end, others: end - 1)
+        }
+        #expect(host.stream.json("members") == #"{"n1":0,"n2":0,"n3":0}"#)
+    }
+
     @Test func messagesSinceAPollAMinuteAgoAreNotOnTheirWay() {
         lead(end: 7, others: 7)
         _ = host.look()

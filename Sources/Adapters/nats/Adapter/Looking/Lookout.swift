@@ -91,11 +91,7 @@ struct Lookout {
         let (taken, own) = (now, connection.name)
         listing = nil
         noteMoves(in: connection.takeNotices())
-        let census = try ask(listsConsumers ? .consumers : .streams(), through: connection)
-        if taken - endsTakenAt >= Self.longestTransit { ends = [:] }
-        endsTakenAt = taken
-        var streams = StreamGroup.all(in: census, own: own, names: &names, ends: ends, leaving: leaving)
-        ends = streams.compactMapValues { $0.group.leader == nil ? nil : $0.end }
+        var (census, streams) = try listStreams(listsConsumers ? .consumers : .streams(), through: connection)
         leaving = leaving.filter { streams[$0.key] != nil }
         arrivals.mark(&streams, by: census, at: taken)
         gaps.mark(&streams, by: census, at: taken)
@@ -118,6 +114,25 @@ struct Lookout {
             contract: contract, taken: taken)
         self.listing = listing
         return (census, listing)
+    }
+
+    /// Only an earlier listing tells a follower's lag from messages in transit. Without one, a quick listing that shows
+    /// any lag is repeated.
+    private mutating func listStreams(
+        _ detail: Census.Detail, through connection: Connection
+    ) throws(Failure) -> (Census, [GroupKey: StreamGroup]) {
+        let began = now
+        let census = try ask(detail, through: connection)
+        if began - endsTakenAt >= Self.longestTransit { ends = [:] }
+        let isFirst = ends.isEmpty
+        let streams = StreamGroup.all(in: census, own: connection.name, names: &names, ends: ends, leaving: leaving)
+        ends = streams.compactMapValues { $0.group.leader == nil ? nil : $0.end }
+        endsTakenAt = began
+        guard isFirst, !ends.isEmpty, now - began < .seconds(1),
+            streams.values.contains(where: { $0.group.members.values.contains { $0 ?? 0 > 0 } })
+        else { return (census, streams) }
+        servers.host.sleep(for: .milliseconds(100))
+        return try listStreams(detail, through: connection)
     }
 
     private mutating func ask(_ detail: Census.Detail, through connection: Connection) throws(Failure) -> Census {
