@@ -67,8 +67,9 @@ class Routine:
         ) as process:
             while not cluster.wait(lambda: process.poll() is not None, 0.2):
                 is_asked = bool(self.restarts.waiting())
-                # Ctrl-C may come amid a restart, too.
-                if cluster.now() - begin + 10 * is_asked > min(interruption, PATIENCE):
+                # Ctrl-C may come amid a restart, too. But without its roll, a broker that outlasts recover_after is rightly replaced.
+                is_slow = is_asked and self.restarts.manner == "starts-slowly"
+                if not is_slow and cluster.now() - begin + 10 * is_asked > min(interruption, PATIENCE):
                     os.killpg(process.pid, signal.SIGINT if interruption < PATIENCE else signal.SIGKILL)
                     interruption = NEVER
                 if is_asked:

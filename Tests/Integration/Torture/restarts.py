@@ -51,12 +51,17 @@ class RestartCommand:
         self.excuses = 0
         """How often the roll may still fail at its timeout."""
 
+    @property
+    def manner(self) -> str:
+        """That of the next call."""
+        return self.manners[self.served % len(self.manners)]
+
     def waiting(self) -> list[str]:
         return [self.cluster.shortened(name) for name in self.asked.read_text().split()[self.served:]]
 
     def serve(self, roll: subprocess.Popen[bytes]) -> None:
         """Does what the next call of the command does."""
-        node, manner = self.waiting()[0], self.manners[self.served % len(self.manners)]
+        node, manner = self.waiting()[0], self.manner
         self.served += 1
         self.cluster.tell(f"  the command for {node} {manner}")
         if manner in ("does-nothing", "hangs"):
