@@ -73,10 +73,10 @@ def day(broker: str, name: str, kind: str) -> Check:
         f'{PYTHON} Tests/Integration/Torture {broker} --seed "$SEED" --day {kind} --muster {MUSTER} --adapters {ADAPTERS} --output "$OUT"')
 
 
-def upgrade(broker: str, options: str = "") -> Check:
+def upgrade(broker: str) -> Check:
     return with_broker(
         broker, "upgrade", scripts("measure-moves", "measuring.py", "own_tools.py"),
-        f'Tests/Integration/measure-moves {MUSTER} {broker} {options} --adapters {ADAPTERS} --output "$OUT" '
+        f'Tests/Integration/measure-moves {MUSTER} {broker} --adapters {ADAPTERS} --output "$OUT" '
         '--upgrade-from "$PREVIOUS/root/usr/bin/muster" --old-adapters "$PREVIOUS/root/usr/lib/muster"', uses_previous=True)
 
 
@@ -126,8 +126,7 @@ CHECKS = [
     installation("install-ubuntu", "noble", UBUNTU),
     adapter("nats", "newest"),
     upgrade("nats"),
-    # With 3,000 partitions on two cores, the previous release's drain fails writes even without an upgrade.
-    upgrade("kafka", "--groups 300 --maximum-moves 10"),
+    upgrade("kafka"),
     day("nats", "faults", "bad"),
     day("nats", "ordinary", "ordinary"),
     adapter("kafka"),
