@@ -23,25 +23,11 @@ extension ClusterNode {
     /// Handles a report of the local broker.
     mutating func takeReport(_ reports: [ReplicaReport], at now: Instant) {
         witness.noteSightings(in: reports.lazy.map(\.seenBrokers), at: now)
-        var reports = trafficMeter.measure(reports, in: replication.state.partitions, at: now)
-        keepOmissions(in: &reports)
+        let reports = trafficMeter.measure(reports, in: replication.state.partitions, at: now)
         replication.report(readable(openMoves.labelled(reports)), at: now)
         statistics.rejectedReports = replication.rejectedReports
         publishAgentless(at: now)
         noteBroker(isPresent: true, at: now)
-    }
-
-    /// A leader that lists no follower may be unable to tell. But if it has just left out some, none is in sync now.
-    private func keepOmissions(in reports: inout [ReplicaReport]) {
-        guard foreign == nil, !Mutant.forgetsOmittedFollowers.isActive else { return }
-        let local = local
-        for index in reports.indices where reports[index].group.leader == local && reports[index].inSync.isEmpty {
-            let former = replication.state.partitions.report(on: reports[index].partition, by: local)
-            guard former?.peers?.omitted.isEmpty == false, reports[index].peers == nil else { continue }
-            var peers = ReplicaReport.Peers()
-            peers.omitted = reports[index].group.voters.filter { $0 != local }
-            reports[index].peers = peers
-        }
     }
 
     /// Handles what has changed since the last report of the local broker.
@@ -60,7 +46,7 @@ extension ClusterNode {
     /// The reports as every member can read them.
     private func readable(_ reports: [ReplicaReport]) -> [ReplicaReport] {
         let (version, local) = (reportVersion, local)
-        let isPlain = version == Self.restartVersion && reports.allSatisfy { $0.inSync.isEmpty }
+        let isPlain = version == Self.restartVersion && reports.allSatisfy { !$0.tellsInSync }
         return isPlain ? reports : reports.map { $0.readable(inVersion: version, of: local) }
     }
 

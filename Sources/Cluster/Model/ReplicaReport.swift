@@ -23,8 +23,10 @@ public struct ReplicaReport: Hashable, Codable, Sendable {
     public var upcomingVoters: [MemberID] = []
     /// Other members that hold everything and that the broker hears now, as far as it can tell. A leader names its
     /// followers, a follower its leader. While a member's agent is missing, this shows that its broker is healthy.
-    /// Empty: the broker cannot tell.
+    /// Empty: the broker cannot tell. So a leader with no follower in sync names itself.
     public var inSync: [MemberID] = []
+    /// True if ``inSync`` is empty although the broker can tell, as when a message has an empty list.
+    package var hasNoneInSync: Bool?
     /// Why the broker refuses what is desired of the partition, for people; nil if it does not refuse.
     public var refusal: String?
     /// How many bytes have been written to the partition, counted from any start; nil if the broker does not tell, or
@@ -70,6 +72,9 @@ public struct ReplicaReport: Hashable, Codable, Sendable {
         get { voting != .promoted }
         set { voting = newValue ? .atOnce : .promoted }
     }
+
+    /// Whether the broker has said which members are in sync.
+    var tellsInSync: Bool { !inSync.isEmpty || (hasNoneInSync == true && !Mutant.forgetsOmittedFollowers.isActive) }
 
     /// Creates a report.
     public init(partition: PartitionID, group: GroupConfiguration, bytes: UInt64, totalBytes: UInt64, isCaughtUp: Bool)

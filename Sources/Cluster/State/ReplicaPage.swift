@@ -212,11 +212,11 @@ extension ReplicaReport: PageElement {
     /// broker sees, a leader's report has the voters that it does not name.
     func readable(inVersion version: Int, of local: MemberID) -> ReplicaReport {
         var report = self
-        if peers == nil, group.leader == local, !inSync.isEmpty {
+        if peers == nil, group.leader == local, tellsInSync {
             report.peers = Peers()
             report.peers?.omitted = group.voters.filter { $0 != local && !inSync.contains($0) }
         }
-        report.inSync = []
+        (report.inSync, report.hasNoneInSync) = ([], nil)
         guard version < ClusterNode.restartVersion else { return report }
         report.copyStopsWrites = nil
         report.surplusVoters = nil

@@ -109,6 +109,7 @@ package enum ReportReading {
         report.inSync = try members(record.inSync ?? [], at: place + ".inSync").filter {
             voters.contains($0) || learners.contains($0)
         }
+        if record.inSync != nil, report.inSync.isEmpty { report.hasNoneInSync = true }
         return report
     }
 

@@ -62,6 +62,7 @@ extension SimulatedBrokers {
                 partition: group.partition, group: replica.known, bytes: replica.bytes, totalBytes: group.size,
                 isCaughtUp: replica.bytes == group.size)
             report.inSync = peersInSync(of: node, in: group, reach)
+            if report.inSync.isEmpty { report.hasNoneInSync = true }
             if report.isCaughtUp { report.written = group.written }
             if process.lie == .progress { embellish(&report, since: process.liesSince, at: time) }
             if let claim = process.claims[index], claim.index > report.group.index { report.group = claim }

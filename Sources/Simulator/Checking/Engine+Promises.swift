@@ -124,10 +124,8 @@ extension Engine {
         guard group.exists, voters.allSatisfy({ brokers.processes[$0].lie == nil }) else { return false }
         let wanted = min(group.replicationFactor, voters.count)
         guard scenario.brokers.areForeign else {
-            // A leader that names no follower cannot be told from one that does not know.
             guard let leader = brokers.node(leading: index), reach(leader, leader) else { return false }
-            return (1..<max(1, wanted - 1)).contains(
-                voters.count { $0 != leader && reach(leader, $0) && group.isCaughtUp($0) })
+            return voters.count { $0 != leader && reach(leader, $0) && group.isCaughtUp($0) } < wanted - 1
         }
         if group.isHidden { return voters.contains { hosts[$0].isUp } }
         guard !voters.allSatisfy({ reach(voters[0], $0) && group.isServing($0) }) else { return false }

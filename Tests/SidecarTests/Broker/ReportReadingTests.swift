@@ -47,6 +47,12 @@ import Testing
         #expect(try Self.read(Self.report(leaderless)).first?.report.group.leader == nil)
     }
 
+    @Test func anEmptyListIsNotAMissingOne() throws {
+        let fields: [[String: String]] = [[:], ["inSync": "[]"], ["inSync": "[\"\(Self.other)\"]"]]
+        let replicas = try fields.flatMap { try Self.read(Self.report(Self.replica($0))) }
+        #expect(replicas.map(\.report.hasNoneInSync) == [nil, true, nil])
+    }
+
     @Test func theWriteCounterIsOptional() throws {
         let replicas = try Self.read(
             Self.report(Self.replica(["written": "70"]), Self.replica(["partition": "\"t/2\""])))

@@ -1,8 +1,9 @@
 # The only follower of a custom broker's partition crashes beside its running agent.
 #
-# Why this exists: the leader's empty inSync counts as "cannot tell", so health passes until the follower's report expires.
+# Why this exists: the leader's empty inSync counted as "cannot tell", so health passed until the follower's report expired.
 format: 1
 name: only-follower-crashes
+about: Health fails as soon as a leader lists no follower.
 seeds: [1]
 run: {warmup: 30s, until: 50s}
 nodes: {count: 2}
