@@ -760,6 +760,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case forgetsOmittedFollowers = "forgets-omitted-followers"
     /// A rollback brings back the surplus replica of an unfinished move.
     case restoresHalfMoves = "restores-half-moves"
+    /// A refusal counts against its target although a suspect member leaves the group without a quorum.
+    case blamesTargetsOfSuspects = "blames-targets-of-suspects"
 
     // In the brokers.
 

@@ -105,7 +105,8 @@ extension Situation {
                 return false
             }
             let isLed = diagnosis.isLed && diagnosis.group.leader.map(hasJustDied) == false
-            let hasQuorum = diagnosis.hasQuorum && diagnosis.standing.reached >= diagnosis.standing.neededToDecide
+            let isReached = diagnosis.standing.reached >= diagnosis.standing.neededToDecide
+            let hasQuorum = diagnosis.hasQuorum && (isReached || Mutant.blamesTargetsOfSuspects.isActive)
             return (!isLed || !hasQuorum) && refusedTargets.forget(partition)
         }
     }
