@@ -55,8 +55,8 @@ extension Engine {
             act(.step(fault: index, .approve(proposal: id)), at: now + delay)
         case .followRemedies:
             followRemedies(of: index)
-        case .direct(let directive, let through):
-            if let node = through ?? operatorsAgent { direct(directive, through: node) }
+        case .direct:
+            perform(.direct, of: index)
         case .directCarefully(let directive, let through):
             guard let node = through ?? operatorsAgent, hosts[node].isUp else { break }
             if preflight(.order(.directives([directive])), at: node).refusal() == nil {
@@ -192,6 +192,13 @@ extension Engine {
             if hosts[node].state == .crashed { start(node, keepsState: true) }
         case .rotate(let node):
             if case .rotateKey(let rotation) = scenario.timeline[index].action { rotate(node, rotation) }
+        case .direct:
+            guard case .direct(let directive, let through) = scenario.timeline[index].action else { return }
+            if let node = through ?? operatorsAgent { return direct(directive, through: node) }
+            switch directive {
+            case .resume, .uncordon: act(.step(fault: index, step), at: now + 1_000_000_000)
+            default: break
+            }
         case .approve(let proposal):
             guard let node = operatorsAgent else { return }
             if nodes[node].approve(proposal, at: hosts[node].clock(at: now), into: &effects) != nil {

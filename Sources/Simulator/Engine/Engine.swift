@@ -40,6 +40,8 @@ struct Engine: ~Copyable {
         case stopBroker(node: Int)
         /// The agent of a stopped node starts. Its broker follows some seconds later.
         case startAgent(node: Int)
+        /// An operator gives a directive. One that ends another is retried while no agent runs.
+        case direct
         /// An operator approves a proposal that they have read.
         case approve(proposal: UInt32)
         /// An operator reads the remedies.
