@@ -152,6 +152,17 @@ import Testing
 
     // MARK: - On the wire
 
+    @Test func aLeaderCanSayThatNoFollowerIsInSync() {
+        func omitted(inSync: [MemberID] = [], hasNone: Bool? = nil) -> [MemberID]? {
+            var report = ReplicaReport.fixture(0, voters: [1, 2, 3])
+            (report.inSync, report.hasNoneInSync) = (inSync, hasNone)
+            return report.readable(inVersion: 5, of: .fixture(1)).peers?.omitted
+        }
+        #expect(omitted() == nil)
+        #expect(omitted(hasNone: true) == [.fixture(2), .fixture(3)])
+        #expect(omitted(inSync: [.fixture(1)]) == [.fixture(2), .fixture(3)])
+    }
+
     @Test func whatALeaderSaysIsPublishedOnlyToMembersThatReadIt() throws {
         var report = ReplicaReport.fixture(0, voters: [1, 2, 3, 4])
         report.inSync = [.fixture(2)]

@@ -21,7 +21,7 @@ public struct ReplicaReport: Hashable, Codable, Sendable {
     public var preferredLeader: MemberID?
     /// The voters once the broker has finished the change that it is making by itself; empty if it makes none.
     public var upcomingVoters: [MemberID] = []
-    /// Other members that hold everything and that the broker hears now, as far as it can tell. A leader names its
+    /// Members that hold everything and that the broker hears now, as far as it can tell. A leader names its
     /// followers, a follower its leader. While a member's agent is missing, this shows that its broker is healthy.
     /// Empty: the broker cannot tell. So a leader with no follower in sync names itself.
     public var inSync: [MemberID] = []
