@@ -24,8 +24,6 @@ package struct Scale: Hashable, Codable, Sendable {
     var batchSizes: (first: Int, least: Int) { (max(4, limit(2_000)), limit(100)) }
     /// A page of reports takes new ones up to this size.
     var pageFill: Int { max(100, 700 / factor) }
-    /// With more pages of reports, a higher number of them is announced only after a while.
-    var fewPages: Int { limit(16) }
 
     /// The pause after work on some items, so that it takes a fixed share of the time. Small work needs none.
     ///

@@ -130,6 +130,20 @@ import Testing
         #expect(isUnchanged)
     }
 
+    /// An announced page that is missing means that the broker is gone.
+    @Test func aNewPageIsPublishedBeforeItIsAnnounced() throws {
+        var (state, hosted) = (ReplicatedState.fixture(1), HostedReplicas())
+        let now = Instant(nanoseconds: 0)
+        hosted.update([], at: now)
+        _ = hosted.publish(into: &state, at: now)
+        hosted.update([.fixture(1)], at: now)
+        let first = hosted.publish(into: &state, at: now).map(\.entry.key.kind)
+        #expect(first == [.replicas])
+        let deadline = try #require(hosted.deadline)
+        let later = hosted.publish(into: &state, at: deadline).map(\.entry.key.kind)
+        #expect(later == [.inventory])
+    }
+
     @Test func badReportsAreLeftOut() {
         var state = ReplicatedState.fixture(1)
         var hosted = HostedReplicas()

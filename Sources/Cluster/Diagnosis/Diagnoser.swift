@@ -61,7 +61,7 @@ struct Diagnoser: BrokerEvidence {
         // The leader speaks for a new member until that one's agent has polled again. But it cannot tell a replica on a
         // failed disk from one that is behind.
         if report == nil, node.hasFailedDisk || replica.condition >= .unknown {
-            // A node's reports are incomplete for a moment whenever they get another page. The delay goes on then.
+            // A node's reports are incomplete for a moment whenever a poll fails. The delay goes on then.
             let goesOn = Mutant.restartsLossDelays.isActive ? node.hasReported : node.standing.isPresent
             replica.missingSince = (goesOn ? former?[id]?.missingSince : nil) ?? (node.hasReported ? now : nil)
         }

@@ -38,7 +38,6 @@ struct HostedReplicas: Codable {
         var isBrokerAbsent: Bool
     }
 
-    private let scale: Scale
     private(set) var pager: Pager<ReplicaPage>
     private var states: [PageState] = []
     /// When the next page may be published whose replicas have only grown.
@@ -60,7 +59,6 @@ struct HostedReplicas: Codable {
     private var floor: UInt64?
 
     init(scale: Scale = Scale()) {
-        self.scale = scale
         pager = Pager(empty: ReplicaPage(), scale: scale)
     }
 
@@ -168,7 +166,7 @@ struct HostedReplicas: Codable {
         let present = Extent(pages: pager.pages.count, isBrokerAbsent: isBrokerAbsent)
         if present != extent {
             let hasOnlyGrown = extent.map { !$0.isBrokerAbsent && !isBrokerAbsent && $0.pages < present.pages }
-            let waits = hasOnlyGrown == true && present.pages > scale.fewPages && !Mutant.announcesPagesAtOnce.isActive
+            let waits = hasOnlyGrown == true && !Mutant.announcesPagesAtOnce.isActive
             (extent, announceAt) = (present, waits ? now + Self.pagesPatience : now)
         }
         guard force || announceAt.map({ $0 <= now }) ?? false else { return nil }
