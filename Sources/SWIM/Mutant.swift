@@ -762,6 +762,10 @@ package enum Mutant: String, CaseIterable, Sendable {
     case restoresHalfMoves = "restores-half-moves"
     /// A refusal counts against its target although a suspect member leaves the group without a quorum.
     case blamesTargetsOfSuspects = "blames-targets-of-suspects"
+    /// A move to a new node also removes the replicas that an operator has added.
+    case joinersShrink = "joiners-shrink"
+    /// A plan that replaces a running move removes the replicas that an operator has added.
+    case replansShrink = "replans-shrink"
 
     // In the brokers.
 

@@ -95,6 +95,9 @@ extension Coordinator {
             let (row, partition) = (table.rows[number], situation.diagnoses[number])
             if let index = active[row.id] {
                 append(row, placed: destination(of: target.goals[index], partition), partition, to: &input)
+                guard let partition, !Mutant.replansShrink.isActive else { continue }
+                let size = target.goals[index].change.target.count { !partition.surplusVoters.contains($0) }
+                keep(size, replicasOf: partition, in: &input)
             } else if !(1...ReplicaPage.largestGroup).contains(row.replicationFactor) {
                 if let refusal = partition.flatMap(refusal(ofUnmanaged:)) { input.basis.refused.append(refusal) }
             } else if let partition {
@@ -125,7 +128,8 @@ extension Coordinator {
     ) {
         // A reassignment that the broker is making by itself counts as done, unless it waits for a dead broker.
         if case .followBroker = partition.need {
-            return append(row, placed: partition.upcomingVoters, partition, to: &input)
+            append(row, placed: partition.upcomingVoters, partition, to: &input)
+            return keep(partition.upcomingVoters.count, replicasOf: partition, in: &input)
         }
         if case .revertBroker(let voters) = partition.need {
             input.basis.unfinished.append(row.id)
@@ -147,8 +151,8 @@ extension Coordinator {
             input.basis.constraints += pins(of: row.id, to: placed)
         }
         if partition.need == .repair, partition.voting == .none { input.basis.constraints += exclusions(of: partition) }
-        if let size = grownSize(of: partition, beyond: factor) {
-            input.basis.partitions[input.basis.partitions.count - 1].replicationFactor = min(size, input.nodeCount)
+        if partition.voters.count > factor, mustMoveReplica(of: partition) {
+            keep(partition.voters.count - partition.surplusVoters.count, replicasOf: partition, in: &input)
         }
         if let refusal = refusal(of: partition) { input.basis.refused.append(refusal) }
     }
@@ -167,14 +171,18 @@ extension Coordinator {
             .map { PlacementRule(partition, .pin($0.id)) }
     }
 
-    /// The number of replicas to which an operator has grown a group, if one of them has to move. A drain or a repair keeps
-    /// that number, because to lower it takes an approval.
-    private func grownSize(of partition: Diagnosis, beyond factor: Int) -> Int? {
-        let size = partition.voters.count - partition.surplusVoters.count
-        guard size > factor, partition.voting == .atOnce, situation.act != .always else { return nil }
-        if partition.need == .repair { return Mutant.repairsShrink.isActive ? nil : size }
-        let isDrained = partition.voters.contains { situation.diagnoses[node: $0.id].isEmptied }
-        return isDrained && !Mutant.drainsShrink.isActive ? size : nil
+    /// Makes the partition that was added last keep the size to which an operator has grown it. To lower that takes an
+    /// approval.
+    private func keep(_ size: Int, replicasOf partition: Diagnosis, in input: inout Input) {
+        guard partition.voting == .atOnce, situation.act != .always else { return }
+        let last = input.basis.partitions.count - 1
+        guard size > input.basis.partitions[last].replicationFactor else { return }
+        input.basis.partitions[last].replicationFactor = min(size, input.nodeCount)
+    }
+
+    private func mustMoveReplica(of partition: Diagnosis) -> Bool {
+        if partition.need == .repair { return !Mutant.repairsShrink.isActive }
+        return partition.voters.contains { situation.diagnoses[node: $0.id].isEmptied } && !Mutant.drainsShrink.isActive
     }
 
     /// - Parameter members: the members that count as holding the partition.
