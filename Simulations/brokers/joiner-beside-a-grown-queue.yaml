@@ -5,7 +5,7 @@ format: 1
 name: joiner-beside-a-grown-queue
 about: A new node does not shrink a queue that an operator has grown.
 seeds: {count: 5, first: 1}
-run: {warmup: 30s, until: 180s}
+run: {warmup: 30s, until: 300s}
 nodes: {count: 5, config: {act: on-events, balance: load, recover_after: 15s}}
 voters: [n1, n2, n3]
 topics:

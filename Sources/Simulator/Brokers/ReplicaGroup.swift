@@ -71,6 +71,8 @@ struct ReplicaGroup {
     var electedAt: UInt64 = 0
     /// Until when its leader has not heard from the other members, because it is new.
     var formedAt: UInt64 = 0
+    /// How many members an operator has added by hand. They may stay until a proposal is approved.
+    var grownBy = 0
     /// Whether the adapters cannot see it.
     var isHidden = false
     /// The preferred leader, to which the broker returns the lead.

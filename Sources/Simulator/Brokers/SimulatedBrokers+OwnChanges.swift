@@ -111,6 +111,7 @@ extension SimulatedBrokers {
                 let joiner = ids.indices.first(where: { reach($0, $0) && !voters.contains(ids[$0]) })
             else { continue }
             groups[index].orderedReplicas = []
+            groups[index].grownBy += 1
             beginChange(of: index, to: voters + [ids[joiner]], isMusters: false, reach)
         }
     }

@@ -446,10 +446,11 @@ struct SimulatedBrokers {
 
     /// Whether a group has all its replicas, caught up on nodes that are up, a live leader and no change under way.
     /// True for groups that should not exist.
-    func isReplicated(_ group: ReplicaGroup, isUp: (Int) -> Bool) -> Bool {
+    func isReplicated(_ group: ReplicaGroup, surplus: Int = 0, isUp: (Int) -> Bool) -> Bool {
         let configuration = group.configuration
         guard group.isWanted else { return true }
-        guard group.exists, configuration.voters.count == group.replicationFactor, configuration.learners.isEmpty,
+        guard group.exists, (0...surplus).contains(configuration.voters.count - group.replicationFactor),
+            configuration.learners.isEmpty,
             let leader = configuration.leader, configuration.voters.contains(leader)
         else { return false }
         return configuration.voters.allSatisfy { id in

@@ -249,7 +249,9 @@ extension Engine {
         // A replica that the scenario holds out of sync is a fault that has not ended.
         if now <= brokers.catchUpAt, scenario.brokers.placed.contains(where: { !$0.behind.isEmpty }) { return }
         let open = brokers.groups.filter { group in
-            group.isWanted && (!group.upcoming.isEmpty || !brokers.isReplicated(group) { hosts[$0].isBrokerUp })
+            group.isWanted
+                && (!group.upcoming.isEmpty
+                    || !brokers.isReplicated(group, surplus: group.grownBy) { hosts[$0].isBrokerUp })
         }
         guard !open.isEmpty else { return }
         promises.progress.at = now
