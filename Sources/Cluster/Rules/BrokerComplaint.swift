@@ -67,7 +67,8 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
         case .unseen: "the agent of \(node) cannot see \(text): run 'muster agent --check' there"
         case .watchedGroup:
             "the broker on \(node) reports too few members in sync in \(text): start the missing brokers"
-        case .watchedGroupShort: "a member is missing in \(text), which Muster does not repair: start its broker"
+        case .watchedGroupShort:
+            "a member is missing in \(text), which Muster does not repair: start or restart its broker"
         case .watchedGroupBehind: "a member is catching up in \(text)"
         case .otherCluster:
             "the broker on \(node) belongs to another cluster (\(text)): join it to this one, or stop its agent"
