@@ -204,6 +204,10 @@ class Broker(ABC):
         """The settings that an adapter could change, by what they belong to."""
         return {}
 
+    def could_not_write(self, name: str) -> bool:
+        """Whether a node whose disk was full has run out of space."""
+        return True
+
     def empty(self, name: str, at: str) -> None:  # noqa: B027
         """Does what the broker needs before a node returns with an empty disk."""
 

@@ -120,6 +120,11 @@ cluster_formation.peer_discovery_backend = classic_config
 cluster_formation.classic_config.nodes.1 = {self.full_name(self.names[0])}
 """
 
+    def could_not_write(self, name: str) -> bool:
+        """Its reserve is enough, unless a copy was under way."""
+        logs = (self.directory / name / "log").glob("*.log")
+        return any("enospc" in log.read_text(errors="replace").rpartition("Starting RabbitMQ")[2] for log in logs)
+
     def start(self, name: str) -> None:
         home, address, is_first = self.directory / name, self.hosts.address(name), not self.children
         home.mkdir(exist_ok=True)

@@ -219,7 +219,8 @@ class Director:
                 node = fault.nodes[0]
                 self.network.resize(node)
                 # A broker that could not write may have given up for good.
-                if not self.broker.reserve and any(node in look.full + look.alarms for look in history.looks if look.time > fault.begin):
+                was_full = any(node in look.full + look.alarms for look in history.looks if look.time > fault.begin)
+                if was_full and self.broker.could_not_write(node):
                     faults.append(cluster.fault("stop", "broker", node, is_drawn=False))
                     cluster.end("broker", node)
         nodes = [node for node in self.broker.children if node not in history.gone]

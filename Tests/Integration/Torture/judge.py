@@ -285,15 +285,20 @@ class Judge:
                     break
 
     def filled_disks(self) -> Iterator[Breach]:
-        """A small disk has room for all that applications write. So it is full only if Muster had a replica copied to it."""
-        for fault in [fault for fault in self.history.faults if fault.kind == "small"]:
+        """A small disk has room for all that applications write. So it is full only if Muster had a replica copied to it.
+
+        If a full disk blocks all applications, only a copy can use up the broker's reserve.
+        """
+        kinds = ["small"] + ["fill"] * self.habits.full_disk_blocks_all
+        for fault in [fault for fault in self.history.faults if fault.kind in kinds]:
             node, looks = fault.nodes[0], self.looks(fault.begin, fault.end)
             if full := self.first_full(fault):
                 # A copy that began before Muster could know of the disk is not its fault.
                 known = fault.begin + (0 if self.is_new(node, fault) else self.habits.two_looks)
+                last = full.time + 2 if fault.kind == "small" else fault.end
                 for name in self.history.messages:
                     holds = [(look.time, node in look.groups[name].members) for look in looks if name in look.groups]
-                    if any(known < time <= full.time + 2 and has and not had for (_, had), (time, has) in itertools.pairwise(holds)):
+                    if any(known < time <= last and has and not had for (_, had), (time, has) in itertools.pairwise(holds)):
                         yield Breach(HARM, full.time, name, f"its copy filled the disk of {node}")
                         break
 

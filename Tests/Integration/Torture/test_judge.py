@@ -350,6 +350,15 @@ class NoHarm(Day):
         self.history.events[0] = Event("start", "agent", "n4", 56)
         self.expect((HARM, 63, "orders"))
 
+    def test_a_copy_must_not_use_up_the_reserve(self):
+        self.history.habits = replace(self.history.habits, full_disk_blocks_all=True)
+        self.history.events.append(Event("start", "agent", "n4", 0))
+        self.fault("fill", "disk", "n4", 50, 100)
+        self.brokers(51, 100, full=["n4"])
+        self.expect()
+        self.group(60, 201, members=["n1", "n2", "n4"], in_sync=["n1", "n2", "n4"])
+        self.expect((HARM, 51, "orders"))
+
     def test_only_its_own_full_disk_may_end_a_broker(self):
         self.history.events.append(Event("exit", "broker", "n4", 60, "status 1"))
         self.fault("fill", "disk", "n3", 50, 90)
