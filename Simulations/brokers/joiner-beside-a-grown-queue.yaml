@@ -19,3 +19,4 @@ timeline:
 expect:
   measure:
     resized: "== 0"
+    moves: "> 0"

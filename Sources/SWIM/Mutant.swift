@@ -626,8 +626,6 @@ package enum Mutant: String, CaseIterable, Sendable {
     case stopsPairs = "stops-pairs"
     /// A node may stop unasked although only its memory holds a group.
     case stopsMemories = "stops-memories"
-    /// A drain drops a member that an operator has added, and puts none in its place.
-    case drainsShrink = "drains-shrink"
     /// An order for more replicas stays in force after the topic has them.
     case resizesForEver = "resizes-for-ever"
     /// The copies for a higher number of replicas count as repairs.
@@ -678,8 +676,6 @@ package enum Mutant: String, CaseIterable, Sendable {
     case createsInForeignBrokers = "creates-in-foreign-brokers"
     /// A new broker that has a partition before its agent starts is not filled.
     case fillsOnlyEmptyBrokers = "fills-only-empty-brokers"
-    /// A lost replica of a group that an operator has grown is not replaced.
-    case repairsShrink = "repairs-shrink"
     /// Another balancer that only moves preferred leaders is not noticed.
     case fightsLeaderRivals = "fights-leader-rivals"
     /// While a new node is filled, replicas in a crowded rack may only move to that node.
@@ -762,8 +758,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case restoresHalfMoves = "restores-half-moves"
     /// A refusal counts against its target although a suspect member leaves the group without a quorum.
     case blamesTargetsOfSuspects = "blames-targets-of-suspects"
-    /// A move to a new node also removes the replicas that an operator has added.
-    case joinersShrink = "joiners-shrink"
+    /// A drain, a repair or a move to a new node also removes the replicas that an operator has added.
+    case plansShrink = "plans-shrink"
     /// A plan that replaces a running move removes the replicas that an operator has added.
     case replansShrink = "replans-shrink"
 

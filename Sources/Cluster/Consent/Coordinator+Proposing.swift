@@ -16,6 +16,8 @@ extension Coordinator {
     /// - Throws: `PlacementError` if the input contradicts itself.
     mutating func propose() throws(PlacementError) {
         let circumstances = circumstances
+        var basis = basis
+        for grown in basis.grown { basis.partitions[grown.place].replicationFactor = grown.replicationFactor }
         if consent.proposal?.stands(on: basis, circumstances: circumstances) == true, !Mutant.proposesAnew.isActive {
             return
         }

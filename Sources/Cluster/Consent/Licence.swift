@@ -40,8 +40,7 @@ struct Licence: Equatable, Codable {
     private func permits(_ move: Move) -> Bool {
         guard act == .always else {
             let isDuty = ![.balance, .crowding, .surplus].contains(move.cause) || Mutant.balancesUnasked.isActive
-            let fillsJoiner = !move.add.isEmpty && move.add.allSatisfy(joiners.contains)
-            return isDuty || fillsJoiner && (!move.isShrinking || Mutant.joinersShrink.isActive)
+            return isDuty || !move.add.isEmpty && move.add.allSatisfy(joiners.contains)
         }
         return !move.isBalance || due >= (move.class == .leader ? .leaders : .copies) || !joiners.isEmpty
     }

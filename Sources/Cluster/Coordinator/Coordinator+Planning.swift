@@ -96,8 +96,7 @@ extension Coordinator {
             if let index = active[row.id] {
                 append(row, placed: destination(of: target.goals[index], partition), partition, to: &input)
                 guard let partition, !Mutant.replansShrink.isActive else { continue }
-                let size = target.goals[index].change.target.count { !partition.surplusVoters.contains($0) }
-                keep(size, replicasOf: partition, in: &input)
+                keep(target.goals[index].change.target.count, replicasOf: partition, in: &input)
             } else if !(1...ReplicaPage.largestGroup).contains(row.replicationFactor) {
                 if let refusal = partition.flatMap(refusal(ofUnmanaged:)) { input.basis.refused.append(refusal) }
             } else if let partition {
@@ -136,14 +135,18 @@ extension Coordinator {
             return append(row, placed: voters, partition, to: &input)
         }
         let factor = input.factor(of: row)
+        var size = factor
         var placed = partition.placed(wanting: factor)
         if input.resizes.record(for: row) != nil {
             placed = kept(factor, of: placed, partition, in: table, dropped: &dropped)
-        } else if !partition.surplusVoters.isEmpty {
-            let size = max(factor, partition.voters.count - partition.surplusVoters.count)
-            placed = kept(size, of: placed, partition, in: table, dropped: &dropped)
+        } else {
+            size = max(factor, partition.voters.count - partition.surplusVoters.count)
+            if !partition.surplusVoters.isEmpty {
+                placed = kept(size, of: placed, partition, in: table, dropped: &dropped)
+            }
         }
         append(row, placed: placed, partition, to: &input)
+        keep(size, replicasOf: partition, in: &input)
         if placed != partition.group.voters || !partition.group.learners.isEmpty {
             input.basis.unfinished.append(row.id)
         }
@@ -151,9 +154,6 @@ extension Coordinator {
             input.basis.constraints += pins(of: row.id, to: placed)
         }
         if partition.need == .repair, partition.voting == .none { input.basis.constraints += exclusions(of: partition) }
-        if partition.voters.count > factor, mustMoveReplica(of: partition) {
-            keep(partition.voters.count - partition.surplusVoters.count, replicasOf: partition, in: &input)
-        }
         if let refusal = refusal(of: partition) { input.basis.refused.append(refusal) }
     }
 
@@ -171,18 +171,14 @@ extension Coordinator {
             .map { PlacementRule(partition, .pin($0.id)) }
     }
 
-    /// Makes the partition that was added last keep the size to which an operator has grown it. To lower that takes an
-    /// approval.
+    /// Makes the partition that was added last keep the size to which an operator has grown it. Only a proposal lowers it.
     private func keep(_ size: Int, replicasOf partition: Diagnosis, in input: inout Input) {
-        guard partition.voting == .atOnce, situation.act != .always else { return }
+        guard partition.voting == .atOnce, situation.act != .always, !Mutant.plansShrink.isActive else { return }
         let last = input.basis.partitions.count - 1
-        guard size > input.basis.partitions[last].replicationFactor else { return }
-        input.basis.partitions[last].replicationFactor = min(size, input.nodeCount)
-    }
-
-    private func mustMoveReplica(of partition: Diagnosis) -> Bool {
-        if partition.need == .repair { return !Mutant.repairsShrink.isActive }
-        return partition.voters.contains { situation.diagnoses[node: $0.id].isEmptied } && !Mutant.drainsShrink.isActive
+        let (factor, kept) = (input.basis.partitions[last].replicationFactor, min(size, input.nodeCount))
+        guard kept > factor else { return }
+        input.basis.grown.append(.init(place: last, replicationFactor: factor))
+        input.basis.partitions[last].replicationFactor = kept
     }
 
     /// - Parameter members: the members that count as holding the partition.

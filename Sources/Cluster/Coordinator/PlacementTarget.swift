@@ -198,8 +198,15 @@ extension PlacementTarget {
 
 /// What a plan was made from. Another plan is made only when something of this changes.
 struct PlanBasis: Equatable, Codable {
+    /// One of ``partitions`` that is planned with more replicas than its broker wants, and that lower number.
+    struct Grown: Equatable, Codable {
+        var place: Int
+        var replicationFactor: Int
+    }
+
     var nodes: [Node] = []
     var partitions: [Partition] = []
+    var grown: [Grown] = []
     /// What the topics demand.
     var constraints: [PlacementRule] = []
     /// The topics that balancing leaves alone.
