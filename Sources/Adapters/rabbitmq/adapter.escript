@@ -769,8 +769,7 @@ problems(Node) ->
 %% the other: a node that starts fifty replicas at once answers nobody for seconds. RabbitMQ refuses within a second, if at all; the end
 %% is not waited for.
 changes(Node, Changes) ->
-    Full = full_nodes(Node, [Whom || #{<<"next">> := #{<<"add">> := Whom}} <- Changes]),
-    Checks = [spawn_monitor(fun() -> exit({checked, catch check(Node, Change, Full)}) end) || Change <- Changes],
+    Checks = [spawn_monitor(fun() -> exit({checked, catch check(Node, Change)}) end) || Change <- Changes],
     Checked = [receive
         {'DOWN', Monitor, process, Process, {checked, {lead, Arguments}}} ->
             %% RabbitMQ's own function only wraps this one, and its answers differ between versions.
@@ -784,17 +783,6 @@ changes(Node, Changes) ->
         Answer -> Answer
     end || Each <- Checked].
 
-%% Those of the named nodes whose free space is below their limit now. The plan may be some seconds old, RabbitMQ's alarm is later
-%% still, and a copy that fills the disk stops all queues of that node until it is restarted.
-full_nodes(_, []) -> [];
-full_nodes(Node, Names) ->
-    IsFull = fun(Target) ->
-        Ask = fun(Module, Function, Arguments) -> call(Node, erpc, call, [Target, Module, Function, Arguments, 1000]) end,
-        [#{free := Free}] = space(Ask(os, cmd, [df(Ask(ra_env, data_dir, []))])),
-        Free < number(Ask(rabbit_disk_monitor, get_disk_free_limit, []))
-    end,
-    [N || N <- [Node | call(Node, erlang, nodes, [])], lists:member(atom_to_binary(N), Names), (catch IsFull(N)) =:= true].
-
 failed(Reason) -> #{failed => text("~0tP", [Reason, 12])}.
 
 %% The members are read again at the last moment: since the check, the agent of a former leader may have begun the same change.
@@ -802,14 +790,23 @@ failed(Reason) -> #{failed => text("~0tP", [Reason, 12])}.
 change_members(Node, #{what := What, key := Key, leader := {Ra, _} = Leader, servers := Servers, target := Target}) ->
     IsAdding = What =:= <<"add">>,
     IsAdding andalso is_pid(catch call(Node, erpc, call, [Target, erlang, whereis, [Ra], 1000])) andalso timer:sleep(1000),
+    IsFull = IsAdding andalso (catch is_full(Node, Target)) =:= true,
     {ok, Now, _} = call(Node, ra, members, [Leader, 1000]),
     Start = fun(Function, More) -> outcome(erpc:send_request(Node, rabbit_quorum_queue, Function, Key ++ [Target | More]), deadline(1000)) end,
     case {lists:member({Ra, Target}, Now), lists:sort(Now) =:= lists:sort(Servers)} of
         {IsAdding, _} -> #{};
         {_, false} -> #{refused => <<"its members have changed">>};
+        {false, true} when IsFull -> #{refused => <<"the disk there is full">>};
         {false, true} -> repair_record(Node, Key, Target, false), clear(Node, {Ra, Target}), Start(add_member, [5000]);
         {true, true} -> repair_record(Node, Key, Target, true), Start(delete_member, [])
     end.
+
+%% Whether a node's free space is below its limit now. The plan may be some seconds old, RabbitMQ's alarm is later still, and a copy
+%% that fills the disk stops all queues of that node until it is restarted.
+is_full(Node, Target) ->
+    Ask = fun(Module, Function, Arguments) -> call(Node, erpc, call, [Target, Module, Function, Arguments, 1000]) end,
+    [#{free := Free}] = space(Ask(os, cmd, [df(Ask(ra_env, data_dir, []))])),
+    Free < number(Ask(rabbit_disk_monitor, get_disk_free_limit, [])).
 
 %% After a change that has timed out, a queue's record can disagree with its Raft group. RabbitMQ goes by the record, and would answer
 %% `ok` without doing anything.
@@ -818,7 +815,7 @@ repair_record(Node, [Host, Name], Target, IsMember) ->
     lists:member(Target, recorded_nodes(Q)) =:= IsMember orelse call(Node, rabbit_quorum_queue, repair_amqqueue_nodes, [Host, Name]).
 
 %% What is needed to start a change, or why it is refused.
-check(Node, #{<<"key">> := [Host, Name], <<"now">> := Now, <<"next">> := Next}, Full) ->
+check(Node, #{<<"key">> := [Host, Name], <<"now">> := Now, <<"next">> := Next}) ->
     try
         [{What, Whom}] = maps:to_list(Next),
         {_, {ok, Q}} = {"there is no such queue", lookup(Node, Host, Name)},
@@ -833,7 +830,6 @@ check(Node, #{<<"key">> := [Host, Name], <<"now">> := Now, <<"next">> := Next}, 
         {_, false} = {"its replica there is not running",
             What =:= <<"lead">> andalso call(Node, erpc, call, [Target, erlang, whereis, [Ra], 2000]) =:= undefined},
         {_, none} = case What of <<"lead">> -> dissent(Node, {Ra, Target}, Leader); _ -> {"", none} end,
-        {_, false} = {"the disk there is full", What =:= <<"add">> andalso lists:member(Target, Full)},
         {_, false} = {"it is already a member", What =:= <<"add">> andalso lists:member({Ra, Target}, Servers)},
         case What of
             <<"lead">> -> {lead, [Server, {Ra, Target}]};

@@ -20,6 +20,8 @@ HICCUP = 12
 WINDOW, ELECTIONS = 30, 3
 # The seconds for which nothing must have changed at the end.
 QUIET = 10
+# From the adapter's last check of a disk until the witness sees the new replica.
+ADD_SECONDS = 5
 # A run in which the machine starved nodes for a larger share of the time proves too little to pass.
 MOST_STARVED = 0.2
 
@@ -295,7 +297,9 @@ class Judge:
             if full := self.first_full(fault):
                 # A copy that began before Muster could know of the disk is not its fault.
                 known = fault.begin + (0 if self.is_new(node, fault) else self.habits.two_looks)
-                last = full.time + 2 if fault.kind == "small" else fault.end
+                last = full.time + 2
+                if fault.kind == "fill":
+                    known, last = fault.begin + ADD_SECONDS, fault.end
                 for name in self.history.messages:
                     holds = [(look.time, node in look.groups[name].members) for look in looks if name in look.groups]
                     if any(known < time <= last and has and not had for (_, had), (time, has) in itertools.pairwise(holds)):
