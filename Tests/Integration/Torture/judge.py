@@ -371,11 +371,17 @@ class Judge:
             return None
         for look in looks:
             view = look.groups.get(name)
-            if not view or not look.has_quorum or view.leader in look.silent or len(view.in_sync) < view.needs:
+            if not view or not look.has_quorum or view.leader in look.silent or len(set(view.in_sync) - self.halted(look)) < view.needs:
                 return None
             if (view.leader, view.epoch, view.members) != (last.leader, last.epoch, last.members):
                 return None
         return last
+
+    def halted(self, look: Look) -> set[str]:
+        """The brokers that a fault has silenced. The leader of an idle group may still list them as in sync."""
+        return {
+            node for node in look.silent for fault in self.faults
+            if fault.hits_broker and node in fault.nodes and fault.begin <= look.time <= fault.end}
 
     def route_faults(self, time: float) -> list[Fault]:
         return [fault for fault in self.faults if fault.begin <= time + 1 and time - self.route_seconds <= fault.end]

@@ -89,6 +89,14 @@ class RoutesFollowLeaders(Day):
         self.fault("kill", "agent", "n3", 50, 60)
         self.expect()
 
+    def test_a_restarting_follower_excuses_a_missing_leader_only_if_the_majority_needs_it(self):
+        self.told((54, None), (70, "n1"))
+        self.brokers(50, 70, silent=["n2", "n3"])
+        self.fault("stop", "broker", "n2", 50, 70)
+        self.expect((ROUTES, 62, "orders"))
+        self.fault("stop", "broker", "n3", 50, 70)
+        self.expect()
+
     def test_a_dead_leader_must_not_return(self):
         self.fault("kill", "both", "n1", 50, 100)
         self.brokers(50, 100, down=["n1"])
