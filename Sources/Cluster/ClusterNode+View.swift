@@ -61,13 +61,12 @@ extension ClusterNode {
         return view
     }
 
-    /// A plan from before a restart may refuse groups that are whole again. The next one waits until all has settled.
+    /// A plan may refuse groups that are whole again, or deleted. The next one waits until all has settled.
     private func dropOutdatedRefusals(in view: inout ClusterView) {
         guard let refused = view.plan?.refused, !Mutant.showsOutdatedRefusals.isActive else { return }
         let current = refused.filter { refusal in
-            guard refusal.reason.rule == Coordinator.withoutMajorityRule,
-                let standing = view.partition(refusal.partition)?.standing
-            else { return true }
+            guard refusal.reason.rule == Coordinator.withoutMajorityRule else { return true }
+            guard let standing = view.partition(refusal.partition)?.standing else { return false }
             return !standing.takesWrites || standing.isUnderReplicated
         }
         view.plan?.refused = current
