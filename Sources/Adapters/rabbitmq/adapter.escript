@@ -76,6 +76,7 @@ serve(Node, Output, Turn, Memory) ->
             runs(Node, 1) orelse Memory =:= #{} andalso halt(0) orelse throw("is no longer running"),
             {Answer, Next} = case call(Node, rabbit_json, decode, [Line]) of
                 #{<<"do">> := <<"look">>, <<"overview">> := true} = Look -> {overview(Node, contract(Look)), Memory};
+                #{<<"do">> := <<"look">>} = Look when Memory =:= #{} -> first_look(Node, Look, Turn);
                 #{<<"do">> := <<"look">>} = Look -> look(Node, Look, Turn, Memory);
                 #{<<"do">> := <<"describe">>} -> {describe(Node), Memory};
                 #{<<"do">> := <<"change">>} = Change -> {hd(changes(Node, [Change])), Memory};
@@ -231,6 +232,17 @@ is_at_rest(_, _, _) -> false.
 
 %% An agent refuses the keys of a later contract than its own.
 contract(Request) -> maps:get(<<"contract">>, Request, 1).
+
+%% Without an earlier look, data that is on its way counts as missing. So a lack is reported only if a second look shows it, too.
+%% A slow look is not repeated, or the poll would time out.
+first_look(Node, Look, Turn) ->
+    Deadline = deadline(2000),
+    {_, Memory} = First = look(Node, Look, Turn, #{}),
+    Lacks = [Kind || Kind <- [groups, watched, quorums], #{whole := false} <- maps:values(maps:get(Kind, Memory, #{}))],
+    case Lacks =/= [] andalso deadline(0) < Deadline of
+        false -> First;
+        true -> timer:sleep(250), look(Node, Look, Turn, Memory)
+    end.
 
 look(Node, Look, Turn, Earlier) ->
     Run = run(Node),        % first, so that a new run never comes with the queues of the former one
