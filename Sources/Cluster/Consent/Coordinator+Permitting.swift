@@ -113,11 +113,15 @@ extension Coordinator {
     }
 
     /// Rules that keep rebalancing by load from undoing the last copies, which may have been planned for new nodes only.
+    /// A repair or a drain may choose any node.
     private var noReturns: [PlacementRule] {
-        guard basis.isByLoad, basis.licence.isCalm, !Mutant.movesReplicasBack.isActive else { return [] }
-        return loadTrigger.recentCopies.flatMap { move in
-            let holders = basis.partition(move.partition)?.replicas ?? move.remove
-            return move.remove.filter { !holders.contains($0) }.map {
+        guard basis.isByLoad, !Mutant.movesReplicasBack.isActive else { return [] }
+        let staying = Set(basis.nodes.lazy.filter { $0.state != .dead && $0.state != .draining }.map(\.id))
+        return loadTrigger.recentCopies.flatMap { move -> [PlacementRule] in
+            guard let partition = basis.partition(move.partition),
+                partition.replicas.count(where: staying.contains) >= partition.replicationFactor
+            else { return [] }
+            return move.remove.filter { !partition.replicas.contains($0) }.map {
                 PlacementRule(move.partition, .exclude([.node($0)]))
             }
         }
