@@ -7,7 +7,9 @@ DOCC ?= $(SWIFT:%swift=%docc)
 # More options for `swift build`.
 BUILD_OPTIONS ?=
 # The build for the demonstration, the tests and the checks. Debug information would only make it slower.
-TESTED := Tests/Tools/briefly $(SWIFT) build -debug-info-format none $(BUILD_OPTIONS)
+# CI builds only once, so it compiles each module as a whole. That takes less CPU time, but is not incremental.
+WHOLE_MODULES := $(if $(filter true,$(CI)),-Xswiftc -whole-module-optimization -Xswiftc -num-threads -Xswiftc 2)
+TESTED := Tests/Tools/briefly $(SWIFT) build -debug-info-format none $(WHOLE_MODULES) $(BUILD_OPTIONS)
 # The build for installation. It is optimised and contains Swift's libraries, so that it runs on hosts without Swift. libsodium and OpenSSL are
 # linked dynamically, so that the system can update them.
 RELEASED := $(SWIFT) build $(BUILD_OPTIONS) -c release -debug-info-format none --static-swift-stdlib

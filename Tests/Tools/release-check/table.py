@@ -156,7 +156,8 @@ CHECKS = [
     Check("ci", (".",), ".ci/run", requires=(NAMESPACES,), clone="long"),
     Check(
         "long-tests", (TESTS, scripts("rabbitmq_versions.py")),
-        idle="make build-tests LONG=1", command=f"{WITH_BROKER['nats']}; {WITH_BROKER['rabbitmq']}; CI=true make test LONG=1",
+        idle="CI=true make build-tests LONG=1",
+        command=f"{WITH_BROKER['nats']}; {WITH_BROKER['rabbitmq']}; CI=true make test LONG=1",
         requires=(NAMESPACES, MICROMAMBA), clone="long"),
     Check("swift-test", (TESTS,), idle="swift build --build-tests", command=f"{WITH_BROKER['nats']}; swift test", clone="plain"),
 ]
