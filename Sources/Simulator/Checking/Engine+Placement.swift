@@ -22,9 +22,12 @@ extension Engine {
             var dropped = commit.step.expectedVoters.filter { commit.step.goal?.voters.contains($0) == false }
             // Its agent may not have noticed yet that the broker is down, so the replica is rebuilt in its place.
             if case .addLearner(let id) = commit.step.action { dropped.append(id) }
+            let reach = brokerReach
+            let replacesLost = brokers.nodes(of: dropped).contains { node in
+                !hosts.indices.contains { $0 != node && reach(node, $0) }
+            }
             let wrong = placement.accepted(
-                commit.step, by: commit.group, replicationFactor: factor,
-                replacesLost: brokers.nodes(of: dropped).contains { !hosts[$0].isBrokerUp }, at: now)
+                commit.step, by: commit.group, replicationFactor: factor, replacesLost: replacesLost, at: now)
             if let wrong { observer.violate(wrong.invariant, wrong.text, at: now) }
         }
     }

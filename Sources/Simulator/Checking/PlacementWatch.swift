@@ -164,7 +164,7 @@ struct PlacementWatch {
 
     /// Records a step that a group accepted. Returns what is wrong with it.
     ///
-    /// - Parameter replacesLost: whether the step's goal drops a member whose broker is down.
+    /// - Parameter replacesLost: whether the step's goal drops a member whose broker is down, or reaches no other.
     mutating func accepted(
         _ step: ReplicaStep, by index: Int, replicationFactor: Int, replacesLost: Bool = false, at time: UInt64
     ) -> (invariant: Invariant, text: String)? {
