@@ -114,9 +114,11 @@ extension Engine {
     /// That a broker has not answered its agent for so long that the acting agent knows; nil if it has.
     private func silence(of name: String, at actor: Int) -> String? {
         guard let node = brokers.names.firstIndex(of: name),
-            let since = promises.complaints[brokers.groups.count + node]?.since, !hosts[node].isBrokerUp,
-            now - max(since, observer.views.since(of: node, at: actor)) > newsTime
+            let unwellSince = promises.complaints[brokers.groups.count + node]?.since, !hosts[node].isBrokerUp
         else { return nil }
+        // The complaint may have begun with another fault, while the broker still answered.
+        let since = max(unwellSince, placement.brokerGoneSince[node] ?? 0)
+        guard now - max(since, observer.views.since(of: node, at: actor)) > newsTime else { return nil }
         return "it goes to \(name), whose broker has not responded since \(Quantity.seconds(since))"
     }
 

@@ -63,7 +63,7 @@ struct PlacementWatch {
     /// By node: since when it has been down, if it is.
     private var downSince: [UInt64?]
     /// By node: since when only its broker has been down, if it is.
-    private var brokerGoneSince: [UInt64?]
+    private(set) var brokerGoneSince: [UInt64?]
     /// By node: when a leader began not to reach its broker, and when that ended; the last time only.
     private var unreached: [(since: UInt64, until: UInt64?)?]
     /// By node: when its broker last returned after `recover_after` had passed.
