@@ -1,6 +1,6 @@
-# The brokers of both followers crash, and their agents restart. The leader's node is asked about its health.
+# Two brokers crash, and their agents restart. No other broker shares their partitions, so none can say that they are down.
 #
-# Why this exists: the reports from before the restart showed both followers in sync.
+# Why this exists: the reports from before the restart showed these replicas in sync.
 format: 1
 name: agents-return-without-brokers
 about: A report from an agent's earlier run does not count.
@@ -9,7 +9,7 @@ run: {warmup: 15s, until: 45s}
 nodes: {count: 3}
 voters: [n1, n2, n3]
 topics:
-  - {name: orders, partitions: 3, replicas: 3, size: 1MB}
+  - {name: orders, partitions: 3, replicas: 1, size: 1MB}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:
