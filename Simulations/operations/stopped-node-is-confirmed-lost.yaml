@@ -20,3 +20,5 @@ timeline:
   - {at: 50s, join: 1}
 expect:
   always: [everything-explained]
+  eventually:
+    - {says: 1 partition with too few replicas in sync, at: n1, within: 5s, after: 80s}
