@@ -78,11 +78,11 @@ struct GroupRules {
         if let hasty = hastyRemoval(before, after, added: added, removed: removed) {
             result.append((.replacementFirst, "\(change): \(hasty)"))
         }
-        let isUrgent = removed.contains { id in
-            !isUp(id) || cutOff.contains(id) || indices[id].flatMap { before.replica(at: $0) }?.isStopped == true
-        }
+        let isUrgent = removed.contains { !isAvailable($0, in: before) }
         // A lost member goes first, whatever its rack. Then only the members that have joined for it are a choice.
-        let chosen = isUrgent ? old.voters.dropFirst(before.replicationFactor).filter(new.voters.contains) : new.voters
+        let wasLostLater = removed.allSatisfy(before.availableAtJoin.contains)
+        let replacements = wasLostLater ? [] : Array(old.voters.dropFirst(before.replicationFactor))
+        let chosen = isUrgent ? replacements.filter(new.voters.contains) : new.voters
         let settled = old.voters.count > before.replicationFactor && !after.isRestoring ? chosen : added
         if !isOperators, let clash = rackClash(after, added: settled, isUrgent: isUrgent) {
             result.append(
@@ -90,6 +90,11 @@ struct GroupRules {
             )
         }
         return result
+    }
+
+    /// Whether a voter's node and replica run, and the leader reaches it.
+    func isAvailable(_ id: MemberID, in group: ReplicaGroup) -> Bool {
+        isUp(id) && !cutOff.contains(id) && indices[id].flatMap { group.replica(at: $0) }?.isStopped != true
     }
 
     /// The acknowledged data that the leader of a group lacks; nil: none.

@@ -361,6 +361,9 @@ struct SimulatedBrokers {
             rules.cutOff = before.configuration.voters.filter { indices[$0].map { !reach(leader, $0) } ?? false }
         }
         violations += rules.violations(from: before, to: groups[index], by: step)
+        if !next.voters.allSatisfy(before.configuration.voters.contains) {
+            groups[index].availableAtJoin = before.configuration.voters.filter { rules.isAvailable($0, in: before) }
+        }
         groups[index].committed = min(groups[index].committed, groups[index].size)
         if let step { groups[index].rateLimit = step.bytesPerSecond }
         areCopiesStale = true

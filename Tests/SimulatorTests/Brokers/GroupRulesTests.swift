@@ -132,4 +132,13 @@ import Testing
         #expect(broken(urgent, group([0, 1, 3], learners: [2], index: 2), down: [2]) == [.replicasInDistinctRacks])
         #expect(broken(urgent, group([0, 1, 3], learners: [2], index: 2), down: [2], closed: [0]).isEmpty)
     }
+
+    /// n4 shares a rack with n1. If n3 was available when n4 joined, n4 was not chosen to replace n3.
+    @Test(arguments: [[0, 1], [0, 1, 2]]) func judgesOnlyTheReplacementOfALostVoter(available: [Int]) {
+        var before = group([0, 1, 2, 3], index: 1)
+        before.availableAtJoin = available.map { ids[$0] }
+        let after = group([0, 1, 3], learners: [2], index: 2)
+        #expect(broken(before, after, down: [2]) == (available.contains(2) ? [] : [.replicasInDistinctRacks]))
+        #expect(broken(before, after) == [.replicasInDistinctRacks], "n3 is removed although it is available")
+    }
 }
