@@ -1,10 +1,10 @@
-# A replica moves within its rack. After the new one has joined, the only replica in another rack crashes.
+# A replica moves within its rack. The only replica in another rack crashes after the join, or (seed 21) between the poll and the join.
 #
-# Why this exists: the rack rule took the new replica for the crashed one's replacement, although it had joined earlier.
+# Why this exists: the rack rule took the new replica for the crashed one's replacement, although it was chosen earlier.
 format: 1
 name: replica-crashes-during-a-move-in-a-rack
 about: The crashed replica is rebuilt, and then the move ends.
-seeds: [102000733]
+seeds: [102000733, 21]
 nodes:
   count: 6
   racks: 3

@@ -92,8 +92,13 @@ struct GroupRules {
         return result
     }
 
+    /// The voters that are available, or that the agent's last poll has shown in sync.
+    func seeminglyAvailableVoters(of group: ReplicaGroup) -> [MemberID] {
+        group.configuration.voters.filter { isAvailable($0, in: group) || wasSeenInSync($0) == true }
+    }
+
     /// Whether a voter's node and replica run, and the leader reaches it.
-    func isAvailable(_ id: MemberID, in group: ReplicaGroup) -> Bool {
+    private func isAvailable(_ id: MemberID, in group: ReplicaGroup) -> Bool {
         isUp(id) && !cutOff.contains(id) && indices[id].flatMap { group.replica(at: $0) }?.isStopped != true
     }
 

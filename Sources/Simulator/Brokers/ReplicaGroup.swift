@@ -92,7 +92,7 @@ struct ReplicaGroup {
     var awaitsElection = false
     /// When the last learner was added.
     var learnerSince: UInt64 = 0
-    /// The voters that were available when the last voter was added.
+    /// The voters that were or seemed available when the last voter was added.
     var availableAtJoin: [MemberID] = []
     /// Whether it should exist: Muster manages it, or an application has created it and not deleted it.
     var isWanted = true

@@ -362,7 +362,7 @@ struct SimulatedBrokers {
         }
         violations += rules.violations(from: before, to: groups[index], by: step)
         if !next.voters.allSatisfy(before.configuration.voters.contains) {
-            groups[index].availableAtJoin = before.configuration.voters.filter { rules.isAvailable($0, in: before) }
+            groups[index].availableAtJoin = rules.seeminglyAvailableVoters(of: before)
         }
         groups[index].committed = min(groups[index].committed, groups[index].size)
         if let step { groups[index].rateLimit = step.bytesPerSecond }
