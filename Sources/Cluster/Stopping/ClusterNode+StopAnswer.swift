@@ -11,6 +11,8 @@ extension ClusterNode {
         let evidence: NodeStandings
         /// Whether its broker is known to be down, so that the stop costs no group anything.
         let isBrokerDown: Bool
+        /// Whether a member has just died, and this node does not know which broker was beside it.
+        let isDeadBrokerUnknown: Bool
         let now: Instant
     }
 
@@ -31,8 +33,8 @@ extension ClusterNode {
         let stop = Stop(
             node: id, earlier: earlier, evidence: evidence,
             // The broker may be back: only the look can tell.
-            isBrokerDown: evidence.standing(of: id).state == .down && (foreign?.allowsAbsence(of: id) ?? true), now: now
-        )
+            isBrokerDown: evidence.standing(of: id).state == .down && (foreign?.allowsAbsence(of: id) ?? true),
+            isDeadBrokerUnknown: isDeadBrokerUnknown(at: now), now: now)
         var answer = StopAnswer()
         (answer.keepsLeaders, answer.isFirst) = (act == .never, stop.earlier.isEmpty)
         answer.isCoordinated = coordinationView(at: now).coordinator != nil
@@ -108,7 +110,7 @@ extension ClusterNode {
 
     private func judgeWatchedGroups(_ stop: Stop, into answer: inout StopAnswer) {
         foreign?.judgeWatched(stopOf: stop.node, isBrokerGone: stop.isBrokerDown, into: &answer) { id in
-            !stop.earlier.contains(id) && !hasJustDied(id, at: stop.now)
+            !stop.earlier.contains(id) && !mayHaveJustDied(id, stop)
                 && stop.evidence.standing(of: id).agent != .suspect
         }
     }
@@ -118,8 +120,22 @@ extension ClusterNode {
     private func isCountedOn(_ id: MemberID, _ stop: Stop) -> Bool {
         switch stop.evidence.standing(of: id).state {
         case .away: false
-        case .agentless: !hasJustDied(id, at: stop.now)
+        case .agentless: !mayHaveJustDied(id, stop)
         case .serving, .cutOff, .unasked, .down: true
+        }
+    }
+
+    /// Any broker without a known agent may be the one that has died.
+    private func mayHaveJustDied(_ id: MemberID, _ stop: Stop) -> Bool {
+        membership.slot(of: id) == nil ? stop.isDeadBrokerUnknown : hasJustDied(id, at: stop.now)
+    }
+
+    /// A new agent learns which members are dead, but not what they had published.
+    private func isDeadBrokerUnknown(at now: Instant) -> Bool {
+        guard foreign != nil else { return false }
+        return (0..<membership.slotCount).contains { slot in
+            guard let id = membership.member(at: slot)?.id, hasJustDied(id, at: now) else { return false }
+            return replication.state.attributes(of: id) == nil && !knowsBroker(of: id)
         }
     }
 
@@ -204,8 +220,10 @@ extension ForeignBroker {
             return
         }
         for group in look.watched where group.members.contains(where: { $0.name == name }) {
-            // A member without an agent, such as a dedicated controller, counts as the broker shows it.
-            let standing = look.standing(of: group).limited { names[$0].map(isStaying) ?? true ? .inSync : .unknown }
+            // Some members have no agent, such as dedicated controllers.
+            let standing = look.standing(of: group).limited {
+                isStaying(names[$0] ?? BrokerIdentity(stranger: $0).member) ? .inSync : .unknown
+            }
             // Without its quorum the broker elects and creates nothing, also on the nodes that stay.
             let isVital = group.id.kind == WatchedGroup.quorum && names.known.count > 1
             let harm = standing.harm(ofStopping: name, isDown: isBrokerGone, isVital: isVital)
