@@ -67,12 +67,15 @@ private struct Advisor {
             && voters.absent.allSatisfy { name in !view.members.contains { $0.member.name == name } }
     }
 
-    /// Whether the node would accept a command now.
+    /// Whether the node would accept a command now, with the effect that its remedy states.
     func isAccepted(_ action: Remedy.Action) -> Bool {
         guard !Mutant.recommendsRefusedCommands.isActive else { return true }
         switch action {
         case .manual: return true
-        case .confirm: return view.isCoordinated && view.act != .never && !missingBrokers.isEmpty
+        case .confirm:
+            // A confirmation does not give up a member that is only suspect.
+            let isEarly = absent.contains { $0.state == .suspect && missingBrokers.contains($0.name) }
+            return view.isCoordinated && view.act != .never && !missingBrokers.isEmpty && !isEarly
         case .remove(let node): return (view.isCoordinated || view.voters.isEmpty) && !voters.needs(node)
         case .uncordon(let node): return view.members.contains { $0.member.name == node && $0.scheduling != .up }
         case .resume: return view.isResumable
