@@ -752,6 +752,10 @@ package enum Mutant: String, CaseIterable, Sendable {
     case voidsConfirmedLosses = "voids-confirmed-losses"
     /// `status` recommends confirming the loss of a broker that the local agent knows to run.
     case confirmsRunningBrokers = "confirms-running-brokers"
+    /// `status` recommends confirming the loss of a member that is only suspect.
+    case confirmsSuspects = "confirms-suspects"
+    /// A new agent counts on a broker without a known agent just after a member has died.
+    case trustsUnknownBrokers = "trusts-unknown-brokers"
     /// A crashed follower counts as in sync while its leader lists no follower at all.
     case forgetsOmittedFollowers = "forgets-omitted-followers"
     /// A rollback brings back the surplus replica of an unfinished move.

@@ -75,7 +75,8 @@ private struct Advisor {
         case .confirm:
             // A confirmation does not give up a member that is only suspect.
             let isEarly = absent.contains { $0.state == .suspect && missingBrokers.contains($0.name) }
-            return view.isCoordinated && view.act != .never && !missingBrokers.isEmpty && !isEarly
+            guard !isEarly || Mutant.confirmsSuspects.isActive else { return false }
+            return view.isCoordinated && view.act != .never && !missingBrokers.isEmpty
         case .remove(let node): return (view.isCoordinated || view.voters.isEmpty) && !voters.needs(node)
         case .uncordon(let node): return view.members.contains { $0.member.name == node && $0.scheduling != .up }
         case .resume: return view.isResumable

@@ -132,7 +132,7 @@ extension ClusterNode {
 
     /// A new agent learns which members are dead, but not what they had published.
     private func isDeadBrokerUnknown(at now: Instant) -> Bool {
-        guard foreign != nil else { return false }
+        guard foreign != nil, !Mutant.trustsUnknownBrokers.isActive else { return false }
         return (0..<membership.slotCount).contains { slot in
             guard let id = membership.member(at: slot)?.id, hasJustDied(id, at: now) else { return false }
             return replication.state.attributes(of: id) == nil && !knowsBroker(of: id)
