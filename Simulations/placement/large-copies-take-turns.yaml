@@ -12,7 +12,7 @@ nodes:
 voters: [n1, n2, n3]
 topics:
   - {name: orders, partitions: 40, replicas: 3, size: 110MB}
-brokers: {bandwidth: 1GB/s}
+brokers: {bandwidth: 500MB/s}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:
