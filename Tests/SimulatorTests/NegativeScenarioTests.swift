@@ -81,4 +81,23 @@ import Testing
         #expect(failures.first?.detail == "at 40.000 s: t/0, t/1 not fully replicated")
         #expect(failures.count == 2)
     }
+
+    /// The follower copies nothing during the warm-up.
+    @Test func aFollowerThatMakesNoProgressNeedsARemedy() throws {
+        let text = """
+            format: 1
+            name: stuck
+            run: {warmup: 99s, until: 100s}
+            nodes: {count: 3}
+            voters: [n1, n2, n3]
+            topics: |
+              orders/0 1MB n1 n2 n3 behind=n3
+            brokers: {like: rabbitmq}
+            timeline:
+              - {at: 10s, follow-remedies: {}}
+            expect: {always: [remedies-work]}
+            """
+        let report = Simulation.run(try Scenario(parsing: text, file: "stuck.yaml"), seed: 1)
+        #expect(report.expectations.contains { !$0.passed && $0.detail.contains("no remedy for under-replicated") })
+    }
 }

@@ -49,7 +49,11 @@ extension Engine {
         let isUnderWay =
             view.coordination.holds.contains { $0.remaining != nil }
             || view.plan?.moves.contains { !$0.state.isOver } == true
-        guard let fault = health.faults.first, !hasRemedy, !isUnderWay else { return promises.helplessSince = nil }
+        // Followers catch up without a plan.
+        let isCopying = brokers.copiedBytes > promises.copiedAtReading
+        promises.copiedAtReading = brokers.copiedBytes
+        let fault = health.faults.first { !(isCopying && $0.reason.rule == "under-replicated") }
+        guard let fault, !hasRemedy, !isUnderWay else { return promises.helplessSince = nil }
         let since = max(promises.helplessSince ?? now, disturbedAt)
         promises.helplessSince = since
         guard now - since > Engine.remedyPatience else { return }
