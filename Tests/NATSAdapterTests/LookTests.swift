@@ -350,6 +350,19 @@ import Testing
         #expect(host.watched.first?.json("leader") == "null" && host.look()["nodes"] == nil)
     }
 
+    @Test func aTransferOfTheMetaLeadershipIsNoLostQuorum() {
+        lead()
+        _ = host.look()
+        let began = host.now
+        host.onRequest = { _ in
+            let followed = raft(host.now == began ? nil : "n2")
+            host.reports =
+                [report("n2", data: ["meta_cluster": raft("n2", [peer("n1"), peer("n3")])])]
+                + ["n1", "n3"].map { report($0, data: ["meta_cluster": followed]) }
+        }
+        #expect(host.watched.first?.json("members") == #"{"n1":0,"n2":0,"n3":0}"#)
+    }
+
     @Test func consumersOfThisServerAreWatchedAsTheirLeadersSeeThem() {
         let busy = raft("n2", [peer("n1", current: false, lag: 3), peer("n3", current: false, lag: 900)])
         let own = [

@@ -108,6 +108,12 @@ struct Census {
     /// The reports in the order of the servers' names.
     var ordered: [ServerReport] { reports.values.sorted { $0.name < $1.name } }
 
+    /// The leader of the meta group, if all servers name the same one.
+    var metaLeader: String? {
+        let leader = ordered.first?.meta?.leader
+        return reports.values.allSatisfy { $0.meta?.leader == leader } ? leader : nil
+    }
+
     /// The replicas of a stream on the servers that have answered.
     func copies(of key: GroupKey) -> [ServerReport.Stream] { reports.values.compactMap { $0.streams[key] } }
 

@@ -6,6 +6,8 @@ struct Lookout {
     private static let longestEndOfMove = Duration.seconds(5)
     /// Messages and Raft entries that are older than this are no longer on their way to a replica.
     static let longestTransit = Duration.seconds(60)
+    /// How long to wait before repeating a request whose answers may show only a passing state.
+    private static let repeatDelay = Duration.milliseconds(100)
 
     private let servers: Servers
     private var connection: Connection?
@@ -28,6 +30,7 @@ struct Lookout {
     private var limits = Limits()
     private var offline = OfflineStreams()
     private var metaMembers: [String] = []
+    private var metaLeader: String?
     private var consumerCount: UInt64?
     private var restsUntil = Duration.zero
 
@@ -131,13 +134,21 @@ struct Lookout {
         guard isFirst, !ends.isEmpty, now - began < .seconds(1),
             streams.values.contains(where: { $0.group.members.values.contains { $0 ?? 0 > 0 } })
         else { return (census, streams) }
-        servers.host.sleep(for: .milliseconds(100))
+        servers.host.sleep(for: Self.repeatDelay)
         return try listStreams(detail, through: connection)
     }
 
+    /// Servers answer at different moments, so a transfer of the meta group's leadership can look like a lost quorum. A
+    /// quick census that shows the end of a leadership is repeated.
     private mutating func ask(_ detail: Census.Detail, through connection: Connection) throws(Failure) -> Census {
         do {
-            let census = try Census(detail, through: connection, agents: agents)
+            let began = now
+            var census = try Census(detail, through: connection, agents: agents)
+            if let metaLeader, census.metaLeader != metaLeader, now - began < .seconds(2) {
+                servers.host.sleep(for: Self.repeatDelay)
+                census = try Census(detail, through: connection, agents: agents)
+            }
+            metaLeader = census.metaLeader
             names.meet(census.reports.keys)
             consumerCount = census.consumerCount
             return census
