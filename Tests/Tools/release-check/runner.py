@@ -65,11 +65,11 @@ class Runner:
                 self.finish(job, f"exit status {job.process.returncode}" if job.process.returncode else "")
             elif job.lane == "normal" and time.monotonic() - job.started > self.limit:
                 self.finish(job, f"stopped after {self.limit:.0f} s")
-        if job.process or job not in self.jobs or any(other.check.name in job.check.uses for other in self.jobs):
+        if job.process or job not in self.jobs or any(other.check.name in job.check.uses or other.blocks(job) for other in self.jobs):
             return
         if not job.lane and self.results.obstacle(job.check.name):
             self.jobs.remove(job)
-        elif not any(other.blocks(job) for other in self.jobs):
+        else:
             self.start(job)
 
     def start(self, job: Job) -> None:

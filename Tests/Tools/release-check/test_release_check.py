@@ -126,6 +126,15 @@ class RunnerTests(unittest.TestCase):
             Check("building", (), idle='echo built >>"$RUNS"', clone="long")]
         self.assertEqual(self.gate(checks), (0, ["tested", "built"]))
 
+    def test_a_waiting_check_does_not_read_results(self) -> None:
+        checks = [Check("slow", (), "sleep 0.5"), self.CODE]
+        with contextlib.redirect_stdout(io.StringIO()):
+            results = Results(self.root, checks, "")
+            with mock.patch.object(results, "obstacle", wraps=results.obstacle) as obstacle:
+                Runner(results).run(list(results.checks), [])
+        # When the check is selected, and when it starts.
+        self.assertEqual(obstacle.call_args_list.count(mock.call("code")), 2)
+
     def test_a_check_can_use_a_signal_that_the_runner_ignores(self) -> None:
         self.addCleanup(signal.signal, signal.SIGINT, signal.signal(signal.SIGINT, signal.SIG_IGN))
         check = Check("interrupted", (), """trap 'echo caught >>"$RUNS"' INT; kill -INT $$""")
