@@ -58,6 +58,28 @@ extension SystemTests {
         }
     }
 
+    @Test(.long) func anInterruptedRollKeepsItsTurnUntilTheNodeRestarts() async throws {
+        try await Self.withCluster(["a", "b", "c"]) { cluster in
+            let (client, log) = (cluster.agent("n1").client, cluster.path("roll.log"))
+            let options = ["--accept-stalls", "--socket", cluster.path("n1.sock")]
+            let roll = try ChildProcess(
+                Program.path, arguments: ["roll", "n2", "--exec", "true"] + options, output: log)
+            func output() -> String { (try? String(contentsOfFile: log, encoding: .utf8)) ?? "" }
+            try await cluster.wait(for: "the end of the command", within: .seconds(60)) {
+                (try? await client.roll())?.stage == "awaiting-restart"
+            }
+
+            roll.send(SIGINT)
+            try await Task.sleep(for: .seconds(3))
+            try #require(roll.isRunning, "\(output())")
+            #expect(try await client.roll()?.stage == "awaiting-restart")
+
+            try cluster.restart("n2")
+            #expect(await eventually(within: .seconds(20)) { !roll.isRunning })
+            #expect(roll.status == 130 && output().contains("--resume waits for it"), "\(output())")
+        }
+    }
+
     @Test func aRollLeavesOutMembersWithoutABroker() async throws {
         try await LocalCluster.with { cluster in
             try cluster.start([("n1", "a"), ("gateway", "a")], cluster: "orders") { agent in

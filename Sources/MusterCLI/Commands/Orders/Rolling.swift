@@ -50,6 +50,13 @@ struct Rolling: Sendable {
     private var node: String { conductor.turn.node }
     private var elapsed: Nanoseconds { Nanoseconds(began.duration(to: .now) / .milliseconds(1)) * 1_000_000 }
 
+    /// Whether the operator's command has ended and the node has yet to go down, as after `shutdown -r +1`.
+    private var isRestartPending: Bool {
+        guard conductor.turn.isRestarted else { return false }
+        guard let shown, Roll(shown) == conductor.turn else { return true }
+        return shown.stage == RollView.Stage.awaitingRestart.rawValue
+    }
+
     /// Returns once all nodes are back. However it ends, the agent is told, so that the next roll need not wait.
     ///
     /// - Returns: the nodes on which only the agent has restarted.
@@ -62,7 +69,8 @@ struct Rolling: Sendable {
                     return rolling.agentOnly
                 } catch {
                     // A task of its own, because this one may be cancelled.
-                    await Task { [rolling] in await rolling.giveUp() }.value
+                    let isInterrupted = Task.isCancelled
+                    await Task { [rolling] in await rolling.giveUp(isInterrupted: isInterrupted) }.value
                     throw error
                 }
             }
@@ -120,10 +128,15 @@ struct Rolling: Sendable {
         }
     }
 
-    /// Lets a restart command end, notes how far the roll has come, and ends it.
-    private func giveUp() async {
-        guard restart != nil else { return await endEarly() }
-        Terminal.say("waiting for the command for \(node) to finish; press Ctrl-C again to kill it")
+    /// Lets a restart that has begun take place, notes how far the roll has come, and ends it.
+    private func giveUp(isInterrupted: Bool) async {
+        if restart != nil {
+            Terminal.say("waiting for the command for \(node) to finish; press Ctrl-C again to kill it")
+        } else if isInterrupted, isRestartPending {
+            Terminal.say("waiting for \(node) to restart; press Ctrl-C again to stop waiting")
+        } else {
+            return await endEarly()
+        }
         try? await Interruption.ending { [self] in
             var rolling = self
             await rolling.awaitRestart()
@@ -131,10 +144,11 @@ struct Rolling: Sendable {
         }
     }
 
-    /// Keeps the turn until the operator's command has ended. Ends that command if the task is cancelled.
+    /// Keeps the turn until the operator's command has ended and the node has gone down. Otherwise the node would get its
+    /// leaders back before it does. Ends that command if the task is cancelled.
     private mutating func awaitRestart() async {
         do {
-            while restart != nil, try await advance() {
+            while restart != nil || isRestartPending, try await advance() {
                 try await Task.sleep(for: Directing.interval)
             }
         } catch {
