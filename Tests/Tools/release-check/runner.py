@@ -53,19 +53,23 @@ class Runner:
         try:
             while self.jobs:
                 for job in list(self.jobs):
+                    self.poll(job)
+                for job in list(self.jobs):
                     self.advance(job)
                 time.sleep(0.1)
         finally:
             for job in self.jobs:
                 self.stop(job)
 
-    def advance(self, job: Job) -> None:
+    def poll(self, job: Job) -> None:
         if job.process:
             if job.process.poll() is not None:
                 self.finish(job, f"exit status {job.process.returncode}" if job.process.returncode else "")
             elif job.lane == "normal" and time.monotonic() - job.started > self.limit:
                 self.finish(job, f"stopped after {self.limit:.0f} s")
-        if job.process or job not in self.jobs or any(other.check.name in job.check.uses or other.blocks(job) for other in self.jobs):
+
+    def advance(self, job: Job) -> None:
+        if job.process or any(other.check.name in job.check.uses or other.blocks(job) for other in self.jobs):
             return
         if not job.lane and self.results.obstacle(job.check.name):
             self.jobs.remove(job)

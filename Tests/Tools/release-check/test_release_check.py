@@ -126,6 +126,12 @@ class RunnerTests(unittest.TestCase):
             Check("building", (), idle='echo built >>"$RUNS"', clone="long")]
         self.assertEqual(self.gate(checks), (0, ["tested", "built"]))
 
+    def test_a_free_lane_goes_to_the_first_waiting_check(self) -> None:
+        checks = [
+            Check("built", (), idle="true"), Check("user", (), 'echo user >>"$RUNS"', uses=("built",)),
+            Check("slow", (), 'until [ -L "$OUT/../../../../built" ]; do sleep 0.1; done'), self.CODE]
+        self.assertEqual(self.gate(checks), (0, ["user", "code"]))
+
     def test_a_waiting_check_does_not_read_results(self) -> None:
         checks = [Check("slow", (), "sleep 0.5"), self.CODE]
         with contextlib.redirect_stdout(io.StringIO()):
