@@ -65,7 +65,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       initContainers:
         - name: muster-copy
-          image: muster:0.5.0
+          image: muster:0.6.0
           args: [sidecar, copy, /opt/muster]
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           volumeMounts:
