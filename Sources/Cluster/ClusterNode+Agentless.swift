@@ -20,6 +20,9 @@ extension ClusterNode {
     /// would stop writes.
     static let restartVersion = 7
 
+    /// The first protocol version in which members read rolls that reboot hosts.
+    static let rebootVersion = 8
+
     /// Handles a report of the local broker.
     mutating func takeReport(_ reports: [ReplicaReport], at now: Instant) {
         witness.noteSightings(in: reports.lazy.map(\.seenBrokers), at: now)

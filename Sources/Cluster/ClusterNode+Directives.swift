@@ -58,9 +58,10 @@ extension ClusterNode {
     mutating func publishDirectives(at now: Instant, force: Bool = false) {
         guard !isSilent else { return }
         let needed = Mutant.keepsTopics.isActive ? NodeAttributes.firstProtocolVersion : orders.directives.firstVersion
-        let version = [Self.restartVersion, Self.standingVersion, Self.evidenceVersion, Self.topicVersion].first {
-            $0 <= needed && everybodyReads(version: $0)
-        }
+        let versions = [
+            Self.rebootVersion, Self.restartVersion, Self.standingVersion, Self.evidenceVersion, Self.topicVersion,
+        ]
+        let version = versions.first { $0 <= needed && everybodyReads(version: $0) }
         let pages = orders.takePages(
             readableIn: version ?? NodeAttributes.firstProtocolVersion, lastVersion: replication.state.lastVersion,
             force: force, at: now)

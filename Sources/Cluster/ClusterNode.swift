@@ -59,6 +59,7 @@ public struct ClusterNode: ~Copyable {
     var witness: Witness
     var stopRequest: StopRequest?
     var rollTurn: RollTurn?
+    package internal(set) var host = HostStatus()
     /// A digest of the last ``BrokerRules/run`` that the local broker has reported.
     var brokerRun: UInt64?
     /// The ledger of the local broker, if that does not know Muster.

@@ -15,6 +15,10 @@ public struct RollRecord: Hashable, Codable, Sendable {
     public var stage: String?
     /// In answers: true if the turn has ended with a restart of the agent, and the broker runs as before.
     public var agentOnly: Bool?
+    /// True if only a new boot of the node's host counts as its restart.
+    public var reboot: Bool?
+    /// In answers: true if the turn waits for a shutdown that is scheduled on the node's host.
+    public var shutdownScheduled: Bool?
 
     /// Creates a record.
     public init(token: String, list: String, node: String, acceptsStalls: Bool, restarted: Bool, stage: String? = nil) {

@@ -610,6 +610,12 @@ package enum Mutant: String, CaseIterable, Sendable {
     case takesHangsForRestarts = "takes-hangs-for-restarts"
     /// The restart of an agent is enough for a roll that restarts brokers.
     case rollsPastAgents = "rolls-past-agents"
+    /// A host with a scheduled shutdown counts as staying up.
+    case ignoresScheduledShutdowns = "ignores-scheduled-shutdowns"
+    /// A roll that reboots hosts accepts a restart of the broker.
+    case takesRestartsForReboots = "takes-restarts-for-reboots"
+    /// A roll overlooks that a broker has restarted after its agent.
+    case keepsFirstEvidence = "keeps-first-evidence"
     /// A broker's replicas are rebuilt elsewhere while a roll waits for it.
     case rebuildsRolledBrokers = "rebuilds-rolled-brokers"
     /// A roll waits for the end of a fault that is older than the roll.

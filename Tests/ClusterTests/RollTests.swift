@@ -67,6 +67,52 @@ import Testing
         #expect(DirectiveRegister(restored: [record]).digest == DirectiveRegister().digest)
     }
 
+    @Test func aRollThatPutTheQuorumLeaderLastIsResumed() {
+        let order = Roll.order(["a", "b", "c", "d"], last: "b")
+        #expect(order == ["a", "c", "d", "b"])
+        for node in order {
+            let turn = Roll(token: 1, list: Roll.list(of: order), node: node, acceptsStalls: false)
+            #expect(turn.completing(order.sorted()) == order)
+            #expect(turn.completing(order.sorted().filter { $0 != node }) == order)
+        }
+    }
+
+    @Test func rebootRecordsComeAfterAllThatTheLastReleaseReads() {
+        let now = Instant(nanoseconds: 0)
+        var roll = Roll(token: 1, list: 2, node: "a", acceptsStalls: false)
+        roll.needsReboot = true
+        let contents: [DirectiveEntry.Content] = [
+            .roll(roll), .restart(RestartRecord(node: "a", token: 1, bootEpoch: 7, evidence: .newBoot, hostBoot: 5)),
+            .restart(RestartRecord(node: "b", token: 0, bootEpoch: 7, run: 9, evidence: .newRun)),
+        ]
+        let records = contents.map {
+            DirectiveEntry($0, stamp: 3, author: MemberID(high: 1, low: 2), elapsed: 0, asOf: now)
+        }
+        let restored = RunningTimes(restored: RunningTimes(directives: records).bytes(at: now)).directives
+        #expect(restored.map(\.content) == [contents[2], contents[0], contents[1]])
+        #expect(DirectiveRegister(restored: records).firstVersion == ClusterNode.rebootVersion)
+    }
+
+    @Test(arguments: [HostStatus.Shutdown.later, .imminent])
+    func otherStopsCountAScheduledShutdown(shutdown: HostStatus.Shutdown) throws {
+        let harness = try ReplacementTests.settled(seed: 307)
+        let id = harness.nodes[3].id
+        func announce(_ shutdown: HostStatus.Shutdown?) {
+            harness.announce(HostStatus(shutdown: shutdown), 3)
+            harness.run(for: .seconds(10))
+        }
+        func isWaitedFor() -> Bool {
+            [0, 1, 2, 4].contains { other in
+                harness.nodes[0].brain.stopAnswer(for: harness.nodes[other].id, at: harness.now).earlier == [id]
+            }
+        }
+        announce(shutdown)
+        #expect(isWaitedFor())
+        #expect(harness.view(of: 0).partitions.contains { $0.group?.leader == id } == (shutdown == .later))
+        announce(nil)
+        #expect(!isWaitedFor())
+    }
+
     @Test func onlyARestartThatWorsensAFaultHasAnObstacle() throws {
         let harness = try ReplacementTests.settled(seed: 307)
         func obstacle(_ index: Int, _ name: String) -> RollObstacle? {

@@ -71,7 +71,7 @@ struct Roster {
         var isSteppingAside: Bool { isBrokerDrained || stopTurn != nil }
         /// Its turn among the nodes that are about to stop; nil if it is not about to stop.
         var stopTurn: StopTurn? {
-            guard isPresent, let stage = attributes?.stopping else { return nil }
+            guard isPresent, let stage = attributes?.stopping, stage != .scheduled else { return nil }
             return StopTurn(stage, of: id)
         }
         /// Since when both its agent and its broker have been gone.

@@ -19,7 +19,7 @@ extension ClusterNode {
     }
 
     private func mayLeadAgain(at now: Instant) -> Bool {
-        guard stopRequest == nil, !isSilent else { return false }
+        guard stopStage ?? .scheduled == .scheduled, !isSilent else { return false }
         // A node that has just started may not have heard of what forbids it.
         guard highestTenure() != nil, catchingUpFor(at: now) == 0 else { return false }
         guard min(act, configuration.act) != .never, orders.directives.active(.flow) == nil else { return false }

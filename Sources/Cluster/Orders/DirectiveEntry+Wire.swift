@@ -27,6 +27,9 @@ extension DirectiveEntry {
         case rivalry = 17
         /// Only for members that speak version 7.
         case restart = 18
+        /// Only for members that speak version 8.
+        case rebootingRoll = 19
+        case reboot = 20
     }
 
     /// The longest rule and text of an ending, in bytes.
@@ -102,11 +105,11 @@ extension DirectiveEntry {
         case .claim: .claim
         case .approval: .approval
         case .voters: .voters
-        case .roll: .roll
+        case .roll(let roll): roll.needsReboot ? .rebootingRoll : .roll
         case .loan: .loan
         case .resize: .resize
         case .rivalry: .rivalry
-        case .restart: .restart
+        case .restart(let record): record.hostBoot == nil ? .restart : .reboot
         }
     }
 
@@ -160,16 +163,16 @@ extension DirectiveEntry {
             let names = try VoterList.readNames(from: &reader)
             guard !names.isEmpty else { throw .badValue }
             return .voters(names)
-        case .roll:
-            return .roll(try Roll(from: &reader))
+        case .roll, .rebootingRoll:
+            return .roll(try Roll(from: &reader, needsReboot: kind == .rebootingRoll))
         case .loan:
             return .loan(try Loan(from: &reader))
         case .resize:
             return .resize(try Resize(from: &reader))
         case .rivalry:
             return .rivalry(try reader.readPartition())
-        case .restart:
-            return .restart(try RestartRecord(from: &reader))
+        case .restart, .reboot:
+            return .restart(try RestartRecord(from: &reader, isOfReboot: kind == .reboot))
         }
     }
 

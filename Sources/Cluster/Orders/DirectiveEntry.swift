@@ -65,8 +65,9 @@ struct DirectiveEntry: Hashable, Codable {
         case .directive, .loss: NodeAttributes.firstProtocolVersion
         case .topic: ClusterNode.topicVersion
         case .claim, .approval: ClusterNode.evidenceVersion
-        case .voters, .roll, .loan, .resize, .rivalry: ClusterNode.standingVersion
-        case .restart: ClusterNode.restartVersion
+        case .voters, .loan, .resize, .rivalry: ClusterNode.standingVersion
+        case .roll(let roll): roll.needsReboot ? ClusterNode.rebootVersion : ClusterNode.standingVersion
+        case .restart(let record): record.hostBoot == nil ? ClusterNode.restartVersion : ClusterNode.rebootVersion
         }
     }
 

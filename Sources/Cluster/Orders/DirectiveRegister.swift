@@ -82,7 +82,7 @@ struct DirectiveRegister: Codable {
     func isConfirmed(_ id: MemberID) -> Bool { !records.isEmpty && active(.loss(id)) != nil }
 
     /// The first protocol version in which members read all records.
-    var firstVersion: Int { records.last?.firstVersion ?? NodeAttributes.firstProtocolVersion }
+    var firstVersion: Int { records.lazy.map(\.firstVersion).max() ?? NodeAttributes.firstProtocolVersion }
 
     /// The topics that the members agree on.
     var topics: [TopicDeclaration] { records.compactMap { $0.isActive ? $0.topic : nil } }

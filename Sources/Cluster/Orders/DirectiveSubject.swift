@@ -33,7 +33,6 @@ enum DirectiveSubject: Hashable {
     /// The last restart of a node by a roll.
     case restart(String)
 
-    /// Subjects that only later releases read come last.
     private var rank: Int {
         switch self {
         case .node: 0

@@ -61,6 +61,7 @@ extension ClusterNode {
         try parts.exchange(&listKeeper)
         try parts.exchange(&rollTurn)
         try parts.exchange(&brokerRun)
+        try parts.exchange(&host)
         guard foreign?.entries.count ?? 0 == foreign?.look?.groups.count ?? 0 else {
             throw CheckpointError("the broker's ledger contradicts itself")
         }

@@ -26,6 +26,7 @@ package enum NodeInput: Codable, Sendable {
     case order(OperatorOrder)
     /// ``ClusterNode/noteSaveFailed(at:into:)``
     case saveFailed
+    case host(HostStatus)
 }
 
 extension NodeInput {
@@ -61,6 +62,7 @@ extension NodeInput {
         case .announceRules: "the broker's rules"
         case .approve: "the approval of a proposal"
         case .order: "an operator's command"
+        case .host: "the status of the host"
         }
     }
 }
@@ -87,6 +89,7 @@ extension ClusterNode {
         case .saved: noteSaved(at: now, into: &effects)
         case .saveFailed: noteSaveFailed(at: now, into: &effects)
         case .announceRules(let rules): announce(rules, at: now, into: &effects)
+        case .host(let status): announce(status, at: now, into: &effects)
         case .approve(let proposal): _ = approve(proposal, at: now, into: &effects)
         case .order(let order): _ = accept(order, at: now, into: &effects)
         }

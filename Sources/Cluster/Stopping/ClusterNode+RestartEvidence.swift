@@ -17,7 +17,7 @@ extension ClusterNode {
     /// Whether a roll waits for a restart that only a failed poll can show.
     var watchesForAbsence: Bool {
         guard rollTurn?.state == .ready, let record = ownRestart else { return false }
-        return record.run == nil
+        return record.reliesOnAbsence
     }
 
     private var bootEpoch: UInt64 { membership.localMember.incarnation.bootEpoch }
@@ -25,6 +25,7 @@ extension ClusterNode {
     /// Records how the node and the cluster are before the restart.
     mutating func beginRestartRecord(for roll: Roll, at now: Instant) {
         var record = RestartRecord(node: roll.node, token: roll.token, bootEpoch: bootEpoch, run: brokerRun)
+        if roll.needsReboot { record.hostBoot = host.boot }
         record.faults = earlierRestarts(of: roll.token).reduce(FaultCounts(view(at: now))) {
             $0.common(with: $1.faults)
         }
@@ -35,7 +36,7 @@ extension ClusterNode {
     /// The broker does not answer. This counts between two turns, too, because the roll may be resumed.
     mutating func noteAbsenceForRoll(at now: Instant) {
         guard !isSilent, var record = ownRestart, record.evidence == .nothing else { return }
-        guard record.run == nil || Mutant.takesHangsForRestarts.isActive else { return }
+        guard record.reliesOnAbsence || Mutant.takesHangsForRestarts.isActive else { return }
         record.evidence = .absence
         keep(record, at: now)
     }
@@ -43,6 +44,9 @@ extension ClusterNode {
     /// What shows a restart now.
     func evidence(since record: RestartRecord) -> RestartRecord.Evidence {
         guard !record.evidence.showsRestart, isBrokerAnswering else { return record.evidence }
+        if let former = record.hostBoot, !Mutant.takesRestartsForReboots.isActive {
+            return host.boot ?? former == former ? .nothing : .newBoot
+        }
         if record.evidence == .absence { return .returned }
         if let former = record.run {
             guard let brokerRun else { return .nothing }
@@ -52,6 +56,15 @@ extension ClusterNode {
             if restartsBrokers, !Mutant.rollsPastAgents.isActive { return .nothing }
         }
         return record.bootEpoch == bootEpoch ? .nothing : .newAgent
+    }
+
+    /// Notes a broker that restarts after its agent has ended the turn. Later turns then wait for their brokers.
+    mutating func improveEvidence(during roll: Roll, at now: Instant) {
+        guard var record = ownRestart, record.token == roll.token, record.evidence == .newAgent,
+            let former = record.run, brokerRun ?? former != former, !Mutant.keepsFirstEvidence.isActive
+        else { return }
+        record.evidence = .newRun
+        keep(record, at: now)
     }
 
     mutating func keep(_ record: RestartRecord, at now: Instant) {

@@ -18,6 +18,9 @@ extension ClusterNode {
                 rule: "roll-under-way",
                 text: "another roll is restarting \(present.node); if its command was killed, it ends within 30 s")
         }
+        if roll.needsReboot, let reader = firstReader(below: Self.rebootVersion) {
+            return Reason(rule: "older-release", text: "\(reader) runs a release before 0.6.0: upgrade it first")
+        }
         // A turn is renewed while its node is away, too.
         guard present?.node != roll.node else { return nil }
         guard orders.directives.active(.flow) == nil, orders.directives.active(.cancellation(nil)) == nil else {
@@ -35,6 +38,7 @@ extension ClusterNode {
             return RollView(roll: roll, stage: record.ending?.rule == "done" ? .finished : .over)
         }
         var view = RollView(roll: roll, stage: stage(of: roll, plan: plan, at: now))
+        view.isShutdownScheduled = attributes(inTurn: roll)?.rolling?.state == .shutdownScheduled
         if let restart = orders.directives[.restart(roll.node)]?.restart {
             view.oldFaults = restart.faults
             view.isAgentOnly = view.stage == .done && restart.evidence == .newAgent && restart.run != nil
@@ -42,20 +46,29 @@ extension ClusterNode {
         return view
     }
 
+    /// The attributes of a turn's node; nil unless it is present and reports on this roll.
+    private func attributes(inTurn roll: Roll) -> NodeAttributes? {
+        let attributes = membership.presentMember(named: roll.node).flatMap(replication.state.attributes(of:))
+        return attributes?.rolling?.token == roll.token ? attributes : nil
+    }
+
     private func stage(of roll: Roll, plan: PlanView?, at now: Instant) -> RollView.Stage {
-        guard let attributes = membership.presentMember(named: roll.node).flatMap(replication.state.attributes(of:)),
-            let progress = attributes.rolling, progress.token == roll.token
-        else { return roll.isRestarted ? .recovering : .handingOver }
+        guard let attributes = attributes(inTurn: roll), let progress = attributes.rolling else {
+            return roll.isRestarted ? .recovering : .handingOver
+        }
         guard roll.isRestarted else { return progress.state == .ready ? .mayRestart : .recovering }
         switch progress.state {
         case .ready:
             // An agent of 0.4.0 says this until its broker is well.
             return attributes.protocolVersion ?? 0 >= ClusterNode.restartVersion ? .awaitingRestart : .recovering
+        case .shutdownScheduled:
+            return .awaitingRestart
         case .restarted:
             return .recovering
         case .back:
-            return !attributes.troubles.isAlarmed && areLeadersOwed(to: roll.node, plan: plan, at: now)
-                ? .returning : .done
+            // A cordoned Kafka broker is still drained after its restart.
+            let canLead = !attributes.troubles.isAlarmed && !attributes.isBrokerDrained
+            return canLead && areLeadersOwed(to: roll.node, plan: plan, at: now) ? .returning : .done
         }
     }
 

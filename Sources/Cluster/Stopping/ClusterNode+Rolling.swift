@@ -29,7 +29,9 @@ extension ClusterNode {
     /// - Parameter hasLooked: whether a look at the broker has just ended.
     mutating func followRoll(hasLooked: Bool = false, at now: Instant) {
         guard !isSilent else { return }
-        guard let roll = orders.directives.presentRoll(at: now), roll.node == membership.localMember.name else {
+        let present = orders.directives.presentRoll(at: now)
+        if let present { improveEvidence(during: present, at: now) }
+        guard let roll = present, roll.node == membership.localMember.name else {
             guard rollTurn.take() != nil else { return }
             endStopRequest(at: now)
             return describeItself(at: now) { $0.rolling = nil }
@@ -37,7 +39,13 @@ extension ClusterNode {
         var turn = rollTurn.flatMap { $0.token == roll.token ? $0 : nil } ?? RollTurn(token: roll.token, checkAt: now)
         turn.checkAt = now + RollTurn.interval
         let hasRestarted = verifyRestart(&turn, of: roll, at: now)
-        if roll.isRestarted, hasRestarted || Mutant.believesRestartCommands.isActive || Mutant.rollsBlindly.isActive {
+        let isBelieved = Mutant.believesRestartCommands.isActive || Mutant.rollsBlindly.isActive
+        if roll.isRestarted, host.stopStage != nil {
+            // Whatever has restarted so far, the host is still to go down.
+            requestStop(at: now)
+            stopRequest?.stage = .agreed
+            (turn.state, turn.restartedAt) = (.shutdownScheduled, nil)
+        } else if roll.isRestarted, hasRestarted || isBelieved {
             awaitReturn(&turn, at: now)
         } else {
             requestStop(at: now)
@@ -52,8 +60,8 @@ extension ClusterNode {
             }
         }
         rollTurn = turn
-        describeItself(at: now) { [stopRequest] attributes in
-            attributes.stopping = stopRequest?.stage
+        describeItself(at: now) { [stopStage] attributes in
+            attributes.stopping = stopStage
             attributes.rolling = turn.state.map { RollProgress(token: roll.token, state: $0) }
         }
     }
@@ -83,7 +91,7 @@ extension ClusterNode {
         guard !Mutant.rollsTogether.isActive else { return true }
         // Whatever the groups allow, a roll takes one node at a time. So no further agent may be missing.
         let missing = missing.count { id in membership.member(id).map { $0.state != .alive } ?? false }
-        return answer.isFirst && earlierRestarts(of: roll.token).allSatisfy { missing <= $0.faults.missingMembers }
+        return answer.first == nil && earlierRestarts(of: roll.token).allSatisfy { missing <= $0.faults.missingMembers }
     }
 
     /// Whether the node has restarted in this turn, or in the one that it resumes.
@@ -91,6 +99,7 @@ extension ClusterNode {
         guard roll.isRestarted || ownRestart?.token == roll.token else { return false }
         // Without a record another agent has begun the turn: one of 0.4.0, or one whose state is lost.
         var record = ownRestart ?? RestartRecord(node: roll.node, token: roll.token, bootEpoch: .max)
+        if roll.needsReboot, record.hostBoot == nil { return false }
         guard !record.evidence.showsRestart else { return true }
         record.evidence = evidence(since: record)
         turn.newAgentSince = record.evidence == .newAgent ? turn.newAgentSince ?? now : nil
@@ -119,7 +128,6 @@ extension ClusterNode {
         }
         guard foreign.isAnswering, foreign.hasLooked(since: since), let look = foreign.look else { return false }
         let isWell = { (members: [Look.Member]) in !members.contains { $0.name == look.heading.node && $0.lag != 0 } }
-        return !look.heading.isDrained && look.groups.allSatisfy { isWell($0.members) }
-            && look.watched.allSatisfy { isWell($0.members) }
+        return look.groups.allSatisfy { isWell($0.members) } && look.watched.allSatisfy { isWell($0.members) }
     }
 }

@@ -36,7 +36,7 @@ extension ClusterNode {
             isBrokerDown: evidence.standing(of: id).state == .down && (foreign?.allowsAbsence(of: id) ?? true),
             isDeadBrokerUnknown: isDeadBrokerUnknown(at: now), now: now)
         var answer = StopAnswer()
-        (answer.keepsLeaders, answer.isFirst) = (act == .never, stop.earlier.isEmpty)
+        (answer.keepsLeaders, answer.first) = (act == .never, stop.earlier.first)
         answer.isCoordinated = coordinationView(at: now).coordinator != nil
         answer.seesOthers = membership.presentCount > 1 || foreign != nil
         answer.isLastVoter = isLastVoter(id)
@@ -199,7 +199,8 @@ extension ClusterNode {
             switch member.state {
             case .left where membership.stateSince(at: slot) < askedAt: continue
             case .left: lastLeave = max(lastLeave ?? askedAt, membership.stateSince(at: slot))
-            case .alive where replication.state.attributes(of: member.id)?.stopping != nil: continue
+            case .alive where replication.state.attributes(of: member.id)?.stopping ?? .scheduled != .scheduled:
+                continue
             case .alive, .suspect, .dead: return false
             }
         }

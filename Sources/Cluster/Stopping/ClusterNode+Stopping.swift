@@ -6,7 +6,7 @@ package import SWIM
 /// A node that is about to stop announces this in its attributes. The coordinator moves its leaders off and gives it no
 /// new replicas. If several nodes are about to stop, each counts the earlier ones as gone already. So two of them never
 /// stop together if a partition needs one of them. The request ends with the agent's process, or when the node's broker
-/// is back.
+/// is back. A shutdown that is scheduled on the host counts as such an announcement.
 extension ClusterNode {
     /// Announces that this node is about to stop. Returns whether it can stop now. To be called again and again until
     /// it can.
@@ -23,9 +23,29 @@ extension ClusterNode {
         requestStop(at: now)
         let answer = stopAnswer(for: local, askedAt: askedAt, at: now)
         if answer.isYesIfStallsAreAccepted { stopRequest?.stage = .agreed }
-        describeItself(at: now) { [stopRequest] in $0.stopping = stopRequest?.stage }
+        publishStopStage(at: now)
         endInput(at: now, into: &effects)
         return answer
+    }
+
+    /// Handles a change of the node's machine.
+    package mutating func announce(_ status: HostStatus, at now: Instant, into effects: inout ClusterEffects) {
+        if isRecorded { record(.host(status), at: now) }
+        defer { if isRecorded { record(effects) } }
+        beginInput(at: now, effects)
+        host = status
+        if !isSilent { publishStopStage(at: now) }
+        followRoll(at: now)
+        endInput(at: now, into: &effects)
+    }
+
+    /// How far this node is from stopping; nil if it is not about to stop.
+    var stopStage: StopStage? {
+        host.stopStage == .agreed ? .agreed : stopRequest?.stage ?? host.stopStage
+    }
+
+    private mutating func publishStopStage(at now: Instant) {
+        describeItself(at: now) { [stopStage] in $0.stopping = stopStage }
     }
 
     /// Begins or renews this node's request to stop.
@@ -41,7 +61,7 @@ extension ClusterNode {
         beginInput(at: now, effects)
         guard stopRequest != nil, !isSilent else { return }
         stopRequest?.stage = .agreed
-        describeItself(at: now) { $0.stopping = .agreed }
+        publishStopStage(at: now)
         endInput(at: now, into: &effects)
     }
 
@@ -87,6 +107,6 @@ extension ClusterNode {
     mutating func endStopRequest(at now: Instant) {
         guard stopRequest != nil else { return }
         stopRequest = nil
-        describeItself(at: now) { $0.stopping = nil }
+        publishStopStage(at: now)
     }
 }

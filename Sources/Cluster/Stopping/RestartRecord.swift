@@ -14,6 +14,8 @@ struct RestartRecord: Hashable, Codable {
         case newRun
         /// Only the agent is known to have restarted.
         case newAgent
+        /// The host has booted again.
+        case newBoot
 
         var showsRestart: Bool { self != .nothing && self != .absence }
     }
@@ -28,18 +30,25 @@ struct RestartRecord: Hashable, Codable {
     /// The faults that the cluster has had ever since the roll began.
     var faults = FaultCounts()
     var evidence = Evidence.nothing
+    /// ``HostStatus/boot``, if the roll accepts only a reboot.
+    var hostBoot: UInt64?
+
+    /// Whether only a failed poll can show the restart.
+    var reliesOnAbsence: Bool { run == nil && hostBoot == nil }
 }
 
 extension RestartRecord {
-    init(from reader: inout PacketReader) throws(WireError) {
+    init(from reader: inout PacketReader, isOfReboot: Bool) throws(WireError) {
         self.init(node: try reader.readName(), token: try reader.read(), bootEpoch: try reader.read())
         if try reader.readFlag() { run = try reader.read(UInt64.self) }
         faults = try FaultCounts(from: &reader)
         guard let evidence = Evidence(rawValue: try reader.read()) else { throw .badValue }
         self.evidence = evidence
+        if isOfReboot { hostBoot = try reader.read(UInt64.self) }
+        guard isOfReboot || evidence != .newBoot else { throw .badValue }
     }
 
-    /// node · token · boot epoch · whether there is a run, and that · faults · evidence
+    /// node · token · boot epoch · whether there is a run, and that · faults · evidence · the host's boot, if any
     func write(to writer: inout ValueWriter) {
         writer.write(node)
         writer.write(token)
@@ -48,6 +57,7 @@ extension RestartRecord {
         if let run { writer.write(run) }
         faults.write(to: &writer)
         writer.write(evidence.rawValue)
+        if let hostBoot { writer.write(hostBoot) }
     }
 }
 

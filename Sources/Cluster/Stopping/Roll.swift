@@ -6,6 +6,8 @@ package struct Roll: Hashable, Codable, Sendable {
     package static let lease: Nanoseconds = .seconds(30)
     /// The first protocol version in which nodes verify their restarts.
     package static let verifyingVersion = ClusterNode.restartVersion
+    /// The first protocol version in which nodes know ``needsReboot``.
+    package static let rebootVersion = ClusterNode.rebootVersion
 
     /// Tells one run of the command from all others.
     package var token: UInt64
@@ -16,6 +18,8 @@ package struct Roll: Hashable, Codable, Sendable {
     package var acceptsStalls: Bool
     /// Whether the restart command has ended. The restart itself may come later, or never.
     package var isRestarted = false
+    /// Whether only a new boot of the node's host counts as its restart.
+    package var needsReboot = false
 
     package init(token: UInt64, list: UInt64, node: String, acceptsStalls: Bool) {
         (self.token, self.list, self.node, self.acceptsStalls) = (token, list, node, acceptsStalls)
@@ -24,23 +28,33 @@ package struct Roll: Hashable, Codable, Sendable {
     /// ``list`` for some nodes, in their order.
     package static func list(of nodes: [String]) -> UInt64 { nodes.reduce(0) { RandomGenerator.mix($0 ^ $1.digest) } }
 
-    /// The nodes of this roll, if they lack only ``node``: that has left the member list while its host reboots.
+    /// The nodes of this roll in its order, or else `nodes`.
+    ///
+    /// They may lack ``node``, which has left the member list while its host reboots. And the roll may have put one of
+    /// them last, which led the broker's quorum when the roll began.
     package func completing(_ nodes: [String]) -> [String] {
-        for place in 0...nodes.count {
-            var completed = nodes
-            completed.insert(node, at: place)
-            if Roll.list(of: completed) == list { return completed }
+        let others = nodes.filter { $0 != node }
+        for place in nodes.firstIndex(of: node).map({ $0...$0 }) ?? 0...others.count {
+            let completed = Array(others[..<place] + [node] + others[place...])
+            let orders = completed.reversed().lazy.map { Roll.order(completed, last: $0) }
+            if let order = orders.first(where: { Roll.list(of: $0) == list }) { return order }
         }
         return nodes
+    }
+
+    /// The nodes, with one of them moved to the end.
+    package static func order(_ nodes: [String], last: String?) -> [String] {
+        nodes.filter { $0 != last } + nodes.filter { $0 == last }
     }
 }
 
 extension Roll {
-    init(from reader: inout PacketReader) throws(WireError) {
+    init(from reader: inout PacketReader, needsReboot: Bool) throws(WireError) {
         self.init(
             token: try reader.read(), list: try reader.read(), node: try reader.readName(),
             acceptsStalls: try reader.readFlag())
         isRestarted = try reader.readFlag()
+        self.needsReboot = needsReboot
     }
 
     /// token · list · node · whether it accepts stalls · whether the restart has ended
@@ -83,6 +97,8 @@ struct RollProgress: Hashable, Codable {
         case ready
         /// It has restarted. The comma makes agents of 0.4.0 ignore this; they take any single word for ``ready``.
         case restarted = "seen,restart"
+        /// Its command has ended, and a shutdown of its host is scheduled. Earlier releases ignore this word.
+        case shutdownScheduled = "scheduled,shutdown"
         /// Its broker is well again.
         case back
     }
@@ -131,6 +147,8 @@ package struct RollView: Hashable, Sendable {
     var oldFaults = FaultCounts()
     /// Whether the turn has ended with a new agent and the same run of the broker.
     package var isAgentOnly = false
+    /// Whether the turn waits for a shutdown that is scheduled on the node's host.
+    package var isShutdownScheduled = false
 }
 
 extension ClusterView {

@@ -57,12 +57,14 @@ package struct RollConductor: Sendable {
     ///
     /// - Parameter former: the last turn of a roll of the same nodes, to go on from there.
     package init?(
-        nodes: [String], token: UInt64, acceptsStalls: Bool, timeout: Nanoseconds, resuming former: Roll? = nil
+        nodes: [String], token: UInt64, acceptsStalls: Bool, needsReboot: Bool = false, timeout: Nanoseconds,
+        resuming former: Roll? = nil
     ) {
         self.timeout = timeout
         later = nodes.drop { name in former.map { $0.node != name } ?? false }
         guard let first = later.popFirst() else { return nil }
         turn = Roll(token: token, list: Roll.list(of: nodes), node: first, acceptsStalls: acceptsStalls)
+        turn.needsReboot = needsReboot || former?.needsReboot == true
         if former?.isRestarted == true { noteCommandEnded(at: 0) }
     }
 

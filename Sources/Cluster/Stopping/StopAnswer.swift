@@ -32,8 +32,8 @@ package struct StopAnswer: Hashable, Sendable {
     package var keepsLeaders = false
     /// Members that stop earlier and hold replicas of the same partitions.
     package var earlier: [MemberID] = []
-    /// Whether no other member stops earlier, whatever it holds.
-    package var isFirst = true
+    /// A member that stops earlier, whatever it holds; nil if there is none.
+    package var first: MemberID?
     /// Whether the node has not had enough time to hear what others hold, and which of them are about to stop.
     package var isEarly = false
     /// How many groups on the node Muster does not see, or does not report.

@@ -52,7 +52,9 @@ extension RunningTimes {
             voters.write(to: &writer)
         }
         let released = directives.filter { $0.firstVersion <= ClusterNode.standingVersion }
+        // An earlier release stops at the first record that it cannot read.
         let later = directives.filter { $0.firstVersion > ClusterNode.standingVersion }
+            .sorted { $0.firstVersion < $1.firstVersion }
         let bytes = DirectivePages.persisted(released, at: now) + writer.bytes
         var rest = observations.flatMap(\.bytes)
         if !later.isEmpty || !openMoves.entries.isEmpty {

@@ -71,6 +71,7 @@ final class NodeEngine {
     var unsendable = UnsendableSeeds()
     var severance: SeveranceWatch
     private var troubles = TroubleWatch()
+    private var host = HostWatch()
     var detector: CutDetector
     var eventCounts = [UInt64](repeating: 0, count: MembershipEvent.Kind.allCases.count)
     /// The last member that was reported to own this node's name.
@@ -151,6 +152,7 @@ final class NodeEngine {
     func start() {
         let now = Instant.now()
         note(setup.addressFaults)
+        watchHost(at: now)
         // From now on the node answers clients. The answers have to say that it knows little of the cluster yet.
         publishStatistics(at: now)
         partitions = node.partitionSurvey.views(after: partitions)
@@ -390,6 +392,7 @@ extension NodeEngine {
         if let again = durability.retryAt, again <= now { save(at: now) }
         reportDiskFault(at: now)
         answerOperators(at: now)
+        watchHost(at: now)
         if let deadline = node.nextDeadline, deadline <= now {
             node.advance(to: now, into: &effects)
             perform(at: now)
@@ -403,6 +406,21 @@ extension NodeEngine {
         seekIfDue(at: now)
         watchJoining(at: now)
         completeRound()
+    }
+
+    /// Tells the logic about a reboot or a scheduled shutdown. Without a broker, neither matters.
+    private func watchHost(at now: Instant) {
+        guard !setup.configuration.cluster.attributes.isBrokerless, let status = host.read(at: now),
+            status != node.host
+        else { return }
+        if status.shutdown != node.host.shutdown {
+            let isScheduled = status.shutdown != nil
+            setup.logger.notice(
+                isScheduled ? "a shutdown is scheduled on this host" : "the scheduled shutdown was cancelled",
+                metadata: ["event": isScheduled ? "shutdown-scheduled" : "shutdown-cancelled"])
+        }
+        node.announce(status, at: now, into: &effects)
+        perform(at: now)
     }
 
     /// When to call ``advance(at:)``.

@@ -31,6 +31,7 @@ extension APIRouter {
             }
             var record = RollRecord(roll, stage: view.rollStage)
             if view.roll?.isAgentOnly == true { record.agentOnly = true }
+            if view.roll?.isShutdownScheduled == true { record.shutdownScheduled = true }
             return try Self.answer(record)
         }
         router.post(route(APIPath.roll)) { request, _ in

@@ -29,7 +29,8 @@ extension SetupRecord {
         if let room = look.rules.room, room.capacity > 0 {
             disk = SetupRecord.Disk(size: room.capacity, free: room.free, reserve: room.reserve)
         }
-        quorum = look.watched.first { $0.id.kind == WatchedGroup.quorum }?.members.map(\.name) ?? []
+        let metadata = look.watched.first { $0.id.kind == WatchedGroup.quorum }
+        (quorum, quorumLeader) = (metadata?.members.map(\.name) ?? [], metadata?.leader)
         for group in look.groups where group.prefers != group.leader {
             preferredLeaders[group.partition.description] = group.prefers
         }

@@ -27,6 +27,7 @@ extension RollRecord {
         self.init(
             token: String(roll.token, radix: 16), list: String(roll.list, radix: 16), node: roll.node,
             acceptsStalls: roll.acceptsStalls, restarted: roll.isRestarted, stage: stage?.rawValue)
+        if roll.needsReboot { reboot = true }
     }
 }
 
@@ -35,7 +36,7 @@ extension Roll {
     package init?(_ record: RollRecord) {
         guard let token = UInt64(record.token, radix: 16), let list = UInt64(record.list, radix: 16) else { return nil }
         self.init(token: token, list: list, node: record.node, acceptsStalls: record.acceptsStalls)
-        isRestarted = record.restarted
+        (isRestarted, needsReboot) = (record.restarted, record.reboot ?? false)
     }
 }
 

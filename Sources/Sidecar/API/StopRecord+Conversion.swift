@@ -13,6 +13,7 @@ extension StopRecord {
         onlyCopies = text.list(answer.onlyCopies)
         unavailable = text.list(answer.unprotected + answer.stalled, answer.unprotectedWatched + answer.stalledWatched)
         loses = text.list(answer.lost)
+        alsoStopping = answer.first.map(names)
         switch answer.outlook {
         case .mayStop: if !answer.isYes { onlyStalls = true }
         case .hurts: (hurts, handsOver) = (true, answer.isMovingLeaders ? true : nil)
@@ -83,7 +84,8 @@ private struct StopWords {
         let lack = answer.isBelowMinimum ? "would fall below \(words.minimum)" : "would lose quorum"
         reasons.append(
             list(answer.endangered).map {
-                "\($0) \(lack)" + (others.isEmpty ? "" : ", because \(others) is also stopping")
+                "\($0) \(lack)"
+                    + (others.isEmpty ? "" : ", because \(others) is also stopping or has a shutdown scheduled")
             })
         reasons.append(list([], answer.endangeredWatched).map { "\($0) would have too few members in sync" })
         if answer.isHandingOver { reasons.append(list([], answer.ledWatched).map { "it leads \($0)" }) }

@@ -8,6 +8,7 @@ struct RolledNode {
     /// Until when the command keeps the node from being back.
     let until: UInt64
     let boots: UInt64
+    let reboots: Int
     let brokerStarts: UInt64
 }
 
@@ -29,7 +30,7 @@ extension Engine {
         let polledStarts = adapters.isEmpty ? nil : adapters[node].polledStarts
         promises.rolled = RolledNode(
             node: node, fault: roll.fault, until: now + roll.options.delay + roll.options.down,
-            boots: hosts[node].boots,
+            boots: hosts[node].boots, reboots: hosts[node].reboots,
             brokerStarts: polledStarts ?? brokerStarts(of: node))
     }
 
@@ -40,8 +41,10 @@ extension Engine {
 
     private func unfinishedRestart(before roll: SimulatedRoll) -> String? {
         guard let last = promises.rolled, last.fault == roll.fault || last.until > now else { return nil }
-        guard brokerStarts(of: last.node) == last.brokerStarts else { return nil }
         let host = hosts[last.node]
+        let isRebootKnown = roll.options.needsReboot || roll.options.isScheduled && roll.options.target == .host
+        if isRebootKnown, host.reboots == last.reboots { return "\(host.name) has not rebooted" }
+        guard brokerStarts(of: last.node) == last.brokerStarts else { return nil }
         guard host.boots != last.boots else { return "\(host.name) has not restarted" }
         // Nothing tells the crash of an agent from a command that restarts only agents.
         let isRebooting = roll.options.target == .host && now < last.until + Engine.brokerStartTime

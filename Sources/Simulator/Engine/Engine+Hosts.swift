@@ -41,6 +41,7 @@ extension Engine {
             if hosts[node].startsBroker { brokers.loseData(of: node, at: now, brokerReach) }
         }
         boot(node, keepsState: keepsState)
+        announceStatus(of: node)
         joinThroughContacts(node)
         if !adapters.isEmpty, hasBroker(node) { startAdapter(node, keepsState: keepsState) }
         if hosts[node].startsBroker {

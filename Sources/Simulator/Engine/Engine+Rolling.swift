@@ -20,13 +20,19 @@ extension Engine {
     private static let rollInterval: UInt64 = 500_000_000
     /// How long a broker survives its agent when their host shuts down.
     private static let brokerStopTime: UInt64 = 2_000_000_000
+    /// How long a process is down if a package upgrade restarts it.
+    private static let briefRestart: UInt64 = 1_000_000_000
 
     mutating func beginRoll(of members: [Int], _ options: RollOptions, fault: Int) {
         let former = options.resumes ? agent(for: options).flatMap { shownTurn(at: $0) }?.turn : nil
         let conductor = RollConductor(
             nodes: members.map { hosts[$0].name }, token: faultKey(fault), acceptsStalls: options.acceptsStalls,
-            timeout: options.timeout, resuming: former)
+            needsReboot: options.needsReboot, timeout: options.timeout, resuming: former)
         guard let conductor else { return }
+        for node in members where options.needsReboot {
+            renewStatus(of: node, shutdown: hosts[node].status?.shutdown)
+            announceStatus(of: node)
+        }
         rolls.append(SimulatedRoll(fault: fault, options: options, beganAt: now, conductor: conductor))
         conductRoll(of: fault)
     }
@@ -102,28 +108,50 @@ extension Engine {
         }
         guard let node = hosts.firstIndex(where: { $0.name == roll.conductor.turn.node }) else { return }
         watchCommand(for: node, of: roll)
+        restart(options.first, of: node, down: Engine.briefRestart, fault: roll.fault)
+        if options.isScheduled, options.target == .host {
+            renewStatus(of: node, shutdown: .imminent)
+            announceStatus(of: node)
+        }
         guard options.delay > 0 else { return beginRestart(of: node, fault: roll.fault) }
         act(.step(fault: roll.fault, .beginRestart(node: node)), at: now + options.delay)
     }
 
     mutating func beginRestart(of node: Int, fault: Int) {
         guard case .roll(_, let options) = scenario.timeline[fault].action else { return }
-        switch options.target {
+        restart(options.target, of: node, down: options.down, fault: fault)
+    }
+
+    private mutating func restart(_ target: RollOptions.Target, of node: Int, down: UInt64, fault: Int) {
+        switch target {
         case .nothing:
             break
         case .broker:
             stopBroker(node, isControlled: true)
-            act(.step(fault: fault, .startBroker(node: node)), at: now + options.down)
+            act(.step(fault: fault, .startBroker(node: node)), at: now + down)
         case .agent, .host:
             guard hosts[node].isUp else { return }
             hosts[node].keepsBroker = true
             nodes[node].stop(at: hosts[node].clock(at: now), into: &effects)
             drain(node)
-            if options.target == .host {
+            if target == .host {
                 act(.step(fault: fault, .stopBroker(node: node)), at: now + Engine.brokerStopTime)
+                hosts[node].reboots += 1
+                if hosts[node].status != nil { renewStatus(of: node, shutdown: nil) }
             }
-            act(.step(fault: fault, .startAgent(node: node)), at: now + Engine.brokerStopTime + options.down)
+            act(.step(fault: fault, .startAgent(node: node)), at: now + Engine.brokerStopTime + down)
         }
+    }
+
+    private mutating func renewStatus(of node: Int, shutdown: HostStatus.Shutdown?) {
+        hosts[node].status = HostStatus(bootID: "boot \(hosts[node].reboots)", shutdown: shutdown)
+    }
+
+    /// The agent reads the status of its host.
+    mutating func announceStatus(of node: Int) {
+        guard hosts[node].isUp, let status = hosts[node].status else { return }
+        nodes[node].announce(status, at: hosts[node].clock(at: now), into: &effects)
+        drain(node)
     }
 
     /// A broker that was written for Muster opens a new session after its own start, and after its agent's.

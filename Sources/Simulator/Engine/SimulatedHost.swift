@@ -69,6 +69,10 @@ struct SimulatedHost {
     var isDeaf = false
     /// How often the process was started.
     var boots: UInt64 = 0
+    /// How often a roll has rebooted the machine.
+    var reboots = 0
+    /// What the operating system reports; nil until a roll depends on it.
+    var status: HostStatus?
     /// The boot epoch of the last start.
     var bootEpoch: UInt64 = 0
     /// The state that the process saved last, and when.

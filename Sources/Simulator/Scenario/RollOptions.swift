@@ -7,6 +7,9 @@ struct RollOptions: Hashable, Sendable {
         /// The agent stops before its broker, and starts before it.
         case host
         case nothing
+
+        /// The broker or the agent, by its word.
+        static func process(_ word: String) -> Target? { [.broker, .agent].first { $0.rawValue == word } }
     }
 
     /// When the command ends.
@@ -26,6 +29,12 @@ struct RollOptions: Hashable, Sendable {
     var timeout: UInt64 = 1_800_000_000_000
     var acceptsStalls = false
     var resumes = false
+    /// What the command restarts at once, besides its ``target``.
+    var first = Target.nothing
+    /// Whether the host knows of its reboot beforehand, as after `shutdown -r`.
+    var isScheduled = false
+    /// `--reboot`
+    var needsReboot = false
     /// The only agent that is asked; nil: any that is up.
     var through: Int?
 }

@@ -72,8 +72,10 @@ extension ScenarioParser {
     func roll(_ value: ScenarioNode) throws(ScenarioError) -> Fault.Action {
         let reader = try MappingReader(
             value, name: "roll",
-            allowed: ["nodes", "down", "accept_stalls", "through", "restarts", "ends", "after", "timeout", "resume"],
-            file: file)
+            allowed: [
+                "nodes", "down", "accept_stalls", "through", "restarts", "ends", "after", "timeout", "resume", "first",
+                "scheduled", "reboot",
+            ], file: file)
         var roll = RollOptions()
         roll.target =
             try reader.value("restarts", "broker, agent, host or nothing", RollOptions.Target.init) ?? roll.target
@@ -84,6 +86,9 @@ extension ScenarioParser {
         roll.timeout = try reader.duration("timeout") ?? roll.timeout
         roll.acceptsStalls = try reader.flag("accept_stalls") ?? false
         roll.resumes = try reader.flag("resume") ?? false
+        roll.first = try reader.value("first", "broker or agent", RollOptions.Target.process) ?? roll.first
+        roll.isScheduled = try reader.flag("scheduled") ?? false
+        roll.needsReboot = try reader.flag("reboot") ?? false
         roll.through = try through(reader)
         return .roll(try selector(try reader.required("nodes"), name: "roll", allowing: [.picked]), roll)
     }

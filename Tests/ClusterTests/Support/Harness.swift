@@ -142,6 +142,12 @@ final class Harness {
         drain(index, &effects)
     }
 
+    func announce(_ status: HostStatus, _ index: Int) {
+        var effects = ClusterEffects()
+        nodes[index].brain.announce(status, at: now, into: &effects)
+        drain(index, &effects)
+    }
+
     /// Makes a node publish its broker's own name.
     func announce(_ brokerName: String, _ index: Int) {
         var effects = ClusterEffects()

@@ -14,7 +14,9 @@ struct RollCommand: AsyncParsableCommand {
         discussion: """
             For each node, Muster transfers leadership, waits until the node can stop safely, and runs your command on this host \
             with {node} replaced by the node's name. It moves on once the broker (or only its agent) has restarted, is in sync \
-            and has its leaders back, and the cluster has no new fault. Your command may therefore return early or reboot the host.
+            and has its leaders back, and the cluster has no new fault. Your command may therefore return early or reboot the host. \
+            A turn also lasts while a shutdown is scheduled on its host. The leader of the brokers' metadata quorum goes last, \
+            unless you list the nodes.
 
             The roll first lists partitions that a restart would make unavailable or whose messages it would lose. If there are \
             any, it requires --accept-stalls. It stops at the first failure, and only one roll runs at a time. Ctrl-C lets the \
@@ -24,7 +26,7 @@ struct RollCommand: AsyncParsableCommand {
               muster roll --exec 'ssh {node} systemctl restart kafka'
               muster roll n4 n5 --exec 'ssh {node} systemctl restart kafka' --dry-run
               muster roll --exec 'ssh {node} systemctl restart kafka' --resume
-              muster roll --exec 'ssh {node} reboot' --address n1 --address n2
+              muster roll --exec 'ssh {node} reboot' --reboot --address n1 --address n2
 
             EXIT STATUS
               0 all brokers are back
@@ -45,6 +47,9 @@ struct RollCommand: AsyncParsableCommand {
 
     @Flag(help: "Resume the last roll of the same nodes.")
     var resume = false
+
+    @Flag(help: "Move on only once the node's host has rebooted.")
+    var reboot = false
 
     @Flag(help: "Restart even if partitions become unavailable or lose messages.")
     var acceptStalls = false
@@ -99,15 +104,21 @@ struct RollCommand: AsyncParsableCommand {
             let former = resume ? try Self.turn(toResume: last, of: nodes) : nil
             guard
                 let conductor = RollConductor(
-                    nodes: nodes, token: .random(in: 1 ... .max), acceptsStalls: acceptStalls,
+                    nodes: nodes, token: .random(in: 1 ... .max), acceptsStalls: acceptStalls, needsReboot: reboot,
                     timeout: timeout.nanoseconds, resuming: former)
             else { throw CommandFailure("there is no broker to restart", status: Exit.notFound) }
+            // An earlier agent would take the turn, and ignore the flag.
+            if conductor.turn.needsReboot, let older = Self.first(of: members, below: Roll.rebootVersion) {
+                throw CommandFailure(
+                    "\(older.name) runs a release before 0.6.0, which cannot verify a reboot: upgrade it first",
+                    status: Exit.refused)
+            }
             let left = nodes.drop { $0 != conductor.turn.node }.dropFirst(conductor.turn.isRestarted ? 1 : 0)
             if resume {
                 Terminal.say("the last roll restarted \(nodes.count - left.count) of these \(nodes.count) brokers")
             }
             let previews = try await preview(Array(left), client)
-            let older = members.first { $0.state == .alive && $0.protocolVersion ?? .max < Roll.verifyingVersion }
+            let older = Self.first(of: members, below: Roll.verifyingVersion)
             if !conductor.turn.isRestarted {
                 try await checkHealth(before: previews.first, isVerified: older == nil, client)
             }
@@ -134,18 +145,26 @@ struct RollCommand: AsyncParsableCommand {
         }
     }
 
+    private static func first(of members: [MemberRecord], below version: Int) -> MemberRecord? {
+        members.first { $0.state == .alive && $0.protocolVersion ?? .max < version }
+    }
+
     /// The chosen nodes, or else all that have a broker.
     private func nodes(among members: [MemberRecord], resuming last: RollRecord?, _ client: MusterClient) async throws
         -> [String]
     {
-        let brokerless = try await client.setup()?.brokerless ?? []
+        let setup = try await client.setup()
+        let brokerless = setup?.brokerless ?? []
         let brokers = members.filter { !brokerless.contains($0.name) }
         let withAdapters = brokers.filter { $0.broker != nil }
         let names =
             choice.isEmpty
             ? NodeChoice.names(of: withAdapters.isEmpty ? brokers : withAdapters)
             : try await choice.names(client) { !brokerless.contains($0.name) }
-        return last.flatMap(Roll.init).map { $0.completing(names) } ?? names
+        if let former = last.flatMap(Roll.init) { return former.completing(names) }
+        // Otherwise its successor would be restarted, too, which costs a second failover.
+        let leader = withAdapters.first { choice.node.isEmpty && $0.broker == setup?.quorumLeader }
+        return Roll.order(names, last: leader?.name)
     }
 
     static func turn(toResume last: RollRecord?, of nodes: [String]) throws(CommandFailure) -> Roll {

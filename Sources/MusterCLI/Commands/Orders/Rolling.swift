@@ -228,7 +228,7 @@ struct Rolling: Sendable {
             Terminal.say("\(node): only its agent has restarted; if its broker has yet to go down, press Ctrl-C now")
         }
         if isJSON { return Terminal.print(try OutputFormat.json(record, isPretty: false)) }
-        guard restart == nil, let text = record.stage.flatMap(RollView.Stage.init).flatMap(Self.text) else { return }
+        guard restart == nil, let text = Self.text(of: record) else { return }
         Terminal.say("\(node): \(text)")
     }
 
@@ -241,20 +241,23 @@ struct Rolling: Sendable {
         explainedAt = .now
     }
 
-    private static func text(of stage: RollView.Stage) -> String? {
-        switch stage {
+    private static func text(of record: RollRecord) -> String? {
+        switch record.stage.flatMap(RollView.Stage.init) {
         case .handingOver: "transferring leadership"
+        case .awaitingRestart where record.shutdownScheduled == true: "waiting for the scheduled shutdown of its host"
+        case .awaitingRestart where record.reboot == true: "waiting for its host to reboot"
         case .awaitingRestart: "waiting for its broker or agent to restart"
         case .recovering: "waiting for its broker to catch up"
         case .returning: "restoring leadership"
         case .done: "is back"
-        case .mayRestart, .over, .finished: nil
+        case .mayRestart, .over, .finished, nil: nil
         }
     }
 
     private func objectionToStop() async throws(CommandFailure) -> String? {
         guard let record = try? await client.stopRecord(of: node) else { return await fault() }
         if let obstacle = record.rollObstacle { return obstacle }
+        if let other = record.alsoStopping { return "\(other) is about to stop, or has a shutdown scheduled" }
         guard !record.safe else { return await fault() }
         // Such a group has come since the roll began.
         guard record.onlyStalls != true || conductor.turn.acceptsStalls else {
