@@ -506,7 +506,7 @@ extension MusterNode {
             addressFaults: seeds.isEmpty ? check([]) : AddressFaults(), directory: directory, disk: disk,
             credentials: credentials, socket: socket, published: published, hub: hub, changes: changeHub,
             wakeUps: wakeUps, steps: steps,
-            desired: desired, brokerEndsWithNode: driver?.endsWithNode ?? true, names: Workplace("names", for: gateway),
+            desired: desired, brokerEndsWithNode: driver?.endsWithNode ?? false, names: Workplace("names", for: gateway),
             plans: Workplace("plans", for: gateway), views: Workplace("views", for: gateway),
             resolve: { seeds in
                 let answer = resolver.resolve(seeds, excluding: local.endpoint)

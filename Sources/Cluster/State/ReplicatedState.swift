@@ -174,7 +174,8 @@ struct ReplicatedState: Codable {
     func isBrokerAbsent(_ id: MemberID) -> Bool {
         guard let owner = owner(id), let inventory = owner.inventory else { return false }
         let pages = owner.pages(.replicas).prefix(inventory.pages)
-        guard pages.count == inventory.pages - 1 else { return false }
+        // Releases before 0.6.0 publish that when they stop, even without a broker, and their next process inherits it.
+        guard pages.count == inventory.pages - 1, attributes(of: id)?.isBrokerless != true else { return false }
         return pages.last.map { Int($0.key.page) == pages.count - 1 } ?? true
     }
 
