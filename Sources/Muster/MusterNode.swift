@@ -88,6 +88,7 @@ public final class MusterNode: Service {
         described.cluster.membership.provesSenders = configuration.identities?.isRequired == true
         self.configuration = described
         let directory = try StateDirectory(path: configuration.stateDirectory)
+        try directory.checkName(configuration.clusterName)
         self.directory = directory
         identity = try configuration.identities.map { _ in
             try IdentityFiles(configuration, of: directory.memberID, makesKey: true)
@@ -373,8 +374,8 @@ public final class MusterNode: Service {
     /// - Cancellation stops at once. The others then declare the node dead.
     /// - Seeds that cannot be reached are no error. The node runs alone, and keeps trying.
     ///
-    /// - Throws: ``NodeError`` if the socket cannot be bound, if the node ran before, or if another process runs with
-    ///   its identity; and every error that the driver throws.
+    /// - Throws: ``NodeError`` if the socket cannot be bound, if the node ran before, if another process runs with
+    ///   its identity, or if its state belongs to another cluster; and every error that the driver throws.
     public func run() async throws {
         let isWanted = try gateway.begin()
         let result: Result<Void, any Error>

@@ -13,7 +13,8 @@ public enum NodeError: Error, Hashable, Sendable {
     case unusableAdvertise(Endpoint)
     /// The node listens on all addresses, and this host has no private address or several. Advertise one.
     case ambiguousAddress(candidates: [String])
-    /// Settings contradict each other. Or the state directory is a copy of another node's, and that node runs.
+    /// Settings contradict each other. Or the state directory belongs to another cluster, or is a copy of that of a
+    /// node that runs.
     case contradiction(String)
     /// Another process uses the port.
     case portInUse(Endpoint)

@@ -30,6 +30,8 @@ public struct NodeStatistics: Sendable {
     package var addressFaults: [AddressFault]
     /// A seed that has another key or belongs to another cluster; nil if there is none, or if the node is with others.
     package var stranger: Endpoint?
+    /// Why the node exchanges nothing with other members until one confirms the origin of its state; nil if it does.
+    package var originWarning: String?
     /// Why members with identities refuse the node; nil if they do not. It matters only if the node needs an identity.
     package var identityFault: String?
     package var needsIdentity: Bool

@@ -24,3 +24,13 @@ public struct PersistedState: Hashable, Codable, Sendable {
         self.memory = memory
     }
 }
+
+extension PersistedState {
+    /// The members that it names.
+    package var namedMembers: [MemberID] {
+        var reader = PacketReader(memory.span.bytes)
+        let remembered = VoterMemory.members(from: &reader).members.map(\.id)
+        let authors = RunningTimes(restored: directives).directives.map(\.author)
+        return remembered + authors + [promisedTo].compactMap(\.self)
+    }
+}

@@ -204,22 +204,30 @@ struct VoterMemory: Codable {
     ///   forgotten.
     init(restored: [UInt8], into state: inout ReplicatedState) {
         var reader = PacketReader(restored.span.bytes)
-        guard !Mutant.forgetsMembers.isActive, let count = try? reader.readNumber(upTo: VoterMemory.largestCount) else {
-            return
-        }
-        while members.count < count, let member = try? RememberedMember(from: &reader) { members.append(member) }
+        guard !Mutant.forgetsMembers.isActive, !restored.isEmpty else { return }
+        let isComplete: Bool
+        (members, isComplete) = VoterMemory.members(from: &reader)
         var ranges: [PartitionRange] = []
-        while members.count == count, reader.remaining > 0, restored[restored.count - reader.remaining] != 0,
+        while isComplete, reader.remaining > 0, restored[restored.count - reader.remaining] != 0,
             let range = try? PartitionRange(from: &reader), ranges.last?.precedes(range) ?? true
         {
             ranges.append(range)
         }
-        if members.count == count { readBrokerNames(from: &reader) }
+        if isComplete { readBrokerNames(from: &reader) }
         state.noteExistence(of: ranges)
         existedCount = state.partitions.existedCount
         existence = state.partitions.existence
         isUntold = !existence.isEmpty
         isUnwritten = existence != ranges
+    }
+
+    /// Reads the members with which the saved bytes begin, as far as they are intact.
+    @_lifetime(reader: copy reader)
+    static func members(from reader: inout PacketReader) -> (members: [RememberedMember], isComplete: Bool) {
+        guard let count = try? reader.readNumber(upTo: VoterMemory.largestCount) else { return ([], false) }
+        var members: [RememberedMember] = []
+        while members.count < count, let member = try? RememberedMember(from: &reader) { members.append(member) }
+        return (members, members.count == count)
     }
 
     /// Reads the names of the members' brokers and the creators, if they follow.

@@ -17,6 +17,7 @@ struct Durability {
     struct Write: Equatable, Sendable {
         var state: PersistedState?
         var bootEpoch: UInt64?
+        var origin: StateOrigin?
     }
 
     /// A packet that waits.
@@ -59,7 +60,7 @@ struct Durability {
     /// Whether everything is durable.
     var isComplete: Bool { current == nil && !isAnythingWaiting }
 
-    private var isAnythingWaiting: Bool { waiting.state != nil || waiting.bootEpoch != nil }
+    private var isAnythingWaiting: Bool { waiting.state != nil || waiting.bootEpoch != nil || waiting.origin != nil }
 
     // MARK: - Writing
 
@@ -71,6 +72,9 @@ struct Durability {
 
     /// Records a new number of this start.
     mutating func note(bootEpoch: UInt64) { waiting.bootEpoch = bootEpoch }
+
+    /// Records the cluster that the state belongs to.
+    mutating func note(_ origin: StateOrigin) { waiting.origin = origin }
 
     /// The next write; nil if there is none, or one is under way, or the last one has just failed.
     mutating func next(at now: Instant) -> Write? {
@@ -100,6 +104,7 @@ struct Durability {
         } else {
             waiting.state = waiting.state ?? write.state
             waiting.bootEpoch = waiting.bootEpoch ?? write.bootEpoch
+            waiting.origin = waiting.origin ?? write.origin
             retryAt = now + Durability.retryInterval
         }
     }

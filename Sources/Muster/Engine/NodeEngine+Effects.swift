@@ -24,6 +24,8 @@ extension NodeEngine {
                 metrics.record(event, at: now)
                 eventCounts[MembershipEvent.Kind.allCases.firstIndex(of: event.kind)!] &+= 1
             }
+            // The first members are recorded at once, because their operations may be saved next.
+            if origin?.members.isEmpty == true { recordOrigin() }
             setup.hub.publish(effects.network.events)
             setup.wakeUps.wakeAll()
             (publishing.isViewStale, publishing.areStatisticsStale) = (true, true)
@@ -85,6 +87,7 @@ extension NodeEngine {
 
     /// Saves the addresses of some members, for a start at which no seed answers.
     func rememberPeers(at now: Instant) {
+        recordOrigin()
         let peers = node.peersToRemember(at: now)
         remembering.note(hasPeers: !peers.isEmpty, at: now)
         guard !remembering.isWriting else { return }
@@ -143,7 +146,7 @@ extension NodeEngine {
         setup.changes.publish(changes)
     }
 
-    /// Seals a packet and sends it.
+    /// Seals a packet of the logic and sends it, unless the origin of the node's state is in doubt.
     ///
     /// - Parameters:
     ///   - incarnation: the receiver's, if it is known.
@@ -152,6 +155,7 @@ extension NodeEngine {
         _ packet: borrowing RawSpan, to endpoint: Endpoint, _ receiver: MemberID?, incarnation: Incarnation? = nil,
         isRepeated: Bool = false, at now: Instant
     ) {
+        guard originCheck == nil else { return }
         let receiver = receiver.map { PeerID(high: $0.high, low: $0.low) }
         for _ in 0..<secure.copies(to: receiver, isRepeated: isRepeated) {
             let count = secure.seal(

@@ -11,6 +11,7 @@ extension NodeEngine {
         if let keyring {
             secure.replaceKeyring(keyring)
             setup.published.keys = keyring.entries
+            checkOrigin(at: now)
         }
         if wantedSeeds != seeds {
             seeds = wantedSeeds

@@ -4,6 +4,13 @@ import PacketSecurity
 import SWIM
 
 extension NodeEngine {
+    /// Tells the logic which addresses to join through.
+    func join(seeds: [Endpoint], remembered: [Endpoint] = [], at now: Instant) {
+        lastJoin = (seeds, remembered)
+        node.command(.join(seeds: seeds, remembered: remembered), at: now, into: &effects)
+        perform(at: now)
+    }
+
     /// Starts to look the seeds up, if that is due. Never blocks.
     func seekIfDue(at now: Instant) {
         guard !isLeaving, seeking.begin(isAlone: node.membership.presentCount <= 1, at: now) else { return }
@@ -75,12 +82,10 @@ extension NodeEngine {
         let remembered = setup.directory.rememberedPeers
         switch seeking.complete(answer, canFallBack: !remembered.isEmpty, at: now) {
         case .join(let endpoints):
-            node.command(.join(seeds: endpoints, remembered: remembered), at: now, into: &effects)
-            perform(at: now)
+            join(seeds: endpoints, remembered: remembered, at: now)
         case .fallBack:
             // As seeds: until one of them answers, this node must not act as the first of its cluster.
-            node.command(.join(seeds: remembered), at: now, into: &effects)
-            perform(at: now)
+            join(seeds: remembered, at: now)
         case .nothing:
             break
         }

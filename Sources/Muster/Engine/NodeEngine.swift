@@ -63,6 +63,11 @@ final class NodeEngine {
     var seeking: SeedSearch
     /// Whether seeds are being looked up.
     var isLookingUp = false
+    var lastJoin: (seeds: [Endpoint], remembered: [Endpoint])?
+    /// The cluster that the state directory belongs to; nil until that is recorded.
+    var origin: StateOrigin?
+    /// While it lasts, the logic neither sends nor receives packets.
+    var originCheck: OriginCheck?
     var remembering = PeerMemory()
     var joining = JoinWatch()
     var metrics: NodeMetrics
@@ -112,6 +117,7 @@ final class NodeEngine {
     init(_ setup: Setup) {
         self.setup = setup
         seeds = setup.seeds
+        origin = setup.directory.origin
         custody = KeyCustody(path: setup.configuration.keyringPath)
         copyBudget = setup.configuration.cluster.maximumBytesPerSecond
         startTime = .now()
@@ -152,6 +158,7 @@ final class NodeEngine {
     func start() {
         let now = Instant.now()
         note(setup.addressFaults)
+        checkOrigin(at: now)
         watchHost(at: now)
         // From now on the node answers clients. The answers have to say that it knows little of the cluster yet.
         publishStatistics(at: now)
@@ -164,13 +171,11 @@ final class NodeEngine {
         if let standing = setup.standing { take(standing, at: now) }
         let remembered = setup.directory.rememberedPeers
         if seeds.isEmpty {
-            node.command(.join(seeds: [], remembered: remembered), at: now, into: &effects)
-            perform(at: now)
+            join(seeds: [], remembered: remembered, at: now)
         } else if seeds.allSatisfy(\.isName), !remembered.isEmpty {
             // Names are looked up later. The remembered addresses are used as seeds: until one of them answers, this
             // node must not act as the first of its cluster.
-            node.command(.join(seeds: remembered), at: now, into: &effects)
-            perform(at: now)
+            join(seeds: remembered, at: now)
         }
         advance(at: now)
     }
@@ -238,8 +243,9 @@ final class NodeEngine {
             let sender = Sender(
                 id: MemberID(high: packet.sender.high, low: packet.sender.low),
                 incarnation: Incarnation(rawValue: packet.incarnation), endpoint: source)
-            if sender.id == setup.local.id { noteOwnIdentity(sender, at: now) }
             let plaintext = UnsafeRawBufferPointer(rebasing: opened[..<packet.byteCount]).bytes
+            guard originCheck == nil else { return receive(duringOriginCheck: plaintext, from: sender, at: now) }
+            if sender.id == setup.local.id { noteOwnIdentity(sender, at: now) }
             guard packet.byteCount == 0 || opened[0] != PeerMessage.first else {
                 return receive(peerMessage: plaintext, from: sender, at: now)
             }
@@ -393,7 +399,8 @@ extension NodeEngine {
         reportDiskFault(at: now)
         answerOperators(at: now)
         watchHost(at: now)
-        if let deadline = node.nextDeadline, deadline <= now {
+        advanceOriginCheck(at: now)
+        if let deadline = node.nextDeadline, deadline <= now, !isFinished {
             node.advance(to: now, into: &effects)
             perform(at: now)
         }
@@ -431,6 +438,7 @@ extension NodeEngine {
             earliest = earliest.map { min($0, deadline) } ?? deadline
         }
         consider(leaveLimit)
+        consider(originCheck?.deadline)
         consider(durability.retryAt)
         consider(operators.first?.until)
         if !isLeaving {
@@ -519,6 +527,7 @@ extension NodeEngine {
         statistics.unansweredJoins = joining.unanswered
         statistics.unansweredFor = joining.since.map { now - $0 } ?? 0
         statistics.stranger = joining.stranger
+        statistics.originWarning = originWarning
         let diskFault = durability.fault(at: now)
         statistics.isSilenced = diskFault != nil
         statistics.stateFault = diskFault ?? remembering.fault

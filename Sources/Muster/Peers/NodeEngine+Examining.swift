@@ -38,19 +38,23 @@ extension NodeEngine {
                 now)
         case .answer(let answer):
             examinations[UInt32(answer.number >> 32)]?.note(answer, from: sender, at: now)
+        case .checkingOrigin:
+            break
         case .keyOffer, .keyWanted, .keyGranted, .keyInUse, .keyRetired, .keyRefused:
             receive(aboutKeys: message, from: sender, at: now)
         }
     }
 
     /// Sends a message. A large one is padded to the size of the largest packet.
-    func tell(_ message: PeerMessage, isLarge: Bool = false, to id: MemberID, at endpoint: Endpoint, _ now: Instant) {
+    ///
+    /// - Parameter id: nil for whichever member has the address.
+    func tell(_ message: PeerMessage, isLarge: Bool = false, to id: MemberID?, at endpoint: Endpoint, _ now: Instant) {
         withUnsafeTemporaryAllocation(byteCount: PacketWriter.limit, alignment: 8) { buffer in
             buffer.initializeMemory(as: UInt8.self, repeating: 0)
             var writer = PacketWriter(buffer)
             message.write(to: &writer)
             let plaintext = UnsafeRawBufferPointer(rebasing: buffer[..<(isLarge ? buffer.count : writer.count)])
-            let receiver = PeerID(high: id.high, low: id.low)
+            let receiver = id.map { PeerID(high: $0.high, low: $0.low) }
             // If members have identities, one copy may become an introduction, which is never answered.
             for _ in 0..<(setup.identity == nil ? 1 : secure.copies(to: receiver)) {
                 let count = secure.seal(plaintext.bytes, to: receiver, at: now.nanoseconds, into: sealed)

@@ -160,6 +160,7 @@ extension NodeEngine {
             metadata: [
                 "event": "keyring-changed", "keys": "\(ring.entries.map { "\($0.fingerprint) \($0.state.rawValue)" })",
             ])
+        recordOrigin()
         node.announce(keys: ring.fingerprints, at: now, into: &effects)
         perform(at: now)
         completeRound()

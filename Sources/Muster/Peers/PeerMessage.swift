@@ -1,12 +1,12 @@
 import PacketSecurity
 import SWIM
 
-/// Messages between agents outside of the protocol, sent because an operator asks.
+/// Messages between agents outside of the protocol, sent because an operator asks or for an ``OriginCheck``.
 ///
 /// | size | field |
 /// |-----:|-------|
 /// | 1 | ``first`` |
-/// | 1 | the kind: 1 a question, 2 its answer; 3 to 8 about keys, in the order of the cases |
+/// | 1 | the kind: 1 a question, 2 its answer; 3 to 8 about keys, in the order of the cases; 9 no answer yet |
 /// | 8 | the number of the question, or the fingerprint of the key |
 /// | | an answer: |
 /// | 8 | milliseconds since 1970 by the wall clock |
@@ -32,6 +32,8 @@ enum PeerMessage: Hashable {
     case keyRetired(KeyFingerprint)
     /// Refuses what was asked about this key.
     case keyRefused(KeyFingerprint, reason: String)
+    /// Takes the place of an answer while the node checks which cluster its state belongs to.
+    case checkingOrigin(UInt64)
 
     struct Answer: Hashable {
         var number: UInt64
@@ -65,6 +67,7 @@ enum PeerMessage: Hashable {
         case 6: self = .keyInUse(key)
         case 7: self = .keyRetired(key)
         case 8: self = .keyRefused(key, reason: try reader.readText())
+        case 9: self = .checkingOrigin(number)
         default: throw .unknownKind
         }
     }
@@ -94,6 +97,9 @@ enum PeerMessage: Hashable {
         case .keyRefused(let key, let reason):
             PeerMessage.write(8, key, to: &writer)
             writer.write(String(decoding: reason.utf8.prefix(250), as: UTF8.self))
+        case .checkingOrigin(let number):
+            writer.write(9 as UInt8)
+            writer.write(number)
         }
     }
 

@@ -6,10 +6,12 @@ import SystemCalls
 /// The state that a node keeps over restarts: its identity, the number of its starts, its promises as a voter, and the
 /// addresses of other members.
 ///
-/// The directory has six files, and up to three more if members have identities: see `IdentityFiles` and
+/// The directory has seven files, and up to three more if members have identities: see `IdentityFiles` and
 /// `TokenRegister`. `lock` is locked while the node runs, so that no two processes share an identity. `identity`,
-/// `promises`, `directives`, `memory` and `peers` have checksums and are replaced atomically. Opening the directory
-/// counts a start: the new boot epoch is on disk before the node uses it.
+/// `promises`, `directives`, `memory`, `peers` and `cluster` have checksums and are replaced atomically. Opening the
+/// directory counts a start: the new boot epoch is on disk before the node uses it.
+///
+/// `cluster` records which cluster the state belongs to. A node refuses to take it into another one.
 ///
 /// What happens if a file cannot be read:
 ///
@@ -17,7 +19,7 @@ import SystemCalls
 ///   new member.
 /// - `promises` is an error: a voter that forgets a promise could promise the same epoch to another candidate. Only if
 ///   the file does not exist, there are no promises yet.
-/// - `directives`, `memory` and `peers` are ignored.
+/// - `directives`, `memory`, `peers` and `cluster` are ignored.
 /// - A file of a newer release, except `peers`, is an error and stays as it is. So after a downgrade the newer release
 ///   can be started again.
 ///
@@ -37,6 +39,8 @@ public final class StateDirectory: Sendable {
     public let rememberedPeers: [Endpoint]
     /// Which files could not be used, as sentences for the log.
     public let warnings: [String]
+    /// The cluster of the last run; nil if that was a release before 0.6.0, or if there was none.
+    let origin: StateOrigin?
 
     private let lock: FileLock
     private let identity: StateFile
@@ -61,7 +65,8 @@ public final class StateDirectory: Sendable {
         promises = StateFile(kind: .promises, directory: path)
         directives = StateFile(kind: .directives, directory: path)
         memory = StateFile(kind: .memory, directory: path)
-        for file in [identity, promises, directives, memory] {
+        let cluster = StateFile(kind: .origin, directory: path)
+        for file in [identity, promises, directives, memory, cluster] {
             if case .unusable(.newerVersion(let version))? = try? file.read() {
                 throw .unreadablePromises(path: file.path, problem: .newerVersion(version))
             }
@@ -72,6 +77,8 @@ public final class StateDirectory: Sendable {
             directives, whatIsLost: "the active operations", warnings: &warnings)
         restored.memory = StateDirectory.readShared(
             memory, whatIsLost: "the known partitions and missing members", warnings: &warnings)
+        origin = StateOrigin(
+            payload: StateDirectory.readShared(cluster, whatIsLost: "the record of the cluster", warnings: &warnings))
         savedAt = SavedMoment(removingFrom: &restored.directives)
         self.restored = restored
         peers = StateFile(kind: .peers, directory: path)
@@ -102,6 +109,8 @@ public final class StateDirectory: Sendable {
     func save(_ write: Durability.Write) -> StateDirectoryError? {
         do throws(StateDirectoryError) {
             if let bootEpoch = write.bootEpoch { try save(bootEpoch: bootEpoch) }
+            // First, so that no state is on disk without its origin.
+            if let origin = write.origin { try StateFile(kind: .origin, directory: path).replace(with: origin.payload) }
             if let state = write.state { try save(state) }
             return nil
         } catch {

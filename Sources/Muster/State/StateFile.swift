@@ -13,13 +13,14 @@ import SystemCalls
 /// ```
 struct StateFile: Sendable {
     /// What a file holds.
-    enum Kind: UInt8, Sendable {
+    enum Kind: UInt8, CaseIterable, Sendable {
         case identity = 1
         case promises = 2
         case peers = 3
         case directives = 4
         case memory = 5
         case tokens = 6
+        case origin = 7
 
         var name: String {
             switch self {
@@ -29,6 +30,7 @@ struct StateFile: Sendable {
             case .directives: "directives"
             case .memory: "memory"
             case .tokens: "tokens"
+            case .origin: "cluster"
             }
         }
 
@@ -36,7 +38,7 @@ struct StateFile: Sendable {
         var largestSize: Int {
             switch self {
             case .identity, .promises, .peers: 4_096
-            case .directives: 512 * 1_024
+            case .directives, .origin: 512 * 1_024
             case .memory, .tokens: 4 * 1_024 * 1_024
             }
         }

@@ -17,6 +17,9 @@ extension AgentQueries {
     static func warnings(_ statistics: NodeStatistics) -> [ReasonRecord] {
         var warnings = stateFault(statistics).map { [ReasonRecord(rule: "state-not-written", text: $0)] } ?? []
         warnings += statistics.addressFaults.map { ReasonRecord(rule: $0.rule, text: $0.text) }
+        if let warning = statistics.originWarning {
+            warnings.append(ReasonRecord(rule: "cluster-unconfirmed", text: warning))
+        }
         if let fault = statistics.identityFault { warnings.append(ReasonRecord(rule: "not-admitted", text: fault)) }
         if let warning = statistics.identityWarning {
             warnings.append(ReasonRecord(rule: "admission-ends", text: warning))

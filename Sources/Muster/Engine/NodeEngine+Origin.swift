@@ -1,0 +1,78 @@
+import Cluster
+import Logging
+import PacketSecurity
+import SWIM
+
+/// Records which cluster the node's state belongs to, and checks that before the state can spread.
+extension NodeEngine {
+    /// Begins a check unless the keys prove the origin. Called at the start, and whenever the keys have changed.
+    func checkOrigin(at now: Instant) {
+        let directory = setup.directory
+        if let origin {
+            originCheck = OriginCheck(origin, keyring: secure.keyring, at: now)
+        } else {
+            originCheck = OriginCheck(
+                unrecorded: directory.restored, of: setup.local.id, peers: directory.rememberedPeers, at: now)
+        }
+        publishing.areStatisticsStale = true
+        recordOrigin()
+    }
+
+    /// What the node waits for; nil if no check runs that could last.
+    var originWarning: String? {
+        guard originCheck != nil, origin != nil else { return nil }
+        return "this node has none of its former keys, and waits for a former member to confirm its cluster; if most "
+            + "of them are gone permanently, stop the agent and run: \(setup.directory.keepCommand)"
+    }
+
+    /// Asks who is there, and decides, if that is due.
+    func advanceOriginCheck(at now: Instant) {
+        if let verdict = originCheck?.verdict(at: now) { return conclude(verdict, at: now) }
+        guard originCheck?.takeRound(at: now) == true, let askers = originCheck?.askers else { return }
+        let listed = node.membership.members.dropFirst().prefix(StateOrigin.memberLimit).map(\.endpoint)
+        let endpoints = Set((seeking.joined ?? []) + setup.directory.rememberedPeers + listed + askers)
+        for endpoint in endpoints where endpoint != setup.local.endpoint {
+            tell(.question(0), to: nil, at: endpoint, now)
+        }
+    }
+
+    /// Takes a packet during the check. Only its sender counts.
+    func receive(duringOriginCheck packet: borrowing RawSpan, from sender: Sender, at now: Instant) {
+        guard sender.id != setup.local.id else { return }
+        let message = try? PeerMessage(from: packet)
+        if case .question(let number) = message {
+            originCheck?.note(asker: sender.endpoint, at: now)
+            return tell(.checkingOrigin(number), to: sender.id, at: sender.endpoint, now)
+        }
+        let isChecking = if case .checkingOrigin = message { true } else { false }
+        if let verdict = originCheck?.note(sender, isChecking: isChecking, at: now) { conclude(verdict, at: now) }
+    }
+
+    private func conclude(_ verdict: OriginCheck.Verdict, at now: Instant) {
+        switch verdict {
+        case .refuted(let stranger):
+            finish(at: now, failure: setup.directory.refusal(answeredBy: stranger))
+        case .confirmed:
+            originCheck = nil
+            publishing.areStatisticsStale = true
+            recordOrigin()
+            // The requests to join were not sent, and the pause until the next one has grown.
+            if !isLeaving, let (seeds, remembered) = lastJoin { join(seeds: seeds, remembered: remembered, at: now) }
+        }
+    }
+
+    /// Saves the cluster's name, keys and members if they have changed. A node that is alone keeps the former members.
+    func recordOrigin() {
+        guard originCheck == nil else { return }
+        let others = node.membership.members.dropFirst()
+        let isAlone = node.membership.presentCount <= 1
+        let members = others.filter(\.state.isPresent) + others.filter { !$0.state.isPresent }
+        let present = StateOrigin(
+            clusterName: setup.configuration.clusterName, keys: secure.keyring.entries.map(\.fingerprint),
+            members: isAlone ? origin?.members ?? [] : members.prefix(StateOrigin.memberLimit).map(\.id).sorted())
+        guard present != origin else { return }
+        origin = present
+        durability.note(present)
+        save(at: .now())
+    }
+}

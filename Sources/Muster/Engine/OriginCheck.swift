@@ -1,0 +1,93 @@
+import Cluster
+import PacketSecurity
+import SWIM
+
+/// Finds out whether a node's state belongs to the cluster that it is about to join. A plain value.
+///
+/// A node with none of its former keys has missed a rotation, or was moved to another cluster with the same name. Only
+/// the members can tell which, so the node asks its seeds and its former peers who they are, and exchanges nothing else
+/// meanwhile. One member that it knew confirms the state. Peers that are checking their own state confirm nothing,
+/// because they may have been moved as well. But if most of them are, the whole cluster has got a new key.
+struct OriginCheck {
+    enum Verdict: Equatable {
+        case confirmed
+        /// Only strangers have responded, such as this one.
+        case refuted(by: Endpoint)
+    }
+
+    /// How long a former member has to respond once any other node has.
+    static let patience: Nanoseconds = .seconds(2)
+    /// How long the state of an earlier release waits for any response. Agents of protocol 1 give none.
+    static let upgradePatience: Nanoseconds = .seconds(5)
+    private static let quickInterval: Nanoseconds = .milliseconds(200)
+    private static let slowInterval: Nanoseconds = .seconds(2)
+    private static let quickRounds = 25
+
+    private let members: Set<MemberID>
+    /// Earlier releases have recorded only the addresses of their peers.
+    private let addresses: Set<Endpoint>
+    /// How many former members must be checking, too, if no other node responds.
+    private let quorum: Int
+    private var checking: Set<MemberID> = []
+    private var stranger: Endpoint?
+    private var hasResponse = false
+    private var decideAt: Instant?
+    private var askAt: Instant
+    private var rounds = 0
+    /// Nodes that have asked this one. It may have no other way to find them.
+    private(set) var askers: [Endpoint] = []
+
+    /// Nil if the keys prove the origin, or if the node has never known another member.
+    init?(_ origin: StateOrigin, keyring: Keyring, at now: Instant) {
+        guard !origin.sharesKey(with: keyring), !origin.members.isEmpty else { return nil }
+        (members, addresses, askAt) = (Set(origin.members), [], now)
+        quorum = (origin.members.count + 1) / 2
+    }
+
+    /// For state without a recorded origin. Nil if it has nothing that could spread, or if it names no other member.
+    init?(unrecorded state: PersistedState, of local: MemberID, peers: [Endpoint], at now: Instant) {
+        members = Set(state.namedMembers).subtracting([local])
+        guard !state.directives.isEmpty || !state.memory.isEmpty, !members.isEmpty || !peers.isEmpty else { return nil }
+        (addresses, quorum, askAt) = (Set(peers), 0, now)
+        decideAt = now + Self.upgradePatience
+    }
+
+    var deadline: Instant { min(askAt, decideAt ?? askAt) }
+
+    /// Whether to ask now.
+    mutating func takeRound(at now: Instant) -> Bool {
+        guard askAt <= now else { return false }
+        rounds += 1
+        askAt = now + (rounds < Self.quickRounds ? Self.quickInterval : Self.slowInterval)
+        return true
+    }
+
+    /// Notes a node that has asked who this one is.
+    mutating func note(asker: Endpoint, at now: Instant) {
+        guard !askers.contains(asker), askers.count < StateOrigin.memberLimit else { return }
+        askers.append(asker)
+        (askAt, rounds) = (now, 0)
+    }
+
+    /// Notes an authenticated packet.
+    ///
+    /// - Parameter isChecking: whether its sender is checking its own state.
+    mutating func note(_ sender: Sender, isChecking: Bool, at now: Instant) -> Verdict? {
+        let isKnown = members.contains(sender.id) || addresses.contains(sender.endpoint)
+        switch (isKnown, isChecking) {
+        case (true, false): return .confirmed
+        case (true, true): checking.insert(sender.id)
+        case (false, false): stranger = sender.endpoint
+        case (false, true): return nil
+        }
+        guard !hasResponse, stranger != nil || checking.count >= quorum else { return nil }
+        (hasResponse, decideAt, askAt, rounds) = (true, now + Self.patience, now, 0)
+        return nil
+    }
+
+    /// The verdict if no former member has confirmed the state; nil while one still may.
+    func verdict(at now: Instant) -> Verdict? {
+        guard let decideAt, decideAt <= now else { return nil }
+        return stranger.map(Verdict.refuted) ?? .confirmed
+    }
+}
