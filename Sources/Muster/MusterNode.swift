@@ -105,8 +105,8 @@ public final class MusterNode: Service {
     /// A snapshot, and then what changes: the members with their tags and failure domains, and on request each
     /// partition's leader and replicas. `MusterClient` gives the same elements from an agent.
     ///
-    /// The subscription starts with this call. Before ``run()`` there is no member list, so the snapshot comes once
-    /// there is one.
+    /// The subscription starts with this call. The snapshot comes once the node runs and, after a restart, has caught up
+    /// with the other members. It waits five seconds for that at most.
     ///
     /// - Parameters:
     ///   - subjects: what to tell of besides the members' comings and goings.
@@ -118,16 +118,17 @@ public final class MusterNode: Service {
 
     /// The same as lines for the agent's stream.
     package func subscribe(including subjects: ClusterUpdate.Subjects, bufferLimit: Int = 256) -> UpdateSubscription {
-        UpdateSubscription(
-            UpdateFeed(subjects, expectsOthers: !seeds.isEmpty || !directory.rememberedPeers.isEmpty),
-            events: hub.subscribe(bufferLimit: bufferLimit), published: published, wakeUps: wakeUps)
+        let feed = UpdateFeed(
+            subjects, expectsOthers: !seeds.isEmpty || directory.remembersOthers,
+            mayKnowRoutes: configuration.hasRemoteSubscribers || directory.remembersOthers)
+        return UpdateSubscription(
+            feed, events: hub.subscribe(bufferLimit: bufferLimit), published: published, wakeUps: wakeUps)
     }
 
     /// Every change of the member list, as soon as the failure detector makes it, and so without tags. The first
     /// element is a snapshot, then come changes with a rising revision.
     ///
-    /// The subscription starts with this call. Before ``run()`` there is no member list, so the snapshot comes once
-    /// there is one.
+    /// The subscription starts with this call. The snapshot waits as in ``updates(including:bufferLimit:)``.
     ///
     /// - Parameter bufferLimit: how many elements may wait, at least 1. If there are more, one fresh snapshot replaces
     ///   them.
@@ -152,6 +153,24 @@ public final class MusterNode: Service {
     ///   them.
     public func changes(bufferLimit: Int = 64) -> MembershipChanges {
         MembershipChanges(changeHub.subscribe(bufferLimit: bufferLimit))
+    }
+
+    /// The same as lines for the agent's stream: with a snapshot whenever the node becomes stale or current.
+    package func subscribeToChanges() -> some AsyncSequence<(MembershipChanges.Element, Staleness?), Never> & Sendable {
+        MembershipChanges(changeHub.subscribe(bufferLimit: 64, wantsRepeats: true)).map { [published] in
+            ($0, published.freshness.changes)
+        }
+    }
+
+    /// Why the member list may not be that of the cluster; nil if it is current.
+    package var staleness: Staleness? { published.freshness.events }
+
+    /// Waits until a node that has just started has caught up with the others, but no longer than a limit.
+    package func catchUp(within limit: Duration) async {
+        let end = ContinuousClock.now + limit
+        while published.freshness.isWithheld || view.isCatchingUp, .now < end, !Task.isCancelled {
+            try? await Task.sleep(for: .milliseconds(20))
+        }
     }
 
     /// The node's newest view of the cluster. Empty before ``run()``.
@@ -507,7 +526,8 @@ extension MusterNode {
             addressFaults: seeds.isEmpty ? check([]) : AddressFaults(), directory: directory, disk: disk,
             credentials: credentials, socket: socket, published: published, hub: hub, changes: changeHub,
             wakeUps: wakeUps, steps: steps,
-            desired: desired, brokerEndsWithNode: driver?.endsWithNode ?? false, names: Workplace("names", for: gateway),
+            desired: desired, brokerEndsWithNode: driver?.endsWithNode ?? false,
+            names: Workplace("names", for: gateway),
             plans: Workplace("plans", for: gateway), views: Workplace("views", for: gateway),
             resolve: { seeds in
                 let answer = resolver.resolve(seeds, excluding: local.endpoint)

@@ -28,6 +28,9 @@ public struct NodeConfiguration: Sendable {
     public var waitsForAddress = false
     /// How many bytes of received input to keep for ``MusterNode/recording(release:)``; 0 keeps nothing.
     package var recordingMemory = 0
+    /// Whether subscribers in other processes may know the cluster already, even if the node has lost its state. Then
+    /// their first snapshot always waits until the node has joined.
+    package var hasRemoteSubscribers = false
 
     /// Creates a configuration.
     public init(

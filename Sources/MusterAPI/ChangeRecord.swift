@@ -5,10 +5,12 @@
 public struct ChangeRecord: Hashable, Codable, Sendable {
     /// The kind of the line.
     public var type: EventRecord.Kind
-    /// The number of the change since the agent's start; in a snapshot, that of the last change, or 0.
+    /// Rises with every line. The first line has the number of changes since the agent's start.
     public var revision: UInt64
     /// The members, the agent's own first; only in a snapshot.
     public var members: [EventRecord.Member]?
+    /// Only in a snapshot: why it and the following lines may be wrong, until a snapshot without this field.
+    public var stale: String?
     /// The members that are gone, as last seen; only in a change.
     public var removed: [EventRecord.Member]?
     /// The members that have joined or returned; only in a change.

@@ -12,8 +12,8 @@ public enum ClusterUpdate: Hashable, Sendable {
     case tags(Member)
     /// Partitions are new, have another leader or other replicas, or do not exist any more. Only with ``Subjects/partitions``.
     case partitions(changed: [Partition], removed: [Partition.ID])
-    /// The agent does not answer, so the subscriber's state gets old. The next element is a snapshot. A node in the subscriber's own
-    /// process never sends this.
+    /// The subscriber's state may be out of date until the next snapshot. Either the agent does not answer, and nothing comes before that
+    /// snapshot. Or the node hears no other member, and the updates in between are only what it believes.
     case interrupted(reason: String)
 
     /// What happened to a member.

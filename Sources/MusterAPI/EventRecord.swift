@@ -23,7 +23,7 @@ public struct EventRecord: Hashable, Codable, Sendable {
         case died
         /// The member left. If the agent learns only later that this was for good, it sends `left` again.
         case left
-        /// The member restarted, or changed its address, before it was suspected.
+        /// The member restarted, or changed its address, before it was suspected. Or its tags have arrived after its last event.
         case updated
         /// The member was deleted from the list.
         case forgotten
@@ -75,6 +75,8 @@ public struct EventRecord: Hashable, Codable, Sendable {
     public var revision: UInt64
     /// All members; only in a snapshot.
     public var members: [Member]?
+    /// Only in a snapshot: why it and the following lines may be wrong, until a snapshot without this field.
+    public var stale: String?
     /// The change; only in a line of this kind.
     public var change: Change?
     /// The member after the change; only in a change.

@@ -12,7 +12,7 @@ public struct RoutingTable: Equatable, Sendable {
     public private(set) var members: [ClusterUpdate.Member.ID: ClusterUpdate.Member] = [:]
     /// Each partition's leader and replicas.
     public private(set) var partitions: [RouteRecord.ID: RouteRecord] = [:]
-    /// False before the first snapshot and while the agent is away. The table keeps its routes meanwhile.
+    /// False before the first snapshot and while the agent is away or cut off. The table keeps its routes meanwhile.
     public private(set) var isCurrent = false
     /// The members that have had each name, the most recently present one last. A replacement may reuse a name.
     private var namesakes: [String: [ClusterUpdate.Member.ID]] = [:]

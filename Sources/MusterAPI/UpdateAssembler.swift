@@ -4,14 +4,20 @@ package struct UpdateAssembler: Sendable {
     private var members: [ClusterUpdate.Member]?
     private var changed: [RouteRecord] = []
     private var removed: [RouteRecord.ID] = []
+    /// Why the last snapshot may be wrong, until the subscriber is told.
+    private var staleness: String?
 
-    /// Creates an assembler for the next update.
+    /// Creates an assembler for a subscription.
     package init() {}
+
+    /// The update that follows a stale snapshot; nil after any other.
+    package mutating func takeInterruption() -> ClusterUpdate? { staleness.take().map { .interrupted(reason: $0) } }
 
     /// Adds a line. Returns the update once it is complete.
     package mutating func add(_ record: UpdateRecord) -> ClusterUpdate? {
         switch record.type {
         case .snapshot:
+            staleness = record.stale
             let all = (record.members ?? []).map(ClusterUpdate.Member.init)
             let hasPartitions = record.include?.contains { ClusterUpdate.Subjects(word: $0) == .partitions } ?? false
             guard hasPartitions else { return .snapshot(members: all, partitions: []) }
@@ -26,6 +32,7 @@ package struct UpdateAssembler: Sendable {
             changed += record.partitions ?? []
             removed += record.removed ?? []
             guard record.more != true else { return nil }
+            defer { (members, changed, removed) = (nil, [], []) }
             guard let members else { return .partitions(changed: changed, removed: removed) }
             return .snapshot(members: members, partitions: changed)
         }

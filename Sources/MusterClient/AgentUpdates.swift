@@ -2,8 +2,9 @@ public import MusterAPI
 
 /// The state of the cluster and then its changes, as one subscriber receives them from an agent.
 ///
-/// While the agent is away, the sequence gives one `interrupted` and waits. It continues with a snapshot. The same holds if the agent has
-/// not started yet.
+/// While the agent is away or hangs, the sequence gives one `interrupted` and waits. It continues with a snapshot once the agent has caught
+/// up. The same holds if the agent has not started yet. If the agent is cut off from the other members, the sequence moves to another
+/// address whose agent is ready. Without one it gives `interrupted`, and then what its agent believes.
 ///
 /// The sequence ends only if its task is cancelled. It throws if waiting cannot help: the user may not use the socket, the agent is too old
 /// for what was asked, or the client was shut down.
@@ -23,6 +24,7 @@ public struct AgentUpdates: AsyncSequence, Sendable {
     /// Reads one subscription.
     public struct Iterator: AsyncIteratorProtocol {
         fileprivate var records: ResumingStream<UpdateRecord>.Iterator
+        fileprivate var assembler = UpdateAssembler()
 
         /// The next element; nil if the task was cancelled.
         public mutating func next() async throws(MusterClientError) -> ClusterUpdate? {
@@ -33,11 +35,13 @@ public struct AgentUpdates: AsyncSequence, Sendable {
         public mutating func next(
             isolation actor: isolated (any Actor)?
         ) async throws(MusterClientError) -> ClusterUpdate? {
-            var assembler = UpdateAssembler()
+            if let interruption = assembler.takeInterruption() { return interruption }
             while let element = try await records.next(isolation: actor) {
                 switch element {
                 case .record(let line): if let update = assembler.add(line) { return update }
-                case .interruption(let reason): return .interrupted(reason: reason)
+                case .interruption(let reason):
+                    assembler = UpdateAssembler()
+                    return .interrupted(reason: reason)
                 }
             }
             return nil

@@ -95,6 +95,16 @@ import Testing
         #expect(bench.readNextView() == ["tags n3 r1 gateway"])
     }
 
+    @Test(arguments: ["n2", "n3"]) func lateTagsCorrectThePlainStream(name: String) throws {
+        var bench = Bench()
+        bench.happen(.joined, name, boot: 2)
+        #expect(bench.readNextView() == [])
+        bench.now = try #require(bench.feed.deadline)
+        #expect(bench.read() == [name == "n2" ? "joined n2 r1 broker" : "joined n3"] && bench.feed.needsViews)
+        bench.describe(name, role: "gateway")
+        #expect(bench.readNextView() == ["updated \(name) r1 gateway"] && !bench.feed.needsViews)
+    }
+
     @Test func theEventsOfOneMemberStayInOrder() {
         var bench = Bench()
         bench.happen(.joined, "n3")

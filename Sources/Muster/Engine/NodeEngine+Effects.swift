@@ -24,8 +24,9 @@ extension NodeEngine {
                 metrics.record(event, at: now)
                 eventCounts[MembershipEvent.Kind.allCases.firstIndex(of: event.kind)!] &+= 1
             }
-            // The first members are recorded at once, because their operations may be saved next.
-            if origin?.members.isEmpty == true { recordOrigin() }
+            // New members are recorded at once, because their operations may be saved next.
+            let hasRoom = origin.map { $0.members.count < StateOrigin.memberLimit } ?? false
+            if hasRoom, effects.network.events.contains(where: { $0.kind == .joined }) { recordOrigin() }
             setup.hub.publish(effects.network.events)
             setup.wakeUps.wakeAll()
             (publishing.isViewStale, publishing.areStatisticsStale) = (true, true)
@@ -94,6 +95,7 @@ extension NodeEngine {
         // If this node is alone, it keeps the addresses that it knew before, unless no other member is expected any
         // more.
         guard !peers.isEmpty || remembering.forgets(isLastMember(at: now)) else { return }
+        if peers.isEmpty { recordOrigin(forgetsMembers: true) }
         remembering.isWriting = true
         let directory = setup.directory
         setup.disk.run { () -> StateDirectoryError? in
@@ -144,6 +146,10 @@ extension NodeEngine {
                 ])
         }
         setup.changes.publish(changes)
+        if !changes.isEmpty { publishing.isViewStale = true }
+        // The view in which their tags arrive may be the next one.
+        let added = changes.flatMap(\.added).map(\.id)
+        untagged.formUnion(added.filter { setup.published.edition.members[$0]?.labels == nil })
     }
 
     /// Seals a packet of the logic and sends it, unless the origin of the node's state is in doubt.

@@ -61,18 +61,27 @@ extension NodeEngine {
         }
     }
 
-    /// Saves the cluster's name, keys and members if they have changed. A node that is alone keeps the former members.
-    func recordOrigin() {
+    /// Saves the cluster's name, keys and members if they have changed.
+    ///
+    /// - Parameter forgetsMembers: whether no other member is expected any more.
+    func recordOrigin(forgetsMembers: Bool = false) {
         guard originCheck == nil else { return }
-        let others = node.membership.members.dropFirst()
-        let isAlone = node.membership.presentCount <= 1
-        let members = others.filter(\.state.isPresent) + others.filter { !$0.state.isPresent }
         let present = StateOrigin(
             clusterName: setup.configuration.clusterName, keys: secure.keyring.entries.map(\.fingerprint),
-            members: isAlone ? origin?.members ?? [] : members.prefix(StateOrigin.memberLimit).map(\.id).sorted())
+            members: forgetsMembers ? [] : membersToRecord)
         guard present != origin else { return }
         origin = present
         durability.note(present)
         save(at: .now())
+    }
+
+    /// The members of the list, live ones first. The former ones stay while the list may be incomplete.
+    private var membersToRecord: [MemberID] {
+        let former = origin?.members ?? []
+        guard node.membership.presentCount > 1 else { return former }
+        let others = node.membership.members.dropFirst()
+        var members = (others.filter(\.state.isPresent) + others.filter { !$0.state.isPresent }).map(\.id)
+        if watches.events.staleness != nil { members += Set(former).subtracting(members) }
+        return members.prefix(StateOrigin.memberLimit).sorted()
     }
 }

@@ -7,6 +7,8 @@ extension NodeEngine {
     /// Tells the logic which addresses to join through.
     func join(seeds: [Endpoint], remembered: [Endpoint] = [], at now: Instant) {
         lastJoin = (seeds, remembered)
+        // Without another seed than the node itself, this ends the wait for one.
+        publishing.isViewStale = true
         node.command(.join(seeds: seeds, remembered: remembered), at: now, into: &effects)
         perform(at: now)
     }

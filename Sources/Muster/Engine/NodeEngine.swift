@@ -78,6 +78,10 @@ final class NodeEngine {
     private var troubles = TroubleWatch()
     private var host = HostWatch()
     var detector: CutDetector
+    /// Whether the member list is current, and whether the batched changes are, which follow it after a delay.
+    var watches: (events: StalenessWatch, changes: StalenessWatch)
+    /// The members of the batched changes whose tags have not arrived.
+    var untagged: Set<MemberID> = []
     var eventCounts = [UInt64](repeating: 0, count: MembershipEvent.Kind.allCases.count)
     /// The last member that was reported to own this node's name.
     var nameWinner: Member?
@@ -140,6 +144,8 @@ final class NodeEngine {
         let patience = seeds.allSatisfy(\.isName) ? SeedSearch.namePatience : 0
         seeking = SeedSearch(startingAt: seeds.isEmpty ? nil : startTime + patience)
         severance = SeveranceWatch(local.endpoint, at: startTime)
+        let watch = NodeEngine.makeStalenessWatch(setup, at: startTime)
+        watches = (watch, watch)
         metrics = NodeMetrics(setup.metrics)
         detector = CutDetector(
             configuration: CutDetectorConfiguration(
@@ -163,10 +169,9 @@ final class NodeEngine {
         // From now on the node answers clients. The answers have to say that it knows little of the cluster yet.
         publishStatistics(at: now)
         partitions = node.partitionSurvey.views(after: partitions)
+        setup.hub.start(MemberList(node.membership.members), revision: listRevision, isWithheld: true)
+        setup.changes.start(StableSet(local: node.membership.localMember), revision: 0, isWithheld: true)
         publishView(at: now)
-        setup.hub.start(MemberList(node.membership.members), revision: listRevision)
-        setup.wakeUps.wakeAll()
-        setup.changes.start(StableSet(local: node.membership.localMember), revision: 0)
         remembering.start(at: now)
         if let standing = setup.standing { take(standing, at: now) }
         let remembered = setup.directory.rememberedPeers
@@ -249,6 +254,7 @@ final class NodeEngine {
             guard packet.byteCount == 0 || opened[0] != PeerMessage.first else {
                 return receive(peerMessage: plaintext, from: sender, at: now)
             }
+            if sender.id != setup.local.id { noteHeard(at: now) }
             node.receive(plaintext, from: sender, at: now, into: &effects)
             perform(at: now)
         case .reply(let count):
@@ -410,6 +416,7 @@ extension NodeEngine {
         if let deadline = coordinationLog.deadline, deadline <= now { log(coordinationLog.advance(to: now)) }
         if remembering.deadline <= now { rememberPeers(at: now) }
         if let deadline = admittance.deadline, deadline <= now { checkStanding() }
+        if let deadline = stalenessDeadline, deadline <= now { publishView(at: now) }
         seekIfDue(at: now)
         watchJoining(at: now)
         completeRound()
@@ -447,6 +454,7 @@ extension NodeEngine {
             consider(joining.deadline)
         }
         consider(detector.nextDeadline)
+        consider(stalenessDeadline)
         consider(coordinationLog.deadline)
         consider(admittance.deadline)
         consider(publishing.deadline)
@@ -496,7 +504,7 @@ extension NodeEngine {
         // Before it joins, the logic does not know when it started.
         view.limitOwnAges(to: now - min(now, startTime))
         log(coordinationLog.note(view, at: now))
-        setup.published.publish(view, revision: listRevision, at: now)
+        publishWithStaleness(view, revision: listRevision, at: now)
         publishing.noteView(from: Instant(nanoseconds: now.nanoseconds - work), to: .now())
         publishing.isViewStale = !survey.isShown(by: partitions)
         setup.wakeUps.wakeForView()
@@ -521,7 +529,7 @@ extension NodeEngine {
             (unreached.map { [$0] } ?? []) + addressFaults.own
             + (isAlone ? addressFaults.seeds + unsendable.faults : [])
         let hasMetOthers = eventCounts[MembershipEvent.Kind.allCases.firstIndex(of: .joined)!] > 0
-        statistics.remembersOthers = isAlone && !hasMetOthers && !setup.directory.rememberedPeers.isEmpty
+        statistics.remembersOthers = isAlone && !hasMetOthers && setup.directory.remembersOthers
         statistics.findsNobody =
             isAlone && seeds.contains(where: \.isName) && seeking.findsNobody && now - startTime >= JoinWatch.probation
         statistics.unansweredJoins = joining.unanswered

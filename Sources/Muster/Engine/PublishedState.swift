@@ -6,7 +6,17 @@ import Synchronization
 
 /// The state that the node's thread publishes, for any thread to read at any time.
 final class PublishedState: Sendable {
+    /// Whether the members of a view can be taken for those of the cluster.
+    struct Freshness: Equatable {
+        /// Why the member list may be wrong, and why the batched changes may be; nil if they are current.
+        var events: Staleness?
+        var changes: Staleness?
+        /// Whether the node has started so recently that answers should wait.
+        var isWithheld = false
+    }
+
     private struct State {
+        var freshness = Freshness(isWithheld: true)
         var view = ClusterView()
         /// When the ages in `view` were right.
         var viewTime: Instant?
@@ -40,6 +50,8 @@ final class PublishedState: Sendable {
         set { state.withLock { $0.local = newValue } }
     }
 
+    var freshness: Freshness { state.withLock { $0.freshness } }
+
     /// The newest counters, with their ages as of now.
     func statistics(at now: Instant) -> NodeStatistics {
         var (statistics, time) = state.withLock { ($0.statistics, $0.statisticsTime) }
@@ -62,21 +74,23 @@ final class PublishedState: Sendable {
 
     /// The newest view for subscribers. The first one that asks makes it, outside the lock.
     var edition: Edition {
-        let (made, view, number, revision) = state.withLock { ($0.edition, $0.view, $0.viewNumber, $0.revision) }
+        let (made, view, number, revision, staleness) = state.withLock {
+            ($0.edition, $0.view, $0.viewNumber, $0.revision, $0.freshness.events)
+        }
         if let made { return made }
-        let edition = Edition(view, number: number, revision: revision)
+        let edition = Edition(view, number: number, revision: revision, staleness: staleness)
         state.withLock { if $0.viewNumber == number { $0.edition = edition } }
         return edition
     }
 
     /// - Parameter revision: the revision of the member list that the view shows.
-    func publish(_ view: ClusterView, revision: UInt64, at now: Instant) {
+    func publish(_ view: ClusterView, revision: UInt64, freshness: Freshness = Freshness(), at now: Instant) {
         // The old view is released outside the lock: it may be the last reference to a large tree.
         let old = state.withLock { state in
             defer {
                 (state.view, state.viewTime, state.edition) = (view, now, nil)
                 state.viewNumber += 1
-                state.revision = revision
+                (state.revision, state.freshness) = (revision, freshness)
             }
             return (state.view, state.edition)
         }

@@ -24,13 +24,15 @@ struct Edition: Sendable {
     let number: UInt64
     /// The revision of the member list that the view shows. Events are published before the view that shows them.
     let revision: UInt64
+    /// Why its members may be wrong; nil if they are current.
+    let staleness: Staleness?
     let members: [MemberID: Entry]
     /// The names of the members, and of brokers without an agent.
     let names: [MemberID: String]
 
     /// - Complexity: O(members)
-    init(_ view: ClusterView, number: UInt64, revision: UInt64) {
-        (self.view, self.number, self.revision) = (view, number, revision)
+    init(_ view: ClusterView, number: UInt64, revision: UInt64, staleness: Staleness? = nil) {
+        (self.view, self.number, self.revision, self.staleness) = (view, number, revision, staleness)
         members = Dictionary(view.members.map { ($0.member.id, Entry($0)) }) { first, _ in first }
         // A broker may lead although its agent is no longer in the member list.
         let forgotten = view.agentlessBrokers.filter { !$0.node.isEmpty }.map { ($0.member, $0.node) }

@@ -5,7 +5,7 @@ import SWIM
 /// value.
 ///
 /// A member's tags and the word that it leaves for good travel apart from the member list. So an event that needs them
-/// waits for them, and the events of other members go ahead.
+/// waits for them, and the events of other members go ahead. Tags that come too late for it follow as `updated`.
 struct MemberFeed {
     /// How long an event waits at most. Tags usually come within three rounds of gossip.
     static let patience: Nanoseconds = .seconds(2)
@@ -40,6 +40,8 @@ struct MemberFeed {
     private var waiting: [MemberID: Waiting] = [:]
     /// The members that are dead or have left, as they were told.
     private var absent: [MemberID: Description] = [:]
+    /// The present members that were told without the labels of their process, and with which ones instead.
+    private var provisional: [MemberID: Edition.Labels?] = [:]
     private var lines: [UpdateRecord] = []
 
     init(tellsTags: Bool) {
@@ -51,7 +53,8 @@ struct MemberFeed {
 
     /// Whether a view can cause a line without an event.
     var needsViews: Bool {
-        tellsTags || !waiting.isEmpty || absent.values.contains { $0.member.state == .left && !$0.isGoneForGood }
+        tellsTags || !waiting.isEmpty || !provisional.isEmpty
+            || absent.values.contains { $0.member.state == .left && !$0.isGoneForGood }
     }
 
     /// Returns the lines for what has happened since the last call. They have no revisions yet.
@@ -83,11 +86,12 @@ struct MemberFeed {
     // MARK: - Events
 
     private mutating func restart(with members: [Member], _ edition: Edition) {
-        (waiting, absent, compared) = ([:], [:], (edition.members, edition.number))
+        (waiting, absent, provisional, compared) = ([:], [:], [:], (edition.members, edition.number))
         var line = UpdateRecord(.snapshot)
         line.members = members.map { member in
             let description = describe(member, revision: revision ?? 0, edition)
             if !member.state.isPresent { absent[member.id] = description }
+            noteProvisional(description, edition)
             return description.record
         }
         lines.append(line)
@@ -122,7 +126,16 @@ struct MemberFeed {
         case .joined, .suspected, .refuted, .died, .left, .updated:
             absent[member.id] = member.state.isPresent ? nil : description
         }
+        if due.event.kind != .nameConflict { noteProvisional(description, edition) }
         append(.change, EventRecord.Change(due.event.kind), description)
+    }
+
+    /// A subscriber that follows tags gets them anyway.
+    private mutating func noteProvisional(_ description: Description, _ edition: Edition) {
+        let (member, entry) = (description.member, edition.members[description.member.id])
+        let isCurrent =
+            entry?.areLabelsCurrent == true && entry?.member.incarnation.bootEpoch == member.incarnation.bootEpoch
+        provisional[member.id] = tellsTags || isCurrent || !member.state.isPresent ? nil : .some(description.labels)
     }
 
     private mutating func append(_ kind: UpdateRecord.Kind, _ change: EventRecord.Change?, _ description: Description) {
@@ -159,10 +172,20 @@ struct MemberFeed {
             if tellsTags { tellTags(edition) }
             tellDeparturesForGood(edition)
         }
+        tellLateLabels(edition)
         tellWaiting(edition) { due in
             due.event.kind == .left || edition.members[due.event.member.id]?.areLabelsCurrent ?? true
         }
         compared = (edition.members, edition.number)
+    }
+
+    private mutating func tellLateLabels(_ edition: Edition) {
+        let arrived = provisional.keys.compactMap { edition.members[$0] }
+            .filter { $0.areLabelsCurrent && waiting[$0.member.id] == nil }
+        for entry in arrived.sorted(by: { $0.member.name < $1.member.name }) {
+            guard let told = provisional.removeValue(forKey: entry.member.id), told != entry.labels else { continue }
+            append(.change, .updated, Description(member: entry.member, labels: entry.labels))
+        }
     }
 
     private mutating func tellTags(_ edition: Edition) {

@@ -34,6 +34,7 @@ public struct NodeUpdates: AsyncSequence, Sendable {
     /// Takes elements from a subscription.
     public struct Iterator: AsyncIteratorProtocol {
         fileprivate let subscription: UpdateSubscription
+        fileprivate var assembler = UpdateAssembler()
 
         /// The next element; nil once the node has ended or the task was cancelled.
         public mutating func next() async -> ClusterUpdate? {
@@ -42,7 +43,7 @@ public struct NodeUpdates: AsyncSequence, Sendable {
 
         /// The next element; nil once the node has ended or the task was cancelled.
         public mutating func next(isolation actor: isolated (any Actor)?) async -> ClusterUpdate? {
-            var assembler = UpdateAssembler()
+            if let interruption = assembler.takeInterruption() { return interruption }
             while let line = await subscription.nextLine() {
                 if let update = assembler.add(line) { return update }
             }

@@ -17,6 +17,11 @@ final class Subscription<State: Subscribed>: Sendable {
         hub.drain(id)
     }
 
+    /// Adds a snapshot to the elements that wait.
+    func repeatSnapshot() {
+        hub.repeatSnapshot(for: id)
+    }
+
     func next() async -> State.Element? {
         await hub.next(id)
     }

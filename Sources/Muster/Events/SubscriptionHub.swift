@@ -22,8 +22,18 @@ final class SubscriptionHub<State: Subscribed>: Sendable {
 
     // MARK: - The node's side
 
-    func start(_ state: State, revision: UInt64) {
-        deliver { machine, deliveries in machine.start(state, revision: revision, into: &deliveries) }
+    func start(_ state: State, revision: UInt64, isWithheld: Bool = false) {
+        deliver { machine, deliveries in
+            machine.start(state, revision: revision, isWithheld: isWithheld, into: &deliveries)
+        }
+    }
+
+    func release() {
+        deliver { machine, deliveries in machine.release(into: &deliveries) }
+    }
+
+    func repeatSnapshot(for id: Int? = nil) {
+        deliver { machine, deliveries in machine.repeatSnapshot(for: id, into: &deliveries) }
     }
 
     func publish(_ changes: [State.Change]) {
@@ -39,8 +49,8 @@ final class SubscriptionHub<State: Subscribed>: Sendable {
 
     // MARK: - The subscribers' side
 
-    func subscribe(bufferLimit: Int) -> Subscription<State> {
-        Subscription(machine.withLock { $0.subscribe(bufferLimit: bufferLimit) }, of: self)
+    func subscribe(bufferLimit: Int, wantsRepeats: Bool = false) -> Subscription<State> {
+        Subscription(machine.withLock { $0.subscribe(bufferLimit: bufferLimit, wantsRepeats: wantsRepeats) }, of: self)
     }
 
     func unsubscribe(_ id: Int) {

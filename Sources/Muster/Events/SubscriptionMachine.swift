@@ -10,6 +10,8 @@ struct SubscriptionMachine<State: Subscribed, Waiter> {
 
     private struct Subscriber {
         let limit: Int
+        /// Whether it gets the snapshots that are repeated for all.
+        let wantsRepeats: Bool
         /// Oldest first. Empty while `isBehind`.
         var buffer: ArraySlice<Element> = []
         /// The next element is a snapshot, made when the subscriber asks for it.
@@ -20,6 +22,8 @@ struct SubscriptionMachine<State: Subscribed, Waiter> {
 
     /// Nil until it is known.
     private(set) var state: State?
+    /// Whether subscribers get nothing yet.
+    private var isWithheld = true
     private var isEnded = false
     private var revision: UInt64 = 0
     // There are few subscribers, and they rarely change. Every change goes to all of them.
@@ -33,13 +37,27 @@ struct SubscriptionMachine<State: Subscribed, Waiter> {
     // MARK: - The node's side
 
     /// Sets the first state. The first change after it has the next revision.
-    mutating func start(_ state: State, revision: UInt64, into deliveries: inout [Delivery]) {
+    ///
+    /// - Parameter isWithheld: whether the first snapshot waits for ``release(into:)``.
+    mutating func start(_ state: State, revision: UInt64, isWithheld: Bool = false, into deliveries: inout [Delivery]) {
         guard self.state == nil, !isEnded else { return }
         self.state = state
         self.revision = revision
-        guard let snapshot else { return }
-        for index in subscribers.indices {
-            subscribers[index].state.isBehind = false
+        if !isWithheld { release(into: &deliveries) }
+    }
+
+    /// Gives the subscribers their first snapshot, unless they have it.
+    mutating func release(into deliveries: inout [Delivery]) {
+        guard isWithheld, let snapshot = state?.snapshot(revision: revision) else { return }
+        isWithheld = false
+        for index in subscribers.indices { hand(snapshot, to: index, into: &deliveries) }
+    }
+
+    /// Adds a snapshot to the elements of one subscriber, or of all that have asked for repeats.
+    mutating func repeatSnapshot(for id: Int? = nil, into deliveries: inout [Delivery]) {
+        guard !isEnded, let snapshot else { return }
+        for index in subscribers.indices
+        where id.map({ $0 == subscribers[index].id }) ?? subscribers[index].state.wantsRepeats {
             hand(snapshot, to: index, into: &deliveries)
         }
     }
@@ -51,6 +69,7 @@ struct SubscriptionMachine<State: Subscribed, Waiter> {
         guard state != nil, !isEnded else { return }
         revision += 1
         state?.apply(change)
+        guard !isWithheld else { return }
         let element = State.element(change, revision: revision)
         for index in subscribers.indices {
             hand(element, to: index, into: &deliveries)
@@ -59,6 +78,7 @@ struct SubscriptionMachine<State: Subscribed, Waiter> {
 
     /// Ends all subscriptions. Buffered elements can still be read.
     mutating func end(into deliveries: inout [Delivery]) {
+        release(into: &deliveries)
         isEnded = true
         for index in subscribers.indices {
             for waiter in subscribers[index].state.waiters { deliveries.append((waiter, nil)) }
@@ -66,7 +86,7 @@ struct SubscriptionMachine<State: Subscribed, Waiter> {
         }
     }
 
-    private var snapshot: Element? { state?.snapshot(revision: revision) }
+    private var snapshot: Element? { isWithheld ? nil : state?.snapshot(revision: revision) }
 
     private mutating func hand(_ element: Element, to index: Int, into deliveries: inout [Delivery]) {
         if !subscribers[index].state.waiters.isEmpty {
@@ -85,9 +105,9 @@ struct SubscriptionMachine<State: Subscribed, Waiter> {
     // MARK: - A subscriber's side
 
     /// Adds a subscriber. Its first element is the present state, or the first state if there is none yet.
-    mutating func subscribe(bufferLimit: Int) -> Int {
+    mutating func subscribe(bufferLimit: Int, wantsRepeats: Bool = false) -> Int {
         precondition(bufferLimit > 0, "a subscriber needs room for one element")
-        var subscriber = Subscriber(limit: bufferLimit)
+        var subscriber = Subscriber(limit: bufferLimit, wantsRepeats: wantsRepeats)
         if let snapshot { subscriber.buffer.append(snapshot) }
         nextSubscriber += 1
         subscribers.append((nextSubscriber, subscriber))

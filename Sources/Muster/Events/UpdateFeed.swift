@@ -8,28 +8,44 @@ struct UpdateFeed {
     /// others and the brokers. Otherwise a program would lose all its routes whenever its agent restarts.
     static let startPatience: Nanoseconds = .seconds(5)
 
+    /// For how long after the node's start such a snapshot is stale if a broker has never reported.
+    static let reportPatience: Nanoseconds = .seconds(60)
+
     private let subjects: ClusterUpdate.Subjects
     /// Whether the node has addresses of other members.
     private let expectsOthers: Bool
+    /// Whether a snapshot is stale while the first reports of brokers are missing.
+    private let awaitsReports: Bool
     private var members: MemberFeed
     /// Nil before the first snapshot, and if partitions were not asked for.
     private var routes: RouteFeed?
     /// A snapshot that waits, with the events since then.
     private var postponed: (list: MemberList, revision: UInt64, until: Instant)?
     private var lines: ArraySlice<UpdateRecord> = []
+    /// Why the last snapshot may be wrong; nil if it was current.
+    private var staleness: Staleness?
+    /// Until when missing reports make a snapshot stale; nil before the first one.
+    private var reportsDueAt: Instant?
+    /// Whether the subscriber needs another snapshot, because the node has become stale or current since the last one.
+    private(set) var needsSnapshot = false
     /// The revision of the next line.
     private var revision: UInt64 = 0
     /// Whether the node has ended. Lines may still be left.
     private(set) var isEnded = false
 
-    init(_ subjects: ClusterUpdate.Subjects, expectsOthers: Bool) {
+    /// - Parameter mayKnowRoutes: whether the subscriber may have routes from an earlier process of the node.
+    init(_ subjects: ClusterUpdate.Subjects, expectsOthers: Bool, mayKnowRoutes: Bool = true) {
+        awaitsReports = mayKnowRoutes && subjects.contains(.partitions)
         self.subjects = subjects
         self.expectsOthers = expectsOthers
         members = MemberFeed(tellsTags: subjects.contains(.tags))
     }
 
     /// When to call ``take(_:areLast:_:at:)`` even if nothing happens.
-    var deadline: Instant? { postponed?.until ?? [members.deadline, routes?.deadline].compactMap(\.self).min() }
+    var deadline: Instant? {
+        let reports = staleness == .unreported ? reportsDueAt : nil
+        return postponed?.until ?? [members.deadline, routes?.deadline, reports].compactMap(\.self).min()
+    }
 
     /// Whether a view can cause a line without an event.
     var needsViews: Bool { subjects.contains(.partitions) || members.needsViews }
@@ -39,15 +55,22 @@ struct UpdateFeed {
         guard var line = lines.popFirst() ?? routes?.nextPage() else { return nil }
         if lines.isEmpty { lines = [] }
         if line.type == .snapshot, !subjects.isEmpty { line.include = subjects.words }
+        if line.type == .snapshot { line.stale = staleness?.text }
         line.revision = revision
         revision += 1
         return line
     }
 
+    /// Whether to add a snapshot to the subscription now.
+    mutating func takeSnapshotRequest() -> Bool {
+        defer { needsSnapshot = false }
+        return needsSnapshot
+    }
+
     /// Takes what has happened since the last call. Call it only when there is no line left.
     ///
     /// - Parameters:
-    ///   - elements: what waited in the subscription. Only the first can be a snapshot.
+    ///   - elements: what waited in the subscription.
     ///   - areLast: whether the node has ended.
     ///   - edition: the newest view, read after the elements.
     mutating func take(_ elements: [MembershipEvents.Element], areLast: Bool, _ edition: Edition, at now: Instant) {
@@ -64,8 +87,21 @@ struct UpdateFeed {
             }
         }
         if case .snapshot(_, let first)? = elements.first { revision = max(revision, first) }
+        noteStaleness(of: edition, hasSnapshot: elements.contains(where: \.isSnapshot), at: now)
         lines = ArraySlice(members.take(elements, edition, at: now))
         if areLast { lines += members.finish(edition) }
+    }
+
+    private mutating func noteStaleness(of edition: Edition, hasSnapshot: Bool, at now: Instant) {
+        guard hasSnapshot || reportsDueAt != nil else { return }
+        let age = min(edition.view.members.first?.stateAge ?? 0, UpdateFeed.reportPatience)
+        let due = reportsDueAt ?? now + (UpdateFeed.reportPatience - age)
+        let lacksReports = awaitsReports && now < due && edition.view.lacksFirstReports
+        let present = edition.staleness ?? (lacksReports ? .unreported : nil)
+        // A member that joins later does not make the routes stale.
+        reportsDueAt = present == nil ? now : due
+        needsSnapshot = !hasSnapshot && (present == nil) != (staleness == nil)
+        if !needsSnapshot { staleness = present }
     }
 
     /// Keeps a snapshot back, and applies later events to it, so that its partitions can follow it at once. Returns
@@ -88,5 +124,18 @@ struct UpdateFeed {
         return !view.members.contains {
             $0.member.state.isPresent && $0.attributes?.willReport == true && (!$0.hasReported || $0.isBrokerAbsent)
         }
+    }
+}
+
+extension ClusterView {
+    /// Whether a present member has a broker of which nothing is known yet.
+    fileprivate var lacksFirstReports: Bool {
+        members.contains { $0.member.state.isPresent && $0.attributes?.willReport == true && !$0.hasReported }
+    }
+}
+
+extension MembershipEvents.Element {
+    fileprivate var isSnapshot: Bool {
+        if case .snapshot = self { true } else { false }
     }
 }

@@ -50,13 +50,15 @@ package final class UpdateSubscription: AsyncSequence, Sendable {
     private func step(_ feed: inout UpdateFeed) -> Step {
         if let line = feed.next() { return .line(line) }
         guard !feed.isEnded else { return .end }
+        if feed.takeSnapshotRequest() { events.repeatSnapshot() }
         let (elements, areLast) = events.drain()
         // An event may need the next view, which must not come unnoticed in the meantime.
         if !elements.isEmpty { wakeUps.set(needsViews: true, of: id) }
         feed.take(elements, areLast: areLast, published.edition, at: .now())
         wakeUps.set(needsViews: feed.needsViews, of: id)
         if let line = feed.next() { return .line(line) }
-        return areLast ? .end : .wait(until: feed.deadline)
+        guard !areLast else { return .end }
+        return feed.needsSnapshot ? step(&feed) : .wait(until: feed.deadline)
     }
 
     /// Waits for the node or for a time. Returns false if a task was cancelled while it waited.

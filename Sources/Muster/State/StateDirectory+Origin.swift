@@ -8,6 +8,9 @@ extension StateDirectory {
     private static let clusterFiles =
         StateFile.Kind.allCases.map(\.name) + ["node.key", "admission", "adapter.json", "key-fingerprints"]
 
+    /// Whether the node has known other members in an earlier run.
+    var remembersOthers: Bool { !rememberedPeers.isEmpty || origin?.members.isEmpty == false }
+
     /// The command that makes the node accept its state without asking for a majority of its former members.
     var keepCommand: String { "rm " + ShellWord.quoted(StateFile(kind: .origin, directory: path).path) }
 

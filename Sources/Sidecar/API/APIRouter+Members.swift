@@ -9,9 +9,9 @@ extension APIRouter {
     /// The routes about members.
     func addMembers(to router: Router<ConnectionContext>) {
         let (queries, logger) = (queries, logger)
-        router.get(route(APIPath.members)) { _, _ in try Self.answer(queries.members()) }
+        router.get(route(APIPath.members)) { _, _ in try await Self.answer(queries.caughtUp().members()) }
         router.get(route(APIPath.members + "/:name")) { _, context in
-            try Self.answer(queries.member(Self.parameter("name", context)))
+            try await Self.answer(queries.caughtUp().member(Self.parameter("name", context)))
         }
         router.delete(route(APIPath.members + "/:name")) { request, context in
             let name = Self.parameter("name", context)

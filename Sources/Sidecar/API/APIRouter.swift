@@ -42,12 +42,14 @@ struct APIRouter: Sendable {
         addKeys(to: router)
         addRecording(to: router)
         router.get(route(APIPath.partitions)) { request, _ in
-            let records = try queries.partitions(topic: request.uri.queryParameters["topic"].map(String.init))
+            let topic = request.uri.queryParameters["topic"].map(String.init)
+            let records = try await queries.caughtUp().partitions(topic: topic)
             return Self.response(PartitionList(records).bytes, .ok, MediaType.json)
         }
         router.get(route(APIPath.partitions + "/:topic/:index")) { _, context in
-            try Self.answer(
-                queries.partition(topic: Self.parameter("topic", context), index: Self.parameter("index", context)))
+            try await Self.answer(
+                queries.caughtUp().partition(
+                    topic: Self.parameter("topic", context), index: Self.parameter("index", context)))
         }
         router.get(route(APIPath.partitions + "/:topic/:index/" + APIPath.explanation)) { _, context in
             try await Self.answer(
@@ -74,7 +76,8 @@ struct APIRouter: Sendable {
             return try Self.answer(["leaving": true], status: .accepted)
         }
         router.get(route(APIPath.scrapeTargets)) { _, _ in
-            try Self.answer(ScrapeTarget.all(in: queries.source.view, cluster: queries.cluster, port: port))
+            let view = await queries.caughtUp().source.view
+            return try Self.answer(ScrapeTarget.all(in: view, cluster: queries.cluster, port: port))
         }
         addBrokerRoutes(to: router)
         return router

@@ -9,12 +9,20 @@ extension AgentQueries {
 
     /// Checks that the protocol loop still runs. Nothing else is a reason to restart an agent.
     func live() throws(Problem) {
+        guard let loopFault else { return }
+        throw Problem(type: "loop-stopped", title: "the protocol has stopped", status: 503, detail: loopFault)
+    }
+
+    private var loopFault: String? {
         let silence = source.loopSilence()
-        guard silence >= Self.longestSilence else { return }
-        throw Problem(
-            type: "loop-stopped", title: "the protocol has stopped", status: 503,
-            detail: "the protocol loop has not run for \(silence / 1_000_000_000) s; restart the agent"
-        )
+        guard silence >= Self.longestSilence else { return nil }
+        return "the protocol loop has not run for \(silence / 1_000_000_000) s; restart the agent"
+    }
+
+    /// Waits until an agent that has just started knows the cluster. Clients give up after five seconds by default.
+    func caughtUp() async -> AgentQueries {
+        await source.catchUp(within: .seconds(2))
+        return self
     }
 
     /// Whether this agent can serve, for orchestrators. The first member of a new cluster counts as able, because the
@@ -27,7 +35,7 @@ extension AgentQueries {
     func readiness(_ view: ClusterView, _ statistics: NodeStatistics) -> Readiness {
         let ability = ability(view, statistics)
         guard ability.ready, hasSeeds, AgentQueries.isAlone(view) else { return ability }
-        var readiness = Readiness(ready: false, reason: "no other members found yet")
+        var readiness = Readiness(ready: false, reason: Staleness.unjoined.text)
         readiness.checks = ability.checks
         return readiness
     }
@@ -64,7 +72,7 @@ extension AgentQueries {
         return identity + [
             check(
                 "node",
-                local == nil ? "the node is starting" : local?.isPresent == false ? "the node is leaving" : nil),
+                local == nil ? "the node is starting" : local?.isPresent == false ? "the node is leaving" : loopFault),
             check("state", AgentQueries.stateFault(statistics)),
             check("address", statistics.addressFaults.first(where: \.cutsOff)?.text),
             check(
@@ -77,7 +85,7 @@ extension AgentQueries {
                         + "named \(cluster)"
                 }),
             check(
-                "members", startsOthers && statistics.findsNobody ? nil : AgentQueries.isolation(view, statistics)),
+                "members", startsOthers && statistics.findsNobody ? nil : isolation(view, statistics)),
             check("broker", local == nil ? nil : brokerSilence(view)),
         ]
     }
@@ -96,17 +104,16 @@ extension AgentQueries {
     ///
     /// A node that knows other members but gets no packets from them cannot tell whether they are down or it is cut
     /// off.
-    private static func isolation(_ view: ClusterView, _ statistics: NodeStatistics) -> String? {
-        guard isAlone(view) else {
-            return view.isCatchingUp ? "just started, and still syncing the cluster state" : nil
+    private func isolation(_ view: ClusterView, _ statistics: NodeStatistics) -> String? {
+        guard Self.isAlone(view) else {
+            return view.isCatchingUp ? "just started, and still syncing the cluster state" : source.staleness?.text
         }
-        let missed = missedMembers(view)
+        let missed = view.members.count > 1 ? Self.missedMembers(view) : []
         guard missed.isEmpty else {
             let names = missed.prefix(10).joined(separator: ", ") + (missed.count > 10 ? "…" : "")
-            return "no packets are arriving from the other members: \(names)"
+            return "\(Staleness.isolated.text): \(names)"
         }
-        return statistics.remembersOthers
-            ? "no packets are arriving from the members that it knew before restarting" : nil
+        return statistics.remembersOthers ? Staleness.forgotten.text : nil
     }
 
     /// Why the broker's state is unknown; nil if the broker has reported since the agent's start.

@@ -4,6 +4,7 @@ import MusterAPI
 import PacketSecurity
 import Placement
 import SWIM
+import Synchronization
 
 /// The node's functions that the API uses. A protocol, so that the API can be tested without a node.
 protocol AgentSource: Sendable {
@@ -11,6 +12,10 @@ protocol AgentSource: Sendable {
     var view: ClusterView { get }
     /// Counters.
     var statistics: NodeStatistics { get }
+    /// Why the member list may not be that of the cluster; nil if it is current.
+    var staleness: Staleness? { get }
+    /// Waits until a node that has just started has caught up with the others, but no longer than a limit.
+    func catchUp(within limit: Duration) async
     /// The identity of the node.
     var localMember: LocalMember { get }
     /// A new subscription: a snapshot, then changes. Ends when the node ends.
@@ -62,6 +67,8 @@ protocol AgentSource: Sendable {
 }
 
 extension AgentSource {
+    var staleness: Staleness? { nil }
+    func catchUp(within limit: Duration) async {}
     func setup() async -> (configuration: ClusterConfiguration, look: Look?)? { nil }
     func preflight(_ operation: ClusterOperation) async -> Preflight { Preflight() }
     func accept(_ order: OperatorOrder) async -> Reason? { nil }
@@ -86,6 +93,18 @@ extension AgentSource {
     func plannerNodes() async -> [PlannerNode] { [] }
 }
 
+/// The revisions of one stream. A snapshot that is only repeated takes one, too, because readers look for gaps.
+private final class LineNumbers: Sendable {
+    private let following = Mutex<UInt64>(0)
+
+    func next(atLeast revision: UInt64) -> UInt64 {
+        following.withLock { following in
+            following = max(following, revision) + 1
+            return following - 1
+        }
+    }
+}
+
 extension MusterNode: AgentSource {
     func updateRecords(including subjects: ClusterUpdate.Subjects) -> any AsyncSequence<UpdateRecord, Never> & Sendable
     {
@@ -93,6 +112,12 @@ extension MusterNode: AgentSource {
     }
 
     func changeRecords() -> any AsyncSequence<ChangeRecord, Never> & Sendable {
-        changes().map { ChangeRecord($0, describe: self.record(of:)) }
+        let numbers = LineNumbers()
+        return subscribeToChanges().map { element, staleness in
+            var record = ChangeRecord(element, describe: self.record(of:))
+            record.revision = numbers.next(atLeast: record.revision)
+            if record.type == .snapshot { record.stale = staleness?.text }
+            return record
+        }
     }
 }

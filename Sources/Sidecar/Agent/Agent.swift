@@ -103,8 +103,10 @@ public struct Agent: Sendable {
         let socket = SocketFile(path: configuration.socketPath)
         let (driver, exchange) = Agent.makeDriver(configuration, logger: logger)
         let registry = MetricsRegistry()
+        var settings = configuration.node
+        settings.hasRemoteSubscribers = true
         let node = try withMetricsFactory(registry) {
-            try MusterNode(configuration: configuration.node, driver: driver, logger: logger)
+            try MusterNode(configuration: settings, driver: driver, logger: logger)
         }
         // This is checked while the keys are in memory, because there has to be room for another key.
         if !canLockMemory() { logger.warning("\(Agent.lockingAdvice)") }

@@ -1,0 +1,49 @@
+import Cluster
+import SWIM
+
+/// Keeps subscribers from taking what little a node knows for the cluster.
+extension NodeEngine {
+    /// A watch for a node that starts now.
+    static func makeStalenessWatch(_ setup: Setup, at now: Instant) -> StalenessWatch {
+        let awaitsSeeds = setup.configuration.hasRemoteSubscribers && !setup.seeds.isEmpty
+        return StalenessWatch(
+            setup.directory.remembersOthers ? .forgotten : awaitsSeeds ? .unjoined : nil,
+            former: setup.directory.origin?.members ?? [],
+            probeInterval: setup.configuration.cluster.membership.probeInterval, at: now)
+    }
+
+    /// When a view has to be published even if nothing has changed.
+    var stalenessDeadline: Instant? {
+        guard let events = watches.events.deadline else { return watches.changes.deadline }
+        return min(events, watches.changes.deadline ?? events)
+    }
+
+    /// Notes a packet of another member.
+    func noteHeard(at now: Instant) {
+        let (events, changes) = (watches.events.noteHeard(at: now), watches.changes.noteHeard(at: now))
+        if events || changes { publishing.isViewStale = true }
+    }
+
+    /// Publishes a view together with whether its members are current, and tells the subscribers if that has changed.
+    func publishWithStaleness(_ view: ClusterView, revision: UInt64, at now: Instant) {
+        let former = watches
+        // A view also has members that only groups name.
+        let others = view.members.dropFirst().filter { $0.member.endpoint.port != 0 }
+        let hasJoined = node.membership.hasJoined
+        watches.events.update(others, hasJoined: hasJoined, at: now)
+        watches.changes.update(others, hasJoined: hasJoined, includes: detector.contains, at: now)
+        let freshness = PublishedState.Freshness(
+            events: watches.events.staleness, changes: watches.changes.staleness, isWithheld: watches.events.isWithheld)
+        let isChanged = freshness != setup.published.freshness
+        setup.published.publish(view, revision: revision, freshness: freshness, at: now)
+        if !watches.events.isWithheld { setup.hub.release() }
+        // Batched changes have no other way to correct a member that they have listed without its tags.
+        let haveTagsArrived = others.contains { $0.protocolVersion != nil && untagged.contains($0.member.id) }
+        untagged = Set(others.lazy.filter { $0.protocolVersion == nil }.map(\.member.id).filter(detector.contains))
+        if (former.changes.staleness == nil) != (freshness.changes == nil) || haveTagsArrived {
+            setup.changes.repeatSnapshot()
+        }
+        if !watches.changes.isWithheld { setup.changes.release() }
+        if isChanged { setup.wakeUps.wakeAll() }
+    }
+}

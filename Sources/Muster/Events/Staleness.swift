@@ -1,0 +1,24 @@
+/// Why a node's member list may not be that of its cluster.
+package enum Staleness: Hashable, Sendable {
+    /// No seed has answered since the node's start.
+    case unjoined
+    /// No member has been heard since the node's restart.
+    case forgotten
+    /// No member has been heard for several protocol periods. They may be down, or the node may be cut off.
+    case isolated
+    /// The node has just reached other members, and does not know all of them or their tags yet.
+    case syncing
+    /// Some brokers have not reported their partitions since their agents started.
+    case unreported
+
+    /// A clause for people.
+    package var text: String {
+        switch self {
+        case .unjoined: "no other members found yet"
+        case .forgotten: "no packets are arriving from the members that it knew before restarting"
+        case .isolated: "no packets are arriving from the other members"
+        case .syncing: "still syncing the cluster state"
+        case .unreported: "some brokers have not reported yet"
+        }
+    }
+}
