@@ -1,4 +1,6 @@
+import MusterAPI
 import NIOCore
+import NIOHTTP1
 
 /// Where a client connects to one agent.
 enum AgentEndpoint: Hashable, Sendable {
@@ -21,10 +23,15 @@ enum AgentEndpoint: Hashable, Sendable {
         }
     }
 
-    /// How long a stream may be silent. A host that loses power closes no connection, but agents send a keep-alive every
-    /// 15 seconds.
-    var longestSilence: TimeAmount? {
-        switch self {
+    /// How long a stream may be silent. An agent that hangs closes no connection, nor does a host that loses power.
+    ///
+    /// - Parameter head: the head of the stream.
+    func longestSilence(of head: HTTPResponseHead) -> TimeAmount? {
+        if let seconds = head.headers.first(name: KeepAlive.header).flatMap(UInt16.init), seconds > 0 {
+            return .seconds(Int64(seconds) * Int64(KeepAlive.missedSigns))
+        }
+        // Agents before 0.6.0 send a keep-alive every 15 seconds, but those of 0.1.0 send none on their socket.
+        return switch self {
         case .socket: nil
         case .tcp: .seconds(35)
         }

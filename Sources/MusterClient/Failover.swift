@@ -3,7 +3,8 @@ import Synchronization
 
 /// Chooses which of a client's agents gets a request.
 ///
-/// It stays with one agent for as long as that answers, because the others learn of an operation only by gossip.
+/// It stays with one agent for as long as that is ready, because the others learn of an operation only by gossip. An agent
+/// that is not ready is asked only if no other one is.
 final class Failover: Sendable {
     private enum Agents {
         case known([AgentEndpoint])
@@ -53,17 +54,30 @@ final class Failover: Sendable {
 
     var hasAlternatives: Bool { endpoints.count > 1 }
 
+    /// Makes an agent the first that is tried.
+    func prefer(_ endpoint: AgentEndpoint) {
+        if let index = endpoints.firstIndex(of: endpoint) { preferred.store(index, ordering: .relaxed) }
+    }
+
     /// Tries each agent at most once, until one answers or fails in a way that is not temporary.
+    ///
+    /// - Parameter isReady: probes an agent. It is called only if there are several.
     func first<Answer>(
+        where isReady: (AgentEndpoint) async throws(MusterClientError) -> Bool,
         _ attempt: (AgentEndpoint) async throws(MusterClientError) -> Answer
     ) async throws(MusterClientError) -> Answer {
         discover()
         let endpoints = endpoints
         let start = preferred.load(ordering: .relaxed)
         var failure = MusterClientError.noAgent(path: endpoints.map(\.name).joined(separator: ", "))
-        for offset in endpoints.indices {
-            let index = (start + offset) % endpoints.count
+        var queue = endpoints.indices.map { (index: (start + $0) % endpoints.count, isProbed: endpoints.count == 1) }[
+            ...]
+        while let (index, isProbed) = queue.popFirst() {
             do throws(MusterClientError) {
+                if !isProbed, try await !isReady(endpoints[index]) {
+                    queue.append((index, true))
+                    continue
+                }
                 let answer = try await attempt(endpoints[index])
                 preferred.store(index, ordering: .relaxed)
                 return answer

@@ -99,8 +99,7 @@ final class HTTPExchange: Sendable {
     }
 
     /// The next piece of a stream; nil at its end.
-    func nextPiece() async throws -> ByteBuffer? {
-        let limit = endpoint.longestSilence
+    func nextPiece(within limit: TimeAmount?) async throws -> ByteBuffer? {
         guard case .body(let piece) = try await waiting(for: { $0.next(within: limit) }) else { return nil }
         return piece
     }

@@ -14,10 +14,23 @@ extension MusterClient {
     }
 
     /// Opens a stream.
-    func subscribe(to path: String) async throws(MusterClientError) -> HTTPExchange {
-        try await failover.first { endpoint throws(MusterClientError) in
-            try await transport.open(Transport.Request(path: path), at: endpoint).exchange
+    func subscribe(
+        to path: String
+    ) async throws(MusterClientError) -> (head: HTTPResponseHead, exchange: HTTPExchange) {
+        try await failover.first(where: isReady) { endpoint throws(MusterClientError) in
+            try await transport.open(Transport.Request(path: path), at: endpoint)
         }
+    }
+
+    /// Gives the next request to another agent, if this one is not ready and that one is. Returns whether it does.
+    func moveToReadyAgent(from current: AgentEndpoint) async -> Bool {
+        guard failover.hasAlternatives, (try? await isReady(current)) != true else { return false }
+        for endpoint in failover.endpoints where endpoint != current {
+            guard (try? await isReady(endpoint)) == true else { continue }
+            failover.prefer(endpoint)
+            return true
+        }
+        return false
     }
 
     /// Throws unless the client has a single agent, so that it is clear which node "the agent's node" is.
@@ -48,17 +61,15 @@ extension MusterClient {
     }
 
     private func read(_ request: Transport.Request) async throws(MusterClientError) -> (UInt, ByteBuffer) {
-        try await failover.first { endpoint throws(MusterClientError) in
-            if request.extraTime > .zero { try await probe(endpoint) }
-            return try await transport.send(request, to: endpoint)
+        try await failover.first(where: isReady) { endpoint throws(MusterClientError) in
+            try await transport.send(request, to: endpoint)
         }
     }
 
     /// A request whose answer is lost may have taken effect, so no other agent gets it.
     private func write(_ request: Transport.Request) async throws(MusterClientError) -> (UInt, ByteBuffer) {
         typealias Outcome = Result<(UInt, ByteBuffer), MusterClientError>
-        let outcome = try await failover.first { endpoint throws(MusterClientError) -> Outcome in
-            try await probe(endpoint)
+        let outcome = try await failover.first(where: isReady) { endpoint throws(MusterClientError) -> Outcome in
             do throws(MusterClientError) {
                 return .success(try await transport.send(request, to: endpoint))
             } catch {
@@ -69,9 +80,20 @@ extension MusterClient {
         return try outcome.get()
     }
 
-    /// Detects an agent that accepts connections and does not answer, while another one can still be asked.
-    private func probe(_ endpoint: AgentEndpoint) async throws(MusterClientError) {
-        guard failover.hasAlternatives else { return }
-        _ = try await transport.send(Transport.Request(path: APIPath.live), to: endpoint)
+    /// Also detects an agent that accepts connections and does not answer, while another one can still be asked.
+    private func isReady(_ endpoint: AgentEndpoint) async throws(MusterClientError) -> Bool {
+        do throws(MusterClientError) {
+            let (status, body) = try await transport.send(
+                Transport.Request(path: APIPath.ready + "?joined", statuses: [200, 503]), to: endpoint)
+            guard status == 503 else { return true }
+            guard (try? Self.decode(body, status: status) as Readiness) != nil else {
+                throw Transport.proxyFailure(status: status, at: endpoint)
+            }
+            return false
+        } catch {
+            // A proxy may pass on only some paths. The request itself will show what is wrong.
+            guard error.isTemporary else { return true }
+            throw error
+        }
     }
 }

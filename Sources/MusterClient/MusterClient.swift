@@ -62,7 +62,7 @@ public final class MusterClient: Sendable {
 
     /// Creates a client for the `api.listen` addresses of agents of one cluster. Call ``shutdown()`` when done.
     ///
-    /// The client asks one agent, and fails over to the next when that is down or silent. A request that changes something
+    /// The client asks one agent, and fails over to the next when that is down, silent or not ready. A request that changes something
     /// is not repeated if its answer is lost. Requests for the agent's own node, such as ``leave()``, ``reload()`` and
     /// ``prepareStop()``, are refused if there are several addresses.
     ///
@@ -251,6 +251,13 @@ public final class MusterClient: Sendable {
     /// Whether the agent has joined its cluster.
     public func readiness() async throws(MusterClientError) -> Readiness {
         try await get(APIPath.ready, accepting: [200, 503])
+    }
+
+    /// Why the agent's view may not be that of its cluster; nil if it is in touch with the other members.
+    package func staleness() async -> String? {
+        let readiness: Readiness? = try? await get(APIPath.ready + "?joined&verbose", accepting: [200, 503])
+        guard let failed = readiness?.checks?.filter({ !$0.ok }) else { return nil }
+        return failed.isEmpty ? readiness?.reason : failed.first { $0.name == "members" }?.reason
     }
 
     /// Makes all members forget the dead members with a name. Other members get their replicas at once.

@@ -25,9 +25,9 @@ struct Transport: Sendable {
 
     /// Returns the status and the whole body.
     func send(_ request: Request, to endpoint: AgentEndpoint) async throws(MusterClientError) -> (UInt, ByteBuffer) {
-        let (status, exchange) = try await open(request, at: endpoint)
+        let (head, exchange) = try await open(request, at: endpoint)
         do {
-            return (status, try await exchange.body(limit: Self.answerLimit))
+            return (head.status.code, try await exchange.body(limit: Self.answerLimit))
         } catch {
             throw MusterClientError(error, at: endpoint)
         }
@@ -36,15 +36,16 @@ struct Transport: Sendable {
     /// Returns once the head of a successful answer has arrived.
     func open(
         _ request: Request, at endpoint: AgentEndpoint
-    ) async throws(MusterClientError) -> (status: UInt, exchange: HTTPExchange) {
+    ) async throws(MusterClientError) -> (head: HTTPResponseHead, exchange: HTTPExchange) {
         do {
             let deadline = NIODeadline.now() + timeout
             let exchange = try await HTTPExchange.connect(to: endpoint, of: connections, deadline: deadline)
-            let status = try await exchange.send(
+            let answer = try await exchange.send(
                 head(of: request, for: endpoint), body: request.body.map { ByteBuffer(bytes: $0) },
                 deadline: deadline + request.extraTime, patience: timeout
-            ).status.code
-            if request.statuses.contains(status) { return (status, exchange) }
+            )
+            let status = answer.status.code
+            if request.statuses.contains(status) { return (answer, exchange) }
             throw Self.refusal(status: status, try await exchange.body(limit: Self.answerLimit), at: endpoint)
         } catch {
             throw MusterClientError(error, at: endpoint)
@@ -63,8 +64,19 @@ struct Transport: Sendable {
         return HTTPRequestHead(version: .http1_1, method: request.method, uri: request.path, headers: headers)
     }
 
+    /// The error of a reverse proxy. It may have passed the request on before it lost the agent.
+    static func proxyFailure(status: UInt, at endpoint: AgentEndpoint) -> MusterClientError {
+        status == 504
+            ? .timedOut(path: endpoint.name)
+            : .disconnected(detail: "the proxy at \(endpoint.name) cannot reach it (status \(status))")
+    }
+
     private static func refusal(status: UInt, _ body: ByteBuffer, at endpoint: AgentEndpoint) -> MusterClientError {
-        guard let problem = try? JSONDecoder().decode(Problem.self, from: Data(body.readableBytesView)) else {
+        let problem = try? JSONDecoder().decode(Problem.self, from: Data(body.readableBytesView))
+        if [502, 504].contains(status) || status == 503 && problem == nil {
+            return proxyFailure(status: status, at: endpoint)
+        }
+        guard let problem else {
             return .unexpectedAnswer(status: Int(status), detail: "\(String(buffer: body).prefix(200))")
         }
         // An agent without a token answers 404, which callers would take for a missing member or an older release.

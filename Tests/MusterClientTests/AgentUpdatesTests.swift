@@ -26,6 +26,40 @@ import Testing
             + (isComplete ? "0\r\n\r\n" : "")
     }
 
+    private func snapshot(stale: String?) -> String {
+        #"{"type":"snapshot","revision":1,"members":[]"# + (stale.map { #","stale":"\#($0)"}"# } ?? "}")
+    }
+
+    /// The second agent knows only itself at first.
+    @Test func aStaleSnapshotInterruptsAndNeverFollowsARestart() async throws {
+        let died = #"{"type":"change","revision":3,"change":"died","member":\#(Self.member)}"#
+        let answers = [
+            answer(snapshot(stale: nil), snapshot(stale: "cut off"), died, snapshot(stale: nil), isComplete: true),
+            answer(snapshot(stale: "alone"), died, snapshot(stale: nil)),
+        ]
+        try await ScriptedAgent.saying(inTurn: answers, ends: true, timeout: .seconds(600)) { client in
+            var updates: [ClusterUpdate] = []
+            for try await update in client.updates().prefix(7) { updates.append(update) }
+            let empty = ClusterUpdate.snapshot(members: [], partitions: [])
+            let expected: [ClusterUpdate] = [
+                empty, empty, .interrupted(reason: "cut off"), .member(.died, member), empty,
+                .interrupted(reason: "the agent has stopped"), empty,
+            ]
+            #expect(updates == expected)
+        }
+    }
+
+    @Test func aHungAgentIsGivenUpOnItsSocket() async throws {
+        let words = answer(snapshot(stale: nil)).replacing(
+            "\r\n", with: "\r\nmuster-keep-alive: 1\r\n", maxReplacements: 1)
+        try await ScriptedAgent.saying(words, timeout: .seconds(600)) { client in
+            var updates = client.updates().makeAsyncIterator()
+            guard case .snapshot = try await updates.next(), case .interrupted = try await updates.next() else {
+                throw Unexpected()
+            }
+        }
+    }
+
     /// The agent is killed in the midst of a snapshot, starts twice in vain, runs, and stops in good order.
     @Test func theStreamOutlastsTheAgent() async throws {
         let answers = [

@@ -5,7 +5,11 @@ import TestSupport
 import Testing
 
 @Suite(.realTime) struct FailoverTests {
-    private static let failures: [RemoteAgent.Reply] = [.silence, .hangUp, .problem("not-serving", 503)]
+    private static let failures: [RemoteAgent.Reply] = [
+        .silence, .hangUp, .problem("not-serving", 503),
+        // A reverse proxy in front of a stopped or hung agent.
+        .answer(502, "<h1>Bad Gateway</h1>"), .answer(503, "no healthy upstream"), .answer(504, ""),
+    ]
     private let drain = DirectiveRequest(.drain, node: "n1")
 
     private func client(of agents: RemoteAgent...) -> MusterClient {
@@ -18,7 +22,15 @@ import Testing
         let client = client(of: broken, working)
         for _ in 1...2 { _ = try await client.members() }
         #expect(broken.requests.count == 1)
-        #expect(working.requests.flatMap { $0.headers["authorization"] } == ["Bearer secret", "Bearer secret"])
+        let reads = working.requests.filter { $0.uri == APIPath.members }
+        #expect(reads.flatMap { $0.headers["authorization"] } == ["Bearer secret", "Bearer secret"])
+    }
+
+    @Test(arguments: [false, true]) func anAgentThatIsNotReadyIsAskedLast(isOtherDown: Bool) async throws {
+        let isolated = try await RemoteAgent(isReady: false)
+        let other = try await RemoteAgent { _ in isOtherDown ? .hangUp : .answer(200, "[]") }
+        _ = try await client(of: isolated, other).members()
+        #expect(isolated.requests.contains { $0.uri == APIPath.members } == isOtherDown)
     }
 
     @Test(arguments: failures) func aBrokenAgentGetsNoWrite(_ failure: RemoteAgent.Reply) async throws {

@@ -25,7 +25,13 @@ final class RemoteAgent: Sendable {
     private let server: any Channel
     private let log: Log
 
-    init(_ reply: @escaping @Sendable (HTTPMethod) -> Reply = { .answer($0 == .GET ? 200 : 202, "[]") }) async throws {
+    init(
+        isReady: Bool = true,
+        _ answer: @escaping @Sendable (HTTPMethod) -> Reply = { .answer($0 == .GET ? 200 : 202, "[]") }
+    ) async throws {
+        let reply = { @Sendable (head: HTTPRequestHead) in
+            !isReady && head.uri.hasPrefix("/readyz") ? .answer(503, #"{"ready":false}"#) : answer(head.method)
+        }
         let log = Log()
         let server = try await ServerBootstrap(group: .singletonMultiThreadedEventLoopGroup)
             .childChannelInitializer { channel in
@@ -50,9 +56,9 @@ final class RemoteAgent: Sendable {
         typealias OutboundOut = ByteBuffer
 
         private let log: Log
-        private let reply: (HTTPMethod) -> Reply
+        private let reply: (HTTPRequestHead) -> Reply
 
-        init(log: Log, reply: @escaping (HTTPMethod) -> Reply) {
+        init(log: Log, reply: @escaping (HTTPRequestHead) -> Reply) {
             self.log = log
             self.reply = reply
         }
@@ -60,7 +66,7 @@ final class RemoteAgent: Sendable {
         func channelRead(context: ChannelHandlerContext, data: NIOAny) {
             guard case .head(let head) = unwrapInboundIn(data) else { return }
             log.heads.withLock { $0.append(head) }
-            switch reply(head.method) {
+            switch reply(head) {
             case .answer(let status, let body):
                 let text = "HTTP/1.1 \(status) X\r\ncontent-length: \(body.utf8.count)\r\n\r\n\(body)"
                 context.writeAndFlush(wrapOutboundOut(ByteBuffer(string: text)), promise: nil)

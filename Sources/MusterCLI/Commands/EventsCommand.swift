@@ -30,7 +30,9 @@ struct EventsCommand: AsyncParsableCommand {
             members are in doubt, a batch waits up to 15 seconds longer. These delays scale with 'membership.probe_interval' (1 \
             second by default).
 
-            --follow reconnects after an agent restart, and starts with a new snapshot.
+            --follow reconnects after an agent restart, and starts with a new snapshot once the agent has caught up. An agent that \
+            hangs is given up after 15 seconds. One that hears no other member for 5 seconds sends a snapshot that is marked as \
+            stale, and another one once it is current again; with several addresses, --follow moves to an agent that is ready.
 
             EXAMPLES
               muster events
@@ -43,7 +45,7 @@ struct EventsCommand: AsyncParsableCommand {
             EXIT STATUS
               0 the agent closed the stream
               1 no agent is listening, or the connection is lost
-              4 the agent did not respond within --timeout
+              4 the agent did not respond within --timeout, or hangs
             """)
 
     @OptionGroup
@@ -86,10 +88,13 @@ struct EventsCommand: AsyncParsableCommand {
     }
 
     /// Prints a stream until the agent stops, or for ever with `--follow`.
-    private func show<Record: Codable & Sendable>(
+    private func show<Record: StreamRecord>(
         _ records: RecordStream<Record>, text: (Record) -> (time: String?, lines: [String])
     ) async throws {
         func print(_ record: Record) throws {
+            if let reason = record.stale {
+                Terminal.say("muster: until the next snapshot, this may be out of date: \(reason)")
+            }
             guard !json, output == .text else { return Terminal.print(try OutputFormat.json(record, isPretty: false)) }
             let (time, lines) = text(record)
             let prefix = TimeOfDay.text(time) + "  "

@@ -74,11 +74,11 @@ struct MembersCommand: AsyncParsableCommand {
         let isWide = query.format == .wide
         let names = node.splitAtCommas
         if names.count == 1 {
-            try await query.show(
+            try await query.showView(
                 { try await $0.member(names[0]) }, table: { MemberTable.render([$0], isWide: isWide, isColoured: $1) },
                 lines: { MemberTable.lines([$0]) })
         } else {
-            try await query.show(
+            try await query.showView(
                 { try await Self.members(names, $0).filter(selects) },
                 table: { MemberTable.render($0, isWide: isWide, isColoured: $1) }, lines: MemberTable.lines)
         }

@@ -46,7 +46,7 @@ struct PartitionsCommand: AsyncParsableCommand {
 
         func run() async throws {
             let (topic, isShort) = (topic, underReplicated)
-            let list = try await query.show(
+            let list = try await query.showView(
                 { try await $0.partitions(topic: topic).filter { $0.underReplicated || !isShort } },
                 table: { PartitionTable.render($0, isColoured: $1) },
                 lines: PartitionTable.lines)
@@ -83,7 +83,7 @@ struct PartitionsCommand: AsyncParsableCommand {
 
         func run() async throws {
             let partition = partition
-            try await query.show(
+            try await query.showView(
                 { try await $0.partition(partition.topic, partition.index) },
                 table: { PartitionTable.render(replicasOf: $0, isColoured: $1) }, lines: { PartitionTable.lines([$0]) })
         }
@@ -120,7 +120,7 @@ struct PartitionsCommand: AsyncParsableCommand {
 
         func run() async throws {
             let (partition, node) = (partition, node)
-            try await query.show(
+            try await query.showView(
                 { client in
                     var explanation = try await client.explanation(partition.topic, partition.index)
                     if let node, let unknown = explanation.keep(nodes: node) {

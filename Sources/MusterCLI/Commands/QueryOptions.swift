@@ -106,6 +106,23 @@ struct QueryOptions: ParsableArguments {
     /// The output format.
     var format: OutputFormat { output.format }
 
+    /// Like ``show(_:table:lines:)``, with a warning whenever the agent stops being in touch with its cluster.
+    @discardableResult
+    func showView<Value: Encodable>(
+        _ ask: (MusterClient) async throws -> Value, table: (Value, _ isColoured: Bool) -> String,
+        lines: (Value) -> [WatchedLine]
+    ) async throws -> Value? {
+        var warned: String?
+        return try await show(
+            { client in
+                let value = try await ask(client)
+                let reason = await client.staleness()
+                if let reason, reason != warned { Terminal.say("warning: this may be out of date: \(reason)") }
+                warned = reason
+                return value
+            }, table: table, lines: lines)
+    }
+
     /// Asks and shows the answer, once or until the process is stopped.
     ///
     /// - Parameters:

@@ -12,10 +12,10 @@ extension APIRouter {
             return try Self.answer(["live": true])
         }
         router.get(RouterPath(APIPath.ready)) { request, _ in
+            let names = (request.uri.query ?? "").split(separator: "&").map { $0.prefix { $0 != "=" } }
             // On the socket this route has always told programs whether the agent is part of its cluster.
-            var readiness = access == .socket ? queries.readiness() : queries.ability()
-            let words = request.uri.query?.split(separator: "&") ?? []
-            if !words.contains(where: { $0 == "verbose" || $0.hasPrefix("verbose=") }) { readiness.checks = nil }
+            var readiness = access == .socket || names.contains("joined") ? queries.readiness() : queries.ability()
+            if !names.contains("verbose") { readiness.checks = nil }
             return try Self.answer(readiness, status: readiness.ready ? .ok : .serviceUnavailable)
         }
         router.get(RouterPath(APIPath.metrics)) { _, _ in

@@ -3,16 +3,16 @@ import MusterAPI
 
 /// Streams of records: a line for each record, and a keep-alive sign during pauses.
 ///
-/// Without keep-alive signs, a proxy closes a quiet connection, and a reader on another host does not notice that the
-/// agent's host is gone. A sign is a space before the next line, which JSON parsers ignore. An empty line would be no
+/// Without keep-alive signs, a proxy closes a quiet connection, and a reader does not notice that the agent hangs or
+/// that its host is gone. A sign is a space before the next line, which JSON parsers ignore. An empty line would be no
 /// valid object.
 extension APIRouter {
     func addStreams(to router: Router<ConnectionContext>) {
         router.get(route(APIPath.events)) { request, _ in
-            stream(queries.source.updateRecords(including: try Self.subjects(of: request)), to: request)
+            try stream(queries.source.updateRecords(including: try Self.subjects(of: request)), to: request)
         }
         router.get(route(APIPath.changes)) { request, _ in
-            stream(queries.source.changeRecords(), to: request) {
+            try stream(queries.source.changeRecords(), to: request) {
                 .change(removed: [], added: [], revision: $0.revision + 1)
             }
         }
@@ -44,17 +44,18 @@ extension APIRouter {
     func stream<Record: Encodable & Sendable>(
         _ records: any AsyncSequence<Record, Never> & Sendable, to request: Request,
         endingWith last: (@Sendable (Record) -> Record)? = nil
-    ) -> Response {
+    ) throws(Problem) -> Response {
+        try queries.live()
         let areEvents = request.headers[.accept]?.contains(MediaType.events) ?? false
-        let interval = signInterval
-        return Self.lines(
+        var response = Self.lines(
             ResponseBody { writer in
                 try await request.body.consumeWithCancellationOnInboundClose { _ in
-                    try await Self.write(
-                        records, asEvents: areEvents, signsEvery: interval, endingWith: last, to: &writer)
+                    try await write(records, asEvents: areEvents, endingWith: last, to: &writer)
                 }
                 try await writer.finish(nil)
             }, type: areEvents ? MediaType.events : MediaType.lines)
+        response.headers[.init(KeepAlive.header)!] = "\(KeepAlive.seconds)"
+        return response
     }
 
     /// An event that the stream handles.
@@ -65,14 +66,13 @@ extension APIRouter {
     }
 
     @concurrent
-    private static func write<Record: Encodable & Sendable>(
+    private func write<Record: Encodable & Sendable>(
         _ records: some AsyncSequence<Record, Never> & Sendable, asEvents areEvents: Bool,
-        signsEvery interval: Duration, endingWith last: (@Sendable (Record) -> Record)?,
-        to writer: inout any ResponseBodyWriter
+        endingWith last: (@Sendable (Record) -> Record)?, to writer: inout any ResponseBodyWriter
     ) async throws {
         let line = { (record: Record) throws -> ByteBuffer in
             var buffer = ByteBuffer(string: areEvents ? "data: " : "")
-            buffer.writeBytes(try encode(record))
+            buffer.writeBytes(try Self.encode(record))
             buffer.writeString(areEvents ? "\n\n" : "\n")
             return buffer
         }
@@ -84,7 +84,7 @@ extension APIRouter {
             return .record(await iterator.next(isolation: nil))
         }
         let rest = { @Sendable () async -> Turn<Record> in
-            try? await Task.sleep(for: interval)
+            try? await Task.sleep(for: signInterval)
             return .sign
         }
         try await withThrowingTaskGroup(of: Turn<Record>.self) { turns in
@@ -104,6 +104,8 @@ extension APIRouter {
                     turns.addTask(operation: next)
                 case .sign:
                     try Task.checkCancellation()
+                    // No record would ever come, so the connection breaks.
+                    try queries.live()
                     try await writer.write(ByteBuffer(string: areEvents ? ":\n\n" : " "))
                     isOpen = !areEvents
                     turns.addTask(operation: rest)

@@ -22,7 +22,7 @@ struct APIRouter: Sendable {
     /// The API's TCP port; nil if it has none.
     var port: UInt16?
     /// How often a stream sends a keep-alive sign.
-    var signInterval = Duration.seconds(15)
+    var signInterval = Duration.seconds(KeepAlive.seconds)
 
     /// Makes the router.
     ///
@@ -116,6 +116,9 @@ struct APIRouter: Sendable {
 
     /// A response with a line for each record.
     static func lines(_ body: ResponseBody, type: String = MediaType.lines) -> Response {
-        Response(status: .ok, headers: [.contentType: type, .cacheControl: "no-store"], body: body)
+        var response = Response(status: .ok, headers: [.contentType: type, .cacheControl: "no-store"], body: body)
+        // Otherwise nginx collects lines until its buffer is full.
+        response.headers[.init("x-accel-buffering")!] = "no"
+        return response
     }
 }
