@@ -7,12 +7,14 @@ import MusterAPI
 /// that its host is gone. A sign is a space before the next line, which JSON parsers ignore. An empty line would be no
 /// valid object.
 extension APIRouter {
-    func addStreams(to router: Router<ConnectionContext>) {
+    func addStreams(to router: Router<ConnectionContext>, within limit: SubscriberLimit) {
         router.get(route(APIPath.events)) { request, _ in
-            try stream(queries.source.updateRecords(including: try Self.subjects(of: request)), to: request)
+            let (subjects, place) = (try Self.subjects(of: request), try limit.admit(logger: logger))
+            return try stream(queries.source.updateRecords(including: subjects), to: request, at: place)
         }
         router.get(route(APIPath.changes)) { request, _ in
-            try stream(queries.source.changeRecords(), to: request) {
+            let place = try limit.admit(logger: logger)
+            return try stream(queries.source.changeRecords(), to: request, at: place) {
                 .change(removed: [], added: [], revision: $0.revision + 1)
             }
         }
@@ -39,16 +41,18 @@ extension APIRouter {
     /// - Parameters:
     ///   - records: an active subscription, so that nothing is missed before the first byte is written.
     ///   - request: reports when the reader disconnects, even if there are no records for a long time.
+    ///   - place: is kept until the stream ends.
     ///   - last: makes an empty record from the last one. It completes a line that contains only keep-alive signs when
     ///     the node ends. Nil if the last record of a node always announces its end.
     func stream<Record: Encodable & Sendable>(
-        _ records: any AsyncSequence<Record, Never> & Sendable, to request: Request,
+        _ records: any AsyncSequence<Record, Never> & Sendable, to request: Request, at place: SubscriberLimit.Place,
         endingWith last: (@Sendable (Record) -> Record)? = nil
     ) throws(Problem) -> Response {
         try queries.live()
         let areEvents = request.headers[.accept]?.contains(MediaType.events) ?? false
         var response = Self.lines(
             ResponseBody { writer in
+                defer { withExtendedLifetime(place) {} }
                 try await request.body.consumeWithCancellationOnInboundClose { _ in
                     try await write(records, asEvents: areEvents, endingWith: last, to: &writer)
                 }

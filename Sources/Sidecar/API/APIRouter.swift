@@ -58,7 +58,7 @@ struct APIRouter: Sendable {
         router.get(route(APIPath.plan)) { _, _ in try Self.answer(queries.plan()) }
         router.get(route(APIPath.scale)) { _, _ in try Self.answer(queries.scale()) }
         router.get(route(APIPath.setup)) { _, _ in try await Self.answer(queries.setup()) }
-        addStreams(to: router)
+        addStreams(to: router, within: access == .socket ? queries.subscribers.local : queries.subscribers.remote)
         addDirectives(to: router)
         addOrders(to: router)
         addPreflight(to: router)

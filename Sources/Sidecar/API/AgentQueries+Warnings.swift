@@ -100,6 +100,9 @@ extension AgentQueries {
         return [ReasonRecord(rule: "unknown-voter", text: strangers)]
     }
 
+    /// A warning for each address that has refused a subscriber lately.
+    var subscriberWarnings: [ReasonRecord] { [subscribers.local, subscribers.remote].compactMap(\.warning) }
+
     /// A warning if Muster cannot serve the broker's version.
     var versionWarnings: [ReasonRecord] {
         broker?.caveat.withLock { $0 }.map { [ReasonRecord(rule: "broker-version", text: $0)] } ?? []

@@ -22,6 +22,8 @@ struct AgentQueries: Sendable {
     var words = BrokerWords()
     /// How often the adapter is asked; nil if there is none.
     var lookInterval: Duration?
+    /// The subscribers on the socket, and over TCP.
+    var subscribers = ConnectionLimits(free: .max).makeSubscriberLimits()
     private let start = ContinuousClock().now
 
     init(
@@ -55,7 +57,7 @@ struct AgentQueries: Sendable {
         (status.address, status.processID) = (local.endpoint.description, Int(getpid()))
         status.uptimeSeconds = Double(seconds) + Double(attoseconds) / 1e18
         (status.ready, status.unreadyReason) = (readiness(view, statistics).ready, ability(view, statistics).reason)
-        status.warnings += AgentQueries.warnings(statistics)
+        status.warnings += AgentQueries.warnings(statistics) + subscriberWarnings
         status.warnings += AgentQueries.warnings(ofVotersIn: view, holds: coordination.holds)
         status.warnings += warnings(of: health.partitions) + versionWarnings + view.warnings.map(ReasonRecord.init)
         if let warning = view.rackWarning { status.warnings.append(ReasonRecord(warning)) }

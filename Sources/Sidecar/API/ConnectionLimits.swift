@@ -10,8 +10,10 @@ struct ConnectionLimits: Equatable {
     static let reserve = 24
     /// Descriptors that each thread needs to serve connections.
     static let threadCost = 3
+    /// The most connections on each address that subscribers cannot take.
+    static let unsubscribed = 256
 
-    /// On the Unix socket. A client that follows events keeps its connection.
+    /// On the Unix socket.
     private(set) var local: Int
     /// Over TCP.
     private(set) var remote: Int
@@ -19,9 +21,22 @@ struct ConnectionLimits: Equatable {
     /// - Parameters:
     ///   - free: how many more descriptors the process may open before it serves connections.
     ///   - threads: how many threads will serve connections.
-    init(free: Int, threads: Int = System.coreCount) {
+    ///   - isRemote: whether the API also listens on TCP.
+    init(free: Int, threads: Int = System.coreCount, isRemote: Bool = true) {
         let room = free - ConnectionLimits.reserve - threads * ConnectionLimits.threadCost
-        remote = min(max(room / 4, 2), 128)
-        local = min(max(room - remote, 4), 2_048)
+        remote = isRemote ? min(max(room / 2, 2), 1_024 + Self.unsubscribed) : 0
+        local = min(max(room - remote, 4), 2_048 + Self.unsubscribed)
+    }
+
+    func makeSubscriberLimits() -> (local: SubscriberLimit, remote: SubscriberLimit) {
+        (
+            SubscriberLimit(Self.subscribers(among: local), on: "api.socket"),
+            SubscriberLimit(Self.subscribers(among: remote), on: "api.listen")
+        )
+    }
+
+    /// How many of the connections on an address subscribers may take.
+    static func subscribers(among connections: Int) -> Int {
+        connections - min(unsubscribed, (connections + 3) / 4)
     }
 }

@@ -23,6 +23,8 @@ struct ProblemMiddleware: RouterMiddleware {
         }
         var answer = try APIRouter.answer(problem, status: .init(code: problem.status), type: MediaType.problem)
         if problem.status == 401 { answer.headers[.wwwAuthenticate] = "Bearer" }
+        // A client that kept the connection open would take it from others after all.
+        if problem.type == SubscriberLimit.rule { answer.headers[.connection] = "close" }
         if problem.status == 405 {
             answer.headers[.allow] = APIDescription.methods(at: request.uri.path).joined(separator: ", ")
         }

@@ -36,6 +36,7 @@ struct RequestService: Service {
             var response = try await responder.respond(to: request, context: context)
             response.headers[.date] = RequestService.date(time(nil))
             try await writer.write(response: response.head, body: response.body)
+            if response.headers[.connection] == "close" { channel.close(promise: nil) }
         } onServerRunning: {
             await isRunning($0)
         }

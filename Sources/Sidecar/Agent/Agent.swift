@@ -116,6 +116,8 @@ public struct Agent: Sendable {
             source: node, cluster: configuration.node.clusterName, hasSeeds: !configuration.node.seeds.isEmpty,
             voters: configuration.node.cluster.voters, broker: exchange, hasBroker: driver != nil)
         (queries.words, queries.lookInterval) = (configuration.words, configuration.adapter?.interval)
+        let connections = ConnectionLimits(free: OpenFileLimit.free, isRemote: configuration.listener != nil)
+        queries.subscribers = connections.makeSubscriberLimits()
         let manager = ServiceNotification(environment: ProcessInfo.processInfo.environment)
         let reloader = Reloader(
             configuration, node: node, broker: exchange, read: reread, log: log, manager: manager, logger: logger)
@@ -125,14 +127,16 @@ public struct Agent: Sendable {
             reload: { () async throws(Problem) in try await reloader.reload() }, registry: registry,
             port: configuration.listener?.address.port)
         return Parts(
-            node: node, services: services(for: node, router, at: socket), reloader: reloader, manager: manager,
+            node: node, services: services(for: node, router, at: socket, within: connections), reloader: reloader,
+            manager: manager,
             leaveRequests: left)
     }
 
     /// Services stop in reverse order. So the API still answers while the node leaves, and event streams end with the
     /// node's own departure as the last event.
-    private func services(for node: MusterNode, _ router: APIRouter, at socket: SocketFile) -> ServiceGroup {
-        let connections = ConnectionLimits(free: OpenFileLimit.free)
+    private func services(
+        for node: MusterNode, _ router: APIRouter, at socket: SocketFile, within connections: ConnectionLimits
+    ) -> ServiceGroup {
         var services: [ServiceGroupConfiguration.ServiceConfiguration] = [
             .init(
                 service: APIServer(

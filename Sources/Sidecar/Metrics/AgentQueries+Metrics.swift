@@ -116,7 +116,7 @@ extension AgentQueries {
     private func agentFamilies(_ view: ClusterView, _ statistics: NodeStatistics) -> [MetricFamily] {
         let holds = view.coordination.holds.map { HoldRecord(rule: $0.rule, text: $0.text) }
         let warnings =
-            Self.warnings(statistics) + Self.warnings(ofVotersIn: view, holds: holds)
+            Self.warnings(statistics) + subscriberWarnings + Self.warnings(ofVotersIn: view, holds: holds)
             + view.warnings.map { ReasonRecord(rule: $0.rule, text: $0.text) }
         let subscriptions = source.subscriptions
         let keys = source.keys

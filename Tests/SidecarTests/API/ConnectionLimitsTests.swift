@@ -14,6 +14,14 @@ import Testing
         #expect(ConnectionLimits(free: 4_000, threads: 2) == ConnectionLimits(free: 5_000, threads: 2))
     }
 
+    @Test func subscribersNeverTakeAllConnections() {
+        for connections in 2...3_000 {
+            #expect((1..<connections).contains(ConnectionLimits.subscribers(among: connections)))
+        }
+        let limits = ConnectionLimits(free: 4_000, threads: 2)
+        #expect([limits.local, limits.remote].map(ConnectionLimits.subscribers) == [2_048, 1_024])
+    }
+
     @Test func someAreServedHoweverFewThereAre() {
         #expect(ConnectionLimits(free: 0, threads: 64).local == 4)
     }
