@@ -10,9 +10,9 @@ scrape_configs:
     http_sd_configs:
       # Two agents, in case one is down. A target that both name is scraped once. Agents on other hosts require the token.
       - url: http://192.0.2.11:7947/v1/sd/prometheus
-        authorization: {credentials_file: api.token}
+        authorization: {type: Bearer, credentials_file: api.token}
       - url: http://192.0.2.12:7947/v1/sd/prometheus
-        authorization: {credentials_file: api.token}
+        authorization: {type: Bearer, credentials_file: api.token}
     relabel_configs:
       - {source_labels: [__meta_muster_cluster], target_label: cluster}
       - {source_labels: [__meta_muster_member], target_label: member}

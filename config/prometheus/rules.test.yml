@@ -35,6 +35,53 @@ tests:
     promql_expr_test:
       - {expr: 'count(ALERTS{alertname="MusterAgentDown", alertstate="firing"})', eval_time: 5m, exp_samples: [{labels: '{}', value: 1}]}
 
+  - name: One cluster loses all its agents, and another has only supervisors that stand in for them
+    interval: 1m
+    input_series:
+      - {series: 'up{job="muster", cluster="c", member="n1", instance="a"}', values: 1x4 0x20}
+      - {series: 'up{job="muster", cluster="c", member="n2", instance="b"}', values: 1x9 0x15}
+      - {series: 'muster_coordinator{cluster="c", member="n2", instance="b"}', values: 1x9 stale}
+      - {series: 'up{job="muster", cluster="d", member="m1", instance="d"}', values: 1x25}
+      - {series: 'muster_coordinator{cluster="d", member="m1", instance="d"}', values: 1x14 stale}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: MusterAllAgentsDown, exp_alerts: []}
+      - eval_time: 13m
+        alertname: MusterAllAgentsDown
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: c}
+            exp_annotations:
+              summary: No Muster agent of c can be scraped, so failures are neither reported nor repaired
+              runbook: "config/manual/monitoring.md#musterallagentsdown"
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="MusterAllAgentsDown", alertstate="firing"})', eval_time: 18m, exp_samples: [{labels: '{}', value: 2}]}
+
+  - name: Service discovery finds no agent
+    interval: 1m
+    input_series:
+      - {series: 'up{job="broker", instance="b"}', values: 1x10}
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: MusterAllAgentsDown
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: No Muster agent can be scraped, so failures are neither reported nor repaired
+              runbook: "config/manual/monitoring.md#musterallagentsdown"
+
+  - name: A broker runs without its agent
+    interval: 1m
+    input_series:
+      - {series: 'muster_holds{cluster="c", member="n1", instance="a", rule="agent-missing"}', values: 1x20}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: MusterAgentMissing, exp_alerts: []}
+      - eval_time: 11m
+        alertname: MusterAgentMissing
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: c}
+            exp_annotations:
+              summary: "A broker in c is running without its Muster agent: see 'muster status'"
+              runbook: "config/manual/monitoring.md#musteragentmissing"
+
   - name: Agents
     interval: 1m
     input_series:
@@ -51,7 +98,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: muster, cluster: c, member: n1, instance: a}
             exp_annotations:
-              summary: Muster agent n1 in c is alive but cannot be scraped
+              summary: Muster agent n1 in c is down or cannot be scraped
               runbook: "config/manual/monitoring.md#musteragentdown"
       - eval_time: 20m
         alertname: MusterAgentNotReady

@@ -10,8 +10,28 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "Muster agent {{ $labels.member }} in {{ $labels.cluster }} is alive but cannot be scraped"
+          summary: "Muster agent {{ $labels.member }} in {{ $labels.cluster }} is down or cannot be scraped"
           runbook: "config/manual/monitoring.md#musteragentdown"
+
+      - alert: MusterAllAgentsDown
+        # Every running agent exports muster_coordinator. Without any agent, service discovery may have no targets at all.
+        expr: |
+          count by (cluster) (up{job=~"(.+/)?muster"}) unless on (cluster) muster_coordinator
+            or absent(up{job=~"(.+/)?muster"})
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "No Muster agent{{ with $labels.cluster }} of {{ . }}{{ end }} can be scraped, so failures are neither reported nor repaired"
+          runbook: "config/manual/monitoring.md#musterallagentsdown"
+
+      - alert: MusterAgentMissing
+        # The agent may no longer be a target, because its Pod is gone or the member list has dropped it.
+        expr: max by (cluster) (muster_holds{rule="agent-missing"}) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A broker in {{ $labels.cluster }} is running without its Muster agent: see 'muster status'"
+          runbook: "config/manual/monitoring.md#musteragentmissing"
 
       - alert: MusterAgentNotReady
         expr: muster_ready == 0

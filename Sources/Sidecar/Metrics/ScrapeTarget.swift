@@ -11,12 +11,15 @@ struct ScrapeTarget: Codable, Hashable, Sendable {
     /// Labels for relabelling. Prometheus drops those that begin with two underscores afterwards.
     var labels: [String: String]
 
-    /// The targets of all present members.
+    /// The targets of all members that are expected to run. A stopped agent stays a target, so that Prometheus sees it
+    /// as down.
     ///
     /// - Parameter port: the port for members without the label; nil: leave these members out.
     static func all(in view: ClusterView, cluster: String, port: UInt16?) -> [ScrapeTarget] {
-        view.members.compactMap { member in
-            guard member.member.state.isPresent else { return nil }
+        let present = Set(view.members.lazy.filter(\.member.state.isPresent).map(\.member.name))
+        return view.currentMembers.compactMap { member in
+            let isReplaced = !member.member.state.isPresent && present.contains(member.member.name)
+            guard !member.isGoneForGood, !isReplaced, member.member.endpoint.port != 0 else { return nil }
             let tags = member.attributes?.tags ?? []
             let told = tags.last { $0.key == tag }?.value
             let isAddress = told.map { SeedAddress($0) != nil } ?? false

@@ -66,7 +66,7 @@ import Testing
             #expect(targets.head.contains("content-type: application/json"))
             #expect(
                 try JSONDecoder().decode([ScrapeTarget].self, from: Data(targets.body.utf8)).map(\.targets)
-                    == [["127.0.0.1:7947"]])
+                    == [["127.0.0.1:7947"], ["127.0.0.1:7947"]])
             #expect(try await SocketClient.get(APIPath.status, port: port, host: "evil.example").status == 403)
         }
     }

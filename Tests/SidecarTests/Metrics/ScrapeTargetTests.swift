@@ -9,16 +9,26 @@ import Testing
 @Suite(.realTime) struct ScrapeTargetTests {
     private func targets(tag: String?, port: UInt16?) -> [ScrapeTarget] {
         var view = FakeSource.twoMembers
+        view.members[1].isGoneForGood = true
         if let tag { view.members[0].attributes?.tags.append(.init(key: ScrapeTarget.tag, value: tag)) }
         return ScrapeTarget.all(in: view, cluster: "c", port: port)
     }
 
     @Test func membersSayWhereTheirMetricsAre() {
         let found = targets(tag: "n1.example:7947", port: 1)
-        #expect(found.map(\.targets) == [["n1.example:7947"]], "n2 is dead")
+        #expect(found.map(\.targets) == [["n1.example:7947"]], "n2 is decommissioned")
         #expect(found[0].labels["__meta_muster_member"] == "n1" && found[0].labels["__meta_muster_cluster"] == "c")
         #expect(
             found[0].labels["__meta_muster_domain"] == "eu/r1" && found[0].labels["__meta_muster_tag_disk"] == "ssd")
+    }
+
+    @Test(arguments: [MemberState.dead, .left]) func aStoppedAgentStaysATargetUntilItIsReplaced(state: MemberState) {
+        var view = FakeSource.twoMembers
+        view.members[1].member.state = state
+        #expect(
+            ScrapeTarget.all(in: view, cluster: "c", port: 1).map { $0.labels["__meta_muster_member"] } == ["n1", "n2"])
+        view.members[1].member.name = "n1"
+        #expect(ScrapeTarget.all(in: view, cluster: "c", port: 1).count == 1)
     }
 
     /// Users may have set a tag of the same name with another meaning.
