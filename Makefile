@@ -9,7 +9,8 @@ BUILD_OPTIONS ?=
 # The build for the demonstration, the tests and the checks. Debug information would only make it slower.
 # CI builds only once, so it compiles each module as a whole. That takes less CPU time, but is not incremental.
 WHOLE_MODULES := $(if $(filter true,$(CI)),-Xswiftc -whole-module-optimization -Xswiftc -num-threads -Xswiftc 2)
-TESTED := Tests/Tools/briefly $(SWIFT) build -debug-info-format none $(WHOLE_MODULES) $(BUILD_OPTIONS)
+TEST_OPTIONS := -debug-info-format none $(WHOLE_MODULES) $(BUILD_OPTIONS)
+TESTED := Tests/Tools/briefly $(SWIFT) build $(TEST_OPTIONS)
 # The build for installation. It is optimised and contains Swift's libraries, so that it runs on hosts without Swift. libsodium and OpenSSL are
 # linked dynamically, so that the system can update them.
 RELEASED := $(SWIFT) build $(BUILD_OPTIONS) -c release -debug-info-format none --static-swift-stdlib
@@ -45,7 +46,8 @@ WITH_NATS = $(if $(filter system,$(VERSION)),,nats=$$(python3 -B Tests/Integrati
 
 .PHONY: setup setup-lint setup-image build dist image demo test build-tests bench check-release check-package check-dist check-image \
 	check-kubernetes check-prometheus check-page check-api check-rabbitmq check-nats check-kafka check-pace check-rehearsal check-lint \
-	check-torture torture soak mutants fuzz fuzz-corpus lint format docs clean check-tools setup-release release-check release-table
+	check-torture torture soak mutants fuzz fuzz-corpus lint format docs clean check-tools setup-release release-check release-table \
+	build-previous check-agent-faults
 
 # The long tests, and the checks that simulate much or time real brokers, need the core modules optimised.
 ifneq ($(filter-out 0 false,$(LONG)),)
@@ -158,6 +160,16 @@ check-kubernetes: image
 	@$(SUDO) env NATS_CHART="$(NATS_CHART)" KAFKA_HOME="$(KAFKA_HOME)" /usr/bin/python3 -B Tests/Integration/Kubernetes \
 		.build/dist/muster-*-image.tar $(VERSION) $(if $(BROKER),--broker $(BROKER)) $(if $(QUICKLY),--quick)
 	@PATH="$$PATH:$$(echo $$PWD/.build/kubernetes-*/bin | tr ' ' :)" Tests/Integration/check-kubernetes .build/debug/muster
+
+# The program of the previous release, for the upgrade in the next check.
+build-previous: setup
+	@MUSTER_EXTRAS= SWIFT="$(SWIFT)" Tests/Tools/build-previous $(TEST_OPTIONS)
+
+# Restarts, stops, isolates and upgrades agents with every driver, while subscribers, queries and Prometheus watch. Needs root.
+check-agent-faults: build-previous
+	$(TESTED) --product muster
+	$(TESTED) --product MusterSubscriber
+	@$(SUDO) python3 -B Tests/Integration/AgentFaults .build/debug/muster --previous .build/previous/muster
 
 # Runs Prometheus beside three agents, and checks the metrics, the rules and the dashboard.
 check-prometheus: setup

@@ -202,6 +202,10 @@ let package = Package(
             ],
             exclude: ["Recorded"], swiftSettings: swiftSettings),
         test("SystemTests", ["LocalCluster", "MusterAPI", "MusterClient"]),
+        // The Swift subscribers of `make check-agent-faults`.
+        executable(
+            "MusterSubscriber", ["Muster", "MusterAPI", "MusterClient", "SWIM", logging, lifecycle, unixSignals],
+            path: "Tests/Subscriber"),
 
         // Checks for all decoders, as plain functions. `make fuzz` runs them with libFuzzer.
         .target(
