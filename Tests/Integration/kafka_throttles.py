@@ -7,6 +7,7 @@ from kafka_stand_in import CARTS, ORDERS, Adapter, Cluster, Json, Partition, exp
 GRACE = 2.2
 PAUSE = "6878"
 OWN = {"1": "496878", "orders": "0:001"}
+LAST_POLL = {"do": "look", "contract": 7, "last": True, "unthrottle": True}
 
 
 def throttle(rate: int = 5_000_000, *names: tuple[str, int]) -> Json:
@@ -157,6 +158,39 @@ def ends_pauses(cluster: Cluster, adapter: Adapter) -> None:
     wait("the pause to end", lambda: look(cluster, adapter)[1] == {"carts": "0:002"})
 
 
+def removes_all_at_the_end(cluster: Cluster, adapter: Adapter) -> None:
+    """the last poll removes the local broker's throttles at once, even those of running reassignments, and no others"""
+    others = {"2": "16878", "carts": "0:2,0:002", "idle": ""}
+    for rate in (PAUSE, "496878"):
+        with cluster.change():
+            cluster.partitions |= {ORDERS: copying(), ("idle", 0): Partition([1], [1], 1)}
+            cluster.throttles = others | {"1": rate, "orders": "0:001,1:001", "carts": "0:2,1:001,0:002"}
+        expect("the response", adapter.ask(LAST_POLL), {})
+        with cluster.change():
+            expect(f"the throttles after a rate of {rate}", cluster.throttles, others)
+    with cluster.change():
+        cluster.throttles = OWN | {"1": "1000000"}
+    adapter.ask(LAST_POLL)
+    with cluster.change():
+        expect("an operator's rate", cluster.throttles, {"1": "1000000"})
+        cluster.throttles, cluster.facts = dict(OWN), {"policy": "on"}
+    expect("the response if Kafka refuses", adapter.ask(LAST_POLL), {"failed": "the policy forbids it"})
+    with cluster.change():
+        cluster.facts, cluster.silent = {}, [1]
+    expect("the response if the broker hangs", adapter.ask(LAST_POLL), {"failed": "Kafka did not confirm that the throttles are removed"})
+
+
+def removes_lists_of_stopped_broker(cluster: Cluster, adapter: Adapter) -> None:
+    """if the local broker has stopped first, the last poll removes its entries, so that its rate limits nothing"""
+    look(cluster, adapter)
+    with cluster.change():
+        cluster.throttles = OWN | {"1": PAUSE}
+    cluster.kill(1)
+    expect("the response", adapter.ask(LAST_POLL), {})
+    with cluster.change():
+        expect("the throttles", cluster.throttles, {"1": PAUSE})
+
+
 def respects_foreign(cluster: Cluster, adapter: Adapter) -> None:
     """a broker that another tool throttles gets no throttle from Muster"""
     for foreign in ({"1": "1000000"}, {"default": "16878"}, {"orders": "*"}, {"orders": "5:1"}, {"carts": "*"}):
@@ -194,4 +228,4 @@ def does_without(cluster: Cluster, adapter: Adapter) -> None:
 
 TESTS = [
     sets_throttles, evens_out, pauses_if_asked, removes_own, removes_only_if_asked, removes_orphans, ends_pauses, respects_foreign,
-    does_without]
+    removes_all_at_the_end, removes_lists_of_stopped_broker, does_without]

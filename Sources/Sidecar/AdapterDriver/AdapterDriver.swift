@@ -114,7 +114,11 @@ struct AdapterDriver: BrokerDriver {
             }
             group.cancelAll()
         }
-        await session.stop()
+        if let failure = await session.stop() {
+            logger.warning(
+                "a replication throttle may remain in the broker; 'muster inspect' shows how to remove it",
+                metadata: ["error": "\(failure)"])
+        }
     }
 
     /// Leaves the broker alone after a look, unless an operator asks. So looks that only follow moves take at most a third

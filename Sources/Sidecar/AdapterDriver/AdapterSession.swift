@@ -53,6 +53,12 @@ final class AdapterSession: Sendable {
     /// After a longer answer, the memory that reading it has taken goes back to the system.
     private static let longAnswer = 1 << 20
 
+    /// How long a cancelled poll may go on if a throttle must be removed afterwards. A program that is killed has to start
+    /// again for that, which can take seconds.
+    private static let cancellationGrace = Duration.seconds(2)
+    /// How long the program may take to remove its throttles.
+    private static let unthrottleTimeout = Duration.seconds(5)
+
     private let node: @Sendable (ForeignInput) async -> ForeignOutput?
     /// The expected name of the broker; nil if `node.broker` is not set.
     private let expectedName: String?
@@ -63,6 +69,8 @@ final class AdapterSession: Sendable {
     private let takesBatches = Atomic(false)
     /// Whether the broker could slow its copies down.
     private let throttles = Atomic(false)
+    /// Whether the broker may have a throttle that this agent has set or inherited, and is allowed to remove.
+    private let mayBeThrottled = Atomic(false)
     /// Whether the program remembers its last look, so that it can be asked about some groups.
     private let remembers = Atomic(false)
     /// Whether the next look has to be about all groups, and soon.
@@ -82,20 +90,45 @@ final class AdapterSession: Sendable {
         changer = Mutex(AdapterProgram(command: changes))
     }
 
-    /// Ends both programs, and saves the state.
-    func stop() async {
+    /// Saves the state, has the throttles removed, and ends both programs.
+    ///
+    /// - Returns: why a throttle may remain; nil if the program has responded, or was not asked.
+    @discardableResult
+    func stop() async -> BrokerCommandFailure? {
         await lookQueue.waiting { _ in
-            self.looker.withLock { $0.program.stop() }
             self.changer.withLock { $0.stop() }
             try? self.memory.save()
+            return self.looker.withLock { looker in
+                let failure = self.unthrottle(&looker.program)
+                looker.program.stop()
+                return failure
+            }
         }
     }
 
     /// Ends both programs after their present requests. The next requests start them again, so that they read their
-    /// credentials again.
+    /// credentials again. Throttles are removed first, because the new credentials may not allow that.
     func restart(with environment: [String: String]) {
-        lookQueue.async { self.looker.withLock { $0.program.renew(environment) } }
+        lookQueue.async {
+            self.looker.withLock { looker in
+                _ = self.unthrottle(&looker.program)
+                looker.program.renew(environment)
+            }
+        }
         changeQueue.async { self.changer.withLock { $0.renew(environment) } }
+    }
+
+    /// Sends the last poll, which removes all throttles. Nobody would end a pause or raise a low rate afterwards.
+    private func unthrottle(_ program: inout AdapterProgram) -> BrokerCommandFailure? {
+        guard mayBeThrottled.load(ordering: .relaxed) else { return nil }
+        let deadline = ContinuousClock.now + Self.unthrottleTimeout
+        let line = AdapterRequest.lastLook.line(throttle: nil, unthrottles: true)
+        switch program.ask(line, isCancelled: { .now >= deadline }).output {
+        case .success(let response):
+            let answer = try? ContractMessage.read(BrokerChangeAnswer.self, from: Data(response))
+            return answer?.failure.map { .reported(Self.printable($0)) }
+        case .failure(let failure): return failure == .cancelled ? .timedOut : failure
+        }
     }
 
     /// What would make a move fail with the credentials that the program has read; nil if it does not tell.
@@ -109,6 +142,7 @@ final class AdapterSession: Sendable {
     private func tell(_ input: ForeignInput) async -> ForeignOutput {
         let output = await node(input) ?? ForeignOutput()
         if let changed = output.memory { memory.note(changed) }
+        if output.throttle != nil { mayBeThrottled.store(true, ordering: .relaxed) }
         return output
     }
 
@@ -132,6 +166,8 @@ final class AdapterSession: Sendable {
         let reading = try? result.get()
         let output = await tell(
             reading?.input(beganAt: beganAt, clock: clock) ?? .look(nil, beganAt: beganAt, clock: clock))
+        // A running copy may still have the throttle of an agent that was killed.
+        if output.isPaced, pace.removesThrottles { mayBeThrottled.store(true, ordering: .relaxed) }
         if !output.isLookTaken {
             remembers.store(false, ordering: .relaxed)
             await lookQueue.waiting { _ in self.looker.withLock { $0.reader = LookReader() } }
@@ -156,7 +192,14 @@ final class AdapterSession: Sendable {
             let line = request.line(
                 throttle: pace.throttle.map(BrokerThrottle.init), unthrottles: pace.removesThrottles,
                 since: looker.reader.mark, about: focus?.map(\.name), known: memory.brokers)
-            let run = looker.program.ask(line, isCancelled: isCancelled)
+            var deadline: ContinuousClock.Instant?
+            let run = looker.program.ask(line) {
+                guard isCancelled() else { return false }
+                guard mayBeThrottled.load(ordering: .relaxed) else { return true }
+                let end = deadline ?? .now + Self.cancellationGrace
+                deadline = end
+                return .now >= end
+            }
             do throws(BrokerCommandFailure) {
                 let text = try run.output.get()
                 do throws(ContractViolation) {

@@ -7,6 +7,8 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
     case look
     /// For the broker's state, without anything that the adapter has kept from earlier looks.
     case freshLook
+    /// The poll before the agent stops the adapter. It only serves to remove throttles, so its response is ignored.
+    case lastLook
     /// For the state of the broker's whole cluster. Only `muster inspect` and `muster adapter check` ask.
     case overview
     /// For the broker's name and hosts. Only commands such as `muster init` ask, and only adapters that come with
@@ -49,20 +51,21 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
     package static let mostNames = 100
 
     private enum CodingKeys: String, CodingKey {
-        case `do`, contract, fresh, overview, changes, groups
+        case `do`, contract, fresh, last, overview, changes, groups
     }
 
     /// The version of the adapters' contract that this agent reads. Agents refuse keys that they do not know.
-    package static let contract = 6
+    package static let contract = 7
 
     /// Encodes a request as one object, with its word under `do`.
     package func encode(to encoder: any Encoder) throws {
         var container = encoder.container(keyedBy: CodingKeys.self)
         switch self {
-        case .look, .freshLook, .overview:
+        case .look, .freshLook, .lastLook, .overview:
             try container.encode("look", forKey: .do)
             try container.encode(Self.contract, forKey: .contract)
             if self == .freshLook { try container.encode(true, forKey: .fresh) }
+            if self == .lastLook { try container.encode(true, forKey: .last) }
             if self == .overview { try container.encode(true, forKey: .overview) }
         case .describe: try container.encode("describe", forKey: .do)
         case .change(let change):

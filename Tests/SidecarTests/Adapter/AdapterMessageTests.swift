@@ -96,6 +96,8 @@ import Testing
         #expect(throttled.contains(examples.remove(at: 2).dropFirst()))
         let urgent = AdapterRequest.look.line(throttle: BrokerThrottle(bytesPerSecond: 1, groups: [], isUrgent: true))
         #expect(String(decoding: urgent, as: UTF8.self).contains(#""urgent":true"#))
+        let last = AdapterRequest.lastLook.line(throttle: nil, unthrottles: true)
+        #expect(try PageExamples.line(Data(last)) == examples.remove(at: 2))
         let deletion = AdapterRequest.deleteLeftovers([.init(key: ["/", "orders"], partition: nil)])
         #expect(try PageExamples.line(APIRouter.encode(deletion)) == examples.remove(at: 2))
         let narrow = AdapterRequest.look.line(throttle: nil, since: 41, about: [.init(key: ["orders"], partition: 3)])

@@ -56,6 +56,10 @@ public final class Adapter {
             switch (String.valueOf(request.get("do"))) {
                 case "look":
                     Request look = new Request(request);
+                    if (look.isLast) {
+                        ThrottleRemoval.run(connection);
+                        return Map.of();
+                    }
                     return Boolean.TRUE.equals(request.get("overview")) ? new Overview(connection).look(look.contract) : looks.look(look);
                 case "change": return begin(List.of(request), Throttle.of(request)).get(0);
                 case "changes": return Map.of("answers", begin(Json.objects(request.get("changes")), Throttle.of(request)));

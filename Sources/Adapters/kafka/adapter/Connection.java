@@ -37,6 +37,8 @@ final class Connection {
     private final Integer broker;
     private Admin admin;
     private boolean isRedpanda;
+    /** The ID of the broker that was last found at the first address; null if none was. */
+    private Integer lastFound;
 
     private Connection(String bootstrap, Path settings, Integer broker) {
         this.bootstrap = bootstrap;
@@ -128,11 +130,17 @@ final class Connection {
             .filter(node -> node.port() == port(address))
             .filter(node -> node.host().equalsIgnoreCase(host) || !Collections.disjoint(addresses(node.host()), wanted))
             .collect(Collectors.toList());
-        if (found.size() == 1) return found.get(0);
+        if (found.size() == 1) {
+            lastFound = found.get(0).id();
+            return found.get(0);
+        }
         throw new IllegalStateException(
             (found.isEmpty() ? "no broker" : "more than one broker") + " is at " + address
                 + "; if this agent's broker is one of these, set node.broker to its ID: " + list(brokers));
     }
+
+    /** The ID of the broker beside the agent, even if that broker has stopped since it was found. */
+    int ownId(List<Node> brokers) { return broker != null ? broker : lastFound != null ? lastFound : own(brokers).id(); }
 
     /** The addresses of a host; if it is this one, all that it has. */
     private static Set<InetAddress> addresses(String host) {

@@ -151,6 +151,9 @@ final class ThrottleSettings {
     static final class Edits {
         private final Map<ConfigResource, Collection<AlterConfigOp>> edits = new HashMap<>();
 
+        /** The brokers and topics that have a change. */
+        Set<ConfigResource> resources() { return edits.keySet(); }
+
         void setRate(int broker, long rate) { put(broker(broker), RATE, Long.toString(rate), AlterConfigOp.OpType.SET); }
 
         void removeRate(int broker) { put(broker(broker), RATE, "", AlterConfigOp.OpType.DELETE); }
