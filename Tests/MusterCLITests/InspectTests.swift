@@ -297,6 +297,38 @@ import Testing
         #expect(failure?.status == Exit.notFound && failure?.message.contains("--driver-kafka-bootstrap") == true)
     }
 
+    private func inspect(throttles: [Object]) throws -> Inspection {
+        let overview: Object = ["nodes": nodes("abc"), "throttles": throttles]
+        return try inspect(["relays": true, "groups": [group("a", "1 2 3")], "overview": overview])
+    }
+
+    @Test func abandonedThrottlesAreRisksWithTheirCommands() throws {
+        let long = "kafka-configs.sh --add-config '<a  b>' " + String(repeating: "--option ", count: 40) + "end"
+        let inspection = try inspect(throttles: [
+            ["name": "the list of a", "state": "leftover", "remove": long],
+            ["name": "the rate of 2", "node": "2", "state": "paused", "remove": "unpause 2"],
+        ])
+        #expect(risks(inspection) == ["throttle-paused 2", "throttle-leftover"])
+        #expect(inspection.verdict == "1 critical risk, 1 warning")
+        let table = InspectionTable(inspection, showsAll: false, isColoured: false, width: 80)
+        let lines = table.text.split(separator: "\n").map { String($0.drop { $0 == " " }) }
+        #expect(lines.contains(long) && lines.contains("unpause 2"))
+        let json = try JSONSerialization.jsonObject(with: JSONEncoder().encode(inspection)) as? Object
+        #expect((json?["risks"] as? [Object])?.map { $0["commands"] as? [String] } == [["unpause 2"], [long]])
+        #expect(InspectionPage(inspection, showsAll: false, time: Date()).html.contains("&lt;a  b&gt;"))
+    }
+
+    @Test func theThrottleOfARunningCopyIsOnlyANote() throws {
+        let inspection = try inspect(throttles: [["name": "the rate of 2", "state": "active", "remove": "remove 2"]])
+        #expect(risks(inspection) == ["throttled"] && inspection.verdict == "no risks found")
+    }
+
+    @Test(arguments: [["remove": "a\nb"], ["name": ""], ["state": "other"], ["node": "\u{1B}"], ["rate": "1"]])
+    func invalidThrottlesAreRejected(change: [String: String]) {
+        let throttle = ["name": "a", "state": "paused", "remove": "b"].merging(change) { $1 }
+        #expect(throws: ContractViolation.self) { try inspect(throttles: [throttle]) }
+    }
+
     /// The adapter copies its requests into a file.
     @Test func theBrokerGetsOneLookAndNothingElse() async throws {
         let folder = FileManager.default.temporaryDirectory.appending(path: "muster-inspect-\(UUID().uuidString)")

@@ -2,6 +2,8 @@ import Cluster
 import MusterAPI
 import Placement
 import PlacementFiles
+import Sidecar
+import SidecarConfiguration
 
 /// Something that is wrong in a cluster, or that one failure would turn into harm.
 struct Risk: Encodable, Equatable {
@@ -21,6 +23,7 @@ struct Risk: Encodable, Equatable {
         case alarm
         case diskFull = "disk-full"
         case failedDisk = "failed-disk"
+        case throttlePaused = "throttle-paused"
         case nodeDown = "node-down"
         case missingReplicas = "missing-replicas"
         case behind
@@ -29,18 +32,20 @@ struct Risk: Encodable, Equatable {
         case rackFailure = "rack-failure"
         case diskFilling = "disk-filling"
         case oneReplica = "one-replica"
+        case throttleLeftover = "throttle-leftover"
         case unseen
         case noRack = "no-rack"
         case changing
+        case throttled
         case otherLeader = "other-leader"
 
         var severity: Severity {
             switch self {
-            case .quorumDown, .noLeader, .writesStopped, .alarm, .diskFull, .failedDisk: .critical
+            case .quorumDown, .noLeader, .writesStopped, .alarm, .diskFull, .failedDisk, .throttlePaused: .critical
             case .nodeDown, .missingReplicas, .behind, .nodeFailure, .oneRack, .rackFailure, .diskFilling, .oneReplica,
-                .unseen:
+                .throttleLeftover, .unseen:
                 .warning
-            case .noRack, .changing, .otherLeader: .note
+            case .noRack, .changing, .throttled, .otherLeader: .note
             }
         }
     }
@@ -52,8 +57,13 @@ struct Risk: Encodable, Equatable {
     /// The nodes that it concerns; for `rack-failure` the racks.
     let nodes: [String]
     let groups: GroupNames
+    /// The shell commands that remove it; nil if there are none.
+    let commands: [String]?
 
-    init(_ rule: Rule, _ text: String, nodes: [String] = [], groups: GroupNames = GroupNames()) {
+    init(
+        _ rule: Rule, _ text: String, nodes: [String] = [], groups: GroupNames = GroupNames(), commands: [String]? = nil
+    ) {
+        self.commands = commands
         (severity, self.rule, self.text, self.nodes, self.groups) = (rule.severity, rule, text, nodes, groups)
     }
 
@@ -65,7 +75,7 @@ struct Risk: Encodable, Equatable {
     /// - Complexity: O(replicas)
     static func all(in cluster: InspectedCluster, outages: [Outage]) -> [Risk] {
         let risks =
-            ofGroups(in: cluster) + ofNodes(in: cluster) + of(outages)
+            ofGroups(in: cluster) + ofNodes(in: cluster) + of(outages) + of(cluster.survey.overview?.throttles ?? [])
             + cluster.unseen.map { Risk(.unseen, "Muster cannot see \($0)") }
         return Rule.allCases.flatMap { rule in risks.filter { $0.rule == rule } }
     }

@@ -76,7 +76,9 @@ struct InspectionPage {
     private var risks: Piece {
         guard !inspection.risks.isEmpty else { return "" }
         let items = inspection.risks.map { risk -> Piece in
-            "<li class=\"\(risk.severity.rawValue)\"><b>\(risk.severity.rawValue)</b> \(risk.text)</li>"
+            let commands = (risk.commands ?? []).map { command -> Piece in "<div><code>\(command)</code></div>" }
+            let severity = risk.severity.rawValue
+            return "<li class=\"\(severity)\"><b>\(severity)</b> \(risk.text)\(commands)</li>"
         }
         return "<h2>Risks</h2>\n<ul>\(items)</ul>"
     }

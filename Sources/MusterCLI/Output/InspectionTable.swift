@@ -83,11 +83,16 @@ struct InspectionTable {
     // MARK: - Risks
 
     private var risks: String {
-        var table = Table(["RISK", ""])
-        for risk in inspection.risks {
-            table.add([.init(risk.severity.rawValue, style(risk.severity)), .init(risk.text)])
+        let column = inspection.risks.map(\.severity.rawValue.count).max() ?? 0
+        let indent = String(repeating: " ", count: column + 4)
+        // Each risk is a table of its own, so that its commands stay on one line each and can be pasted.
+        let lines = inspection.risks.enumerated().flatMap { index, risk in
+            var table = Table(index == 0 ? ["RISK", ""] : ["", ""])
+            let padding = String(repeating: " ", count: column - risk.severity.rawValue.count)
+            table.add([.init(risk.severity.rawValue + padding, style(risk.severity)), .init(risk.text)])
+            return [render(table)] + (risk.commands ?? []).map { indent + $0 }
         }
-        return render(table)
+        return lines.joined(separator: "\n")
     }
 
     private var outages: String {

@@ -39,6 +39,8 @@ package struct BrokerOverview: Hashable, Decodable, Sendable {
     /// The broker's name and version for people; nil if the adapter does not tell.
     package var broker: String?
     package var nodes: [String: Node]
+    /// Muster's throttles in the broker's settings.
+    package var throttles: [Throttle] = []
 
     init(broker: String?, nodes: [String: Node]) {
         self.broker = broker
@@ -46,7 +48,7 @@ package struct BrokerOverview: Hashable, Decodable, Sendable {
     }
 
     private enum CodingKeys: String, CodingKey, CaseIterable {
-        case broker, nodes
+        case broker, nodes, throttles
     }
 
     /// Decodes an overview; keys that it does not have are refused.
@@ -55,6 +57,7 @@ package struct BrokerOverview: Hashable, Decodable, Sendable {
         let container = try decoder.container(keyedBy: CodingKeys.self)
         broker = try container.decodeIfPresent(String.self, forKey: .broker)
         nodes = try container.decode([String: Node].self, forKey: .nodes)
+        throttles = try container.decodeIfPresent([Throttle].self, forKey: .throttles) ?? []
     }
 
     /// Refuses impossible values.
@@ -63,6 +66,10 @@ package struct BrokerOverview: Hashable, Decodable, Sendable {
         guard (1...BrokerDescription.mostHosts).contains(nodes.count) else {
             throw ContractViolation("overview.nodes", "expected 1 to \(BrokerDescription.mostHosts) nodes")
         }
+        guard throttles.count <= Throttle.most else {
+            throw ContractViolation("overview.throttles", "more than \(Throttle.most) throttles")
+        }
+        for (index, throttle) in throttles.enumerated() { try throttle.check(at: "overview.throttles[\(index)]") }
         for (name, node) in nodes.sorted(by: { $0.key < $1.key }) {
             try BrokerLook.check(name: name, at: "overview.nodes")
             try BrokerLook.check(

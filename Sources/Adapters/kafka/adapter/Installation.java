@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Properties;
 import org.apache.kafka.common.Node;
 
@@ -12,7 +13,7 @@ final class Installation {
     /** The version of Kafka's client and tools; empty if the library does not tell. For the brokers, see {@link Versions}. */
     private static final String VERSION = version();
     private static final String CLUSTER_TOOL = tool("kafka-cluster"), QUORUM_TOOL = tool("kafka-metadata-quorum");
-    private static final String TOPICS_TOOL = tool("kafka-topics");
+    private static final String TOPICS_TOOL = tool("kafka-topics"), CONFIGS_TOOL = tool("kafka-configs");
 
     private Installation() {}
 
@@ -31,6 +32,24 @@ final class Installation {
 
     /** The beginning of a command that creates or changes a topic. */
     static String topicsTool(Node own, Path settings) { return quote(TOPICS_TOOL) + access(own, "--command-config", settings); }
+
+    /** The command that removes a broker's throttle rate. */
+    static String rateRemoval(Node server, Path settings, int broker) {
+        return alteration(server, settings, "brokers", Integer.toString(broker)) + " --delete-config " + ThrottleSettings.RATE;
+    }
+
+    /** The command that leaves only the `kept` entries in a topic's list of throttled replicas. The tool cannot remove single entries. */
+    static String listRemoval(Node server, Path settings, String topic, List<String> kept) {
+        return alteration(server, settings, "topics", topic) + (kept.isEmpty()
+            ? " --delete-config " + ThrottleSettings.LIST
+            : " --add-config " + quote(ThrottleSettings.LIST + "=[" + String.join(",", kept) + "]"));
+    }
+
+    /** A topic's name may begin with a hyphen, so it is joined to its option. */
+    private static String alteration(Node server, Path settings, String type, String name) {
+        return quote(CONFIGS_TOOL) + access(server, "--command-config", settings) + " --alter --entity-type " + type
+            + " --entity-name=" + quote(name);
+    }
 
     private static String access(Node own, String option, Path settings) {
         String host = own.host().contains(":") ? "[" + own.host() + "]" : own.host();

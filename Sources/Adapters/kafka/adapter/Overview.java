@@ -40,12 +40,15 @@ final class Overview {
     /** The replicas on the brokers that have described their log directories. */
     private final Map<Integer, Map<TopicPartition, ReplicaInfo>> logs = new HashMap<>();
     private final Set<Integer> withFailedDisks = new HashSet<>();
+    private final ThrottleSettings throttles = new ThrottleSettings();
     private Map<TopicPartition, PartitionReassignment> moving = Map.of();
+    private boolean knowsReassignments;
     private Map<TopicPartition, Long> traffic = Map.of();
 
     Overview(Connection connection) {
         this.connection = connection;
         rules = new Rules(connection);
+        rules.minimums().share(throttles::take);
     }
 
     Map<String, Object> look(long contract) throws Exception {
@@ -65,6 +68,8 @@ final class Overview {
         readMinimums(admin, topics, new HashSet<>(Looks.numbers(brokers)));
         traffic = samples.measure(admin);
         readController(admin);
+        Map<String, Object> overview = Json.object("nodes", nodes);
+        if (contract >= 7) addThrottles(admin, overview, brokers.get(0));
 
         // Each group is made when it is written: a hundred thousand at once would not fit into the memory.
         List<Object> groups = new AbstractList<>() {
@@ -75,7 +80,7 @@ final class Overview {
             public int size() { return partitions.size(); }
         };
         Map<String, Object> answer = Json.object(
-            "node", brokers.get(0).idString(), "relays", true, "groups", groups, "overview", Json.object("nodes", nodes));
+            "node", brokers.get(0).idString(), "relays", true, "groups", groups, "overview", overview);
         rules.add(answer, brokers.get(0), new Volumes(), hidden.names());
         for (Object text : Json.asList(answer.getOrDefault("unseen", List.of()))) unseen.add(text.toString());
         if (!unseen.isEmpty()) answer.put("unseen", unseen.subList(0, Math.min(unseen.size(), Rules.MOST_UNSEEN)));
@@ -138,11 +143,20 @@ final class Overview {
         boolean answers = true;
         try {
             moving = admin.listPartitionReassignments().reassignments().get(CONTROLLER_PATIENCE_SECONDS, TimeUnit.SECONDS);
+            knowsReassignments = true;
         } catch (ExecutionException | TimeoutException problem) {
             unseen.add("the running reassignments" + cause(problem));
             answers = problem instanceof ExecutionException;
         }
         rules.controllers().read(admin, answers);
+    }
+
+    private void addThrottles(Admin admin, Map<String, Object> overview, Node server) throws InterruptedException {
+        ThrottleReport report = new ThrottleReport(connection, throttles);
+        report.observe(admin, knowsReassignments ? moving.keySet() : null);
+        overview.put("throttles", report.throttles(server));
+        report.unknownRates().forEach(
+            broker -> unseen.add("whether broker " + broker + " still has Muster's throttle rate, because its configs cannot be read"));
     }
 
     private static String cause(Exception problem) {

@@ -29,13 +29,14 @@ import org.apache.kafka.common.errors.RetriableException;
  * number, as in 7:003. Kafka reads that as 7:3, but adds and removes entries as texts: it never takes another tool's 7:3 for Muster's.
  */
 final class ThrottleSettings {
-    private static final String RATE = "leader.replication.throttled.rate";
-    private static final String LIST = "leader.replication.throttled.replicas";
+    static final String RATE = "leader.replication.throttled.rate";
+    static final String LIST = "leader.replication.throttled.replicas";
     private static final long MARK = 6878, MARK_EVERY = 10_000;
     private static final Pattern MARKED = Pattern.compile("(0|[1-9][0-9]{0,8}):00(0|[1-9][0-9]{0,9})");
 
     private final Map<Integer, Long> rates = new HashMap<>();
     private final Set<Integer> foreignRates = new HashSet<>();
+    private final Set<Integer> readBrokers = new HashSet<>();
     private final Map<String, Set<Entry>> entries = new HashMap<>();
     private final Map<String, List<String>> foreignEntries = new HashMap<>();
     /** The topics whose own settings have the list without any entry. */
@@ -78,6 +79,11 @@ final class ThrottleSettings {
 
     Set<Entry> entries() { return entries.values().stream().flatMap(Set::stream).collect(Collectors.toSet()); }
 
+    /** The entries of other tools in a topic's list. */
+    List<String> foreignEntries(String topic) { return foreignEntries.getOrDefault(topic, List.of()); }
+
+    boolean wasRead(int broker) { return readBrokers.contains(broker); }
+
     boolean hasEmptyList(String topic) { return emptyLists.contains(topic); }
 
     /** Names a throttle of others that a rate of this broker would replace or change; null if there is none. */
@@ -102,6 +108,7 @@ final class ThrottleSettings {
     }
 
     private void takeRate(Integer broker, ConfigEntry rate) {
+        readBrokers.add(broker);
         rates.remove(broker);
         foreignRates.remove(broker);
         if (rate == null || rate.source() == ConfigEntry.ConfigSource.DEFAULT_CONFIG) return;
