@@ -85,7 +85,7 @@ final class Looks {
         Node node = connection.own(brokers);
         int own = node.id();
         // Before the partitions, so that a new run never comes with the ISR of the former one.
-        Optional<String> ownRun = contract >= 6 ? run.read(admin, node) : Optional.empty();
+        Optional<String> ownRun = contract >= 6 ? run.read(admin, node, request.isFresh) : Optional.empty();
         Set<Integer> formerBrokers = alive;
         alive = new HashSet<>(numbers(brokers));
         // A broker that comes or goes changes partitions of all topics.

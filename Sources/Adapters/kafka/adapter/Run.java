@@ -1,52 +1,88 @@
 package muster.kafka;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
 
 /**
- * Tells one run of the own broker from the next.
+ * Tells one run of the local broker from the next.
  *
- * <p>Kafka tells clients neither a broker's epoch nor its start time. But each run opens a new socket, and Linux shows the socket's number
- * to every user of the same network, also in another container of a Pod. The run of a broker on another host stays unknown.
+ * <p>Kafka tells clients neither a broker's epoch nor its start time. But each run opens a new socket, and Linux shows the socket's inode
+ * to every user of the same network namespace, also in another container of a Pod. A proxy's socket survives the restart, so the run is
+ * unknown unless the broker's configs show that the socket is its own.
  */
 final class Run {
-    /** The numbers of sockets start again at each boot. */
+    /** Inodes of sockets start again at each boot. */
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+    private static final Pattern LISTENER = Pattern.compile("://\\[?([^,\\]]*)]?:([0-9]{1,5})"), PORT = Pattern.compile(":([0-9]{1,5})\\b");
+    private static final List<String> CONTROLLER_ADDRESSES =
+        List.of("controller.quorum.voters", "controller.quorum.bootstrap.servers", "zookeeper.connect");
+    /** How long a search that has found no socket is not repeated. Kafka logs each denied request, so those are rarer. */
+    private static final int RETRY_SECONDS = 10, DENIED_RETRY_SECONDS = 60;
 
-    /** The last socket that Kafka was asked about, and the run that it stands for. */
+    /** The inode of the broker's socket; null if it was not found. */
     private String socket;
-    private Optional<String> run = Optional.empty();
+    private Cached<Boolean> failedSearch = Cached.unknown();
 
-    Optional<String> read(Admin admin, Node own) throws InterruptedException {
+    Optional<String> read(Admin admin, Node own, boolean isFresh) throws InterruptedException {
         try {
-            Optional<String> found = ListeningSockets.inode(own.host(), own.port());
-            if (found.isEmpty()) return found;
-            if (found.get().equals(socket)) return run;
-            run = listensItself(admin, own) ? Optional.of(Files.readAllLines(BOOT_ID).get(0) + "/" + found.get()) : Optional.empty();
-            socket = found.get();
-            return run;
+            if (socket != null && !Sockets.isListening(socket)) socket = null;
+            if (socket == null && (isFresh || failedSearch.hasExpired()) && Sockets.isLocal(own.host())) search(admin, own);
+            return socket == null ? Optional.empty() : Optional.of(Files.readAllLines(BOOT_ID).get(0) + "/" + socket);
         } catch (IOException | ExecutionException | TimeoutException unknown) {
+            if (unknown.getCause() instanceof ClusterAuthorizationException) failedSearch = new Cached<>(true, DENIED_RETRY_SECONDS);
             return Optional.empty();
         }
     }
 
-    /** False if the advertised port is a proxy's, whose socket says nothing about the broker. */
-    private static boolean listensItself(Admin admin, Node own) throws InterruptedException, ExecutionException, TimeoutException {
+    private void search(Admin admin, Node own) throws IOException, InterruptedException, ExecutionException, TimeoutException {
+        if (!Sockets.isListening(own.port())) return;
         ConfigResource broker = ThrottleSettings.broker(own.id());
-        ConfigEntry listeners =
-            admin.describeConfigs(Set.of(broker)).values().get(broker).get(Looks.PATIENCE_SECONDS, TimeUnit.SECONDS).get("listeners");
-        if (listeners == null || listeners.value() == null) return false;
-        return Arrays.stream(listeners.value().split(",")).anyMatch(listener -> listener.trim().endsWith(":" + own.port()));
+        Config configs = admin.describeConfigs(Set.of(broker)).values().get(broker).get(Looks.PATIENCE_SECONDS, TimeUnit.SECONDS);
+        Optional<String> found = listener(configs, own.port());
+        // A proxy may have the very address that the broker has in another namespace. Only the broker connects to a controller.
+        if (found.isPresent() && Sockets.isConnected(controllerPorts(configs))) socket = found.get();
+        else failedSearch = new Cached<>(true, RETRY_SECONDS);
+    }
+
+    /** The socket that is bound as the broker's listener for this port is. */
+    private static Optional<String> listener(Config configs, int port) throws IOException {
+        for (Matcher listener = LISTENER.matcher(value(configs, "listeners")); listener.find();) {
+            if (Integer.parseInt(listener.group(2)) != port) continue;
+            String host = listener.group(1).isEmpty() ? "0.0.0.0" : listener.group(1);
+            Optional<String> found = Sockets.inode(List.of(InetAddress.getAllByName(host)), port);
+            if (found.isPresent()) return found;
+        }
+        return Optional.empty();
+    }
+
+    private static Set<Integer> controllerPorts(Config configs) {
+        Set<Integer> ports = new HashSet<>();
+        for (String name : CONTROLLER_ADDRESSES) {
+            String withoutIPv6 = value(configs, name).replaceAll("\\[[^]]*]", "");
+            PORT.matcher(withoutIPv6).results().forEach(port -> ports.add(Integer.valueOf(port.group(1))));
+        }
+        return ports;
+    }
+
+    private static String value(Config configs, String name) {
+        ConfigEntry entry = configs.get(name);
+        return entry == null || entry.value() == null ? "" : entry.value();
     }
 }

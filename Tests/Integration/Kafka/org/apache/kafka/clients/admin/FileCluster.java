@@ -52,8 +52,8 @@ import org.apache.kafka.common.security.JaasConfig;
  * come, those that go, its bytes, the bytes of a replica that is not in sync, and its topic's state: "listed", "denied" by ACLs, or
  * "deleted" but still on disk. All topics allow unclean elections.
  *
- * <p>The facts, whose lists have commas: `registered` brokers; their `listeners`; `voters`, as {@link QuorumInfo} reads them;
- * `minimum.TOPIC` and
+ * <p>The facts, whose lists have commas: `registered` brokers; their `listeners`; the addresses of the `controllers`;
+ * `voters`, as {@link QuorumInfo} reads them; `minimum.TOPIC` and
  * `minimum.BROKER`; `disks.BROKER`, each as PATH:STATE:TOTAL:USABLE, and then the topics that it holds, if it is not the first; the
  * rights that are `denied`; `version`, which is 3.1 for brokers that know no later request; `version.BROKER`, for the settings that
  * one broker knows; `offsets.TOPIC`, the first one and the end; a `policy` that refuses all changes of settings;
@@ -253,6 +253,8 @@ final class FileCluster implements Admin {
             Map<String, ConfigEntry> entries = new HashMap<>(Map.of("min.insync.replicas", entry));
             entries.put(FileThrottles.name(resource), throttles.describe(resource));
             entries.put("listeners", new ConfigEntry(facts.getProperty("listeners"), ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG));
+            entries.put(
+                "controller.quorum.voters", new ConfigEntry(facts.getProperty("controllers"), ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG));
             String broker = isTopic ? brokers.get(0).toString() : resource.name();
             String version = facts.getProperty("version." + broker, facts.getProperty("version", "4.4"));
             (isTopic ? NEW_TOPIC_SETTINGS : NEW_BROKER_SETTINGS).forEach((name, since) -> {
