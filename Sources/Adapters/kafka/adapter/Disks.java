@@ -21,7 +21,7 @@ final class Disks {
     static final long GOOD_FOR = TimeUnit.SECONDS.toNanos(30);
     /** With more replicas than this, the sizes are good for twice as long. */
     private static final int MANY = 100;
-    private static final long PATIENCE = TimeUnit.SECONDS.toNanos(4);
+    static final long PATIENCE = TimeUnit.SECONDS.toNanos(4);
     /** How long a leader's sizes are used while it does not answer. */
     private static final int GRACE_SECONDS = 30;
 
@@ -39,14 +39,18 @@ final class Disks {
      * <p>It fails if the own broker does not answer. Any broker may answer the other questions of a look, and the other brokers call
      * a dead one in sync until its session has expired.
      */
-    void read(Admin admin, int own, Map<TopicPartition, TopicPartitionInfo> partitions) throws Exception {
+    void read(Admin admin, int own, Map<TopicPartition, TopicPartitionInfo> partitions, Set<Integer> alive, boolean isFresh)
+        throws Exception {
         this.own = own;
+        if (isFresh) answered.clear();
         Set<Integer> brokers = new HashSet<>(Set.of(own));
         for (TopicPartitionInfo info : partitions.values()) {
             if (Looks.hasLeader(info) && !isIn(Looks.numbers(info.isr())) && isIn(Looks.numbers(info.replicas()))) {
                 brokers.add(info.leader().id());
             }
         }
+        // A fresh poll has already waited for the brokers that do not respond.
+        if (isFresh) brokers.removeIf(broker -> broker != own && !alive.contains(broker));
         long deadline = System.nanoTime() + PATIENCE;
         Map<Integer, KafkaFuture<Map<String, LogDirDescription>>> answers = admin.describeLogDirs(brokers).descriptions();
         Map<Integer, Map<TopicPartition, ReplicaInfo>> logs = new HashMap<>();
@@ -67,9 +71,9 @@ final class Disks {
         held = logs.get(own).keySet();
         boolean isCopying = logs.size() > 1 || this.logs.size() > 1;        // also once more after the end
         areNew = isCopying || Clock.now() - last >= (held.size() > MANY ? 2 : 1) * GOOD_FOR;
-        if (!areNew) return;
-        this.logs = logs;
-        last = Clock.now();
+        if (areNew || isFresh) this.logs = logs;
+        // A fresh poll does not postpone the next sample of the write throughput.
+        if (areNew) last = Clock.now();
     }
 
     /** The replicas in a broker's log directories. Kafka leaves out the metadata log, and directories that are stray or deleted. */

@@ -64,6 +64,7 @@ final class Looks {
     private Map<TopicPartition, TopicPartitionInfo> partitions = Map.of();
     private Set<String> topics = Set.of();
     private Set<Integer> alive = Set.of();
+    private ReplicaProbe probe = ReplicaProbe.NONE;
     /** The mark of the last look; null if that has failed. It begins anywhere, so that no mark of an earlier process fits. */
     private Long mark;
     private long hiddenCount, lastMark = System.currentTimeMillis();
@@ -90,10 +91,15 @@ final class Looks {
         alive = new HashSet<>(numbers(brokers));
         // A broker that comes or goes changes partitions of all topics.
         Set<String> asked = isKnown && !request.isFresh && alive.equals(formerBrokers) ? request.topics : null;
+        // This comes first, because the client then avoids a hung broker for the questions that any broker can answer.
+        probe = request.isFresh ? new ReplicaProbe(admin, alive) : ReplicaProbe.NONE;
         readPartitions(admin, asked);
-        disks.read(admin, own, partitions);
+        if (request.isFresh) probe.findStalls(admin, own, partitions);
+        // The local broker is asked again, and fails the poll with the reason.
+        alive.removeIf(broker -> broker != own && probe.unresponsive().contains(broker));
+        disks.read(admin, own, partitions, alive, request.isFresh);
         if (contract >= 3 && asked == null) {
-            rules.readCluster(admin);
+            rules.readCluster(admin, request.isFresh);
             rules.minimums().read(admin, topics, alive, request.isFresh);
             rules.minimums().versions().retain(alive, partitions.values());
         }
@@ -117,7 +123,8 @@ final class Looks {
         // A topic may have been created since the list was read.
         if (asked == null) hiddenCount = hidden.count(admin, disks.held(), topics);
         if (hiddenCount > 0) answer.put("hidden", hiddenCount);
-        if (contract >= 3) rules.add(answer, node, disks.volumes(), hidden.names());
+        boolean lacksReassignments = request.isFresh && silentSince != null;
+        if (contract >= 3) rules.add(answer, node, disks.volumes(), hidden.names(), lacksReassignments);
         if (contract >= 4) answer.put("throttles", throttles.arePossible());
         if (contract < 5) return answer;
         answer.put("showsAll", true);
@@ -196,7 +203,7 @@ final class Looks {
         for (Integer replica : replicas) {
             Long lag = null;
             boolean isReached = alive.contains(replica) && !(group.hasFailed && replica == own);
-            if (isReached) lag = whole.contains(replica) ? 0 : disks.lag(partition, info, replica);
+            if (isReached) lag = whole.contains(replica) ? probe.lag(partition, replica) : disks.lag(partition, info, replica);
             group.lags.add(lag);
         }
         return group;

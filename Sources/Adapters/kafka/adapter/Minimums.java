@@ -37,7 +37,7 @@ final class Minimums {
     private final Versions versions = new Versions();
     private final Map<String, Cached<ConfigEntry>> topics = new HashMap<>();
     private final Map<Integer, Cached<Integer>> brokers = new HashMap<>();
-    /** The running brokers whose last answer has expired. */
+    /** The running brokers whose last answer has expired, or that have not responded to a fresh poll. */
     private final Set<Integer> silent = new TreeSet<>();
     private final Set<String> denied = new TreeSet<>();
     /** The topics that Kafka has answered for since `last`, and the brokers that were asked since then. */
@@ -77,20 +77,23 @@ final class Minimums {
         for (int first = 0; first < due.size() && deadline - System.nanoTime() > 0; first += AT_ONCE) {
             readTopics(admin, due.subList(first, Math.min(first + AT_ONCE, due.size())), deadline);
         }
-        readBrokers(admin, alive);
+        Set<Integer> late = readBrokers(admin, alive);
         brokers.entrySet().removeIf(each -> each.getValue().hasExpired() && !alive.contains(each.getKey()));
         silent.clear();
         brokers.forEach((broker, minimum) -> {
             if (minimum.hasExpired()) silent.add(broker);
         });
+        if (isFresh) silent.addAll(late);
     }
 
-    private void readBrokers(Admin admin, Set<Integer> alive) throws InterruptedException {
+    /** Returns the brokers that were asked, and have not responded. */
+    private Set<Integer> readBrokers(Admin admin, Set<Integer> alive) throws InterruptedException {
+        Set<Integer> late = new HashSet<>();
         List<ConfigResource> due = new ArrayList<>();
         for (Integer broker : alive) {
             if (asked.add(broker) || silent.contains(broker)) due.add(new ConfigResource(ConfigResource.Type.BROKER, broker.toString()));
         }
-        if (due.isEmpty()) return;
+        if (due.isEmpty()) return late;
         long deadline = Looks.deadline(Looks.PATIENCE_SECONDS);
         for (Map.Entry<ConfigResource, KafkaFuture<Config>> answer : admin.describeConfigs(due).values().entrySet()) {
             try {
@@ -99,8 +102,10 @@ final class Minimums {
             } catch (ExecutionException | TimeoutException problem) {
                 // Without the right, the topic's answer stands. It has the number of the broker that gave it.
                 if (problem.getCause() instanceof ClusterAuthorizationException) brokers.remove(Integer.valueOf(answer.getKey().name()));
+                else late.add(Integer.valueOf(answer.getKey().name()));
             }
         }
+        return late;
     }
 
     private void readTopics(Admin admin, List<ConfigResource> due, long deadline) throws InterruptedException {

@@ -64,7 +64,7 @@ final class Overview {
         Set<TopicPartition> unlisted = new HashSet<>();
         logs.values().forEach(held -> held.keySet().stream().filter(each -> !topics.contains(each.topic())).forEach(unlisted::add));
         hidden.count(admin, unlisted, topics);
-        rules.readCluster(admin);
+        rules.readCluster(admin, true);
         readMinimums(admin, topics, new HashSet<>(Looks.numbers(brokers)));
         traffic = samples.measure(admin);
         readController(admin);
@@ -81,7 +81,7 @@ final class Overview {
         };
         Map<String, Object> answer = Json.object(
             "node", brokers.get(0).idString(), "relays", true, "groups", groups, "overview", overview);
-        rules.add(answer, brokers.get(0), new Volumes(), hidden.names());
+        rules.add(answer, brokers.get(0), new Volumes(), hidden.names(), false);
         for (Object text : Json.asList(answer.getOrDefault("unseen", List.of()))) unseen.add(text.toString());
         if (!unseen.isEmpty()) answer.put("unseen", unseen.subList(0, Math.min(unseen.size(), Rules.MOST_UNSEEN)));
         return answer;

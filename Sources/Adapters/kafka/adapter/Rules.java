@@ -32,8 +32,12 @@ final class Rules {
 
     Minimums minimums() { return minimums; }
 
-    /** Asks for the cluster's id and its registered brokers. If no answer comes, the last one stands for a minute. */
-    void readCluster(Admin admin) throws InterruptedException {
+    /** Asks for the cluster's id and its registered brokers. If no answer comes, the last one stands for a minute, but not for a fresh poll. */
+    void readCluster(Admin admin, boolean isFresh) throws InterruptedException {
+        if (isFresh) {
+            cluster = Cached.unknown();
+            registered = Cached.unknown();
+        }
         try {
             if (readRegistered(admin)) return;
             cluster = new Cached<>(admin.describeCluster().clusterId().get(Looks.PATIENCE_SECONDS, TimeUnit.SECONDS), GRACE_SECONDS);
@@ -71,7 +75,7 @@ final class Rules {
     }
 
     /** Adds the keys to a look. `hidden` are the topics on the own disks that ACLs hide. */
-    void add(Map<String, Object> look, Node own, Volumes volumes, Set<String> hidden) {
+    void add(Map<String, Object> look, Node own, Volumes volumes, Set<String> hidden, boolean lacksReassignments) {
         look.put("checks", true);
         if (cluster.get() != null) look.put("cluster", cluster.value);
         if (!registered.hasExpired()) {
@@ -88,6 +92,7 @@ final class Rules {
         look.put("watched", controllers.watched());
         List<String> unseen = new ArrayList<>();
         controllers.unseen().ifPresent(unseen::add);
+        if (lacksReassignments) unseen.add("the running reassignments, which Kafka did not report in time");
         minimums.unseen().ifPresent(unseen::add);
         hidden.stream().limit(MOST_UNSEEN - unseen.size()).forEach(
             topic -> unseen.add("topic " + topic + ", for lack of the Describe ACL"));

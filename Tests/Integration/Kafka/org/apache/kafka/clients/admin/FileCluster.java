@@ -57,6 +57,7 @@ import org.apache.kafka.common.security.JaasConfig;
  * `minimum.BROKER`; `disks.BROKER`, each as PATH:STATE:TOTAL:USABLE, and then the topics that it holds, if it is not the first; the
  * rights that are `denied`; `version`, which is 3.1 for brokers that know no later request; `version.BROKER`, for the settings that
  * one broker knows; `offsets.TOPIC`, the first one and the end; a `policy` that refuses all changes of settings;
+ * `size.TOPIC.BROKER`, for a log that differs from the others; the topics whose leaders have `recent` or `uncommitted` records;
  * `late`, if the questions for the registered brokers and for the rights on the cluster time out.
  */
 final class FileCluster implements Admin {
@@ -275,8 +276,15 @@ final class FileCluster implements Admin {
         return new ListOffsetsResult(each(asked.keySet(), name -> {
             int leader = partitions.containsKey(name) ? partitions.get(name).leader : -1;
             if (leader < 0 || silent.contains(leader)) return answer.then(null, new TimeoutException("no answer"));
-            String offset = fact("offsets." + name.topic(), "0,10").get(asked.get(name).isLatest ? 1 : 0);
-            return answer.then(new ListOffsetsResult.ListOffsetsResultInfo(Long.parseLong(offset)), null);
+            OffsetSpec.Kind kind = asked.get(name).kind;
+            long offset = Long.parseLong(fact("offsets." + name.topic(), "0,10").get(kind == OffsetSpec.Kind.LATEST ? 1 : 0));
+            if (kind == OffsetSpec.Kind.TIMESTAMP && !fact("recent", "").contains(name.topic())) offset = -1;
+            if (kind == OffsetSpec.Kind.MAX_TIMESTAMP) {
+                // Kafka hides a record beyond the high watermark.
+                boolean isHidden = partitions.get(name).bytes == 0 || fact("uncommitted", "").contains(name.topic());
+                offset = isHidden ? -1 : offset;
+            }
+            return answer.then(new ListOffsetsResult.ListOffsetsResultInfo(offset), null);
         }));
     }
 
@@ -320,7 +328,8 @@ final class FileCluster implements Admin {
             partitions.forEach((name, each) -> {
                 boolean isWhole = each.isr.contains(broker);
                 if (!each.replicas.contains(broker)) return;
-                logs.put(name, new ReplicaInfo(isWhole ? each.bytes : each.copied));
+                String size = facts.getProperty("size." + name.topic() + "." + broker);
+                logs.put(name, new ReplicaInfo(size != null ? Long.parseLong(size) : isWhole ? each.bytes : each.copied));
             });
             Map<String, LogDirDescription> directories = new HashMap<>();
             List<String[]> disks = disks(broker);

@@ -1,0 +1,70 @@
+"""Tests of check-kafka: a fresh poll uses nothing cached, and does not trust the ISR."""
+import time
+from concurrent.futures import ThreadPoolExecutor
+
+from kafka_stand_in import ORDERS, Adapter, Cluster, Partition, expect
+
+
+def members(adapter: Adapter, fresh: bool = True) -> object:
+    return adapter.rules(fresh=fresh)["groups"]["orders"]["members"]
+
+
+def finds_hung_brokers(cluster: Cluster, adapter: Adapter) -> None:
+    """a fresh poll reports a hung broker as unreachable while it is still in the ISR"""
+    with cluster.change():
+        cluster.silent = [3]
+    expect("the members in a regular poll", members(adapter, fresh=False), {"1": 0, "2": 0, "3": 0})
+    expect("the members in a fresh poll", members(adapter), {"1": 0, "2": 0, "3": None})
+
+
+def finds_stalled_followers(cluster: Cluster, adapter: Adapter) -> None:
+    """while a record stays uncommitted, a fresh poll counts only the followers whose logs grow"""
+    in_sync = {"1": 0, "2": 0, "3": 0}
+    cluster.tell({"size.orders.3": 700, "recent": "orders"})
+    expect("logs of different sizes, if everything is committed", members(adapter), in_sync)
+    cluster.tell({"size.orders.3": 700, "uncommitted": "orders"})
+    expect("a follower that has not fetched a record", members(adapter), {"1": 0, "2": 1, "3": 300})
+    cluster.tell({"recent": "orders", "uncommitted": "orders"})
+    expect("a record that some follower has not acknowledged", members(adapter), {"1": 0, "2": 1, "3": 1})
+    with ThreadPoolExecutor(1) as pool:
+        found, size = pool.submit(members, adapter), 0
+        while not found.done():
+            size += 1
+            cluster.tell({"size.orders.2": size, "size.orders.3": 700, "uncommitted": "orders"})
+            time.sleep(0.1)
+        expect("one follower that keeps fetching", found.result(), in_sync | {"3": 300})
+    cluster.tell({"size.orders.3": 700})
+    with cluster.change():
+        cluster.partitions[ORDERS].bytes = 0
+    expect("a log that only the leader has emptied", members(adapter), in_sync)
+
+
+def uses_no_cached_sizes(cluster: Cluster, adapter: Adapter) -> None:
+    """a fresh poll has the current sizes, or none"""
+    adapter.rules()
+    with cluster.change():
+        cluster.partitions[ORDERS].bytes = 2000
+    expect("the sizes", [adapter.rules(fresh=fresh)["groups"]["orders"]["bytes"] for fresh in (False, True)], [1000, 2000])
+    with cluster.change():
+        cluster.partitions[ORDERS] = Partition([2, 1, 3], [2, 3], 2, copied=600)
+    adapter.rules()
+    with cluster.change():
+        cluster.silent = [2]
+    expect("the size from a silent leader", adapter.rules(fresh=True)["groups"]["orders"].get("bytes"), None)
+
+
+def uses_no_cached_answers(cluster: Cluster, adapter: Adapter) -> None:
+    """a fresh poll omits what Kafka does not repeat, or lists it as unseen"""
+    adapter.rules()
+    cluster.tell({"late": 1})
+    expect("the cluster's keys", adapter.rules(fresh=True).keys() & {"cluster", "nodes", "forget"}, set())
+    cluster.tell({"minimum.3": "-"})
+    expect("unseen without a broker's configs", adapter.rules(fresh=True).get("unseen"), [
+        "min.insync.replicas of broker 3, which Kafka did not report in time"])
+    with cluster.change():
+        cluster.facts, cluster.has_controller = {}, False
+    expect("unseen without a controller", [adapter.rules(fresh=fresh).get("unseen") for fresh in (False, True)], [
+        None, ["the running reassignments, which Kafka did not report in time"]])
+
+
+TESTS = [finds_hung_brokers, finds_stalled_followers, uses_no_cached_sizes, uses_no_cached_answers]
