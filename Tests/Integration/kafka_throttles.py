@@ -105,7 +105,7 @@ def removes_own(cluster: Cluster, adapter: Adapter) -> None:
     expect("those after a change of leader", settle(cluster, adapter), OWN)
     with cluster.change():
         cluster.throttles["1"] = PAUSE
-    expect("those after a pause that an earlier run has left", settle(cluster, adapter), {"orders": "0:001"})
+    expect("those after a pause that an earlier run has left", look(cluster, adapter)[1], {"orders": "0:001"})
     cancel = move(ORDERS, [1, 2, 3, 4], [1, 2, 3]) | {"becomes": ["1", "2", "4"], "next": {"cancel": True}}
     expect("the answer to a cancel", adapter.ask(cancel), {})
     expect("those after it", settle(cluster, adapter), {"orders": ""})

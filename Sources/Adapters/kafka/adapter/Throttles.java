@@ -83,6 +83,8 @@ final class Throttles {
         // Only the broker's own agent ends a pause, and it may be gone.
         senders.removeIf(broker -> settings.isPaused(broker) && (broker != own || wish == null));
         overdue(idleRates, settings.rates().keySet(), senders, broker -> broker).forEach(edits::removeRate);
+        // An earlier run has left this pause. No change is about to need it, so it gets no grace period.
+        if (wish == null && settings.isPaused(own)) edits.removeRate(own);
         if (!rights.mayWrite()) return;
         Throwable refusal = edits.send(admin, known);
         if (refusal == null) return;
