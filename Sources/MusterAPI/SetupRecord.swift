@@ -36,8 +36,8 @@ public struct SetupRecord: Hashable, Codable, Sendable {
     public var brokerless: [String]
     /// The brokers that form the broker's own quorum, as they call themselves. Empty if there is none, or if it is not seen.
     public var quorum: [String]
-    /// The broker that leads this quorum; nil if that is not known.
-    public var quorumLeader: String?
+    /// The broker that leads this quorum and cannot step down, as Kafka's active controller; nil if there is none.
+    public var fixedQuorumLeader: String?
     /// The partitions that not all members may hold.
     public var confinements: [Confinement]
     /// By partition: the broker that is its preferred leader, if another one leads now.

@@ -30,7 +30,8 @@ extension SetupRecord {
             disk = SetupRecord.Disk(size: room.capacity, free: room.free, reserve: room.reserve)
         }
         let metadata = look.watched.first { $0.id.kind == WatchedGroup.quorum }
-        (quorum, quorumLeader) = (metadata?.members.map(\.name) ?? [], metadata?.leader)
+        quorum = metadata?.members.map(\.name) ?? []
+        if metadata?.handsOver == false { fixedQuorumLeader = metadata?.leader }
         for group in look.groups where group.prefers != group.leader {
             preferredLeaders[group.partition.description] = group.prefers
         }

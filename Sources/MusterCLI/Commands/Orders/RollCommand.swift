@@ -15,8 +15,7 @@ struct RollCommand: AsyncParsableCommand {
             For each node, Muster transfers leadership, waits until the node can stop safely, and runs your command on this host \
             with {node} replaced by the node's name. It moves on once the broker (or only its agent) has restarted, is in sync \
             and has its leaders back, and the cluster has no new fault. Your command may therefore return early or reboot the host. \
-            A turn also lasts while a shutdown is scheduled on its host. The leader of the brokers' metadata quorum goes last, \
-            unless you list the nodes.
+            A turn also lasts while a shutdown is scheduled on its host. Kafka's active controller goes last, unless you list the nodes.
 
             The roll first lists partitions that a restart would make unavailable or whose messages it would lose. If there are \
             any, it requires --accept-stalls. It stops at the first failure, and only one roll runs at a time. Ctrl-C lets the \
@@ -163,7 +162,7 @@ struct RollCommand: AsyncParsableCommand {
             : try await choice.names(client) { !brokerless.contains($0.name) }
         if let former = last.flatMap(Roll.init) { return former.completing(names) }
         // Otherwise its successor would be restarted, too, which costs a second failover.
-        let leader = withAdapters.first { choice.node.isEmpty && $0.broker == setup?.quorumLeader }
+        let leader = withAdapters.first { choice.node.isEmpty && $0.broker == setup?.fixedQuorumLeader }
         return Roll.order(names, last: leader?.name)
     }
 
