@@ -16,6 +16,8 @@ class NoBroker:
     partitions = 0
     outlives_agent = True
     """Whether the broker keeps its leaders while its agent is down."""
+    controller: str | None = None
+    """The leader of the broker's metadata quorum, which cannot step down."""
 
     def __init__(self, folder: Path, nodes: list[str]) -> None:
         self.folder = folder
@@ -68,7 +70,9 @@ class Adapter(NoBroker):
         groups = [
             {"key": [f"queue-{index}"], "wants": REPLICAS, "leader": names[0], "members": dict.fromkeys(names, 0)}
             for index, names in enumerate(holders)]
-        self.file.write_text(json.dumps({"groups": groups, "relays": True, "showsAll": True}))
+        self.controller = nodes[0]
+        quorum = {"kind": "quorum", "key": ["controllers"], "leader": self.controller, "members": dict.fromkeys(nodes, 0), "relayed": True}
+        self.file.write_text(json.dumps({"groups": groups, "watched": [quorum], "relays": True, "showsAll": True}))
 
     def sections(self, node: str) -> dict:
         command = [sys.executable, str(EXAMPLES / "adapter.py"), str(self.file), node]

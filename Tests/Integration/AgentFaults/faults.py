@@ -98,6 +98,9 @@ def reboot(trial: Trial) -> None:
     cluster, schedule = trial.cluster, trial.cluster.host(VICTIM) / "systemd/shutdown/scheduled"
     if not cluster.driver.partitions:
         return
+    order = [line.split(":")[0] for line in cluster.run("roll", "--exec", "true {node}", "--dry-run", at=SPARE).splitlines()]
+    if order != sorted(AGENTS, key=lambda name: name == cluster.driver.controller):
+        raise Failure(f"a roll has the order {order}")
     command = f"printf 'USEC=0\\nMODE=reboot\\n' > {schedule}"
     roll = cluster.spawn("roll", [cluster.programs.muster, "roll", VICTIM, "--reboot", "--exec", command, *cluster.socket(SPARE)])
 
@@ -144,7 +147,8 @@ def await_absence(trial: Trial, name: str, at: str = SPARE) -> None:
         None if (state := trial.cluster.get(f"members/{name}", at=at)["state"]) in ("dead", "left") else f"it is {state}"))
 
 
-# The upgrade comes first, because the cluster starts with the previous release.FAULTS = {
+# The upgrade comes first, because the cluster starts with the previous release.
+FAULTS = {
     "upgrade": upgrade,
     "all-stop-during-copy": all_stop_during_copy,
     "sigterm": partial(restart, signal.SIGTERM),
