@@ -14,6 +14,9 @@ extension ClusterNode {
         return persisted
     }
 
+    /// Whether it keeps an order or a voter list, which the members of any cluster that it joins would adopt.
+    package var hasOrders: Bool { !orders.kept.isEmpty || election.list.isWritten }
+
     /// Gives restored orders and observations a time of this process's clock. The first call after a restart is the
     /// first with the current time.
     @inline(__always)

@@ -28,6 +28,15 @@ import Testing
         #expect(conductor.turn.completing(["a", "c"]) == ["a", "b", "c"] && conductor.turn.completing(["a"]) == ["a"])
     }
 
+    @Test func aTurnThatIsResumedWithARebootBeginsAgain() throws {
+        var former = try conductor()
+        former.noteCommandEnded(at: 0)
+        let resumed = RollConductor(
+            nodes: ["a", "b", "c"], token: 2, acceptsStalls: false, needsReboot: true, timeout: .seconds(100),
+            resuming: former.turn)
+        #expect(resumed?.turn.node == "a" && resumed?.turn.isRestarted == false)
+    }
+
     @Test func aTurnIsRepeatedToAnAgentThatHasMissedIt() throws {
         var conductor = try conductor()
         let former = conductor.turn

@@ -18,10 +18,16 @@ import Testing
 
     /// The state of a node that knew the members 1 to 4, under another key.
     private var origin: StateOrigin {
-        StateOrigin(clusterName: "shop", keys: [KeyFingerprint(rawValue: 7)], members: (1...4).map { sender($0).id })
+        StateOrigin(
+            clusterName: "shop", keys: [KeyFingerprint(rawValue: 7)], members: (1...4).map { sender($0).id },
+            expectsOthers: true)
     }
 
-    private func check() throws -> OriginCheck { try #require(OriginCheck(origin, keyring: keyring, at: start)) }
+    private func check() throws -> OriginCheck {
+        var check = try #require(OriginCheck(origin, keyring: keyring, hasOrders: false, at: start))
+        check.noteSeeds(at: start)
+        return check
+    }
 
     @Test func anOriginIsStoredAndMalformedOnesAreIgnored() {
         let payload = origin.payload
@@ -32,7 +38,28 @@ import Testing
     @Test func aFormerKeyNeedsNoCheck() {
         var origin = origin
         origin.keys += keyring.entries.map(\.fingerprint)
-        #expect(OriginCheck(origin, keyring: keyring, at: start) == nil)
+        #expect(OriginCheck(origin, keyring: keyring, hasOrders: true, at: start) == nil)
+    }
+
+    /// The first start may have had the wrong key.
+    @Test func aNodeThatWasAlwaysAloneIsCheckedOnlyWithOrders() throws {
+        var origin = origin
+        origin.members = []
+        #expect(OriginCheck(origin, keyring: keyring, hasOrders: false, at: start) == nil)
+        var check = try #require(OriginCheck(origin, keyring: keyring, hasOrders: true, at: start))
+        check.noteSeeds(at: start)
+        #expect(check.verdict(at: start + .seconds(60)) == nil)
+        _ = check.note(sender(9), isChecking: false, at: start + .seconds(60))
+        #expect(check.verdict(at: start + .seconds(62)) == .refuted(by: sender(9).endpoint))
+    }
+
+    @Test func aMajorityWaitsUntilTheSeedsAreLookedUp() throws {
+        var check = try #require(OriginCheck(origin, keyring: keyring, hasOrders: false, at: start))
+        for number: UInt16 in 1...4 { _ = check.note(sender(number), isChecking: true, at: start) }
+        #expect(check.verdict(at: start + .seconds(3)) == nil)
+        check.noteSeeds(at: start + .seconds(3))
+        #expect(check.verdict(at: start + .seconds(4)) == nil)
+        #expect(check.verdict(at: start + .seconds(5)) == .confirmed)
     }
 
     @Test func oneFormerMemberOutweighsStrangers() throws {
@@ -60,13 +87,16 @@ import Testing
 
     @Test func theStateOfAnEarlierReleaseIsRefusedOnlyByStrangers() throws {
         func check(_ state: PersistedState) -> OriginCheck? {
-            OriginCheck(unrecorded: state, of: sender(5).id, peers: [sender(1).endpoint], at: start)
+            OriginCheck(unrecorded: state, of: sender(5).id, peers: [sender(1).endpoint], hasOrders: false, at: start)
         }
         #expect(check(PersistedState(promisedEpoch: 1, promisedTo: sender(2).id)) == nil)
         let unanswered = try #require(check(PersistedState(promisedEpoch: 1, promisedTo: sender(2).id, memory: [0])))
-        #expect(unanswered.verdict(at: start + OriginCheck.upgradePatience) == .confirmed)
+        #expect(unanswered.verdict(at: start + .seconds(3_600)) == nil)
+        #expect(!unanswered.allowsJoining(at: start))
+        #expect(unanswered.allowsJoining(at: start + OriginCheck.upgradePatience))
         for number: UInt16 in 1...3 {
             var check = unanswered
+            check.noteSeeds(at: start)
             let verdict = check.note(sender(number), isChecking: false, at: start)
             let expected: OriginCheck.Verdict = number < 3 ? .confirmed : .refuted(by: sender(3).endpoint)
             #expect(verdict ?? check.verdict(at: start + OriginCheck.patience) == expected)

@@ -8,7 +8,7 @@ import Testing
 
 /// A host's state directory outlives its cluster, or its cluster's key.
 @Suite(.realTime) struct ReusedHostTests {
-    private static let topic = #"{"topics":[{"name":"payroll","partitions":1,"replication_factor":1}]}"#
+    private static let topic = #"{"topics":[{"name":"payroll","partitions":1,"replication_factor":3}]}"#
 
     /// Starts n1 to n3 as the cluster "shop", with a topic that all of them have stored.
     private func startOld(_ cluster: LocalCluster) async throws -> [LocalAgentConfiguration] {
@@ -17,6 +17,7 @@ import Testing
         try cluster.start(names.map { ($0, $0) }, cluster: "shop") { agent in
             agent.voters = names
             agent.timings = .short(recoverAfter: "1m", stabilize: "700ms")
+            agent.more = "driver: {directory: {root: replicas, segment_bytes: 8KiB, partition_bytes: 20KiB}}\n"
             agents.append(agent)
         }
         try await cluster.wait(for: "the topic to be declared", within: .seconds(10)) {
@@ -72,6 +73,62 @@ import Testing
                 await cluster.all(["m1", "n3"], see: ["m1", "n3"], .alive)
             }
             for member in ["m1", "n3"] { #expect(try await topics(at: member, in: cluster) == []) }
+        }
+    }
+
+    /// The cluster is rebuilt at the same addresses, but n3 keeps the state of 0.5.0 and starts long before the others.
+    @Test func stateStaysOutOfARebuiltClusterUntilItIsConfirmed() async throws {
+        try await LocalCluster.with { cluster in
+            let old = try await startOld(cluster)
+            try await cluster.wait(for: "n3 to save its peers and the replicas", within: .seconds(20)) {
+                let memory = FileManager.default.contents(atPath: cluster.path("n3.state/memory"))
+                return FileManager.default.fileExists(atPath: cluster.path("n3.state/peers"))
+                    && ["n1", "n2"].allSatisfy { memory?.range(of: Data($0.utf8)) != nil }
+            }
+            for agent in cluster.agents { agent.process.killAndReap() }
+            for var agent in old {
+                agent.keyring = "new.json"
+                try cluster.configure(agent)
+            }
+            try FileManager.default.removeItem(atPath: cluster.path("n1.state"))
+            unlink(cluster.path("n3.state/cluster"))
+            try cluster.restart("n3")
+            try await Task.sleep(for: .seconds(6))
+            try cluster.restart("n1")
+            let process = cluster.agent("n3").process
+            try await cluster.wait(for: "n3 to refuse", within: .seconds(15)) { !process.isRunning }
+            #expect(try await topics(at: "n1", in: cluster) == [])
+
+            #expect(cluster.logTail("n3", lines: 1).first?.hasSuffix("n3.state/keep-state") == true)
+            try Data().write(to: URL(fileURLWithPath: cluster.path("n3.state/keep-state")))
+            try cluster.restart("n3")
+            try await cluster.wait(for: "the topic to spread", within: .seconds(20)) {
+                (try? await topics(at: "n1", in: cluster)) == ["payroll"]
+            }
+            #expect(!FileManager.default.fileExists(atPath: cluster.path("n3.state/keep-state")))
+        }
+    }
+
+    @Test func theLastMemberExpectsNobodyAfterARestart() async throws {
+        try await LocalCluster.with { cluster in
+            try cluster.start([("n1", "a"), ("n2", "b")], cluster: "shop") { agent in
+                agent.voters = ["n1"]
+                if agent.name == "n1" { agent.seeds = [] }
+            }
+            try await cluster.wait(for: "both to join", within: .seconds(10)) {
+                await cluster.all(["n1", "n2"], see: ["n1", "n2"], .alive)
+            }
+            cluster.agent("n2").process.send(SIGTERM)
+            try await cluster.wait(for: "n2 to leave", within: .seconds(10)) {
+                await cluster.states(at: "n1")["n2"] == .left
+            }
+            cluster.agent("n1").process.send(SIGTERM)
+            try await cluster.wait(for: "n1 to stop", within: .seconds(10)) { !cluster.agent("n1").process.isRunning }
+            try cluster.restart("n1")
+            try await cluster.wait(for: "n1 to run", within: .seconds(10)) {
+                await cluster.all(["n1"], see: ["n1"], .alive)
+            }
+            #expect(await cluster.agent("n1").client.staleness() == nil)
         }
     }
 

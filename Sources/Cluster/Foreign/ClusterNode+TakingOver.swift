@@ -7,7 +7,7 @@ extension ClusterNode {
         guard foreign?.look?.heading.takesOver == true else { return }
         let isAnotherStopping = membership.members.contains { member in
             guard member.id != local, member.state.isPresent else { return false }
-            return replication.state.attributes(of: member.id)?.stopping != nil
+            return replication.state.attributes(of: member.id)?.stopping ?? .scheduled != .scheduled
         }
         foreign?.noteOwnLeads(isAnotherStopping: isAnotherStopping, at: now)
     }

@@ -86,6 +86,7 @@ extension ClusterNode {
     }
 
     private func allows(_ roll: Roll, _ answer: StopAnswer) -> Bool {
+        guard !roll.needsReboot || host.boot != nil else { return false }
         guard answer.isClear, roll.acceptsStalls || !answer.needsConsent else { return false }
         guard !answer.worsensFault || Mutant.rollsWeakGroups.isActive else { return false }
         guard !Mutant.rollsTogether.isActive else { return true }

@@ -65,7 +65,8 @@ package struct RollConductor: Sendable {
         guard let first = later.popFirst() else { return nil }
         turn = Roll(token: token, list: Roll.list(of: nodes), node: first, acceptsStalls: acceptsStalls)
         turn.needsReboot = needsReboot || former?.needsReboot == true
-        if former?.isRestarted == true { noteCommandEnded(at: 0) }
+        // A turn that began without the flag cannot prove a reboot, so it begins again.
+        if former?.isRestarted == true, former?.needsReboot == turn.needsReboot { noteCommandEnded(at: 0) }
     }
 
     /// - Parameters:

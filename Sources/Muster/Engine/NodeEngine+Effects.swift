@@ -26,7 +26,10 @@ extension NodeEngine {
             }
             // New members are recorded at once, because their operations may be saved next.
             let hasRoom = origin.map { $0.members.count < StateOrigin.memberLimit } ?? false
-            if hasRoom, effects.network.events.contains(where: { $0.kind == .joined }) { recordOrigin() }
+            let hasJoins = effects.network.events.contains { $0.kind == .joined }
+            if hasRoom && hasJoins || node.membership.presentCount <= 1 || origin?.expectsOthers == false {
+                recordOrigin()
+            }
             setup.hub.publish(effects.network.events)
             setup.wakeUps.wakeAll()
             (publishing.isViewStale, publishing.areStatisticsStale) = (true, true)
@@ -95,7 +98,6 @@ extension NodeEngine {
         // If this node is alone, it keeps the addresses that it knew before, unless no other member is expected any
         // more.
         guard !peers.isEmpty || remembering.forgets(isLastMember(at: now)) else { return }
-        if peers.isEmpty { recordOrigin(forgetsMembers: true) }
         remembering.isWriting = true
         let directory = setup.directory
         setup.disk.run { () -> StateDirectoryError? in
@@ -119,16 +121,15 @@ extension NodeEngine {
         }
     }
 
-    /// Whether all others left so long ago that their replicas were given up, and no partition has a replica on any of
-    /// them.
+    /// Whether all others have left permanently, or so long ago that their replicas were given up, and no partition has
+    /// a replica on any of them.
     private func isLastMember(at now: Instant) -> Bool {
         let view = setup.published.view(at: now)
         let patience = setup.configuration.cluster.recoverAfter
-        guard view.members.count > 1,
-            view.members.dropFirst().allSatisfy({ $0.member.state == .left && $0.stateAge >= patience })
-        else { return false }
-        let own = setup.local.id
-        return view.partitions.allSatisfy { $0.replicas.allSatisfy { $0.member == own } }
+        return view.members.count > 1 && !hasReplicasElsewhere(view)
+            && view.members.dropFirst().allSatisfy {
+                $0.member.state == .left && ($0.isGoneForGood || $0.stateAge >= patience)
+            }
     }
 
     /// Advances the detector, and publishes the changes that it found.
@@ -161,7 +162,10 @@ extension NodeEngine {
         _ packet: borrowing RawSpan, to endpoint: Endpoint, _ receiver: MemberID?, incarnation: Incarnation? = nil,
         isRepeated: Bool = false, at now: Instant
     ) {
-        guard originCheck == nil else { return }
+        if let originCheck {
+            let isJoin = packet.byteCount > 0 && packet.unsafeLoad(as: UInt8.self) == MessageKind.join.rawValue
+            guard isJoin, originCheck.allowsJoining(at: now) else { return }
+        }
         let receiver = receiver.map { PeerID(high: $0.high, low: $0.low) }
         for _ in 0..<secure.copies(to: receiver, isRepeated: isRepeated) {
             let count = secure.seal(

@@ -9,31 +9,35 @@ extension NodeEngine {
     func checkOrigin(at now: Instant) {
         let directory = setup.directory
         if let origin {
-            originCheck = OriginCheck(origin, keyring: secure.keyring, at: now)
-        } else {
+            originCheck = OriginCheck(origin, keyring: secure.keyring, hasOrders: node.hasOrders, at: now)
+        } else if !directory.isConfirmed {
             originCheck = OriginCheck(
-                unrecorded: directory.restored, of: setup.local.id, peers: directory.rememberedPeers, at: now)
+                unrecorded: directory.restored, of: setup.local.id, peers: directory.rememberedPeers,
+                hasOrders: node.hasOrders, at: now)
         }
         publishing.areStatisticsStale = true
         recordOrigin()
     }
 
-    /// What the node waits for; nil if no check runs that could last.
+    /// What the node waits for; nil if no check runs.
     var originWarning: String? {
-        guard originCheck != nil, origin != nil else { return nil }
-        return "this node has none of its former keys, and waits for a former member to confirm its cluster; if most "
+        guard originCheck != nil else { return nil }
+        return "this node waits for a former member to confirm that its state belongs to this cluster; if most "
             + "of them are gone permanently, stop the agent and run: \(setup.directory.keepCommand)"
     }
 
     /// Asks who is there, and decides, if that is due.
     func advanceOriginCheck(at now: Instant) {
         if let verdict = originCheck?.verdict(at: now) { return conclude(verdict, at: now) }
+        guard originCheck != nil else { return }
+        if seeds.isEmpty || seeking.hasResult { originCheck?.noteSeeds(at: now) }
         guard originCheck?.takeRound(at: now) == true, let askers = originCheck?.askers else { return }
         let listed = node.membership.members.dropFirst().prefix(StateOrigin.memberLimit).map(\.endpoint)
         let endpoints = Set((seeking.joined ?? []) + setup.directory.rememberedPeers + listed + askers)
-        for endpoint in endpoints where endpoint != setup.local.endpoint {
-            tell(.question(0), to: nil, at: endpoint, now)
-        }
+            .subtracting([setup.local.endpoint])
+        // A node without seeds or peers joins nobody, so it is the first member of its cluster.
+        if endpoints.isEmpty, seeds.isEmpty || seeking.joined != nil { return conclude(.confirmed, at: now) }
+        for endpoint in endpoints { tell(.question(0), to: nil, at: endpoint, now) }
     }
 
     /// Takes a packet during the check. Only its sender counts.
@@ -62,17 +66,28 @@ extension NodeEngine {
     }
 
     /// Saves the cluster's name, keys and members if they have changed.
-    ///
-    /// - Parameter forgetsMembers: whether no other member is expected any more.
-    func recordOrigin(forgetsMembers: Bool = false) {
+    func recordOrigin() {
         guard originCheck == nil else { return }
         let present = StateOrigin(
             clusterName: setup.configuration.clusterName, keys: secure.keyring.entries.map(\.fingerprint),
-            members: forgetsMembers ? [] : membersToRecord)
+            members: membersToRecord, expectsOthers: expectsOthers)
         guard present != origin else { return }
         origin = present
         durability.note(present)
         save(at: .now())
+    }
+
+    /// Whether a member list without other members would be incomplete after a restart.
+    private var expectsOthers: Bool {
+        let others = node.membership.members.dropFirst()
+        guard !others.isEmpty else { return origin?.expectsOthers ?? setup.directory.expectsOthers }
+        return others.contains { $0.state != .left } || hasReplicasElsewhere(setup.published.view(at: .now()))
+    }
+
+    /// Whether a partition has a replica on another member.
+    func hasReplicasElsewhere(_ view: ClusterView) -> Bool {
+        let own = setup.local.id
+        return view.partitions.contains { $0.replicas.contains { $0.member != own } }
     }
 
     /// The members of the list, live ones first. The former ones stay while the list may be incomplete.

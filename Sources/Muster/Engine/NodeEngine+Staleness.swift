@@ -7,7 +7,7 @@ extension NodeEngine {
     static func makeStalenessWatch(_ setup: Setup, at now: Instant) -> StalenessWatch {
         let awaitsSeeds = setup.configuration.hasRemoteSubscribers && !setup.seeds.isEmpty
         return StalenessWatch(
-            setup.directory.remembersOthers ? .forgotten : awaitsSeeds ? .unjoined : nil,
+            setup.directory.expectsOthers ? .forgotten : awaitsSeeds ? .unjoined : nil,
             former: setup.directory.origin?.members ?? [],
             probeInterval: setup.configuration.cluster.membership.probeInterval, at: now)
     }

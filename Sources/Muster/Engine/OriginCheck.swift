@@ -17,7 +17,7 @@ struct OriginCheck {
 
     /// How long a former member has to respond once any other node has.
     static let patience: Nanoseconds = .seconds(2)
-    /// How long the state of an earlier release waits for any response. Agents of protocol 1 give none.
+    /// How long the state of an earlier release waits for any response before the node also asks to join.
     static let upgradePatience: Nanoseconds = .seconds(5)
     private static let quickInterval: Nanoseconds = .milliseconds(200)
     private static let slowInterval: Nanoseconds = .seconds(2)
@@ -30,27 +30,34 @@ struct OriginCheck {
     private let quorum: Int
     private var checking: Set<MemberID> = []
     private var stranger: Endpoint?
-    private var hasResponse = false
+    private let joinsAt: Instant?
+    /// Whether the seeds are being asked. Their names take a while to look up.
+    private var knowsSeeds = false
     private var decideAt: Instant?
     private var askAt: Instant
     private var rounds = 0
     /// Nodes that have asked this one. It may have no other way to find them.
     private(set) var askers: [Endpoint] = []
 
-    /// Nil if the keys prove the origin, or if the node has never known another member.
-    init?(_ origin: StateOrigin, keyring: Keyring, at now: Instant) {
-        guard !origin.sharesKey(with: keyring), !origin.members.isEmpty else { return nil }
-        (members, addresses, askAt) = (Set(origin.members), [], now)
-        quorum = (origin.members.count + 1) / 2
+    /// Nil if the keys prove the origin, or if the node has known neither another member nor an order.
+    init?(_ origin: StateOrigin, keyring: Keyring, hasOrders: Bool, at now: Instant) {
+        guard !origin.sharesKey(with: keyring), !origin.members.isEmpty || hasOrders else { return nil }
+        (members, addresses, askAt, joinsAt) = (Set(origin.members), [], now, nil)
+        quorum = max(1, (origin.members.count + 1) / 2)
     }
 
-    /// For state without a recorded origin. Nil if it has nothing that could spread, or if it names no other member.
-    init?(unrecorded state: PersistedState, of local: MemberID, peers: [Endpoint], at now: Instant) {
+    /// For state without a recorded origin. Nil if it has nothing that could spread.
+    init?(unrecorded state: PersistedState, of local: MemberID, peers: [Endpoint], hasOrders: Bool, at now: Instant) {
         members = Set(state.namedMembers).subtracting([local])
-        guard !state.directives.isEmpty || !state.memory.isEmpty, !members.isEmpty || !peers.isEmpty else { return nil }
-        (addresses, quorum, askAt) = (Set(peers), 0, now)
-        decideAt = now + Self.upgradePatience
+        let hasState = !state.directives.isEmpty || !state.memory.isEmpty
+        guard hasOrders || hasState && !(members.isEmpty && peers.isEmpty) else { return nil }
+        // A cluster that was rebuilt on the same hosts has the same addresses, so they are the last resort.
+        addresses = state.rememberedMembers.count { $0 != local } >= 2 ? [] : Set(peers)
+        (quorum, askAt, joinsAt) = (1, now, now + Self.upgradePatience)
     }
+
+    /// Whether requests to join may be sent. Agents of protocol 1 respond to nothing else.
+    func allowsJoining(at now: Instant) -> Bool { joinsAt.map { $0 <= now && decideAt == nil } ?? false }
 
     var deadline: Instant { min(askAt, decideAt ?? askAt) }
 
@@ -60,6 +67,13 @@ struct OriginCheck {
         rounds += 1
         askAt = now + (rounds < Self.quickRounds ? Self.quickInterval : Self.slowInterval)
         return true
+    }
+
+    /// Notes that the seeds have been looked up.
+    mutating func noteSeeds(at now: Instant) {
+        guard !knowsSeeds else { return }
+        (knowsSeeds, askAt) = (true, now)
+        beginLastRounds(at: now)
     }
 
     /// Notes a node that has asked who this one is.
@@ -80,9 +94,13 @@ struct OriginCheck {
         case (false, false): stranger = sender.endpoint
         case (false, true): return nil
         }
-        guard !hasResponse, stranger != nil || checking.count >= quorum else { return nil }
-        (hasResponse, decideAt, askAt, rounds) = (true, now + Self.patience, now, 0)
+        beginLastRounds(at: now)
         return nil
+    }
+
+    private mutating func beginLastRounds(at now: Instant) {
+        guard decideAt == nil, knowsSeeds, stranger != nil || checking.count >= quorum else { return }
+        (decideAt, askAt, rounds) = (now + Self.patience, now, 0)
     }
 
     /// The verdict if no former member has confirmed the state; nil while one still may.

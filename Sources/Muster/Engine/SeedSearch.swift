@@ -33,6 +33,9 @@ struct SeedSearch {
     /// Whether the seeds have led to no address but the node's own.
     var findsNobody: Bool { joined?.isEmpty ?? true }
 
+    /// Whether a look-up has ended, successfully or not.
+    var hasResult: Bool { joined != nil || fruitless > 0 }
+
     /// - Parameter start: when to look first; nil if there are no seeds.
     init(startingAt start: Instant?) {
         deadline = start

@@ -8,11 +8,17 @@ extension StateDirectory {
     private static let clusterFiles =
         StateFile.Kind.allCases.map(\.name) + ["node.key", "admission", "adapter.json", "key-fingerprints"]
 
-    /// Whether the node has known other members in an earlier run.
-    var remembersOthers: Bool { !rememberedPeers.isEmpty || origin?.members.isEmpty == false }
+    /// An empty file with which an operator confirms, for one start, that the state belongs to the cluster.
+    static let confirmationName = "keep-state"
 
-    /// The command that makes the node accept its state without asking for a majority of its former members.
-    var keepCommand: String { "rm " + ShellWord.quoted(StateFile(kind: .origin, directory: path).path) }
+    /// Whether the node expected other members to return when its last run ended.
+    var expectsOthers: Bool { origin?.expectsOthers ?? !rememberedPeers.isEmpty }
+
+    /// Whether the node has known other members in an earlier run, and has not given them up.
+    var remembersOthers: Bool { !rememberedPeers.isEmpty || expectsOthers }
+
+    /// The command that makes the node accept its state without a check.
+    var keepCommand: String { "touch " + ShellWord.quoted("\(path)/\(Self.confirmationName)") }
 
     /// Refuses state that was stored under another cluster name.
     func checkName(_ clusterName: String) throws(NodeError) {
@@ -24,17 +30,19 @@ extension StateDirectory {
 
     /// The error of a node that has reached only members which it has never known.
     func refusal(answeredBy stranger: Endpoint) -> NodeError {
-        refusal("the member at \(stranger) has responded, but none of the members that this node knew before")
+        refusal(
+            "the member at \(stranger) is new to this node, and no former member has confirmed the cluster",
+            otherwise: "If it is the same cluster, keep the state with: \(keepCommand)")
     }
 
     /// The files move into a subdirectory, because the directory itself may be a mount point.
-    private func refusal(_ evidence: String, otherwise alternative: String? = nil) -> NodeError {
+    private func refusal(_ evidence: String, otherwise alternative: String) -> NodeError {
         let aside = "old-\(BootEpoch.systemMilliseconds() / 1_000)"
         let files = Self.clusterFiles.filter { Files.exists("\(path)/\($0)") }.joined(separator: " ")
         let lines = [
             "the state in \(path) belongs to another cluster: \(evidence). To join as a new member, move it aside:",
             "  (cd \(ShellWord.quoted(path)) && mkdir \(aside) && mv \(files) \(aside))", alternative,
         ]
-        return .contradiction(lines.compactMap(\.self).joined(separator: "\n"))
+        return .contradiction(lines.joined(separator: "\n"))
     }
 }

@@ -39,8 +39,10 @@ public final class StateDirectory: Sendable {
     public let rememberedPeers: [Endpoint]
     /// Which files could not be used, as sentences for the log.
     public let warnings: [String]
-    /// The cluster of the last run; nil if that was a release before 0.6.0, or if there was none.
+    /// The cluster of the last run; nil if that was a release before 0.6.0, if there was none, or if ``isConfirmed``.
     let origin: StateOrigin?
+    /// Whether an operator has confirmed that the state belongs to the cluster that the node joins now.
+    let isConfirmed: Bool
 
     private let lock: FileLock
     private let identity: StateFile
@@ -77,8 +79,9 @@ public final class StateDirectory: Sendable {
             directives, whatIsLost: "the active operations", warnings: &warnings)
         restored.memory = StateDirectory.readShared(
             memory, whatIsLost: "the known partitions and missing members", warnings: &warnings)
-        origin = StateOrigin(
-            payload: StateDirectory.readShared(cluster, whatIsLost: "the record of the cluster", warnings: &warnings))
+        let record = StateDirectory.readShared(cluster, whatIsLost: "the record of the cluster", warnings: &warnings)
+        isConfirmed = unlink("\(path)/\(Self.confirmationName)") == 0
+        origin = isConfirmed ? nil : StateOrigin(payload: record)
         savedAt = SavedMoment(removingFrom: &restored.directives)
         self.restored = restored
         peers = StateFile(kind: .peers, directory: path)

@@ -13,6 +13,8 @@ struct StateOrigin: Equatable, Sendable {
     var keys: [KeyFingerprint]
     /// Other members that the node has known.
     var members: [MemberID]
+    /// False if all of them had left, and none had a replica.
+    var expectsOthers: Bool
 
     /// Whether a keyring has one of the recorded keys. Each step of a rotation keeps a key of the step before.
     func sharesKey(with keyring: Keyring) -> Bool { keyring.entries.contains { keys.contains($0.fingerprint) } }
@@ -24,6 +26,7 @@ extension StateOrigin {
         var reader = PacketReader(payload.span.bytes)
         (keys, members) = ([], [])
         do {
+            expectsOthers = try reader.read(UInt8.self) != 0
             for _ in 0..<(try reader.read(UInt8.self)) { keys.append(KeyFingerprint(rawValue: try reader.read())) }
             for _ in 0..<(try reader.read(UInt8.self)) {
                 members.append(MemberID(high: try reader.read(), low: try reader.read()))
@@ -34,9 +37,10 @@ extension StateOrigin {
         clusterName = String(decoding: payload.suffix(reader.remaining), as: UTF8.self)
     }
 
-    /// 1 byte of count and 8 bytes for each key, 1 byte of count and 16 bytes for each member, and the cluster's name.
+    /// 1 byte for ``expectsOthers``, 1 byte of count and 8 bytes for each key, 1 byte of count and 16 bytes for each
+    /// member, and the cluster's name.
     var payload: [UInt8] {
-        var bytes = [UInt8(keys.count)]
+        var bytes = [expectsOthers ? 1 : 0, UInt8(keys.count)]
         for key in keys { bytes.append(bigEndian: key.rawValue) }
         bytes.append(UInt8(members.count))
         for member in members {

@@ -115,11 +115,11 @@ struct QueryOptions: ParsableArguments {
         var warned: String?
         return try await show(
             { client in
-                let value = try await ask(client)
+                // First, because the agent may catch up between the two requests.
                 let reason = await client.staleness()
                 if let reason, reason != warned { Terminal.say("warning: this may be out of date: \(reason)") }
                 warned = reason
-                return value
+                return try await ask(client)
             }, table: table, lines: lines)
     }
 

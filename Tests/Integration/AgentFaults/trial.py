@@ -12,7 +12,7 @@ from subscribers import Knowledge, Subscriber, subscribe
 VICTIM, SPARE = AGENTS[:2]
 BYSTANDERS = AGENTS[1:]
 # Seconds that a busy machine may add to a stated time.
-SLACK = 15
+SLACK = 8
 
 
 def eventually(what: str, objection: Callable[[], str | None], seconds: float = PATIENCE, pause: float = 0.3) -> None:
