@@ -33,11 +33,16 @@ final class FakeHost: NATSAdapter.Host {
     /// The requests that are no questions to servers.
     var orders: [String] { requests.filter { !$0.subject.hasPrefix("$SYS") }.map { "\($0.subject) \($0.body)" } }
 
+    /// How often all servers were asked for their streams.
+    var listings: Int { requests.count { $0.subject == Subject.everyServer("JSZ") && $0.body.contains("streams") } }
+
     /// The answers of the servers that a request selects. They list their accounts only if it asks for them.
-    func reports(for request: String) -> [Object] {
+    func reports(for request: String, to subject: String = Subject.everyServer("JSZ")) -> [Object] {
         let wish = try! JSONSerialization.jsonObject(with: Data(request.utf8)) as! Object
         return reports.compactMap { report in
             let server = report["server"] as? Object ?? [:]
+            let isOwn = server["name"] as? String == greeting["server_name"] as? String
+            guard subject == Subject.everyServer("JSZ") || isOwn else { return nil }
             for key in ["cluster", "domain"] where wish[key] != nil {
                 guard wish[key] as? String == server[key] as? String else { return nil }
             }
@@ -118,7 +123,8 @@ final class FakeSocket: Transport {
             return
         }
         host.onRequest(words[1])
-        for answer in words[1].hasSuffix("JSZ") ? host.reports(for: lines[1]) : host.answers[words[1]] ?? [] {
+        let isReport = words[1].hasSuffix("JSZ")
+        for answer in isReport ? host.reports(for: lines[1], to: words[1]) : host.answers[words[1]] ?? [] {
             deliver(words[2], answer)
         }
     }

@@ -50,6 +50,16 @@ import Testing
         #expect(limits == [#""max_file for R3 of the account APP" 850 3000"#])
     }
 
+    @Test func aFreshPollAsksForTheTiersAgain() {
+        for (used, free) in [(2000, 850), (2500, 350)] {
+            host.answers["$JS.API.INFO"] = [
+                ["tiers": ["R3": ["storage": used, "limits": ["max_storage": 1000]] as Object]]
+            ]
+            let (_, limits) = look(account: ["reserved_storage": 0, "reserved_memory": 0])
+            #expect(limits == [#""max_file for R3 of the account APP" \#(free) 3000"#])
+        }
+    }
+
     @Test func noCopyFitsIntoATierWhoseAccountHasNotAnsweredForAMinute() {
         let answer: Object = ["tiers": ["R3": ["storage": 2000, "limits": ["max_storage": 1000]] as Object]]
         for (seconds, answers, free) in [(0, [answer], 850), (30, [], 850), (30, [], 0), (5, [answer], 850)] {

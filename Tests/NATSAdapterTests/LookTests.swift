@@ -50,13 +50,6 @@ import Testing
         #expect(host.orders.isEmpty)
     }
 
-    @Test func messagesSinceTheLastLookMayBeOnTheirWay() {
-        lead(end: 7, others: 4)
-        #expect(host.stream.json("members") == #"{"n1":0,"n2":3,"n3":3}"#)
-        lead(end: 20, others: 7)
-        #expect(host.stream.json("members") == #"{"n1":0,"n2":0,"n3":0}"#)
-    }
-
     @Test func theFirstPollOfABusyStreamShowsNoLag() {
         var end = 7
         host.onRequest = { _ in
@@ -64,14 +57,6 @@ import Testing
             lead(end: end, others: end - 1)
         }
         #expect(host.stream.json("members") == #"{"n1":0,"n2":0,"n3":0}"#)
-    }
-
-    @Test func messagesSinceAPollAMinuteAgoAreNotOnTheirWay() {
-        lead(end: 7, others: 7)
-        _ = host.look()
-        lead(end: 20, others: 7)
-        host.now += .seconds(60)
-        #expect(host.stream.json("members") == #"{"n1":0,"n2":13,"n3":13}"#)
     }
 
     @Test func aLookThatMissesTheLeaderMakesNoEmptyReplicaComplete() {
@@ -107,6 +92,16 @@ import Testing
             host.answers["$SYS.REQ.SERVER.ID1.RAFTZ"] = answers
             #expect((host.look(fresh: false).json("unseen")?.contains("RAFTZ") ?? false) == isUnseen)
         }
+    }
+
+    @Test func aFreshPollUsesNoEarlierQuorumSizes() {
+        host.greeting["version"] = "2.12.1"
+        lead()
+        host.reports[0] = report("n1", [stream(raft("n1", [peer("n2"), peer("n3")], ["raft_group": "S"]))])
+        host.answers["$SYS.REQ.SERVER.ID1.RAFTZ"] = [["data": ["APP": ["S": ["quorum_needed": 2]]]]]
+        #expect(host.look()["unseen"] == nil)
+        host.answers = [:]
+        #expect(host.look().json("unseen")?.contains("RAFTZ") == true)
     }
 
     /// The members' lags when n1, n2 and n3 do not hold so many of 100 messages.
@@ -272,7 +267,6 @@ import Testing
     }
 
     @Test func aLargeListingIsKeptWhileTheSameServersAnswer() {
-        func listings() -> Int { host.requests.count { $0.body.contains("streams") } }
         var large = stream(raft("n1"), wants: 1)
         large["padding"] = String(repeating: "x", count: 500_000)
         host.reports = [report("n1", [large]), report("n2"), report("n3")]
@@ -280,15 +274,15 @@ import Testing
         host.now += .seconds(2)
         host.disk = Room(capacity: 9, free: 1)
         host.reports[0] = report("n1", [large], data: ["config": ["store_dir": "/d"]])
-        #expect(host.look(fresh: false).json("room") == #"{"capacity":9,"free":1}"# && listings() == 1)
+        #expect(host.look(fresh: false).json("room") == #"{"capacity":9,"free":1}"# && host.listings == 1)
         _ = host.look(fresh: true)
-        #expect(listings() == 2)
+        #expect(host.listings == 2)
         host.reports.removeLast()
         _ = host.look(fresh: false)
-        #expect(listings() == 3)
+        #expect(host.listings == 3)
         host.now += .seconds(3)
         _ = host.look(fresh: false)
-        #expect(listings() == 4)
+        #expect(host.listings == 4)
     }
 
     @Test func evenTheLargestListingExpiresAfterTenSeconds() {
@@ -298,18 +292,19 @@ import Testing
         for (seconds, listings) in [(0, 1), (9, 1), (1, 2)] {
             host.now += .seconds(seconds)
             _ = host.look(fresh: false)
-            #expect(host.requests.count { $0.body.contains("streams") } == listings)
+            #expect(host.listings == listings)
         }
     }
 
-    @Test func theAnswerThatNoStreamIsOfflineExpires() {
+    @Test(arguments: [(30, false), (0, true)])
+    func theAnswerThatNoStreamIsOfflineExpires(seconds: Int, fresh: Bool) {
         host.reports = [report("n1"), report("n2")]
         host.answers["$JS.API.STREAM.NAMES"] = [["streams": [String](), "total": 0] as Object]
         _ = host.look()
         host.answers["$JS.API.STREAM.NAMES"] = [["streams": ["lost"], "total": 1] as Object]
-        #expect(host.watched.count == 1)
-        host.now += .seconds(30)
-        #expect(host.watched.last?.json("key") == #"["APP","lost"]"#)
+        #expect((host.look(fresh: false)["watched"] as? [Object])?.count == 1)
+        host.now += .seconds(seconds)
+        #expect((host.look(fresh: fresh)["watched"] as? [Object])?.last?.json("key") == #"["APP","lost"]"#)
     }
 
     // MARK: - Rules
@@ -364,7 +359,7 @@ import Testing
     }
 
     @Test func consumersOfThisServerAreWatchedAsTheirLeadersSeeThem() {
-        let busy = raft("n2", [peer("n1", current: false, lag: 3), peer("n3", current: false, lag: 900)])
+        let busy = raft("n2", [peer("n1"), peer("n3", current: false, lag: 900)])
         let own = [
             consumer("busy", raft("n2")), consumer("lonely", raft("n1")),
             consumer("brief", raft("n1"), isDurable: false),

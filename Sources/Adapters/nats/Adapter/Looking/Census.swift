@@ -6,16 +6,18 @@ struct Census {
         /// The streams of one account, or of all.
         case streams(account: String? = nil)
         case consumers
+        /// The groups that a server leads, without their configuration. NATS leaves out the other streams only together
+        /// with their consumers, and only since 2.10.
+        case leaders(withConsumers: Bool)
 
         var fields: [(String, JSONValue)] {
             // Without a limit a server lists 1,024 accounts.
-            let streams: [(String, JSONValue)] = [
-                ("accounts", true), ("limit", .number(1_000_000)), ("streams", true), ("config", true),
-            ]
+            let streams: [(String, JSONValue)] = [("accounts", true), ("limit", .number(1_000_000)), ("streams", true)]
             return switch self {
             case .totals: []
-            case .streams(let account): streams + [("account", JSONValue(account))]
-            case .consumers: streams + [("consumer", true)]
+            case .streams(let account): streams + [("config", true), ("account", JSONValue(account))]
+            case .consumers: streams + [("config", true), ("consumer", true)]
+            case .leaders(let withConsumers): streams + [(withConsumers ? "consumer" : "stream_leader_only", true)]
             }
         }
     }
@@ -103,6 +105,13 @@ struct Census {
             )
         }
         return found
+    }
+
+    /// Asks only the server beside the agent about the groups that it leads; nil if it does not answer in time.
+    static func leaders(through connection: Connection, withConsumers: Bool) -> ServerReport? {
+        let fields = Detail.leaders(withConsumers: withConsumers).fields
+        let subject = Subject.server(connection.greeting.id, "JSZ")
+        return (try? connection.ask(subject, .object(fields), within: .seconds(1))).flatMap(ServerReport.init)
     }
 
     /// The reports in the order of the servers' names.

@@ -39,11 +39,12 @@ struct Limits {
 
     /// Gives each stream the names of its limits. Returns the value of `limits`.
     mutating func mark(
-        _ streams: inout [GroupKey: StreamGroup], by census: Census, servers: Servers, greeting: Greeting
+        _ streams: inout [GroupKey: StreamGroup], by census: Census, servers: Servers, greeting: Greeting,
+        isFresh: Bool = true
     ) -> JSONValue {
         isRemovalUnsafe = false
         let reports = census.ordered
-        askForTiers(in: reports, servers: servers)
+        askForTiers(in: reports, servers: servers, isFresh: isFresh)
         let removable = greeting.freesQuotaOfRemovedServers ? Self.deadServers(of: streams, by: census) : [:]
         var found: [String: [JSONValue]] = [:]
         for (key, stream) in streams {
@@ -84,14 +85,15 @@ struct Limits {
     }
 
     /// Asks the accounts with the oldest answers first. If none comes, the last one stands for ``grace``.
-    private mutating func askForTiers(in reports: [ServerReport], servers: Servers) {
+    private mutating func askForTiers(in reports: [ServerReport], servers: Servers, isFresh: Bool) {
         let began = servers.host.now
         let tiered = Set(reports.flatMap { $0.streams.keys.map(\.account) }).filter { account in
             reports.contains { $0.accounts[account]?.hasTiers == true }
         }
         tiers = tiers.filter { tiered.contains($0.key) }
         let due = tiered.map { (at: tiers[$0]?.askedAt ?? began - Self.lifetime, account: $0) }.sorted { $0 < $1 }
-        for (at, account) in due where began - at >= Self.lifetime && servers.host.now - began < Self.patience {
+        for (at, account) in due
+        where (isFresh || began - at >= Self.lifetime) && servers.host.now - began < Self.patience {
             let answer = try? servers.account(account)?.ask(Subject.accountInfo, within: Self.patience)
             if answer?["tiers"].exists == true {
                 tiers[account] = Tiers(answer: answer, answeredAt: began, askedAt: began)

@@ -4,8 +4,10 @@ struct Lookout {
     static let mostConsumers: UInt64 = 30_000
     /// NATS ends a move within a second or two after the copy, unless it waits for a consumer.
     private static let longestEndOfMove = Duration.seconds(5)
-    /// Messages and Raft entries that are older than this are no longer on their way to a replica.
-    static let longestTransit = Duration.seconds(60)
+    /// How long a poll waits for a follower: if the data was in flight at the previous poll, and if there is no such poll.
+    private static let patience = (afterPoll: Duration.seconds(1), alone: Duration.seconds(2))
+    /// After this time a poll stops waiting for followers. The agent gives it 10 s.
+    private static let longestWait = Duration.seconds(4)
     /// How long to wait before repeating a request whose answers may show only a passing state.
     private static let repeatDelay = Duration.milliseconds(100)
 
@@ -14,17 +16,13 @@ struct Lookout {
     private var names = ServerNames()
     private var agents: Set<String>?
     private var listing: Listing?
-    /// The last message of each stream in the last listing, if its leader has answered. A new replica has none yet.
-    private var ends: [GroupKey: UInt64] = [:]
-    private var endsTakenAt = Duration.zero
     /// The servers that NATS was asked to move replicas away from.
     private var leaving: [GroupKey: String] = [:]
     /// Since when a move has only had to remove members that are not reached.
     private var waitingSince: [GroupKey: Duration] = [:]
     private var arrivals = Arrivals()
     private var gaps = GapWatch()
-    private var metaStalls = StallWatch()
-    private var consumerStalls = StallWatch()
+    private var followers = FollowerWatch()
     private var figures = Figures()
     private var quorums = Quorums()
     private var limits = Limits()
@@ -48,15 +46,14 @@ struct Lookout {
                 throw Failure.timeout(
                     "\(connection.name) did not report its JetStream state in time; backing off")
             }
-            let (census, listing) = try survey(through: connection, contract: contract, isFresh: isFresh)
-            var meta = WatchedGroup.meta(in: census, own: connection.name, known: metaMembers, names: &names)
-            meta = metaStalls.mark(meta.map { [$0] } ?? [], by: census, names: &names, at: now).first
+            let (census, meta, listing) = try survey(through: connection, contract: contract, isFresh: isFresh)
             if let meta, meta.group.leader != nil { metaMembers = meta.group.members.keys.sorted() }
             var look = Look(connection: connection, servers: servers, census: census, listing: listing, meta: meta)
             look.isRemovalUnsafe = limits.isRemovalUnsafe
             look.areQuorumsUnknown = quorums.areUnknown
             if contract >= 3 {
-                look.offline = offline.groups(besides: listing.streams, of: census, meta: meta, servers: servers)
+                look.offline = offline.groups(
+                    besides: listing.streams, of: census, meta: meta, servers: servers, isFresh: isFresh)
             }
             return try look.value(contract: contract)
         } catch {
@@ -79,14 +76,18 @@ struct Lookout {
     }
 
     /// Asks the servers. To list thousands of streams costs them much, so the last listing stands in while it is recent,
-    /// and while the same servers answer a short question.
+    /// the same servers answer a short question, and the followers of the own server's leaders keep up.
     private mutating func survey(
         through connection: Connection, contract: UInt64, isFresh: Bool
-    ) throws(Failure) -> (Census, Listing) {
+    ) throws(Failure) -> (Census, meta: WatchedGroup?, Listing) {
         if let listing, !isFresh, listing.contract == contract, now < listing.end(hasNews: connection.hasNews) {
             let census = try ask(.totals, through: connection)
-            if Set(census.reports.keys) == listing.servers, listing.isLeaving == connection.greeting.isLeaving {
-                return (census, listing)
+            var meta = WatchedGroup.meta(in: census, own: connection.name, known: metaMembers, names: &names)
+            if Set(census.reports.keys) == listing.servers, listing.isLeaving == connection.greeting.isLeaving,
+                let own = Census.leaders(through: connection, withConsumers: listing.consumers?.isEmpty == false),
+                followers.confirm(by: own, meta: &meta, in: census, names: &names)
+            {
+                return (census, meta, listing)
             }
         }
         if contract >= 3, consumerCount == nil { _ = try ask(.totals, through: connection) }
@@ -94,7 +95,9 @@ struct Lookout {
         let (taken, own) = (now, connection.name)
         listing = nil
         noteMoves(in: connection.takeNotices())
-        var (census, streams) = try listStreams(listsConsumers ? .consumers : .streams(), through: connection)
+        let sample = try settledSample(through: connection, contract: contract, listsConsumers, isFresh: isFresh)
+        let census = sample.census
+        var streams = sample.streams
         leaving = leaving.filter { streams[$0.key] != nil }
         arrivals.mark(&streams, by: census, at: taken)
         gaps.mark(&streams, by: census, at: taken)
@@ -104,38 +107,50 @@ struct Lookout {
             quorums.update(for: report, through: connection, isFresh: isFresh, at: taken)
             for key in streams.keys where quorums[key] != nil { streams[key]?.needs = quorums[key] }
         }
-        var consumers: [WatchedGroup]?
-        if listsConsumers {
-            let listed = WatchedGroup.consumers(
-                in: census, own: own, isForAll: contract >= 5, quorums: quorums, users: servers.users, names: &names)
-            consumers = consumerStalls.mark(listed, by: census, names: &names, at: taken)
+        let consumers = sample.consumers?.map { consumer in
+            var consumer = consumer
+            consumer.needs = consumer.consumer.flatMap { quorums[$0] }
+            return consumer
         }
         let limits =
-            contract >= 5 ? limits.mark(&streams, by: census, servers: servers, greeting: connection.greeting) : .absent
+            contract >= 5
+            ? limits.mark(&streams, by: census, servers: servers, greeting: connection.greeting, isFresh: isFresh)
+            : .absent
         let listing = Listing(
             streams: streams, consumers: consumers, limits: limits, of: census, greeting: connection.greeting,
             contract: contract, taken: taken)
         self.listing = listing
-        return (census, listing)
+        return (census, sample.meta, listing)
     }
 
-    /// Only an earlier listing tells a follower's lag from messages in transit. Without one, a quick listing that shows
-    /// any lag is repeated.
-    private mutating func listStreams(
-        _ detail: Census.Detail, through connection: Connection
-    ) throws(Failure) -> (Census, [GroupKey: StreamGroup]) {
-        let began = now
-        let census = try ask(detail, through: connection)
-        if began - endsTakenAt >= Self.longestTransit { ends = [:] }
-        let isFirst = ends.isEmpty
-        let streams = StreamGroup.all(in: census, own: connection.name, names: &names, ends: ends, leaving: leaving)
-        ends = streams.compactMapValues { $0.group.leader == nil ? nil : $0.end }
-        endsTakenAt = began
-        guard isFirst, !ends.isEmpty, now - began < .seconds(1),
-            streams.values.contains(where: { $0.group.members.values.contains { $0 ?? 0 > 0 } })
-        else { return (census, streams) }
-        servers.host.sleep(for: Self.repeatDelay)
-        return try listStreams(detail, through: connection)
+    /// Lists the groups, and lists them again for a moment while a follower may only be waiting for data in flight.
+    private mutating func settledSample(
+        through connection: Connection, contract: UInt64, _ listsConsumers: Bool, isFresh: Bool
+    ) throws(Failure) -> Sample {
+        let (began, own) = (now, connection.name)
+        var followers = followers
+        followers.begin(isFresh: isFresh, at: began)
+        let patience = followers.hasPreviousPoll ? Self.patience.afterPoll : Self.patience.alone
+        var (pause, deadline): (Duration, Duration?) = (Self.repeatDelay, nil)
+        while true {
+            let census = try ask(listsConsumers ? .consumers : .streams(), through: connection)
+            var sample = Sample(
+                census: census,
+                streams: StreamGroup.all(in: census, own: own, names: &names, ends: followers.ends, leaving: leaving),
+                meta: WatchedGroup.meta(in: census, own: own, known: metaMembers, names: &names),
+                consumers: listsConsumers
+                    ? WatchedGroup.consumers(
+                        in: census, own: own, isForAll: contract >= 5, users: servers.users, names: &names) : nil)
+            // However slow a listing is, a fresh poll needs a second one, or no server with a busy stream could stop.
+            let end = deadline ?? max(min(now + patience, began + Self.longestWait), isFresh ? now + pause : now)
+            guard followers.mark(&sample, names: &names), now < end else {
+                followers.end(with: sample, names: &names)
+                self.followers = followers
+                return sample
+            }
+            servers.host.sleep(for: min(pause, max(.zero, end - now)))
+            (pause, deadline) = (pause * 2, end)
+        }
     }
 
     /// Servers answer at different moments, so a transfer of the meta group's leadership can look like a lost quorum. A

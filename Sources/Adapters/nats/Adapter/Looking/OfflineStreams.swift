@@ -15,14 +15,14 @@ struct OfflineStreams {
     ///
     /// - Parameter listed: the streams of which a server has answered.
     mutating func groups(
-        besides listed: Set<GroupKey>, of census: Census, meta: WatchedGroup?, servers: Servers
+        besides listed: Set<GroupKey>, of census: Census, meta: WatchedGroup?, servers: Servers, isFresh: Bool = true
     ) -> [WatchedGroup] {
         // Only a leader of the meta group can tell. Without one, that group is at fault.
         guard let meta, meta.group.leader != nil else { return [] }
         let missing = meta.group.members.keys.filter { census.reports[$0] == nil }.sorted()
         if missing.isEmpty {
             (away, keys) = ([], [])
-        } else if missing != away || servers.host.now >= until {
+        } else if isFresh || missing != away || servers.host.now >= until {
             // The streams of a cluster without agents are not listed, and not offline either.
             let whole = census.outsiders.isEmpty ? census : try? Census(.streams(), through: servers.system())
             let listed = listed.union(whole?.reports.values.flatMap(\.streams.keys) ?? [])

@@ -18,7 +18,8 @@ struct Quorums {
     /// How many members must be in sync; nil if a majority is enough.
     subscript(key: GroupKey) -> UInt64? { needs[key] }
 
-    /// Asks the server if that is due. If it does not answer, its last answer stands for ``grace``.
+    /// Asks the server if that is due. If it does not answer, its last answer stands for ``grace``, except in a
+    /// fresh poll.
     mutating func update(for own: ServerReport, through connection: Connection, isFresh: Bool, at now: Duration) {
         // A move that began during the last question looks the same. So bad news is checked at each listing.
         let isDue = isFresh || !needs.isEmpty || askedAt.map { now - $0 >= Self.lifetime } ?? true
@@ -26,12 +27,15 @@ struct Quorums {
             self = Quorums()
             return
         }
+        var hasAnswered = false
         if isDue {
             askedAt = now
-            if let latest = try? Self.ask(about: own, through: connection) { (needs, answeredAt) = (latest, now) }
+            if let latest = try? Self.ask(about: own, through: connection) {
+                (needs, answeredAt, hasAnswered) = (latest, now, true)
+            }
         }
         let since = answeredAt ?? now
-        (answeredAt, areUnknown) = (since, now - since >= Self.grace)
+        (answeredAt, areUnknown) = (since, isFresh && !hasAnswered || now - since >= Self.grace)
     }
 
     private static func ask(about own: ServerReport, through connection: Connection) throws(Failure) -> [GroupKey:

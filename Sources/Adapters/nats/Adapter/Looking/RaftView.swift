@@ -4,6 +4,8 @@ struct RaftView {
     struct Peer {
         /// After this many nanoseconds without a word, a leader does not reach a member.
         private static let longestSilence: UInt64 = 10_000_000_000
+        /// A follower answers a heartbeat every second, also in an idle group.
+        private static let longestDelay: UInt64 = 2_000_000_000
 
         /// The server's name, or a sentence that says that it is unknown.
         var name: String
@@ -26,6 +28,9 @@ struct RaftView {
         }
 
         var isSilent: Bool { !isCurrent && silence >= Self.longestSilence }
+
+        /// Whether it has missed a heartbeat. NATS still calls it current if nothing was written since.
+        var isOverdue: Bool { silence >= Self.longestDelay }
 
         var hasJoined: Bool { isCurrent || silence > 0 }
     }

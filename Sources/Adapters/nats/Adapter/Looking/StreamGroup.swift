@@ -41,7 +41,7 @@ struct StreamGroup {
                 let group = Group(copy.raft, of: report.name, names: &names) { name, peer in
                     guard let other = census.reports[name] else { return nil }
                     let held = other.streams[key]?.end
-                    if let held, held >= settled, peer.hasJoined { return 0 }
+                    if let held, held >= settled, peer.hasJoined, !peer.isOverdue { return 0 }
                     return max(1, copy.end - min(copy.end, held ?? 0))
                 }
                 guard group.outranks(streams[key]?.group) else { continue }

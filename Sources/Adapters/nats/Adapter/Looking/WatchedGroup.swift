@@ -3,7 +3,7 @@ struct WatchedGroup {
     static let metaKind = "quorum"
     static let consumerKind = "consumer"
     /// In a busy group NATS calls a member "not current" for the moment in which entries are on their way to it. A member
-    /// that follows the leader and lacks at most this many is in sync, unless ``StallWatch`` finds it stalled.
+    /// that follows the leader and lacks at most this many is in sync, unless ``FollowerWatch`` finds it stalled.
     private static let entriesOnTheirWay: UInt64 = 256
 
     var kind: String
@@ -43,8 +43,7 @@ struct WatchedGroup {
     ///
     /// - Parameter isForAll: whether those of the other servers count, too.
     static func consumers(
-        in census: Census, own: String, isForAll: Bool = false, quorums: Quorums = Quorums(), users: UsersFile,
-        names: inout ServerNames
+        in census: Census, own: String, isForAll: Bool = false, users: UsersFile, names: inout ServerNames
     ) -> [WatchedGroup] {
         var groups: [GroupKey: Group] = [:]
         for report in census.ordered {
@@ -59,9 +58,7 @@ struct WatchedGroup {
             var group = group
             group.depose(own, unlessItReaches: UInt64(group.members.count / 2 + 1))
             let handsOver = group.members.count > 1 && users.accounts[key.account] != nil
-            return WatchedGroup(
-                kind: consumerKind, key: key.parts, group: group, needs: quorums[key], handsOver: handsOver,
-                consumer: key)
+            return WatchedGroup(kind: consumerKind, key: key.parts, group: group, handsOver: handsOver, consumer: key)
         }
     }
 
@@ -73,7 +70,8 @@ struct WatchedGroup {
 
     /// - Parameter isFollowing: whether the member's own server names the same leader.
     private static func lag(of peer: RaftView.Peer, isFollowing: Bool) -> UInt64 {
-        isFollowing && peer.hasJoined && (peer.isCurrent || peer.lag <= entriesOnTheirWay) ? 0 : max(1, peer.lag)
+        let answers = isFollowing && peer.hasJoined && !peer.isOverdue
+        return answers && (peer.isCurrent || peer.lag <= entriesOnTheirWay) ? 0 : max(1, peer.lag)
     }
 
     var value: JSONValue {
