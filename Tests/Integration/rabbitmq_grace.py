@@ -36,7 +36,8 @@ class LateAdapter:
         self.withhold(NOTHING)
         escript, original, *arguments = broker.adapter("n1")
         with open(original) as file:
-            text = file.read().replace("erlang:monotonic_time(millisecond)", "test_time()").replace("erpc:send_request(", "test_request(")
+            text = file.read().replace("erlang:monotonic_time(millisecond)", "test_time()")
+        text = text.replace("erpc:send_request(Node,", "test_request(Node,")
         (copy := broker.directory / "late.escript").write_text(text + HOOKS % self.faults)
         self.process = subprocess.Popen(
             [escript, copy, *arguments], env=broker.environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)

@@ -5,14 +5,17 @@
 %%     adapter.escript [NODE [COOKIE_FILE]]      one request per line in, one answer per line out, both JSON
 %%
 %% Without NODE, or if it is empty, it is the node that a package installs: rabbit@ and the host's short name.
-%% It stays connected to its node, as a hidden one without a port of its own, and loads no code into the node. The one expression that it
-%% has evaluated there is constant: the names of queues never become code. Its host needs Erlang, and none of RabbitMQ's files.
+%% It stays connected to its node, as a hidden one without a port of its own, and loads no code into the node. The expressions that it
+%% has evaluated there are constant: the names of queues never become code. Its host needs Erlang, and none of RabbitMQ's files.
 %% Without +Q, Erlang would take memory for as many ports as the host allows open files.
 -mode(compile).
 -compile([no_copt, no_ssa_opt, no_postopt]).       % it is compiled at each start, and optimizing would double that time
 
 %% RabbitMQ's own Raft groups: their keys in a look, and the names of their processes.
 -define(QUORUMS, #{<<"Khepri">> => rabbitmq_metadata, <<"stream coordinator">> => rabbit_stream_coordinator}).
+%% The processes that write the write-ahead log (WAL) of a node's quorum queues, and that of RabbitMQ's own Raft groups.
+-define(QUEUE_WAL, ra_log_wal).
+-define(QUORUM_WAL, ra_coordination_log_wal).
 %% For how many milliseconds a look uses the free space and the settings that an earlier one has read.
 -define(KEPT_FOR, 4000).
 %% For how many milliseconds the last answer is used while no new one comes. After that the fact is unknown.
@@ -23,6 +26,8 @@
 -define(SPACE_GRACE, 10000).
 %% For how many milliseconds at most a fully replicated queue is not asked, however seldom the agent polls.
 -define(LONGEST_REST, 60000).
+%% After how many milliseconds a poll stops waiting for data in flight. The agent gives it 10 s.
+-define(LONGEST_WAIT, 4000).
 %% How many milliseconds the target of a change has for its answers. They can wait behind the copy of a queue.
 -define(TARGET_PATIENCE, 8000).
 %% The size of a message, in bytes, until its queue shows one.
@@ -76,7 +81,6 @@ serve(Node, Output, Turn, Memory) ->
             runs(Node, 1) orelse Memory =:= #{} andalso halt(0) orelse throw("is no longer running"),
             {Answer, Next} = case call(Node, rabbit_json, decode, [Line]) of
                 #{<<"do">> := <<"look">>, <<"overview">> := true} = Look -> {overview(Node, contract(Look)), Memory};
-                #{<<"do">> := <<"look">>} = Look when Memory =:= #{} -> first_look(Node, Look, Turn);
                 #{<<"do">> := <<"look">>} = Look -> look(Node, Look, Turn, Memory);
                 #{<<"do">> := <<"describe">>} -> {describe(Node), Memory};
                 #{<<"do">> := <<"change">>} = Change -> {hd(changes(Node, [Change])), Memory};
@@ -147,6 +151,15 @@ absence(Node, CookieFile) ->
 
 call(Node, Module, Function, Arguments) -> erpc:call(Node, Module, Function, Arguments, 5000).
 
+%% The arguments of `erl_eval:expr/5`, which neither lints the expression nor sends its variables back. A text is parsed only once.
+expression(Text, Bindings) ->
+    get(Text) =/= undefined orelse begin
+        {ok, Tokens, _} = erl_scan:string("begin " ++ Text ++ " end."),
+        {ok, [Expression]} = erl_parse:parse_exprs(Tokens),
+        put(Text, Expression)
+    end,
+    [get(Text), lists:sort(Bindings), none, none, value].
+
 %% Calls on one node, which answer `none` if they fail or are late.
 asking(Node) -> fun(Module, Function, Arguments) -> answer(erpc:send_request(Node, Module, Function, Arguments), deadline(500)) end.
 
@@ -161,12 +174,10 @@ describe(Node) ->
 all_queues(Node, {Known, _} = Earlier) ->
     IsThere = call(Node, erlang, function_exported, [rabbit_amqqueue, list_durable, 0]),
     List = case IsThere of true -> list_durable; false -> list end,
-    {ok, Tokens, _} = erl_scan:string(
-        "(fun(All) -> case erlang:md5(term_to_binary(All)) of Known -> same; New -> {New, All} end end)(rabbit_amqqueue:List())."),
-    {ok, Expressions} = erl_parse:parse_exprs(Tokens),
-    case call(Node, erl_eval, exprs, [Expressions, [{'Known', Known}, {'List', List}]]) of
-        {value, same, _} -> Earlier;
-        {value, Changed, _} -> Changed
+    Text = "All = rabbit_amqqueue:List(), case erlang:md5(term_to_binary(All)) of Known -> same; New -> {New, All} end",
+    case call(Node, erl_eval, expr, expression(Text, [{'Known', Known}, {'List', List}])) of
+        same -> Earlier;
+        Changed -> Changed
     end.
 
 is_quorum_queue(Q) -> amqqueue:get_type(Q) =:= rabbit_quorum_queue.
@@ -213,7 +224,7 @@ survey(Node, IsFresh, Turn, Earlier) ->
     {Time, Up} = {deadline(0), working(Node, Connected)},
     Answers = processes(Node, Connected, Time, [Each || not IsFresh, {_, _, At} = Each <- Earlier, Time - At < ?PROCESSES_GRACE]),
     #{node => Node, fresh => IsFresh, turn => Turn, time => Time, up => Up, answers => Answers,
-      processes => [{N, Names} || {N, Names, _} <- Answers]}.
+      processes => [{N, Names} || {N, Names, _} <- Answers], silent => #{}, hung => #{}}.
 
 %% The nodes that run a process of this name.
 running(#{processes := Processes}, Name) -> [N || {N, Names} <- Processes, lists:member(Name, Names)].
@@ -225,7 +236,7 @@ recall(Name, Now, Memory) ->
         _ -> (maps:get(Name, Memory, #{}))#{now => Now, whole => false}
     end.
 
-%% A whole queue is asked again every 16th time, after a minute, or for a fresh look. Until then its JSON stays, whatever is written to it.
+%% A fully replicated queue is asked again in every 16th poll, after a minute, or in a fresh poll. Until then its JSON stays.
 is_at_rest(#{fresh := false, turn := Turn, time := Time}, Name, #{whole := true, asked := Asked}) ->
     Time - Asked < ?LONGEST_REST andalso (Turn + erlang:phash2(Name)) rem 16 > 0;
 is_at_rest(_, _, _) -> false.
@@ -233,25 +244,17 @@ is_at_rest(_, _, _) -> false.
 %% An agent refuses the keys of a later contract than its own.
 contract(Request) -> maps:get(<<"contract">>, Request, 1).
 
-%% Without an earlier look, data that is on its way counts as missing. So a lack is reported only if a second look shows it, too.
-%% A slow look is not repeated, or the poll would time out.
-first_look(Node, Look, Turn) ->
-    Deadline = deadline(2000),
-    {_, Memory} = First = look(Node, Look, Turn, #{}),
-    Lacks = [Kind || Kind <- [groups, watched, quorums], #{whole := false} <- maps:values(maps:get(Kind, Memory, #{}))],
-    case Lacks =/= [] andalso deadline(0) < Deadline of
-        false -> First;
-        true -> timer:sleep(250), look(Node, Look, Turn, Memory)
-    end.
-
+%% A first poll has nothing to compare with, so it is a fresh one.
 look(Node, Look, Turn, Earlier) ->
     Run = run(Node),        % first, so that a new run never comes with the queues of the former one
-    Survey = survey(Node, maps:get(<<"fresh">>, Look, false), Turn, maps:get(answers, Earlier, [])),
-    #{up := Up, answers := Answers} = Survey,
+    IsFresh = maps:get(<<"fresh">>, Look, false) orelse Earlier =:= #{},
+    #{up := Up, answers := Answers} = Nodes = survey(Node, IsFresh, Turn, maps:get(answers, Earlier, [])),
     {_, Queues} = Records = all_queues(Node, maps:get(records, Earlier, {none, []})),
     #{groups := Known, others := Others} = Stock =
-        take_stock(Survey, Queues, contract(Look), Earlier#{records => Records, answers => Answers}),
-    #{groups := Groups} = Memory = renew_figures(Survey, groups(Survey, Known), Stock),
+        take_stock(Nodes, Queues, contract(Look), Earlier#{records => Records, answers => Answers}),
+    Survey = with_progress(Nodes, Stock),
+    #{groups := Groups} = Memory =
+        renew_figures(Survey, groups(Survey, Known), maps:merge(Stock, maps:with([written, silent], Survey))),
     Answer = #{node => Node, drained => not lists:member(Node, Up), groups => [Group || #{group := Group} <- maps:values(Groups)]},
     case contract(Look) of
         Contract when Contract < 2 -> {Answer, Memory};
@@ -310,8 +313,7 @@ overview(Node, Contract) ->
         || {N, Limit, Request} <- Measured],
     Look#{overview => #{broker => maps:get(broker, describe(Node)), nodes => maps:from_list(Nodes)}}.
 
-%% A first look counts data that is on its way as missing, and thousands of leaders do not all answer it in time. So it looks again
-%% until no more groups turn out to be whole.
+%% Thousands of leaders do not all answer one poll in time. So it is repeated until no more groups turn out to be fully replicated.
 settled_look(Node, Memory, Before) ->
     {Look, #{groups := Groups, watched := Watched, quorums := Quorums} = Next} = look(Node, #{<<"contract">> => 3}, 0, Memory),
     All = lists:flatmap(fun maps:values/1, [Groups, Watched, Quorums]),
@@ -330,6 +332,102 @@ look_with_traffic(Node, #{groups := Before} = Memory) ->
         _ -> Facts
     end || {Name, #{facts := Facts} = Seen} <- maps:to_list(Groups)]}.
 
+%% Progress of replicas
+
+%% The last index that each of the `Encoded` replicas has written. It is read from Ra's counters, so no replica has to answer. Before
+%% RabbitMQ 3.13 only the tables of the current WAL file have it.
+-define(WRITTEN, "
+    case erlang:function_exported(ra_counters, counters, 2) of
+        true ->
+            Servers = binary_to_term(Encoded),
+            lists:zipwith(fun ra_counters:counters/2, Servers, lists:duplicate(length(Servers), [last_written_index]));
+        false ->
+            {ets:select(ra_directory, [{{'$1', '_', '_', '$2', '_'}, [], [{{'$1', '$2'}}]}]),
+                ets:select(ra_log_open_mem_tables, [{{'$1', '_', '$2', '_'}, [], [{{'$1', '$2'}}]}])}
+    end").
+
+%% The processes that do not answer a system message in time, among `Names` and the members of `Streams`.
+-define(SILENT, "
+    Members = [{iolist_to_binary(Id), Pid} || Streams =/= [], {Id, Pid, _, _} <- gen_server:call(osiris_server_sup, which_children, Time)],
+    Processes = lists:zip(Names, Names) ++ [Member || {Id, _} = Member <- Members, Streams =:= all orelse lists:member(Id, Streams)],
+    Asked = [{Id, erpc:send_request(node(), sys, statistics, [Process, get, Time])} || {Id, Process} <- Processes],
+    [Id || {Id, Request} <- Asked, element(1, catch erpc:receive_response(Request)) =/= ok]").
+
+%% Adds what the nodes themselves know of their replicas, which costs far less than asking each leader:
+%% - `written`: the last index of each queue's replica, by node. `previous` has those of the previous poll.
+%% - `silent`: the processes that have not answered, as {Node, Name}. An idle replica does not lag if it hangs, or if its WAL does.
+%% - `hung`: those that were silent in the previous poll, too. A fresh poll waits longer instead.
+with_progress(#{node := Node, fresh := IsFresh, time := Time, answers := Answers} = Survey, #{replicas := Replicas} = Memory) ->
+    Patience = patience(Survey),
+    Evaluate = fun(N, Text, Bindings) ->
+        erpc:send_request(Node, erpc, call, [N, erl_eval, expr, expression(Text, Bindings), Patience + 1000])
+    end,
+    Earlier = maps:get(silent, Memory, #{}),
+    Asked = [begin
+        {Names, Encoded} = maps:get(N, Replicas, {[], term_to_binary([])}),
+        {Queues, Streams} = case IsFresh of
+            true -> {Names, all};
+            false -> {[Name || map_size(Earlier) > 0, Name <- Names, is_map_key({N, Name}, Earlier)],
+                [Id || {Its, Id} <- maps:keys(Earlier), Its =:= N, is_binary(Id)]}
+        end,
+        Always = [?QUEUE_WAL, ?QUORUM_WAL | [Name || Name <- maps:values(?QUORUMS), lists:member(Name, Registered)]],
+        {N, Names, Evaluate(N, ?WRITTEN, [{'Encoded', Encoded}]),
+            Evaluate(N, ?SILENT, [{'Names', Always ++ Queues}, {'Streams', Streams}, {'Time', Patience}])}
+    end || {N, Registered, At} <- Answers, At =:= Time, lists:member(rabbit, Registered)],
+    Deadline = deadline(Patience + 1000),
+    Written = [{N, indexes(Names, Value)} || {N, Names, Request, _} <- Asked, Value <- [answer(Request, Deadline)], Value =/= none],
+    Told = maps:from_list([{N, Ids} || {N, _, _, Request} <- Asked, Ids <- [answer(Request, Deadline)], Ids =/= none]),
+    %% A late answer may only have waited behind the copy of a queue. It changes nothing, except that a fresh poll needs good news.
+    Silent = maps:from_keys([{N, Id} || {N, _, _} <- Answers, Id <- case Told of
+        #{N := Ids} -> Ids;
+        _ when IsFresh -> [?QUEUE_WAL, ?QUORUM_WAL];
+        _ -> [Name || {Its, Name} <- maps:keys(Earlier), Its =:= N]
+    end], true),
+    Survey#{written => maps:from_list(Written), previous => maps:get(written, Memory, #{}), silent => Silent,
+        hung => case IsFresh of true -> Silent; false -> maps:intersect(Silent, Earlier) end}.
+
+indexes(_, {Names, Indexes}) ->
+    Known = maps:from_list(Names),
+    maps:from_list([{Name, Index} || {Id, Index} <- Indexes, #{Id := Name} <- [Known]]);
+indexes(Names, Counters) -> maps:from_list([{Name, Index} || {Name, #{last_written_index := Index}} <- lists:zip(Names, Counters)]).
+
+%% How many milliseconds a process has to answer, and data in flight has to arrive. Other polls have had the time since the previous one.
+patience(#{fresh := true}) -> 2000;
+patience(_) -> 1000.
+
+%% Those of some nodes on which one of these processes hangs.
+hung(#{hung := Hung}, _, _) when map_size(Hung) =:= 0 -> [];
+hung(#{hung := Hung}, Nodes, Names) -> [N || N <- Nodes, lists:any(fun(Name) -> is_map_key({N, Name}, Hung) end, Names)].
+
+%% The index that a member needs to be in sync: what its group had at the previous poll, because the rest may be in flight. A fresh poll
+%% compares with its own first attempt.
+due(_, #{due := Due}, _, Index) -> min(Due, Index);
+due(#{fresh := false}, _, Previous, Index) when is_integer(Previous) -> min(Previous, Index);
+due(_, _, _, Index) -> Index.
+
+%% Asks groups, and asks again for a moment while a member that is not known to lag may only be waiting for data in flight, or for a new
+%% leader to hear from it. `Ask` gets the last attempt for each group that it is to ask.
+settled(#{fresh := IsFresh, time := Time} = Survey, Known, Ask) ->
+    Latest = max(Time + ?LONGEST_WAIT, deadline(250)),
+    First = Ask(maps:map(fun(_, _) -> #{} end, Known)),
+    IsOpen = fun(Name, Seen) ->
+        maps:get(awaited, Seen, []) -- [N || not IsFresh, N <- maps:get(behind, maps:get(Name, Known), [])] =/= []
+    end,
+    repeat(Ask, IsOpen, First, 25, min(deadline(patience(Survey)), Latest)).
+
+repeat(Ask, IsOpen, Attempts, Pause, Deadline) ->
+    case {maps:filter(IsOpen, Attempts), Deadline - deadline(0)} of
+        {Open, Left} when map_size(Open) > 0, Left > 0 ->
+            timer:sleep(min(Pause, Left)),
+            maps:merge(Attempts, repeat(Ask, IsOpen, Ask(Open), 2 * Pause, Deadline));
+        _ -> Attempts
+    end.
+
+%% What `settled` needs to know of a group's members. `Able` are those that may be in sync in a moment.
+standing(Members, Able) ->
+    Behind = [N || {N, Lag} <- maps:to_list(Members), Lag =/= 0],
+    #{whole => Behind =:= [] andalso map_size(Members) > 0, behind => Behind, awaited => [N || N <- Behind, lists:member(N, Able)]}.
+
 %% Quorum queues
 
 %% Sorts the queues into the quorum queues and the others. That is needed only if a record, a node or a node's processes have changed.
@@ -347,34 +445,57 @@ take_stock(#{node := Node, up := Up, processes := Processes}, Queues, Contract, 
     end || Q <- Managed],
     %% Files go without a change of processes.
     Stock = case map_size(Stopped) of 0 -> {Queues, Up, Processes, Contract}; _ -> again end,
-    Memory#{stock => Stock, groups => maps:from_list(Groups), others => Others}.
+    Servers = [{element(1, amqqueue:get_pid(Q)), N} || {_, #{now := {Q, Running, _}}} <- Groups, N <- Running],
+    %% Each poll sends them to their nodes, and encoding thousands of atoms is slow.
+    Replicas = maps:map(fun(_, Its) -> {[Ra || {Ra, _} <- Its], term_to_binary(Its)} end,
+        maps:groups_from_list(fun({_, N}) -> N end, Servers)),
+    Memory#{stock => Stock, groups => maps:from_list(Groups), others => Others, replicas => Replicas}.
 
-%% The leaders are asked all at once, and have 1.5 s together.
-groups(#{node := Node, fresh := IsFresh, time := Time} = Survey, Known) ->
+groups(#{node := Node} = Survey, Known) ->
     Sizes = {call(Node, application, get_env, [rabbit, quorum_cluster_size, 3]),
         call(Node, application, get_env, [rabbit, quorum_membership_reconciliation_target_group_size, 0])},
-    Due = [{Name, Before, amqqueue:get_pid(Q)}
-        || {Name, #{now := {Q, _, _}} = Before} <- maps:to_list(Known), not is_at_rest(Survey, Name, Before)],
-    Statuses = statuses(Node, [Server || not IsFresh, {_, #{whole := true}, Server} <- Due]),
-    Asked = [{Name, Before, case Statuses of
+    Due = maps:filter(fun(Name, Before) -> not (is_at_rest(Survey, Name, Before) andalso keeps_up(Survey, Before)) end, Known),
+    maps:merge(Known, settled(Survey, Due, fun(Attempts) -> ask_leaders(Survey, Sizes, Known, Attempts) end)).
+
+%% Whether each replica of a fully replicated queue has written what any of them had at the previous poll. If the leader's node is late,
+%% its leaders would be late, too.
+keeps_up(#{node := Node, written := Written} = Survey, #{now := {Q, Running, _}, due := Had}) ->
+    {Ra, Leader} = amqqueue:get_pid(Q),
+    Due = highest_before(Survey, Ra, Running, Had),
+    Has = fun(N) -> case Written of #{N := #{Ra := Index}} -> Index >= Due; _ -> false end end,
+    is_map_key(Node, Written) andalso hung(Survey, Running, [?QUEUE_WAL, Ra]) =:= []
+        andalso (Due =:= Had orelse lists:all(Has, Running) orelse not is_map_key(Leader, Written)).
+
+%% The highest index that a queue's replicas had written at the previous poll, and at least `Least`.
+highest_before(#{previous := Previous}, Ra, Nodes, Least) ->
+    lists:foldl(fun(N, Most) -> case Previous of #{N := #{Ra := Index}} -> max(Index, Most); _ -> Most end end, Least, Nodes).
+
+%% The leaders are asked all at once, and have 1.5 s together. A queue's record names a new leader later than its former leader does.
+ask_leaders(#{node := Node, fresh := IsFresh, time := Time} = Survey, Sizes, Known, Attempts) ->
+    Due = [{Name, Before, Attempt, maps:get(server, Attempt, amqqueue:get_pid(Q))}
+        || {Name, Attempt} <- maps:to_list(Attempts), #{now := {Q, _, _}} = Before <- [maps:get(Name, Known)]],
+    Statuses = statuses(Node, [Server || not IsFresh, {_, #{whole := true}, _, Server} <- Due]),
+    Asked = [{Name, Before, Attempt#{server => Server}, case Statuses of
         #{Server := Status} -> {status, Status};
-        _ -> lists:member(Leader, Running) andalso {request, erpc:send_request(Node, sys, get_status, [Server, 1500])}
-    end} || {Name, #{now := {_, Running, _}} = Before, {_, Leader} = Server} <- Due],
+        _ ->
+            lists:member(Leader, Running -- hung(Survey, Running, [Ra]))
+                andalso {request, erpc:send_request(Node, sys, get_status, [Server, 1500])}
+    end} || {Name, #{now := {_, Running, _}} = Before, Attempt, {Ra, Leader} = Server} <- Due],
     Deadline = deadline(1500),
-    maps:merge(Known, maps:from_list([begin
+    maps:from_list([begin
         State = with_majority(state(Request, Deadline), Node, Running),
-        #{facts := Facts} = Seen = group(Q, wants(Q, Sizes), Running, State, Before),
+        #{facts := Facts} = Seen = group(Survey, wants(Q, Sizes), State, Before, Attempt),
         #{total := Total} = Meter = meter(State, Time, maps:get(meter, Before, #{total => 0, size => ?NOMINAL_SIZE})),
         IsLeftover = IsStopped andalso not is_map_key(Node, maps:get(members, Facts)),
         Group = maps:merge(Facts, maps:from_list(
-            [{written, Total} || Contract >= 4, State =/= none] ++ [{leftover, true} || IsLeftover]
+            [{written, Total} || Contract >= 4, is_map(State)] ++ [{leftover, true} || IsLeftover]
             ++ [{failed, [Node]} || Contract >= 3, has_crashed(Survey, Facts)])),
         Text = case not IsFresh andalso map_size(Known) > ?MANY_QUEUES andalso has_only_grown(Before, Seen) of
             true -> maps:get(group, Before);
             false -> encoded(Group)
         end,
         {Name, Seen#{now => Now, asked => Time, meter => Meter, latest => Group, group => Text}}
-    end || {Name, #{now := {Q, Running, {Contract, IsStopped}} = Now} = Before, Request} <- Asked])).
+    end || {Name, #{now := {Q, Running, {Contract, IsStopped}} = Now} = Before, Attempt, Request} <- Asked]).
 
 %% Whether this node is a member of a queue, and has no process for it. RabbitMQ does not restart a replica that has crashed again and
 %% again. In maintenance mode it stops replicas on purpose.
@@ -403,7 +524,7 @@ statuses(Node, Servers) ->
     Deadline = deadline(300),
     maps:from_list([Pair || {Its, Request} <- Asked, [_ | _] = All <- [answer(Request, Deadline)], Pair <- lists:zip(Its, All)]).
 
-%% What a leader knows of its group; none if it does not answer, or does not lead.
+%% What a leader knows of its group; none if it does not answer. One that does not lead may know who does.
 state(false, _) -> none;
 state({request, Request}, Deadline) -> state({status, answer(Request, Deadline)}, Deadline);
 state({status, Answer}, _) ->
@@ -413,8 +534,11 @@ state({status, Answer}, _) ->
             {data, [{"State", {_, Deeper}}]} -> Deeper;         % since RabbitMQ 4.0.6
             _ -> Status
         end,
-        {_, #{id := Id, leader_id := Id} = State} = lists:keyfind(ra_server_state, 1, Details),
-        State
+        case lists:keyfind(ra_server_state, 1, Details) of
+            {_, #{id := Id, leader_id := Id} = State} -> State;
+            {_, #{leader_id := {_, _} = Leader}} -> {follows, Leader};
+            {_, #{id := Id}} -> {follows, Id}
+        end
     catch
         _:_ -> none
     end.
@@ -443,26 +567,37 @@ wants(Q, {Initial, Target}) ->
 number(Value) when is_number(Value) -> trunc(Value);
 number(Value) -> try binary_to_integer(Value) catch error:badarg -> 0 end.
 
-%% A replica that has what was committed at the look before holds everything: the rest is on its way.
-group(Q, Wants, Running, State, Before) ->
+%% A queue as its leader sees it. It counts the leader's last entry and not the last committed one, which stays where it is if a majority
+%% hangs.
+group(Survey, Wants, State, #{now := {Q, Running, _}} = Before, #{server := {Ra, _} = Server} = Attempt) ->
     {resource, Host, queue, Name} = amqqueue:get_name(Q),
     Group = #{key => [Host, Name], wants => Wants},
+    Hung = hung(Survey, Running, [?QUEUE_WAL, Ra]),
     case State of
-        none -> #{whole => false, facts => Group#{leader => null, members => maps:from_keys(recorded_nodes(Q), null)}};
-        #{cluster := Cluster, commit_index := Commit, leader_id := {_, Leader}, machine := Machine} ->
+        #{cluster := Cluster, leader_id := {_, Leader}, machine := Machine, log := Log} ->
+            #{last_index := Index, last_written_index_term := {Written, _}} = Log,
             Servers = maps:keys(Cluster),
+            Previous = case highest_before(Survey, Ra, Running, maps:get(index, Before, -1)) of -1 -> none; Highest -> Highest end,
+            Due = due(Survey, Attempt, Previous, Index),
             %% A new member may have started after the processes were listed, so this one poll shows it as behind. It needs all that
-            %% is committed now.
+            %% the leader has now.
             New = [N || {_, N} <- Servers -- maps:get(servers, Before, Servers)],
-            Due = fun(N) -> case lists:member(N, New) of true -> Commit; false -> maps:get(commit, Before, Commit) end end,
-            Members = maps:from_list([{N, case {lists:member(N, Running ++ New), votes(Peer) andalso lists:member(N, Running)} of
-                _ when N =:= Leader -> 0;
-                {false, _} -> null;
-                {true, false} -> max(1, Due(N) - Has);
-                {true, true} -> max(0, Due(N) - Has)
-            end} || {{_, N}, #{match_index := Has} = Peer} <- maps:to_list(Cluster)]),
-            #{whole => lists:usort(maps:values(Members)) =:= [0], servers => Servers, commit => Commit,
-              facts => Group#{leader => Leader, bytes => held_bytes(Machine), members => Members}}
+            Able = [N || {{_, N}, Peer} <- maps:to_list(Cluster), N =:= Leader orelse votes(Peer), lists:member(N, Running -- Hung)],
+            Members = maps:from_list([begin
+                Needs = case lists:member(N, New) of true -> Index; false -> Due end,
+                Has = case N of Leader -> Written; _ -> Matched end,
+                {N, case {lists:member(N, Running ++ New), lists:member(N, Able)} of
+                    {false, _} -> null;
+                    {true, false} -> max(1, Needs - Has);
+                    {true, true} -> max(0, Needs - Has)
+                end}
+            end || {{_, N}, #{match_index := Matched}} <- maps:to_list(Cluster)]),
+            (standing(Members, Able -- New))#{server => Server, servers => Servers, index => Index, due => Due,
+                facts => Group#{leader => Leader, bytes => held_bytes(Machine), members => Members}};
+        _ ->
+            Members = maps:from_keys(recorded_nodes(Q), null),
+            {Next, Able} = case State of {follows, Other} -> {Other, Running -- Hung}; none -> {Server, []} end,
+            (standing(Members, Able))#{server => Next, facts => Group#{leader => null, members => Members}}
     end.
 
 recorded_nodes(Q) ->
@@ -475,7 +610,7 @@ held_bytes(#{enqueue_message_bytes := Ready, checkout_message_bytes := Delivered
 
 %% Adds what was written to a queue since its leader's last answer to `total`. A replica's own count of bytes is exact, but compares
 %% only within one term. Otherwise each new message counts with `size`, the last known mean.
-meter(none, _, Meter) -> Meter;
+meter(State, _, Meter) when not is_map(State) -> Meter;
 meter(#{machine := Machine} = State, Time, #{total := Total, size := Known} = Meter) ->
     {Term, Bytes, Messages} = {maps:get(current_term, State, none), bytes_in(State), messages_in(State)},
     New = max(0, Messages - maps:get(messages, Meter, Messages)),
@@ -513,8 +648,7 @@ rules(#{node := Node, fresh := IsFresh, time := Time} = Survey, Queues, Memory) 
     Lasting = [Q || Q <- Queues, amqqueue:is_durable(Q), not is_pid(amqqueue:get_exclusive_owner(Q))],
     {Known, Unknown} = lists:partition(fun(Q) -> kind(Q) =/= unknown end, Lasting),
     Watched = watch(Survey, Known, maps:get(restarts, Settings, false), maps:get(watched, Memory, #{})),
-    Quorums = maps:from_list([
-        {Key, quorum(Survey, Key, maps:get(Key, maps:get(quorums, Memory, #{}), #{}))} || Key <- quorum_keys(Survey, Settings, Known)]),
+    Quorums = quorums(Survey, quorum_keys(Survey, Settings, Known), maps:get(quorums, Memory, #{})),
     Unseen = [<<"the node's alarms, which it did not report in time">> || Alarms =:= none]
         ++ [<<"whether Mnesia is split, which the node did not report in time">> || Time >= SplitKnownUntil]
         ++ [text("the members of the quorum \"~ts\", none of which is responding", [Key]) || {Key, Seen} <- maps:to_list(Quorums), Seen =:= #{}]
@@ -610,23 +744,32 @@ quorum_keys(Survey, Settings, Queues) ->
     HasStreams = running(Survey, rabbit_stream_coordinator) =/= [] orelse lists:any(fun(Q) -> kind(Q) =:= stream end, Queues),
     [<<"Khepri">> || HasKhepri] ++ [<<"stream coordinator">> || HasStreams].
 
+quorums(Survey, Keys, Memory) ->
+    Known = maps:from_list([{Key, maps:get(Key, Memory, #{})} || Key <- Keys]),
+    settled(Survey, Known, fun(Attempts) ->
+        maps:map(fun(Key, Attempt) -> quorum(Survey, Key, maps:get(Key, Known), Attempt) end, Attempts)
+    end).
+
 %% One of RabbitMQ's own Raft groups; an empty map if its members are unknown. Each member is asked for its index and its leader, with
-%% a query that reads nothing: the status of Khepri's leader would contain the whole database. While all members run, a late answer
-%% only means a busy link, and a whole group stays as it is for a while.
-quorum(#{node := Node, fresh := IsFresh, time := Time} = Survey, Key, Before) ->
+%% a query that reads nothing: the status of Khepri's leader would contain the whole database. While all members run and none hangs, a
+%% late answer only means a busy link, and a whole group stays as it is for a while.
+quorum(#{node := Node, fresh := IsFresh, time := Time, silent := Silent} = Survey, Key, Before, Attempt) ->
     Ra = maps:get(Key, ?QUORUMS),
     Running = running(Survey, Ra),
-    Asked = [{N, erpc:send_request(Node, ra, local_query, [{Ra, N}, {erlang, is_atom, []}, 1000])} || N <- Running],
+    Able = Running -- hung(Survey, Running, [?QUORUM_WAL, Ra]),
+    Asked = [{N, erpc:send_request(Node, ra, local_query, [{Ra, N}, {erlang, is_atom, []}, 1000])}
+        || N <- Running, not is_map_key({N, Ra}, Silent)],
     Deadline = deadline(1000),
     Views = [{N, Index, Leader} || {N, Request} <- Asked, {ok, {{Index, _}, _}, Leader} <- [answer(Request, Deadline)]],
-    case Before of
-        #{whole := true, nodes := Nodes, listed := At} when length(Views) < length(Running), Time - At < ?QUORUM_GRACE, not IsFresh ->
-            case Nodes -- Running of [] -> Before; _ -> quorum(Survey, Key, Views, Before) end;
-        _ -> quorum(Survey, Key, Views, Before)
-    end.
+    Stands = case Before of
+        #{whole := true, nodes := Nodes, listed := At} ->
+            length(Views) < length(Running) andalso Time - At < ?QUORUM_GRACE andalso not IsFresh andalso Nodes -- Able =:= [];
+        _ -> false
+    end,
+    case Stands of true -> Before; false -> quorum(Survey, Key, Views, Before, Attempt) end.
 
 %% Without a recent list of the members, no majority can be counted.
-quorum(#{node := Node, time := Time}, Key, Views, Before) ->
+quorum(#{node := Node, fresh := IsFresh, time := Time} = Survey, Key, Views, Before, Attempt) ->
     Ra = maps:get(Key, ?QUORUMS),
     Leaders = [N || {N, _, {_, N}} <- Views],
     Witness = hd(Leaders ++ [N || {N, _, _} <- Views] ++ [Node]),
@@ -635,22 +778,29 @@ quorum(#{node := Node, time := Time}, Key, Views, Before) ->
         _ -> {maps:get(nodes, Before, []), maps:get(listed, Before, Time)}
     end,
     Followers = fun(Leader) -> [{N, Index} || {N, Index, {_, Named}} <- Views, Named =:= Leader, lists:member(N, Nodes)] end,
-    Group = #{kind => quorum, key => [Key], handsOver => true},
-    case [{Leader, Indexes} || Leader <- Leaders, Indexes <- [Followers(Leader)], 2 * length(Indexes) > length(Nodes)] of
-        _ when Nodes =:= [] -> #{};
-        [{Leader, Indexes} | _] when Time - Listed < ?QUORUM_GRACE -> (watched(Group, Nodes, Leader, Indexes, Before))#{listed => Listed};
-        _ -> (watched(Group, Nodes, null, [], Before))#{listed => Listed}
+    Led = case [{Leader, Indexes} || Leader <- Leaders, Indexes <- [Followers(Leader)], 2 * length(Indexes) > length(Nodes)] of
+        [First | _] when Listed =:= Time; Time - Listed < ?QUORUM_GRACE, not IsFresh -> First;
+        _ -> {null, []}
+    end,
+    Hung = hung(Survey, [N || N <- Nodes, lists:member(N, running(Survey, Ra))], [?QUORUM_WAL, Ra]),
+    Members = #{nodes => Nodes, answering => [N || {N, _, _} <- Views], hung => Hung},
+    case Nodes of
+        [] -> #{};
+        _ -> (watched(Survey, #{kind => quorum, key => [Key], handsOver => true}, Members, Led, Before, Attempt))#{listed => Listed}
     end.
 
-%% A watched group, from the indexes of the members that follow its leader. As with quorum queues, a member that has what the leader
-%% had at the look before holds everything.
-watched(Group, Nodes, Leader, Indexes, Before) ->
-    Index = proplists:get_value(Leader, Indexes, 0),
-    Due = case Before of #{leader := Leader, index := Then} -> min(Then, Index); _ -> Index end,
-    Members = maps:merge(maps:from_keys(Nodes, null), maps:from_list([{N, max(0, Due - Has)} || {N, Has} <- Indexes])),
-    #{nodes => Nodes, leader => Leader, index => Index, in_sync => [N || {N, 0} <- maps:to_list(Members)],
-      whole => lists:usort(maps:values(Members)) =:= [0],
-      group => encoded(Group#{leader => Leader, members => Members, relayed => true})}.
+%% A watched group, from the indexes of the members that follow its leader.
+watched(Survey, Group, #{nodes := Nodes, answering := Answering, hung := Hung}, {Leader, Indexes}, Before, Attempt) ->
+    Index = proplists:get_value(Leader, Indexes, none),
+    Due = due(Survey, Attempt, maps:get(index, Before, none), Index),
+    Lags = maps:from_list([{N, max(0, Due - Has)} || {N, Has} <- Indexes]),
+    Members = maps:from_list([{N, case Leader =/= null andalso lists:member(N, Hung) of
+        true -> max(1, maps:get(N, Lags, 1));
+        false -> maps:get(N, Lags, null)
+    end} || N <- Nodes]),
+    Facts = Group#{leader => Leader, members => Members, relayed => true},
+    (standing(Members, Answering -- Hung))#{nodes => Nodes, leader => Leader, index => Index, due => Due, facts => Facts,
+        group => case Before of #{facts := Facts, group := Text} -> Text; _ -> encoded(Facts) end}.
 
 kind(Q) ->
     case amqqueue:get_type(Q) of
@@ -659,39 +809,66 @@ kind(Q) ->
         _ -> unknown
     end.
 
-%% Classic queues and streams. All their members are asked at once. `Restarts` says whether RabbitMQ can give a stream another leader.
-watch(#{node := Node, time := Time} = Survey, Queues, Restarts, Memory) ->
+%% Classic queues and streams. Streams are asked in each poll, because their members can lag. `Restarts` says whether RabbitMQ can give
+%% a stream another leader.
+watch(Survey, Queues, Restarts, Memory) ->
     Live = running(Survey, rabbit),
-    Asked = [{Name, Q, case is_at_rest(Survey, Name, recall(Name, {Q, Live}, Memory)) of
-        true -> at_rest;
-        false ->
-            [{N, Role, lists:member(N, Live) andalso erpc:send_request(Node, erpc, call, [N, Module, Function, [Argument], 1500])}
-                || {N, Role, {Module, Function, Argument}} <- questions(Node, kind(Q), Q)]
-    end} || Q <- Queues, Name <- [amqqueue:get_name(Q)]],
-    Deadline = deadline(1500),
-    maps:from_list([{Name, case Requests of
-        at_rest -> maps:get(Name, Memory);
-        _ ->
-            Views = [{N, View} || {N, Role, Request} <- Requests, Request =/= false, View <- view(Role, answer(Request, Deadline))],
-            {Leader, Indexes} = case lists:reverse(lists:sort([{Epoch, N} || {N, {writer, Epoch, _}} <- Views])) of
-                [] -> {null, []};
-                [{Epoch, Writer} | _] -> {Writer, [{N, Index} || {N, {_, Its, Index}} <- Views, Its =:= Epoch]}
-            end,
-            Group = case kind(Q) of
-                stream when Restarts -> #{kind => stream, handsOver => true};
-                stream -> #{kind => stream};
-                Kind -> #{kind => Kind, needs => 1}
-            end,
-            Seen = watched(Group#{key => [Host, Short]}, [N || {N, _, _} <- Requests], Leader, Indexes, maps:get(Name, Memory, #{})),
-            Seen#{now => {Q, Live}, asked => Time}
-    end} || {{resource, Host, queue, Short} = Name, Q, Requests} <- Asked]).
+    Known = maps:from_list([{Name, recall(Name, {Q, Live}, Memory)} || Q <- Queues, Name <- [amqqueue:get_name(Q)]]),
+    Due = maps:filter(fun(Name, #{now := {Q, _}} = Before) -> kind(Q) =:= stream orelse not is_at_rest(Survey, Name, Before) end, Known),
+    maps:merge(Known, settled(Survey, Due, fun(Attempts) -> ask_members(Survey, Restarts, Known, Attempts) end)).
 
-%% The nodes of a queue's members, each with what the record says of it, and the question that shows whether it runs.
+%% Each node gets one request for all its members. If it is late but still sends packets, a whole group stays as it is for a while.
+ask_members(#{node := Node, fresh := IsFresh, time := Time} = Survey, Restarts, Known, Attempts) ->
+    Due = [{Name, Before, Attempt, questions(Node, kind(Q), Q)}
+        || {Name, Attempt} <- maps:to_list(Attempts), #{now := {Q, _}} = Before <- [maps:get(Name, Known)]],
+    Batches = maps:groups_from_list(fun({Batch, _}) -> Batch end, fun({_, Argument}) -> Argument end,
+        [{{N, Function}, Argument} || {_, _, _, Questions} <- Due, {N, _, Function, Argument} <- Questions]),
+    Live = running(Survey, rabbit),
+    Asked = [{N, Arguments, erpc:send_request(Node, erpc, call, [N, lists, map, [Function, Arguments], 1500])}
+        || {{N, Function}, Arguments} <- maps:to_list(Batches), lists:member(N, Live)],
+    Deadline = deadline(1500),
+    Answers = maps:from_list([{{N, Argument}, Answer} || {N, Arguments, Request} <- Asked,
+        [_ | _] = All <- [answer(Request, Deadline)], {Argument, Answer} <- lists:zip(Arguments, All)]),
+    maps:from_list([begin
+        Nodes = [N || {N, _, _, _} <- Questions],
+        Answered = [{N, view(Role, Answer)} || {N, Role, _, Argument} <- Questions, #{{N, Argument} := Answer} <- [Answers]],
+        Members = case kind(Q) of
+            stream -> #{nodes => Nodes, answering => [N || {N, _} <- Answered], hung => hung_members(Survey, Q, Nodes)};
+            _ -> #{nodes => Nodes, answering => [], hung => []}
+        end,
+        case {Before, Members} of
+            {#{whole := true, asked := At}, #{hung := []}}
+                when length(Answered) < length(Nodes), Time - At < ?PROCESSES_GRACE, not IsFresh -> {Name, Before};
+            _ ->
+                Led = writer([{N, View} || {N, [View]} <- Answered]),
+                {Name, (watched(Survey, heading(Q, Restarts), Members, Led, Before, Attempt))#{now => Now, asked => Time}}
+        end
+    end || {Name, #{now := {Q, _} = Now} = Before, Attempt, Questions} <- Due]).
+
+hung_members(Survey, Stream, Nodes) -> hung(Survey, Nodes, [iolist_to_binary(maps:get(name, amqqueue:get_type_state(Stream)))]).
+
+%% The writer with the latest epoch, and the indexes of the members in that epoch.
+writer(Views) ->
+    case lists:reverse(lists:sort([{Epoch, N} || {N, {writer, Epoch, _}} <- Views])) of
+        [] -> {null, []};
+        [{Epoch, Writer} | _] -> {Writer, [{N, Index} || {N, {_, Its, Index}} <- Views, Its =:= Epoch]}
+    end.
+
+heading(Q, Restarts) ->
+    {resource, Host, queue, Name} = amqqueue:get_name(Q),
+    case kind(Q) of
+        stream when Restarts -> #{key => [Host, Name], kind => stream, handsOver => true};
+        stream -> #{key => [Host, Name], kind => stream};
+        Kind -> #{key => [Host, Name], kind => Kind, needs => 1}
+    end.
+
+%% The nodes of a queue's members, each with what the record says of it, and the function and argument that show whether it runs.
 questions(_, stream, Q) ->
     #{leader_node := Leader, replica_nodes := Replicas} = amqqueue:get_type_state(Q),
-    [{N, stream, {rabbit_stream_queue, get_overview, amqqueue:get_name(Q)}} || N <- lists:usort([Leader | Replicas])];
+    [{N, stream, fun rabbit_stream_queue:get_overview/1, amqqueue:get_name(Q)} || N <- lists:usort([Leader | Replicas])];
 questions(Node, 'classic queue', Q) ->
-    [{node(Pid), Role, {erlang, is_process_alive, Pid}} || {Pid, Role} <- [{amqqueue:get_pid(Q), writer} | mirrors(Node, Q)], is_pid(Pid)].
+    [{node(Pid), Role, fun erlang:is_process_alive/1, Pid}
+        || {Pid, Role} <- [{amqqueue:get_pid(Q), writer} | mirrors(Node, Q)], is_pid(Pid)].
 
 %% RabbitMQ 3 mirrors classic queues by a policy. The list of durable queues leaves the mirrors out.
 mirrors(Node, Q) ->
@@ -712,8 +889,8 @@ hand_over(Node, Groups) ->
     Live = running(Survey, rabbit),
     Able = [N || N <- Live, N =/= Node, element(2, objection(Node, <<"lead">>, N, Live)) =:= none],
     Begun = [case succession(Survey, Kind, Key) of
-        {#{leader := Node, in_sync := InSync}, Begin} ->
-            case [N || N <- InSync, lists:member(N, Able)] of
+        {#{leader := Node, nodes := Nodes, behind := Behind}, Begin} ->
+            case [N || N <- lists:sort(Nodes -- Behind), lists:member(N, Able)] of
                 [] -> #{refused => <<"no other member is in sync and can lead">>};
                 Successors -> {request, Begin(lists:nth(1 + erlang:phash2(Key, length(Successors)), Successors))}
             end;
@@ -738,27 +915,19 @@ outcomes(Begun) ->
 %% A watched group as it is now, and a function that begins to give it a leader.
 succession(#{node := Node} = Survey, <<"quorum">>, [Key]) when is_map_key(Key, ?QUORUMS) ->
     Ra = maps:get(Key, ?QUORUMS),
-    {settled(fun(Before) -> quorum(Survey, Key, Before) end),
+    {maps:get(Key, quorums(Survey, [Key], #{})),
         fun(Target) -> erpc:send_request(Node, ra, transfer_leadership, [{Ra, Node}, {Ra, Target}]) end};
 succession(#{node := Node} = Survey, <<"stream">>, [Host, Name]) ->
     Restarts = call(Node, erlang, function_exported, [rabbit_stream_coordinator, restart_stream, 2]),
     case [Q || {ok, Q} <- [lookup(Node, Host, Name)], kind(Q) =:= stream] of
         [] -> {#{}, deleted};
         [Q] when Restarts ->
-            Id = amqqueue:get_name(Q),
-            {settled(fun(Before) -> maps:get(Id, watch(Survey, [Q], true, #{Id => Before})) end), fun(Target) ->
+            {maps:get(amqqueue:get_name(Q), watch(Survey, [Q], true, #{})), fun(Target) ->
                 erpc:send_request(Node, rabbit_stream_coordinator, restart_stream, [Q, #{preferred_leader_node => Target}])
             end};
         _ -> none
     end;
 succession(_, _, _) -> none.
-
-%% Without a look before, data that is on its way would count as missing.
-settled(Look) ->
-    case Look(#{}) of
-        #{whole := false} = First -> timer:sleep(50), Look(First);
-        First -> First
-    end.
 
 %% What keeps Muster from working with this node, whatever the state of the cluster. It changes nothing.
 problems(Node) ->

@@ -1,0 +1,197 @@
+"""usage: rabbitmq_followers.py: checks that the adapter reports a hung follower within two polls, and no follower that is merely late.
+
+It starts three nodes of the RabbitMQ in PATH, and needs no build of Muster. All processes end with this one.
+"""
+import sys
+import tempfile
+import time
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+from typing import Any
+
+# The first import says where the others are.
+from foreign_brokers import Check, Failure
+from children import wait_until
+from rabbitmq import RabbitMQ
+from rabbitmq_shell import shell
+
+# n1 leads them. There are two of each, so that the adapter's periodic query cannot find all by chance.
+QUEUES, STREAMS, COORDINATOR = ["orders", "payments"], ["journal", "audit"], "stream coordinator"
+Lags = dict[str, int | None]
+
+
+def replica(name: str) -> str:
+    """Erlang: the process of a queue's or a stream's member on the node."""
+    if name in QUEUES:
+        return f"whereis('%2F_{name}')"
+    return f'hd([P || {{Id, P, _, _}} <- supervisor:which_children(osiris_server_sup), string:find(Id, "{name}") =/= nomatch])'
+
+
+class Cluster(RabbitMQ):
+    queues = [("/", name) for name in QUEUES]
+
+
+class FollowersCheck(Check):
+    broker: Cluster
+
+    def __init__(self, directory: Path) -> None:
+        directory.mkdir()
+        self.broker = Cluster(directory, ["n1", "n2", "n3"])
+
+    def start(self) -> None:
+        self.broker.start_all(self.broker.names)
+        # A node that is still starting would get no replicas.
+        with shell(self.broker) as evaluate:
+            for name in self.broker.names:
+                evaluate(name, "ok = rabbit:await_startup()")
+        self.broker.declare(self.broker.queues)
+        channel = self.broker.connect("/")
+        for name in STREAMS:
+            channel.queue_declare(name, durable=True, arguments={"x-queue-type": "stream"})
+        channel.connection.close()
+
+    def run(self) -> None:
+        with shell(self.broker) as self.evaluate, self.program("n1") as self.adapter:
+            self.publish(QUEUES + STREAMS)
+            self.finds_stalled_followers()
+            self.finds_stalled_majority()
+            self.finds_hung_wals()
+            self.finds_hung_processes()
+            self.waits_for_data_in_flight()
+            self.waits_for_new_leader()
+
+    def finds_stalled_followers(self) -> None:
+        for fresh in (False, True):
+            self.wait_until_in_sync()
+            with self.stalled("n3", QUEUES + STREAMS):
+                self.publish(QUEUES + STREAMS)
+                self.expect_lag("a stalled follower", QUEUES + STREAMS, ["n3"], fresh)
+        print("a stalled follower of a queue or a stream lags in the second poll, and in a fresh one", flush=True)
+
+    def finds_stalled_majority(self) -> None:
+        self.wait_until_in_sync()
+        with self.stalled("n2", QUEUES), self.stalled("n3", QUEUES):
+            for name in QUEUES:
+                self.evaluate("n1", f"ra:pipeline_command({{'%2F_{name}', node()}}, rabbit_fifo:make_purge(), no_correlation, normal)")
+            self.expect_lag("a stalled majority", QUEUES, ["n2", "n3"], fresh=True)
+        print("followers lag although nothing is committed without them", flush=True)
+
+    def finds_hung_wals(self) -> None:
+        for fresh in (False, True):
+            self.wait_until_in_sync()
+            with self.hung("n3", ["whereis(ra_log_wal)", "whereis(ra_coordination_log_wal)"]):
+                self.expect_lag("a hung WAL", [*QUEUES, COORDINATOR], ["n3"], fresh)
+        self.wait_until_in_sync()
+        with self.hung("n1", ["whereis(ra_log_wal)"]):
+            self.expect_lag("a leader's hung WAL", QUEUES, ["n1"], fresh=False)
+        print("the members on a node whose WAL hangs lag, although nothing is written", flush=True)
+
+    def finds_hung_processes(self) -> None:
+        self.wait_until_in_sync()
+        groups = self.adapter({"do": "look", "contract": 6})["watched"]
+        leader = next(group["leader"] for group in groups if group["key"] == [COORDINATOR])
+        follower = "n2" if leader == "n3@localhost" else "n3"
+        with self.hung(follower, ["whereis(rabbit_stream_coordinator)"]):
+            self.expect_lag("a hung member", [COORDINATOR], [follower], fresh=False)
+        self.wait_until_in_sync()
+        with self.hung("n3", [replica(name) for name in QUEUES + STREAMS]):
+            self.expect_lag("an idle follower that hangs", QUEUES + STREAMS, ["n3"], fresh=True)
+            self.expect_lag("the same follower afterwards", QUEUES + STREAMS, ["n3"], fresh=False)
+        print("a member whose process hangs lags, although nothing is written", flush=True)
+
+    def waits_for_data_in_flight(self) -> None:
+        for names in (QUEUES, STREAMS):
+            self.wait_until_in_sync()
+            with self.stalled("n3", names):
+                self.publish(names)
+                self.resume_soon("n3", names)
+                self.expect_in_sync("data in flight", names, fresh=True)
+        print("a fresh poll waits for data in flight", flush=True)
+
+    def waits_for_new_leader(self) -> None:
+        """A new leader knows nothing of a follower until that one has answered it."""
+        name = QUEUES[0]
+        self.wait_until_in_sync()
+        with self.stalled("n3", [name]):
+            self.evaluate("n1", f"ok = ra:transfer_leadership({{'%2F_{name}', node()}}, {{'%2F_{name}', n2@localhost}})")
+            self.evaluate("n2", f"""
+                (fun Wait() ->
+                    {{ok, Q}} = rabbit_amqqueue:lookup(rabbit_misc:r(<<"/">>, queue, <<"{name}">>)),
+                    element(2, amqqueue:get_pid(Q)) =:= node() orelse timer:sleep(10) =:= ok andalso Wait()
+                end)()""")
+            self.resume_soon("n3", [name])
+            self.expect_in_sync("a leadership transfer", [name], fresh=False)
+        print("a leadership transfer makes no follower lag", flush=True)
+
+    @contextmanager
+    def stalled(self, node: str, names: list[str]) -> Iterator[None]:
+        """The members replicate nothing, but answer system messages."""
+        with ExitStack() as stack:
+            for name in names:
+                self.evaluate(node, f"ok = sys:suspend({replica(name)})")
+                stack.callback(self.evaluate, node, f"ok = sys:resume({replica(name)})")
+            yield
+
+    def resume_soon(self, node: str, names: list[str]) -> None:
+        self.evaluate(node, f"[timer:apply_after(150, sys, resume, [P]) || P <- [{', '.join(map(replica, names))}]]")
+
+    @contextmanager
+    def hung(self, node: str, processes: list[str]) -> Iterator[None]:
+        """The processes do not run, as on a stalled disk. They stay suspended for as long as the one that has suspended them lives."""
+        self.evaluate(node, f"""
+            Caller = self(),
+            register(holder, spawn(fun() ->
+                [erlang:suspend_process(P) || P <- [{', '.join(processes)}]], Caller ! held, timer:sleep(infinity)
+            end)),
+            receive held -> ok end""")
+        try:
+            yield
+        finally:
+            self.evaluate(node, "exit(whereis(holder), kill)")
+
+    def publish(self, names: list[str]) -> None:
+        channel = self.broker.connect("/")
+        channel.confirm_delivery()
+        for name in names * 3:
+            channel.basic_publish("", name, b"text")
+        channel.connection.close()
+
+    def poll(self, fresh: bool = False) -> dict[str, Lags]:
+        answer: dict[str, Any] = self.adapter({"do": "look", "contract": 6, "fresh": fresh})
+        return {
+            group["key"][-1]: {node.partition("@")[0]: lag for node, lag in group["members"].items()}
+            for group in answer["groups"] + answer["watched"]}
+
+    def wait_until_in_sync(self) -> None:
+        wanted = dict.fromkeys(self.broker.names, 0)
+        wait_until("all members to be in sync", lambda: all(
+            lags.get(name) == wanted for lags in [self.poll(fresh=True)] for name in [*QUEUES, *STREAMS, COORDINATOR]), 60)
+
+    def expect(self, what: str, names: list[str], polls: list[bool], is_right: Callable[[Lags], bool]) -> None:
+        """`polls` says which of the polls are fresh. Only the last one counts."""
+        lags = [self.poll(fresh) for fresh in polls][-1]
+        if wrong := {name: lags[name] for name in names if not is_right(lags[name])}:
+            raise Failure(f"{what}: {'a fresh poll' if polls[-1] else f'poll {len(polls)}'} reports {wrong}")
+
+    def expect_lag(self, what: str, names: list[str], nodes: list[str], fresh: bool) -> None:
+        self.expect(what, names, [True] if fresh else [False, False], lambda lags: all(
+            lag is not None and (lag > 0) == (node in nodes) for node, lag in lags.items()))
+
+    def expect_in_sync(self, what: str, names: list[str], fresh: bool) -> None:
+        self.expect(what, names, [fresh], lambda lags: set(lags.values()) == {0})
+
+
+def check(directory: Path) -> None:
+    with FollowersCheck(directory / "followers").running() as nodes:
+        nodes.run()
+
+
+if __name__ == "__main__":
+    start = time.monotonic()
+    with tempfile.TemporaryDirectory(prefix="muster-followers.", ignore_cleanup_errors=True) as folder:
+        try:
+            check(Path(folder))
+        except Failure as failure:
+            sys.exit(f"rabbitmq_followers: {failure}")
+    print(f"done after {time.monotonic() - start:.0f} s")
