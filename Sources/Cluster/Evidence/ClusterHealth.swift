@@ -19,7 +19,7 @@ package struct ClusterHealth {
         partitions = tally ?? PartitionTally(view)
         noteBrokers(of: view)
         noteMembers(of: view)
-        noteGroups(in: words)
+        noteGroups(of: view, in: words)
         notePlan(of: view)
     }
 
@@ -117,13 +117,16 @@ package struct ClusterHealth {
 
     // MARK: - Groups and the plan
 
-    private mutating func noteGroups(in words: BrokerWords) {
+    private mutating func noteGroups(of view: ClusterView, in words: BrokerWords) {
+        let lagging = view.members.lazy.map(\.member).filter { [partitions] in partitions.lagging.contains($0.id) }
+        let names = NameList(lagging.map(\.name))
+        let behind = names.count == 0 ? "" : " (lagging on \(names.text))"
         let leaderless = partitions.leaderless - partitions.leaderUnknown
         let counts = [
             ("no-leader", leaderless, "without a leader"),
             ("below-minimum", partitions.belowMinimum, "below \(words.minimum), so writes are refused"),
             ("no-majority", partitions.withoutMajority, "without a quorum, so writes are refused"),
-            ("under-replicated", partitions.underReplicated, "with too few replicas in sync"),
+            ("under-replicated", partitions.underReplicated, "with too few replicas in sync\(behind)"),
             ("leader-unknown", partitions.leaderUnknown, "with no recent report from the leader"),
         ]
         for (rule, count, lack) in counts where count > 0 {

@@ -29,6 +29,8 @@ package struct PartitionTally {
     package private(set) var away: Set<MemberID> = []
     /// Members with a replica that its broker or its leader does not reach.
     private(set) var unreached: Set<MemberID> = []
+    /// Members with a replica that lags in an under-replicated partition.
+    private(set) var lagging: Set<MemberID> = []
 
     /// - Complexity: O(replicas)
     package init(_ view: ClusterView) {
@@ -50,7 +52,10 @@ package struct PartitionTally {
     }
 
     private mutating func count(_ group: GroupStanding<MemberID>) {
-        if group.isUnderReplicated { underReplicated += 1 }
+        if group.isUnderReplicated {
+            underReplicated += 1
+            for voter in group.voters where voter.condition == .catchingUp { lagging.insert(voter.node) }
+        }
         if !group.isLed {
             leaderless += 1
             if group.leader.flatMap({ group[$0] }) == .unknown { leaderUnknown += 1 }

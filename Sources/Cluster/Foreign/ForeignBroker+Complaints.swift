@@ -76,7 +76,8 @@ extension ForeignBroker {
         if let first = missed.first {
             return Lack(kind: .watchedGroupShort, text: "\(group.id) (\(first))", remedy: remedy)
         }
-        return standing.inSync < standing.reached ? Lack(kind: .watchedGroupBehind, text: group.id.description) : nil
+        let lagging = standing.voters.first { $0.condition == .catchingUp }
+        return lagging.map { Lack(kind: .watchedGroupBehind, text: "\(group.id) (\($0.node))") }
     }
 }
 
