@@ -58,6 +58,9 @@ extension ClusterNode {
     /// plans.
     package var adoptedMoves: Int { coordinator?.target.adoptedCount ?? 0 }
 
+    /// The partitions whose moves follow once the coordinator's plan has room for them.
+    package var queuedPartitions: [PartitionID] { coordinator?.target.backlog.map(\.partition) ?? [] }
+
     /// Whether a rollback applies, as far as this node knows.
     package var isRollingBack: Bool { orders.directives.active(.flow)?.directive == .rollback }
 

@@ -82,7 +82,7 @@ import Testing
         #expect(failures.count == 2)
     }
 
-    /// The follower copies nothing during the warm-up.
+    /// The follower copies nothing during the warm-up, while those of another partition do.
     @Test func aFollowerThatMakesNoProgressNeedsARemedy() throws {
         let text = """
             format: 1
@@ -91,13 +91,16 @@ import Testing
             nodes: {count: 3}
             voters: [n1, n2, n3]
             topics: |
+              logs/0 1MB n2 n1 n3
               orders/0 1MB n1 n2 n3 behind=n3
             brokers: {like: rabbitmq}
             timeline:
+              - {at: 5s, append: {topic: logs, bytes: 40GB}}
               - {at: 10s, follow-remedies: {}}
             expect: {always: [remedies-work]}
             """
         let report = Simulation.run(try Scenario(parsing: text, file: "stuck.yaml"), seed: 1)
         #expect(report.expectations.contains { !$0.passed && $0.detail.contains("no remedy for under-replicated") })
+        #expect(report.expectations.contains { $0.detail.contains("(lagging on n1, n3)") })
     }
 }

@@ -54,6 +54,8 @@ struct ReplicaGroup {
     var committed: UInt64
     /// How many bytes were written to it; nil if the brokers do not count them.
     var written: UInt64?
+    /// When one of its replicas last received copied data.
+    var copiedAt: UInt64?
     /// The limit for copying a replica that the last step set, in bytes per second; nil: none.
     var rateLimit: UInt64?
     /// The last step that was sent when the majority was gone and the coordinator could not know.

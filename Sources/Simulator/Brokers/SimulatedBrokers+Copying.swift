@@ -128,6 +128,7 @@ extension SimulatedBrokers {
         guard held < size else { return false }
         let part = min(bytes, size - held)
         copiedBytes += part
+        if part > 0 { groups[copy.group].copiedAt = copiedUntil }
         processes[source].window.sent += Double(part)
         processes[copy.node].window.received += Double(part)
         groups[copy.group].replicas[place].bytes += part

@@ -141,7 +141,8 @@ extension Engine {
         let members = { (partition: PartitionID) in
             truth.group(of: partition).map { truth.members(of: truth.groups[$0]) } ?? []
         }
-        guard let silence = placement.silence(of: view, members: members, at: now) else { return }
+        let queued = nodes[node].queuedPartitions
+        guard let silence = placement.silence(of: view, queued: queued, members: members, at: now) else { return }
         observer.violate(.everythingExplained, "\(hosts[node].name): \(silence)", at: now)
         placement.endSilences()
     }

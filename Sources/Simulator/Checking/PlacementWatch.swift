@@ -47,7 +47,6 @@ struct PlacementWatch {
     let names: [String]
     private let recoverAfter: UInt64
     private let isByLoad: Bool
-    private let largestPlan: Int
     /// How long after a disturbance groups may still carry out earlier steps, in nanoseconds.
     private static let reaction: UInt64 = 1_000_000_000
 
@@ -88,7 +87,6 @@ struct PlacementWatch {
         names = scenario.nodes.map(\.name)
         recoverAfter = scenario.configuration.recoverAfter
         isByLoad = scenario.configuration.balance == .load
-        largestPlan = scenario.configuration.scale.largestPlan
         courses = [Course](repeating: Course(), count: groupCount)
         downSince = [UInt64?](repeating: 0, count: names.count)
         brokerGoneSince = [UInt64?](repeating: nil, count: names.count)
@@ -350,16 +348,19 @@ struct PlacementWatch {
 
     /// Checks that the coordinator says why partitions lack replicas. Returns the first one that has lacked a reason
     /// for too long.
-    mutating func silence(of view: ClusterView, members: (PartitionID) -> [String], at time: UInt64) -> String? {
+    ///
+    /// - Parameter queued: the partitions whose moves did not fit into the plan.
+    mutating func silence(
+        of view: ClusterView, queued: [PartitionID] = [], members: (PartitionID) -> [String], at time: UInt64
+    ) -> String? {
         guard view.coordination.holds.allSatisfy({ !$0.rule.isEmpty && !$0.text.isEmpty }) else {
             return "moves are blocked without a reason"
         }
         var (open, former): ([Silence], ArraySlice<Silence>) = ([], silences[...])
         let causes = NamedCauses(view, isLasting: false)
-        // What does not fit into a plan follows in the next one.
-        let moves = view.plan?.moves ?? []
-        let isPlanFull = moves.count >= largestPlan && moves.contains { !$0.state.isOver }
-        for partition in view.partitions where partition.isLackingReplicas && !isPlanFull {
+        let isPlanRunning = view.plan?.moves.contains { !$0.state.isOver } == true
+        let waiting = isPlanRunning ? Set(queued) : []
+        for partition in view.partitions where partition.isLackingReplicas && !waiting.contains(partition.id) {
             guard !causes.explain(partition.id, on: members(partition.id)) else { continue }
             while let first = former.first, first.partition < partition.id { former.removeFirst() }
             let since = former.first.flatMap { $0.partition == partition.id ? $0.since : nil } ?? time

@@ -37,8 +37,6 @@ struct PromiseWatch {
     var followed: (remedy: Remedy, at: UInt64)?
     /// Since when that operator has seen an unhealthy cluster without a remedy, in which nothing is under way.
     var helplessSince: UInt64?
-    /// How many bytes the brokers had copied when that operator last read the status.
-    var copiedAtReading: UInt64 = 0
     /// Since when two nodes have each had a majority of the voters.
     var rivalsSince: UInt64?
     /// The subscriber whose routes are checked.

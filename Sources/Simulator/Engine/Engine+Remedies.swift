@@ -49,15 +49,21 @@ extension Engine {
         let isUnderWay =
             view.coordination.holds.contains { $0.remaining != nil }
             || view.plan?.moves.contains { !$0.state.isOver } == true
-        // Followers catch up without a plan.
-        let isCopying = brokers.copiedBytes > promises.copiedAtReading
-        promises.copiedAtReading = brokers.copiedBytes
-        let fault = health.faults.first { !(isCopying && $0.reason.rule == "under-replicated") }
+        let fault = health.faults.first { $0.reason.rule != "under-replicated" || !areAllCatchingUp(in: view) }
         guard let fault, !hasRemedy, !isUnderWay else { return promises.helplessSince = nil }
         let since = max(promises.helplessSince ?? now, disturbedAt)
         promises.helplessSince = since
         guard now - since > Engine.remedyPatience else { return }
         observer.violate(.remediesWork, "status has no remedy for \(fault.reason.rule): \(fault.reason.text)", at: now)
+    }
+
+    /// Whether each under-replicated partition has just received data. Followers catch up without a plan.
+    private func areAllCatchingUp(in view: ClusterView) -> Bool {
+        view.partitions.allSatisfy { partition in
+            guard partition.standing.isUnderReplicated else { return true }
+            let copiedAt = brokers.group(of: partition.id).flatMap { brokers.groups[$0].copiedAt }
+            return copiedAt.map { now - $0 <= Engine.readingInterval + newsTime } ?? false
+        }
     }
 
     /// Runs a command as its route does. Returns why it was refused.

@@ -446,16 +446,21 @@ class Judge:
     def has_lack(self, answer: Answer) -> bool:
         """Whether a process was away, or the brokers showed a lack, so lately that Muster may not have seen the end of it."""
         since = answer.begin - self.habits.two_looks
-        if self.habits.moves_end_early and "too few replicas in sync" in answer.text and self.may_have_ended_early(since, answer.end):
+        if self.habits.moves_end_early and self.is_of_early_ends(answer, since):
             return True
         return any(fault.begin <= answer.end and since <= fault.end for fault in self.history.faults) or any(
             look.silent or troubles(look, self.history) for look in self.looks(since, answer.end))
 
-    def may_have_ended_early(self, begin: float, end: float) -> bool:
-        """Whether a replica was removed between two polls, of which the first did not show its replacement in sync."""
-        return any(
-            set(before.members) - set(after.members) and set(after.members) - set(before.in_sync)
-            for name in self.history.messages for before, after in itertools.pairwise(self.views(name, begin, end)))
+    def is_of_early_ends(self, answer: Answer, since: float) -> bool:
+        """Whether an alarm is only about the new replicas of moves that ended between two polls, before one showed them in sync."""
+        alarm = re.search(r"(\d+) \w+ with too few replicas in sync \(lagging on ([^;)]+)", answer.text)
+        if not alarm:
+            return False
+        early = {
+            (name, node) for name in self.history.messages for before, after in itertools.pairwise(self.views(name, since, answer.end))
+            if set(before.members) - set(after.members) for node in set(after.members) - set(before.in_sync)}
+        lagging = set(alarm[2].split(", "))
+        return lagging <= {node for _, node in early} and int(alarm[1]) <= len({name for name, node in early if node in lagging})
 
     def is_won(self, name: str, chore: Chore) -> bool:
         """Whether a member took the lead of a group while its broker started, before Muster could have asked for that."""

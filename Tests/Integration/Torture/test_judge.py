@@ -523,13 +523,14 @@ class OrdinaryDay(Day):
         self.chore.moves = True
         self.group(55, 60, members=["n1", "n2", "n3", "n4"])
         self.group(60, 201, members=["n1", "n2", "n4"], in_sync=["n1", "n2", "n4"])
-        alarm = Answer("health", "n1", 60, 60.1, 5, "not healthy: 1 stream with too few replicas in sync")
+        alarm = Answer("health", "n1", 60, 60.1, 5, "not healthy: 1 stream with too few replicas in sync (lagging on n4); 1 of 2 moves done")
         self.history.answers = [alarm]
         self.expect((ALARM, 60, None))
         self.history.habits = replace(self.history.habits, moves_end_early=True)
         self.expect()
-        self.history.answers = [replace(alarm, text="not healthy: 1 stream without a leader")]
-        self.expect((ALARM, 60, None))
+        for text in ("not healthy: 1 stream without a leader", alarm.text.replace("n4", "n2"), alarm.text.replace("1 stream", "2 streams")):
+            self.history.answers = [replace(alarm, text=text)]
+            self.expect((ALARM, 60, None))
         self.history.answers = [replace(alarm, begin=70, end=70.1)]
         self.expect((ALARM, 70, None))
         self.history.answers = [alarm]
@@ -599,7 +600,7 @@ class OrdinaryDay(Day):
         for rule in rules:
             wait = re.search(r"for: (\d+)([mh])", rule)
             waits[rule.split()[0]] = int(wait[1]) * {"m": 60, "h": 3600}[wait[2]] if wait else 0
-        self.assertEqual(alerts.WAITS | {"MusterAgentStarved": 600}, waits)
+        self.assertEqual(alerts.WAITS | {"MusterAgentStarved": 600, "MusterAllAgentsDown": 120, "MusterAgentMissing": 600}, waits)
 
 
 class Operations(unittest.TestCase):

@@ -168,6 +168,19 @@ import Testing
                 == [.everythingExplained])
     }
 
+    @Test func aFullPlanExcusesOnlyThePartitionsThatWaitForIt() {
+        var (watch, view) = (watch(), ClusterView())
+        let other = PartitionID(topic: "other", index: 0)
+        let group = GroupConfiguration(index: 1, epoch: 1, voters: [ids[0], ids[1]])
+        view.partitions = [PartitionView(id: other, replicationFactor: 3, group: group, replicas: [])]
+        view.plan = plan([move(.recover, add: ["n4"], remove: [])])
+        for time in [10 * second, 60 * second] {
+            #expect(watch.silence(of: view, queued: [other], members: { _ in [] }, at: time) == nil)
+        }
+        #expect(watch.silence(of: view, queued: [partition], members: { _ in [] }, at: 70 * second) == nil)
+        #expect(watch.silence(of: view, queued: [partition], members: { _ in [] }, at: 91 * second) != nil)
+    }
+
     @Test func silenceIsNoticed() {
         var watch = watch()
         var view = ClusterView()
