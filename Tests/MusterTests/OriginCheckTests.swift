@@ -94,6 +94,11 @@ import Testing
         #expect(unanswered.verdict(at: start + .seconds(3_600)) == nil)
         #expect(!unanswered.allowsJoining(at: start))
         #expect(unanswered.allowsJoining(at: start + OriginCheck.upgradePatience))
+        var together = unanswered
+        together.noteSeeds(at: start)
+        _ = together.note(sender(9), isChecking: false, at: start)
+        _ = together.note(sender(1), isChecking: true, at: start)
+        #expect(together.verdict(at: start + OriginCheck.patience) == .confirmed)
         for number: UInt16 in 1...3 {
             var check = unanswered
             check.noteSeeds(at: start)

@@ -8,7 +8,7 @@ import Testing
 
 /// A host's state directory outlives its cluster, or its cluster's key.
 @Suite(.realTime) struct ReusedHostTests {
-    private static let topic = #"{"topics":[{"name":"payroll","partitions":1,"replication_factor":3}]}"#
+    private static let topic = #"{"topics":[{"name":"payroll","partitions":1,"replication_factor":1}]}"#
 
     /// Starts n1 to n3 as the cluster "shop", with a topic that all of them have stored.
     private func startOld(_ cluster: LocalCluster) async throws -> [LocalAgentConfiguration] {
@@ -17,12 +17,11 @@ import Testing
         try cluster.start(names.map { ($0, $0) }, cluster: "shop") { agent in
             agent.voters = names
             agent.timings = .short(recoverAfter: "1m", stabilize: "700ms")
-            agent.more = "driver: {directory: {root: replicas, segment_bytes: 8KiB, partition_bytes: 20KiB}}\n"
             agents.append(agent)
         }
         try await cluster.wait(for: "the topic to be declared", within: .seconds(10)) {
             guard await cluster.all(names, see: names, .alive) else { return false }
-            return (try? await cluster.agent("n1").client.declareTopics(Self.topic)) != nil
+            return (try? await cluster.agent("n3").client.declareTopics(Self.topic)) != nil
         }
         try await cluster.wait(for: "the topic to be stored", within: .seconds(10)) {
             names.allSatisfy { name in
@@ -76,36 +75,31 @@ import Testing
         }
     }
 
-    /// The cluster is rebuilt at the same addresses, but n3 keeps the state of 0.5.0 and starts long before the others.
-    @Test func stateStaysOutOfARebuiltClusterUntilItIsConfirmed() async throws {
+    /// n3 has the state of 0.5.0, and starts long before the first member of its new cluster.
+    @Test(.long) func stateWaitsForALateSeedAndStaysOutUntilItIsConfirmed() async throws {
         try await LocalCluster.with { cluster in
-            let old = try await startOld(cluster)
-            try await cluster.wait(for: "n3 to save its peers and the replicas", within: .seconds(20)) {
-                let memory = FileManager.default.contents(atPath: cluster.path("n3.state/memory"))
-                return FileManager.default.fileExists(atPath: cluster.path("n3.state/peers"))
-                    && ["n1", "n2"].allSatisfy { memory?.range(of: Data($0.utf8)) != nil }
-            }
+            var reused = try await startOld(cluster)[2]
             for agent in cluster.agents { agent.process.killAndReap() }
-            for var agent in old {
-                agent.keyring = "new.json"
-                try cluster.configure(agent)
-            }
-            try FileManager.default.removeItem(atPath: cluster.path("n1.state"))
+            var seed = LocalAgentConfiguration(
+                cluster: "shop", name: "m1", rack: "r", port: try LoopbackSocket.freePorts(1)[0])
+            (seed.keyring, seed.voters) = ("new.json", ["m1"])
+            (reused.keyring, reused.voters, reused.seeds) = ("new.json", ["m1"], [seed.port])
+            for agent in [seed, reused] { try cluster.configure(agent) }
             unlink(cluster.path("n3.state/cluster"))
             try cluster.restart("n3")
             try await Task.sleep(for: .seconds(6))
-            try cluster.restart("n1")
+            try cluster.start("m1")
             let process = cluster.agent("n3").process
             try await cluster.wait(for: "n3 to refuse", within: .seconds(15)) { !process.isRunning }
-            #expect(try await topics(at: "n1", in: cluster) == [])
+            #expect(try await topics(at: "m1", in: cluster) == [])
 
-            #expect(cluster.logTail("n3", lines: 1).first?.hasSuffix("n3.state/keep-state") == true)
+            #expect(cluster.logTail("n3", lines: 4).contains { $0.hasSuffix("n3.state/keep-state") })
             try Data().write(to: URL(fileURLWithPath: cluster.path("n3.state/keep-state")))
             try cluster.restart("n3")
             try await cluster.wait(for: "the topic to spread", within: .seconds(20)) {
-                (try? await topics(at: "n1", in: cluster)) == ["payroll"]
+                (try? await topics(at: "m1", in: cluster)) == ["payroll"]
+                    && !FileManager.default.fileExists(atPath: cluster.path("n3.state/keep-state"))
             }
-            #expect(!FileManager.default.fileExists(atPath: cluster.path("n3.state/keep-state")))
         }
     }
 

@@ -26,15 +26,11 @@ public struct PersistedState: Hashable, Codable, Sendable {
 }
 
 extension PersistedState {
-    /// The members that hold replicas, if this is the state of a voter.
-    package var rememberedMembers: [MemberID] {
-        var reader = PacketReader(memory.span.bytes)
-        return VoterMemory.members(from: &reader).members.map(\.id)
-    }
-
-    /// All members that it names.
+    /// The members that it names.
     package var namedMembers: [MemberID] {
+        var reader = PacketReader(memory.span.bytes)
+        let remembered = VoterMemory.members(from: &reader).members.map(\.id)
         let authors = RunningTimes(restored: directives).directives.map(\.author)
-        return rememberedMembers + authors + [promisedTo].compactMap(\.self)
+        return remembered + authors + [promisedTo].compactMap(\.self)
     }
 }

@@ -22,8 +22,8 @@ extension NodeEngine {
     /// What the node waits for; nil if no check runs.
     var originWarning: String? {
         guard originCheck != nil else { return nil }
-        return "this node waits for a former member to confirm that its state belongs to this cluster; if most "
-            + "of them are gone permanently, stop the agent and run: \(setup.directory.keepCommand)"
+        return "this node waits for a former member to confirm that its state belongs to this cluster: check the "
+            + "keyring; if most of them are gone permanently, stop the agent and run: \(setup.directory.keepCommand)"
     }
 
     /// Asks who is there, and decides, if that is due.

@@ -51,8 +51,7 @@ struct OriginCheck {
         members = Set(state.namedMembers).subtracting([local])
         let hasState = !state.directives.isEmpty || !state.memory.isEmpty
         guard hasOrders || hasState && !(members.isEmpty && peers.isEmpty) else { return nil }
-        // A cluster that was rebuilt on the same hosts has the same addresses, so they are the last resort.
-        addresses = state.rememberedMembers.count { $0 != local } >= 2 ? [] : Set(peers)
+        addresses = Set(peers)
         (quorum, askAt, joinsAt) = (1, now, now + Self.upgradePatience)
     }
 
@@ -106,6 +105,8 @@ struct OriginCheck {
     /// The verdict if no former member has confirmed the state; nil while one still may.
     func verdict(at now: Instant) -> Verdict? {
         guard let decideAt, decideAt <= now else { return nil }
+        // All hosts are being upgraded at once, and a new member was quicker.
+        if !addresses.isEmpty, checking.count >= addresses.count { return .confirmed }
         return stranger.map(Verdict.refuted) ?? .confirmed
     }
 }

@@ -25,23 +25,25 @@ extension StateDirectory {
         guard let former = origin?.clusterName, former != clusterName else { return }
         throw refusal(
             "it was last used in the cluster \"\(former)\", not in \"\(clusterName)\"",
-            otherwise: "If you have only renamed the cluster, keep the state with: \(keepCommand)")
+            keepingIf: "you have only renamed the cluster")
     }
 
     /// The error of a node that has reached only members which it has never known.
     func refusal(answeredBy stranger: Endpoint) -> NodeError {
         refusal(
             "the member at \(stranger) is new to this node, and no former member has confirmed the cluster",
-            otherwise: "If it is the same cluster, keep the state with: \(keepCommand)")
+            keepingIf: "that member belongs to this node's cluster")
     }
 
     /// The files move into a subdirectory, because the directory itself may be a mount point.
-    private func refusal(_ evidence: String, otherwise alternative: String) -> NodeError {
+    private func refusal(_ evidence: String, keepingIf condition: String) -> NodeError {
         let aside = "old-\(BootEpoch.systemMilliseconds() / 1_000)"
         let files = Self.clusterFiles.filter { Files.exists("\(path)/\($0)") }.joined(separator: " ")
         let lines = [
-            "the state in \(path) belongs to another cluster: \(evidence). To join as a new member, move it aside:",
-            "  (cd \(ShellWord.quoted(path)) && mkdir \(aside) && mv \(files) \(aside))", alternative,
+            "the state in \(path) seems to belong to another cluster: \(evidence).",
+            "If \(condition), keep the state with: \(keepCommand)",
+            "Otherwise move it aside, so that this node joins as a new member:",
+            "  (cd \(ShellWord.quoted(path)) && mkdir \(aside) && mv \(files) \(aside))",
         ]
         return .contradiction(lines.joined(separator: "\n"))
     }

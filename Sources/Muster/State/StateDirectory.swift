@@ -80,7 +80,7 @@ public final class StateDirectory: Sendable {
         restored.memory = StateDirectory.readShared(
             memory, whatIsLost: "the known partitions and missing members", warnings: &warnings)
         let record = StateDirectory.readShared(cluster, whatIsLost: "the record of the cluster", warnings: &warnings)
-        isConfirmed = unlink("\(path)/\(Self.confirmationName)") == 0
+        isConfirmed = Files.exists("\(path)/\(Self.confirmationName)")
         origin = isConfirmed ? nil : StateOrigin(payload: record)
         savedAt = SavedMoment(removingFrom: &restored.directives)
         self.restored = restored
@@ -113,7 +113,10 @@ public final class StateDirectory: Sendable {
         do throws(StateDirectoryError) {
             if let bootEpoch = write.bootEpoch { try save(bootEpoch: bootEpoch) }
             // First, so that no state is on disk without its origin.
-            if let origin = write.origin { try StateFile(kind: .origin, directory: path).replace(with: origin.payload) }
+            if let origin = write.origin {
+                try StateFile(kind: .origin, directory: path).replace(with: origin.payload)
+                if isConfirmed { unlink("\(path)/\(Self.confirmationName)") }
+            }
             if let state = write.state { try save(state) }
             return nil
         } catch {
