@@ -18,6 +18,8 @@ timeline:
   - {at: 40s, roll: {nodes: [n2, n3], first: broker, restarts: host, scheduled: true, after: 60s, down: 20s}}
 expect:
   always: [stops-unnoticed]
+  eventually:
+    - {says: a shutdown is scheduled on n2, at: n2, within: 20s, after: 40s}
   measure:
     rolled: "== 2"
     objections: "== 0"

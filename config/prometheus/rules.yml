@@ -117,7 +117,7 @@ groups:
           runbook: "config/manual/monitoring.md#mustermovesfail"
 
       - alert: MusterWarning
-        expr: max by (cluster, member, rule) (muster_warnings) > 0
+        expr: max by (cluster, member, rule) (muster_warnings{rule!="shutdown-scheduled"}) > 0
         for: 10m
         labels: {severity: warning}
         annotations:

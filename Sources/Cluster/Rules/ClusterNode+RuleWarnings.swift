@@ -30,6 +30,15 @@ extension ClusterNode {
                 + "gets no new replicas: free up space or add a node"
             warnings.append(Reason(rule: "disk-full", text: text))
         }
+        let scheduled = present.filter {
+            $0.attributes?.stopping == .scheduled || $0.member.id == local && host.stopStage != nil
+        }
+        if !scheduled.isEmpty {
+            let names = NameList(scheduled.map(\.member.name)).text
+            let text =
+                "a shutdown is scheduled on \(names), which holds up other stops: wait, or run 'shutdown -c' there"
+            warnings.append(Reason(rule: "shutdown-scheduled", text: text))
+        }
         return warnings + lingeringNodes(members, parts: parts)
     }
 
