@@ -23,6 +23,9 @@ extension ClusterNode {
     /// The first protocol version in which members read rolls that reboot hosts.
     static let rebootVersion = 8
 
+    /// The first protocol version in which members read that a poll is overdue.
+    static let overdueVersion = 8
+
     /// Handles a report of the local broker.
     mutating func takeReport(_ reports: [ReplicaReport], at now: Instant) {
         witness.noteSightings(in: reports.lazy.map(\.seenBrokers), at: now)

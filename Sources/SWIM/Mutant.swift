@@ -768,6 +768,10 @@ package enum Mutant: String, CaseIterable, Sendable {
     case restoresHalfMoves = "restores-half-moves"
     /// A refusal counts against its target although a suspect member leaves the group without a quorum.
     case blamesTargetsOfSuspects = "blames-targets-of-suspects"
+    /// The last report of a broker counts until a poll that hangs has timed out.
+    case trustsOverduePolls = "trusts-overdue-polls"
+    /// A new plan counts the leader that a running move is about to replace.
+    case countsInterimLeaders = "counts-interim-leaders"
     /// A drain, a repair or a move to a new node also removes the replicas that an operator has added.
     case plansShrink = "plans-shrink"
     /// A plan that replaces a running move removes the replicas that an operator has added.

@@ -131,14 +131,14 @@ import Testing
         (bench.heading.isOfOtherCluster, bench.rules.cluster) = (true, "far")
         bench.look([])
         var attributes = NodeAttributes()
-        attributes.troubles.complaints = bench.ledger.complaints
+        attributes.troubles.complaints = bench.ledger.complaints + [BrokerComplaint(.overduePoll, text: "3 s")]
         guard case .attributes(let heard) = try StatePayload(.attributes, from: attributes.encoded()) else {
             throw WireError.badValue
         }
         #expect(Set(heard.troubles.complaints.map(\.kind)) == Set(BrokerComplaint.Kind.allCases) && heard.tags.isEmpty)
         let texts: Set = [
             "disk, memory", "/data/b", String(repeating: "ä", count: 50), "consumer lost", "consumer short (r3)",
-            "consumer behind", "far",
+            "consumer behind (r3)", "far", "3 s",
         ]
         #expect(Set(heard.troubles.complaints.map(\.text)) == texts)
     }

@@ -9,6 +9,8 @@ package enum ForeignInput: Codable, Sendable {
     case look(Look?, beganAt: Instant, clock: UInt64)
     /// The same, as the difference from the last look that the node has taken.
     case changes(LookChanges, beganAt: Instant, clock: UInt64)
+    /// A poll has taken longer than ``ForeignOutput/patience``, and goes on.
+    case overdue(beganAt: Instant)
     /// A look is about to begin that has only to follow the moves.
     case focus
     /// A look is about to begin, and takes the throttle along.
@@ -44,6 +46,8 @@ package struct ForeignOutput: Sendable {
     package var throttle: Throttle?
     /// After ``ForeignInput/throttle``: whether the look should remove Muster's throttles that serve no copy.
     package var removesThrottles = false
+    /// After a look: how long the next one may take until it is ``ForeignInput/overdue(beganAt:)``; nil: no limit.
+    package var patience: Nanoseconds?
     /// After a look: whether the next one should follow soon.
     package var isPaced = false
     /// After a look: whether the next one should follow at once, and keep nothing from earlier ones.
@@ -81,6 +85,12 @@ extension ClusterNode {
             noteLook(at: now, &output)
         case .changes(let changes, let beganAt, let clock):
             take(changes, beganAt: beganAt, clock: clock, at: now, &output)
+            var patience = foreign?.patience ?? PollPatience()
+            patience.note(now - min(now, beganAt))
+            foreign?.patience = patience
+            output.patience = patience.limit
+        case .overdue(let beganAt):
+            noteOverduePoll(beganAt: beganAt, at: now)
         case .focus:
             output.focus = foreign?.focus(on: movingPartitions)
         case .throttle:
@@ -161,6 +171,15 @@ extension ClusterNode {
         followRoll(hasLooked: true, at: now)
         output.needsFreshLook = needsFreshLook
         if watchesForAbsence { output.isPaced = true }
+    }
+
+    /// Tells the other members that this node's reports may be out of date. The next result of a poll ends that.
+    private mutating func noteOverduePoll(beganAt: Instant, at now: Instant) {
+        guard foreign?.isAnswering == true, foreign?.hasLooked(since: beganAt) == false,
+            everybodyReads(version: ClusterNode.overdueVersion), !Mutant.trustsOverduePolls.isActive
+        else { return }
+        let complaint = BrokerComplaint(.overduePoll, text: "\((now - min(now, beganAt)) / .seconds(1)) s")
+        describeItself(at: now) { $0.troubles.complaints.append(complaint) }
     }
 
     private mutating func takeThrottle() -> Throttle? {

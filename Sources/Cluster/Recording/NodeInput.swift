@@ -51,6 +51,7 @@ extension NodeInput {
         case .peersToRemember: "the request for addresses to remember"
         case .foreign(.attach): "the adapter's saved state"
         case .foreign(.look): "a failed poll"
+        case .foreign(.overdue): "an overdue poll"
         case .foreign(.throttle): "the request for the throttle"
         case .foreign(.ready): "the request for changes"
         case .foreign(.answers): "the adapter's responses"

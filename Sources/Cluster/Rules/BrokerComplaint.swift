@@ -16,13 +16,15 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
         case watchedGroupBehind = "group-behind"
         /// The broker belongs to another cluster than the brokers of the other members.
         case otherCluster = "other-cluster"
+        /// A poll takes much longer than usual.
+        case overduePoll = "poll-overdue"
 
         var subject: ClusterFault.Subject {
             self == .watchedGroupShort || self == .watchedGroupBehind ? .group : .broker
         }
 
         /// Whether no waiting ends it.
-        var needsOperator: Bool { self != .watchedGroup && self != .watchedGroupBehind }
+        var needsOperator: Bool { ![.watchedGroup, .watchedGroupBehind, .overduePoll].contains(self) }
     }
 
     /// The most bytes of a text, because all complaints must fit into one packet with the node's attributes.
@@ -70,6 +72,7 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
         case .watchedGroupShort:
             "a member is missing in \(text), which Muster does not repair: start or restart its broker"
         case .watchedGroupBehind: "a member is catching up in \(text)"
+        case .overduePoll: "the broker on \(node) has not responded to a poll within \(text), so its state is unknown"
         case .otherCluster:
             "the broker on \(node) belongs to another cluster (\(text)): join it to this one, or stop its agent"
         }

@@ -73,6 +73,8 @@ final class AdapterSession: Sendable {
     private let mayBeThrottled = Atomic(false)
     /// Whether the program remembers its last look, so that it can be asked about some groups.
     private let remembers = Atomic(false)
+    /// How long the next poll may take until the node is told that it is overdue.
+    private let patience = Mutex<Nanoseconds?>(nil)
     /// Whether the next look has to be about all groups, and soon.
     let isWholeLookDue = Atomic(true)
     private let lookQueue = DispatchQueue(label: "muster.adapter.looks")
@@ -157,6 +159,7 @@ final class AdapterSession: Sendable {
         let focus = isWhole || !remembers.load(ordering: .relaxed) ? nil : await tell(.focus).focus
         let pace = throttles.load(ordering: .relaxed) ? await tell(.throttle) : ForeignOutput()
         let beganAt = Instant.now()
+        async let _ = reportOverduePoll(beganAt: beganAt)
         let (result, errors) = await lookQueue.waiting {
             self.read(isFresh ? .freshLook : .look, pace, about: focus, $0)
         }
@@ -166,6 +169,7 @@ final class AdapterSession: Sendable {
         let reading = try? result.get()
         let output = await tell(
             reading?.input(beganAt: beganAt, clock: clock) ?? .look(nil, beganAt: beganAt, clock: clock))
+        patience.withLock { $0 = output.patience }
         // A running copy may still have the throttle of an agent that was killed.
         if output.isPaced, pace.removesThrottles { mayBeThrottled.store(true, ordering: .relaxed) }
         if !output.isLookTaken {
@@ -181,6 +185,14 @@ final class AdapterSession: Sendable {
             return .failure(.badOutput(ContractViolation("node", problem).description))
         }
         return Sight(output: checked, hidden: reading?.heading.hidden ?? 0, errors: errors)
+    }
+
+    /// Tells the node once a poll takes too long. The end of the poll cancels this.
+    private func reportOverduePoll(beganAt: Instant) async {
+        guard let limit = patience.withLock({ $0 }), (try? await Task.sleep(for: .nanoseconds(limit))) != nil else {
+            return
+        }
+        _ = await node(.overdue(beganAt: beganAt))
     }
 
     private func read(

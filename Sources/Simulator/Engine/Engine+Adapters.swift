@@ -47,7 +47,12 @@ extension Engine {
         guard hosts[node].pausedUntil <= now else { return }
         if let changing = adapters[node].changing, changing.at <= now { return begin(changing.turns, at: node) }
         if let looking = adapters[node].looking {
-            guard looking.endsAt <= now else { return }
+            guard looking.endsAt <= now else {
+                guard looking.overdueAt ?? .max <= now else { return }
+                adapters[node].looking?.overdueAt = nil
+                tell(.overdue(beganAt: hosts[node].clock(at: looking.beganAt)), node)
+                return
+            }
             adapters[node].looking = nil
             // A look that a pause of the whole host has interrupted has timed out.
             if hosts[node].pausedUntil > looking.beganAt {
@@ -85,7 +90,8 @@ extension Engine {
         adapters[node].looking = SimulatedAdapter.Looking(
             look: look,
             focus: focus, beganAt: now, endsAt: now + (isHung ? Engine.lookTimeout : adapterDelay(of: node)),
-            isHung: isHung, brokerStarts: brokers.processes[node].starts)
+            overdueAt: adapters[node].patience.map { now + $0 }, isHung: isHung,
+            brokerStarts: brokers.processes[node].starts)
         if focus == nil { adapters[node].wholeLookAt = now + scenario.brokers.reportInterval }
         adapters[node].lookAt = adapters[node].wholeLookAt
     }
@@ -112,7 +118,7 @@ extension Engine {
 
     private mutating func end(_ looking: SimulatedAdapter.Looking, at node: Int) {
         let output = tell(input(after: looking, at: node), node)
-        adapters[node].isLookTaken = output.isLookTaken
+        (adapters[node].isLookTaken, adapters[node].patience) = (output.isLookTaken, output.patience)
         if looking.look != nil { adapters[node].polledStarts = looking.brokerStarts }
         if output.isPaced { wantLook(node, after: Engine.pacedPause, isWhole: false) }
         if output.needsFreshLook { wantLook(node) }

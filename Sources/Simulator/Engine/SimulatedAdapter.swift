@@ -11,12 +11,16 @@ struct SimulatedAdapter {
         var focus: [PartitionID]?
         var beganAt: UInt64
         var endsAt: UInt64
+        /// When the node is told that it takes long; nil if it was, or need not be.
+        var overdueAt: UInt64?
         /// Whether the broker never answers it.
         var isHung: Bool
         /// How often the broker had started.
         var brokerStarts: UInt64
     }
 
+    /// How long the next look may take until it is overdue.
+    var patience: UInt64?
     /// When the next look begins.
     var lookAt: UInt64 = 0
     /// When the next look at all groups is due.
@@ -42,5 +46,5 @@ struct SimulatedAdapter {
     var number: UInt32 = 0
 
     /// When something is due next.
-    var deadline: UInt64 { min(looking?.endsAt ?? lookAt, changing?.at ?? .max) }
+    var deadline: UInt64 { min(looking?.endsAt ?? lookAt, looking?.overdueAt ?? .max, changing?.at ?? .max) }
 }

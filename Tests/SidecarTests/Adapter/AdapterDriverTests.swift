@@ -62,7 +62,7 @@ import Testing
                 (output.reports, output.isLookTaken) = (ledger?.reports, true)
             case .look: failures.add(1, ordering: .relaxed)
             case .focus: output.focus = ledger?.focus(on: steps.map(\.partition))
-            case .throttle: break
+            case .throttle, .overdue: break
             case .ready: output.turns = ledger?.turns(for: steps, in: cluster, at: .now()) ?? []
             case .answers(let steps, let answers):
                 for (step, answer) in zip(steps, answers) { ledger?.end(step, answer, at: .now()) }
@@ -222,6 +222,32 @@ import Testing
         let adapter = AdapterConfiguration(command: ["/bin/true"], environment: ["PATH", "AWS_"])
         let own = ["PATH": "/bin", "PATHS": "x", "AWS_REGION": "a", "AWS": "x", "MY_AWS_KEY": "x"]
         #expect(adapter.variables(inheriting: own) == ["PATH": "/bin", "AWS_REGION": "a"])
+    }
+
+    @Test func theNodeIsToldOfAPollThatIsOverdue() async throws {
+        let directory = try DirectoryBrokerTests.Directory()
+        let told = directory.path + "/told"
+        let script = """
+            import os, sys, time
+            for number, line in enumerate(sys.stdin):
+                while number and not os.path.exists(sys.argv[1]):
+                    time.sleep(0.01)
+                print('{"contract": 1, "node": "a", "groups": []}', flush=True)
+            """
+        let driver = driver(["/usr/bin/env", "python3", "-c", script, told], in: directory)
+        let session = AdapterSession(
+            node: { input in
+                if case .overdue = input { _ = FileManager.default.createFile(atPath: told, contents: nil) }
+                var output = ForeignOutput()
+                output.patience = .milliseconds(50)
+                return output
+            }, expectedName: nil, looks: driver.looks, changes: driver.changes,
+            memory: AdapterMemoryKeeper(file: driver.file, saved: AdapterMemory()))
+        _ = await session.look(isFresh: false)
+        #expect(!FileManager.default.fileExists(atPath: told))
+        _ = await session.look(isFresh: false)
+        await session.stop()
+        #expect(FileManager.default.fileExists(atPath: told))
     }
 
     @Test func watchedGroupsAreHandedOverAHundredAtATime() async throws {

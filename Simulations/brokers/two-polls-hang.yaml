@@ -1,8 +1,9 @@
 # A broker hangs briefly, and takes over as the leader while its agent's poll has yet to time out. The former leader hangs meanwhile.
 #
-# Why this exists: no poll can show the missing replica, so health passes until one of the two polls times out.
+# Why this exists: no poll could show the missing replica, so health passed until one of the two polls timed out.
 format: 1
 name: two-polls-hang
+about: A poll that is overdue fails the health check.
 seeds: [2775569]
 run: {until: 31s}
 nodes:
