@@ -94,9 +94,11 @@ extension Coordinator {
         for number in table.order.lazy.map({ Int($0) }) {
             let (row, partition) = (table.rows[number], situation.diagnoses[number])
             if let index = active[row.id] {
-                append(row, placed: destination(of: target.goals[index], partition), partition, to: &input)
+                let goal = target.goals[index]
+                append(
+                    row, placed: destination(of: goal, partition), ledBy: nextLeader(of: goal), partition, to: &input)
                 guard let partition, !Mutant.replansShrink.isActive else { continue }
-                keep(target.goals[index].change.target.count, replicasOf: partition, in: &input)
+                keep(goal.change.target.count, replicasOf: partition, in: &input)
             } else if !(1...ReplicaPage.largestGroup).contains(row.replicationFactor) {
                 if let refusal = partition.flatMap(refusal(ofUnmanaged:)) { input.basis.refused.append(refusal) }
             } else if let partition {
@@ -181,14 +183,16 @@ extension Coordinator {
         input.basis.partitions[last].replicationFactor = kept
     }
 
-    /// - Parameter members: the members that count as holding the partition.
+    /// - Parameters:
+    ///   - members: the members that count as holding the partition.
+    ///   - next: the member that counts as its leader, if not the present one.
     private func append(
-        _ row: ReplicaTable.Row, placed members: [MemberID], _ partition: Diagnosis?, to input: inout Input
+        _ row: ReplicaTable.Row, placed members: [MemberID], ledBy next: MemberID? = nil, _ partition: Diagnosis?,
+        to input: inout Input
     ) {
         var members = members
-        if let leader = partition.flatMap(situation.leader(of:)), let position = members.firstIndex(of: leader),
-            position > 0
-        {
+        let leader = next.flatMap { members.contains($0) ? $0 : nil } ?? partition.flatMap(situation.leader(of:))
+        if let leader, let position = members.firstIndex(of: leader), position > 0 {
             members.remove(at: position)
             members.insert(leader, at: 0)
         }
@@ -202,6 +206,14 @@ extension Coordinator {
             input.basis.constraints.append(
                 PlacementRule(row.id, .excludeLeader([.node(situation.roster.name(of: id))])))
         }
+    }
+
+    /// The member that leads once a running move has ended; nil if the move does not decide that.
+    private func nextLeader(of goal: Goal) -> MemberID? {
+        guard let leader = goal.change.leader, goal.ending == nil, !Mutant.countsInterimLeaders.isActive else {
+            return nil
+        }
+        return situation.roster.standing(of: leader).canTake ? leader : nil
     }
 
     /// The members that count as holding a partition that is on its way to a goal. Usually these are the members of the
