@@ -1,0 +1,79 @@
+"""Tests the search and Tests/Tools/known-faults with a mock of the program."""
+import contextlib
+import io
+import json
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+from command import main
+from findings import ROOT
+
+
+class WithMock(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.muster = self.folder / "muster"
+
+    def respond(self, *lines, status=1):
+        text = "\n".join(line if isinstance(line, str) else json.dumps(line) for line in lines)
+        self.muster.write_text(f"#!/bin/sh\nsleep 1.3\ncat <<'END'\n{text}\nEND\nexit {status}\n")
+        self.muster.chmod(0o755)
+
+
+class SearchTests(WithMock):
+    def search(self, kind):
+        with contextlib.redirect_stdout(io.StringIO()) as output:
+            status = main([str(self.muster), "--minutes", "0.02", "--kinds", kind, "--output", str(self.folder)])
+        return status, output.getvalue()
+
+    @staticmethod
+    def run_of(scenario, *failed):
+        expectations = [{"name": name, "detail": "violated once", "passed": False} for name in failed]
+        return {"scenario": scenario, "trace_hash": "0", "expectations": [{"name": "other", "detail": "", "passed": True}, *expectations]}
+
+    def test_a_finding_comes_with_its_seed(self):
+        self.respond(self.run_of("quiet"), self.run_of("single-crash", "always no-harm"))
+        status, output = self.search("scenarios")
+        self.assertEqual(status, 1)
+        self.assertRegex(output, r"FOUND  single-crash\n    always no-harm: violated once\n.*muster sim run single-crash --seed \d{4}")
+        self.assertIn("1 new findings", output)
+        self.assertIn("single-crash", next(self.folder.glob("*/findings.txt")).read_text())
+
+    def test_a_known_fault_excuses_only_its_own_scenario_and_failure(self):
+        known = "always replicas-in-distinct-racks"
+        for run, expected in (
+            (self.run_of("suspect-during-a-repair", known), 0), (self.run_of("single-crash", known), 1),
+            (self.run_of("suspect-during-a-repair", known, "always nothing-lost"), 1),
+        ):
+            self.respond(run)
+            self.assertEqual(self.search("scenarios")[0], expected, run)
+
+    def test_a_random_scenario_is_reproduced_from_its_file(self):
+        self.respond({"failure": "it-ends", "detail": "stuck", "file": "/found/it.yaml"}, {"summary": "drawn", "runs": 7})
+        status, output = self.search("random")
+        self.assertEqual(status, 1)
+        self.assertIn("muster sim run /found/it.yaml\n7 random scenarios", output)
+
+    def test_a_crash_is_a_finding(self):
+        self.respond(status=132)
+        for kind in ("scenarios", "random"):
+            status, output = self.search(kind)
+            self.assertEqual(status, 1)
+            self.assertIn("exit status 132", output)
+
+
+class KnownFaultTests(WithMock):
+    def test_a_fault_must_show_in_its_own_way(self):
+        file = self.folder / "faults.toml"
+        file.write_text('[one]\nabout = "a"\ncommand = "muster"\nshows = "too (many|few)"\nrate = "always"\n')
+        for line, status, verdict in (("too many", 1, "known  one"), ("too many", 0, "has gone"), ("crash", 1, "fails differently")):
+            self.respond(line, status=status)
+            result = subprocess.run([ROOT / "Tests/Tools/known-faults", self.muster, file], capture_output=True, text=True)
+            self.assertIn(verdict, result.stdout)
+            self.assertEqual(result.returncode == 0, verdict == "known  one")
+
+
+if __name__ == "__main__":
+    unittest.main()
