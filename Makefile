@@ -29,10 +29,8 @@ SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
 DOCUMENTED := SWIM PacketSecurity Placement PlacementFiles Cluster Simulator Muster MusterAPI MusterClient \
 	SidecarConfiguration DirectoryBroker Sidecar
 FORMATTED := Package.swift Sources Tests
-# `make soak` runs real NATS for this many minutes, and then every scenario with this many seeds, beginning with FIRST.
+# How long `make search` and `make soak` run, without their builds.
 MINUTES ?= 60
-SEEDS ?= 10000
-FIRST ?= 0
 # How many seconds `make fuzz` runs, for all targets together. TARGET selects one of them.
 SECONDS ?= 60
 
@@ -44,16 +42,15 @@ SEED ?= 1
 WITH_NATS = $(if $(filter system,$(VERSION)),,nats=$$(python3 -B Tests/Integration/nats_versions.py $(or $(VERSION),newest)) && \
 	export PATH="$$nats:$$PATH" &&)
 
-.PHONY: setup setup-lint setup-image build dist image demo test build-tests bench check-release check-package check-dist check-image \
-	check-kubernetes check-prometheus check-page check-api check-rabbitmq check-nats check-kafka check-pace check-rehearsal check-lint \
-	check-torture torture soak mutants fuzz fuzz-corpus lint format docs clean check-tools setup-release release-check release-table \
-	build-previous check-agent-faults
+.PHONY: setup setup-lint setup-image setup-release build dist image demo test build-tests build-previous bench release-check \
+	release-table search check-agent-faults check-kubernetes check-rabbitmq check-nats check-pace check-rehearsal check-lint check-tools \
+	torture soak mutants fuzz fuzz-corpus lint format docs clean
 
 # The long tests, and the checks that simulate much or time real brokers, need the core modules optimised.
 ifneq ($(filter-out 0 false,$(LONG)),)
 export MUSTER_EXTRAS ?= optimised
 endif
-torture check-pace check-rehearsal check-page: export MUSTER_EXTRAS ?= optimised
+search torture check-pace check-rehearsal: export MUSTER_EXTRAS ?= optimised
 
 # Installs those of the given system packages that are missing.
 define install
@@ -129,26 +126,12 @@ release-check: setup-release
 release-table:
 	@$(RELEASE_CHECK) --table
 
-# Checks that the optimised program computes the same results as the tested one. MUSTER names another program, such as /usr/bin/muster.
-check-release: $(if $(MUSTER),setup,build)
+# Looks for new faults for MINUTES, and prints a command that reproduces each. KINDS selects some of days, fuzzing, random and scenarios.
+search: setup
 	$(TESTED) --product muster
-	@for scenario in fault-swarm security/sealed-replay operations/orders-amid-faults; do \
-		.build/debug/muster sim verify Simulations/$$scenario.yaml --seed 7 --hashes .build/release.hashes && \
-		$(or $(MUSTER),.build/release/muster) sim verify Simulations/$$scenario.yaml --seed 7 --compare .build/release.hashes || exit 1; \
-	done
-
-# Checks a separate package that depends on a version of Muster.
-check-package: setup
-	$(TESTED) --product muster
-	@SWIFT="$(SWIFT)" Tests/Integration/check-package .build/debug/muster
-
-# Checks the result of `make dist` in a minimal Debian without Swift. Needs root, systemd, lintian and debootstrap.
-check-dist: dist
-	@$(SUDO) Tests/Integration/check-dist
-
-# Checks the result of `make image` without a container engine. Needs root.
-check-image: image
-	@$(SUDO) Tests/Integration/check-image
+	$(TESTED) --product muster-nats
+	@if command -v nats-server >/dev/null; then $(WITH_NATS) true; fi && \
+		SWIFT="$(SWIFT)" python3 -B Tests/Tools/search .build/debug/muster --minutes $(MINUTES) $(if $(KINDS),--kinds $(KINDS))
 
 # Runs the manifests and the image on a real Kubernetes with three hosts, for about six minutes. VERSION=1.29 selects another version than
 # the newest. Then checks every manifest against the schemas of all versions. Needs root, Debian, micromamba and PyPI.
@@ -171,34 +154,12 @@ check-agent-faults: build-previous
 	$(TESTED) --product MusterSubscriber
 	@$(SUDO) python3 -B Tests/Integration/AgentFaults .build/debug/muster --previous .build/previous/muster
 
-# Runs Prometheus beside three agents, and checks the metrics, the rules and the dashboard.
-check-prometheus: setup
-	$(TESTED) --product muster
-	@Tests/Integration/check-prometheus .build/debug/muster
-
-# Checks the agent's status page and the page of a simulated run in a headless Chromium. Needs Debian's chromium.
-check-page: setup
-	$(TESTED) --product muster
-	@Tests/Integration/check-replay .build/debug/muster
-	@Tests/Integration/check-page .build/debug/muster
-
-# Checks the agent's answers against its OpenAPI description. Needs PyPI.
-check-api: setup
-	$(TESTED) --product muster
-	@Tests/Integration/check-api .build/debug/muster
-
 # Runs the adapter and the short demonstration with the system's RabbitMQ, 4.0 and 4.2. VERSION=system, 4.0 or 4.2 selects one. 4.0 needs
 # root and debootstrap, 4.2 needs micromamba.
 check-rabbitmq: setup
 	@SUDO="$(SUDO)" Sources/Adapters/demo/install rabbitmq
 	$(TESTED) --product muster
 	@Tests/Integration/check-rabbitmq .build/debug/muster $(VERSION)
-
-# Runs Kafka's adapter beside a cluster that is only a file. With KAFKA_HOME also runs the short demonstration with that Kafka.
-check-kafka:
-	@SUDO="$(SUDO)" Sources/Adapters/demo/install kafka
-	$(if $(KAFKA_HOME),$(TESTED) --product muster)
-	@Tests/Integration/check-kafka .build/debug/muster
 
 # Drains a real Kafka broker while an application writes. AGAINST and AGAINST_ADAPTERS name an earlier Muster to compare with.
 check-pace: setup
@@ -232,30 +193,20 @@ torture: setup
 		/usr/bin/python3 -B Tests/Integration/Torture $(BROKER) --seed $(SEED) $(if $(ROUNDS),--rounds $(ROUNDS)) \
 		$(if $(GROUPS),--groups $(GROUPS)) $(if $(DAY),--day $(DAY)) $(if $(SET_UP),--set-up $(SET_UP)) $(TASKS:%=--task %)
 
-# Tests the judge, and runs one round with NATS: a broker hangs beside its agent. If this machine was too busy for a verdict
-# (status 6), the round runs once more.
-check-torture: setup
-	$(TESTED) --product muster
-	$(TESTED) --product muster-nats
-	@/usr/bin/python3 -B Tests/Integration/Torture/test_judge.py
-	@round() { /usr/bin/python3 -B Tests/Integration/Torture nats --seed 3 --rounds 1 --no-modes --set-up plain \
-		--muster .build/debug/muster; }; \
-		$(WITH_NATS) round || { [ $$? = 6 ] && round; }
-
 # Checks that `make lint` rejects bad Python, shell and Java, and additions to its exemptions.
 check-lint: setup-lint
 	@Tests/Integration/check-lint
 
-# Tests the runner of `make release-check`, and the checkers of `make torture` and `make soak`.
+# Tests the runners of `make release-check`, `make search` and the known faults, and the checkers of `make torture` and `make soak`.
 check-tools:
+	@python3 -B Tests/Tools/search/test_search.py
 	@python3 -B Tests/Tools/release-check/test_release_check.py
 	@/usr/bin/python3 -B Tests/Integration/Torture/test_judge.py
 	@python3 -B Tests/Soak/nats/test_growth.py
 
 soak: build
 	$(RELEASED) --product muster-nats
-	@$(if $(filter 0,$(MINUTES)),,$(WITH_NATS) python3 -B Tests/Soak/nats .build/release/muster --minutes $(MINUTES))
-	@Tests/Tools/soak $(FIRST) $$(($(FIRST) + $(SEEDS)))
+	@$(WITH_NATS) python3 -B Tests/Soak/nats .build/release/muster --minutes $(MINUTES)
 
 # Switches on the seeded bugs one by one, and runs the scenario that Tests/Mutants/findings.txt has for each. If that one passes, it
 # searches for another one. BUGS selects some.

@@ -46,7 +46,7 @@ enum SimulatorBenchmark {
         return text.replacing(/crash: n\d+/, with: "crash: r1").replacing(" 64MB ", with: " 1MB ")
     }
 
-    /// The drain of `make soak`, with another number of partitions.
+    /// The drain in `Tests/Soak`, with another number of partitions.
     private static func seconds(partitions: Int) throws -> Double {
         let text = try String(contentsOf: OtherProgram.tests.appendingPathComponent("Soak/drain.yaml"), encoding: .utf8)
         // The limits for each move hold only at the scenario's own size.

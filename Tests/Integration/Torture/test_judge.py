@@ -1,4 +1,4 @@
-"""The judge, on made-up histories: each promise is broken once, and each excuse is tried at its edge. `make check-torture` runs this."""
+"""The judge, on made-up histories: each promise is broken once, and each excuse is tried at its edge. `make check-tools` runs this."""
 import re
 import sys
 import tempfile
@@ -523,7 +523,8 @@ class OrdinaryDay(Day):
         self.chore.moves = True
         self.group(55, 60, members=["n1", "n2", "n3", "n4"])
         self.group(60, 201, members=["n1", "n2", "n4"], in_sync=["n1", "n2", "n4"])
-        alarm = Answer("health", "n1", 60, 60.1, 5, "not healthy: 1 stream with too few replicas in sync (lagging on n4); 1 of 2 moves done")
+        text = "not healthy: 1 stream with too few replicas in sync (lagging on n4); 1 of 2 moves done"
+        alarm = Answer("health", "n1", 60, 60.1, 5, text)
         self.history.answers = [alarm]
         self.expect((ALARM, 60, None))
         self.history.habits = replace(self.history.habits, moves_end_early=True)

@@ -20,7 +20,7 @@ def is_met(requirement: Requirement) -> bool:
 
 @dataclass(frozen=True)
 class Check:
-    """Its commands run in a clone of the commit, with $SEED from the hash of the inputs, and a new folder $OUT that is kept."""
+    """Its commands run in a clone of the commit, with a new folder $OUT that is kept."""
 
     name: str
     inputs: tuple[str, ...]

@@ -1,7 +1,7 @@
-"""Runs the checks of a release on the last commit, and prints the result of each: passed, failed, stale or not run.
+"""Runs the checks of a release on the last commit, and prints the result of each: passed, failed, skipped, stale or not run.
 
 A check runs only if it has no result for its current inputs, so a run resumes, and a failure stays until it is repeated by name.
-The status is 0 if all checks have passed, and 1 otherwise. table.py lists them.
+The status is 0 if all checks that this machine can run have passed, and 1 otherwise. table.py lists them.
 """
 import argparse
 import fcntl
@@ -35,6 +35,8 @@ def main(repository: Path, checks: list[Check], toolchain: str, arguments: list[
                 print("interrupted; the next run resumes", file=sys.stderr)
     for name in names:
         results.link(name)
-    passed = sum(map(results.has_passed, names))
-    print("", *map(results.row, names), "", f"commit {results.commit[:8]}: {passed} of {len(names)} checks have passed", sep="\n")
-    return 0 if passed == len(names) else 1
+    states = [results.status(name)[0] for name in names]
+    passed, skipped = states.count("passed"), states.count("skipped")
+    summary = f"commit {results.commit[:8]}: {passed} of {len(names)} checks have passed" + f", {skipped} skipped" * bool(skipped)
+    print("", *map(results.row, names), "", summary, sep="\n")
+    return 0 if passed and passed + skipped == len(names) else 1

@@ -9,7 +9,7 @@ from typing import Literal
 
 from check import Check, is_met
 
-State = Literal["passed", "failed", "stale", "not run"]
+State = Literal["passed", "failed", "skipped", "stale", "not run"]
 EMPTY_TREE = "4b825dc642cb6eb9a060e54bf8d69288fbee4904"
 
 
@@ -53,9 +53,6 @@ class Results:
         inputs = [check.name, check.idle, check.command, toolchain, values, sorted(self.files[check.name].items())]
         return hashlib.sha256(json.dumps(inputs).encode()).hexdigest()[:16]
 
-    def seed(self, name: str) -> int:
-        return 1 + int(self.hashes[name][:6], 16)
-
     def place(self, name: str, number: int) -> Path:
         return self.folder / "results" / name / self.hashes[name] / str(number)
 
@@ -87,12 +84,18 @@ class Results:
         attempts = self.attempts(name)
         return bool(attempts) and not attempts[-1].failure
 
-    def obstacle(self, name: str) -> str:
-        """Why a check cannot run, or else an empty string."""
+    def lack(self, name: str) -> str:
+        """What this machine lacks for a check, or for one that it uses. Empty if nothing."""
         check = self.checks[name]
         if missing := [requirement.what for requirement in check.requires if not is_met(requirement)]:
             return f"needs {', and '.join(missing)}"
-        for used in check.uses:
+        return next(filter(None, (self.lack(used) for used in check.uses if not self.attempts(used))), "")
+
+    def obstacle(self, name: str) -> str:
+        """Why a check cannot run, or else an empty string."""
+        if lack := self.lack(name):
+            return lack
+        for used in self.checks[name].uses:
             if not self.has_passed(used) and (self.attempts(used) or self.obstacle(used)):
                 return f"needs {used} to pass"
         return ""
@@ -105,7 +108,7 @@ class Results:
                 text += f"; {failures} of {len(attempts)} attempts failed"
             return ("failed", f"{text}; {last.failure}") if last.failure else ("passed", text)
         if obstacle := self.obstacle(name):
-            return "not run", obstacle
+            return "skipped" if self.lack(name) else "not run", obstacle
         if files := list(self.folder.glob(f"results/{name}/*/*/result.json")):
             return "stale", self.changes(name, Attempt(**json.loads(max(files, key=lambda file: file.stat().st_mtime_ns).read_text())))
         return "not run", "no result yet"

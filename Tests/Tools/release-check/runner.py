@@ -12,7 +12,7 @@ from check import Check
 from results import Results, git
 
 # They would change what make, the build or the tests do.
-UNSET = ("MAKEFLAGS", "MFLAGS", "MAKELEVEL", "MAKEOVERRIDES", "CI", "LONG", "ONLY", "BROKER", "VERSION")
+UNSET = ("MAKEFLAGS", "MFLAGS", "MAKELEVEL", "MAKEOVERRIDES", "CI", "LONG", "ONLY", "BROKER", "VERSION", "SEED")
 # `nohup` and `&` pass on ignored signals, and some checks send these.
 SHELL = ("env", "--default-signal=HUP,INT,QUIT", "bash", "-euo", "pipefail", "-c")
 # A command that takes this long hangs. Idle work has no limit, because it may get no CPU time.
@@ -83,8 +83,7 @@ class Runner:
             out.mkdir(parents=True)
         job.lane = next(iter(job.steps))
         command = job.steps.pop(job.lane)
-        variables = {"SEED": str(self.results.seed(name)), "OUT": str(out)}
-        variables |= {used.upper(): str(self.results.last_place(used)) for used in job.check.uses}
+        variables = {"OUT": str(out)} | {used.upper(): str(self.results.last_place(used)) for used in job.check.uses}
         inherited = {key: value for key, value in os.environ.items() if key not in UNSET and not key.startswith("MUSTER_")}
         # `nice` is not enough: as root, libdispatch gives its threads the normal priority again.
         priority = ["chrt", "--idle", "0"] if job.lane == "idle" else []

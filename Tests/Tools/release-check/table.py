@@ -1,8 +1,9 @@
 """The checks of a release, in the order in which they start: the packages, and then the cheapest first."""
+from pathlib import Path
+
 from check import Check, Requirement
 
-# The release before this one.
-PREVIOUS_COMMIT = "c860b594"
+PREVIOUS_COMMIT = (Path(__file__).parents[1] / "previous-release").read_text().strip()
 
 # Inputs
 
@@ -14,16 +15,14 @@ SIMULATOR = f"{BUILD} {NO_PAGES} " + " ".join(f"Sources/{module}" for module in 
 DECODERS = f"{NO_PAGES} Sources/MusterAPI Sources/PlacementFiles Sources/SidecarConfiguration Sources/Adapters/nats"
 SCENARIOS = f"Simulations {NO_PAGES}"
 DEMO = "Sources/Adapters/demo"
-# `ci` has all pages as inputs, and runs the tests that read them.
-TESTS = f"""{BUILD} Sources Simulations config Tests/*Tests/* Tests/Support Tests/Fuzz Tests/Mutants/findings.txt Tests/Tools/run
-    Tests/Tools/briefly Tests/Integration/nats_versions.py {NO_PAGES}"""
+
 
 
 def scripts(*names: str) -> str:
     return " ".join(f"Tests/Integration/{name}" for name in names)
 
 
-LOOPBACK = scripts("agents_on_loopback.py") + f" {DEMO}/children.py"
+LOOPBACK = scripts("agents_on_loopback.py", "debian_programs.py") + f" {DEMO}/children.py"
 
 # Requirements
 
@@ -37,6 +36,8 @@ CGROUPS = Requirement("writable control groups", "test -w /sys/fs/cgroup/cgroup.
 
 MUSTER, ADAPTERS = '"$PACKAGE/root/usr/bin/muster"', '"$PACKAGE/root/usr/lib/muster"'
 PYTHON = "/usr/bin/python3 -B"
+# With these variables, make builds what `.ci/run` builds.
+AS_IN_CI = "CI=true LONG=1"
 # For the scripts that read the packages from .build/dist.
 RESTORE_DIST = 'rm -rf .build/dist; mkdir -p .build; cp -r "$PACKAGE/dist" .build'
 # The versions with which the manual calls the guarantees verified.
@@ -67,16 +68,17 @@ def adapter(broker: str, version: str = "") -> Check:
     return with_broker(broker, "adapter", inputs, f"Tests/Integration/check-{broker} {MUSTER} {version}")
 
 
-def day(broker: str, name: str, kind: str) -> Check:
+def day(broker: str, name: str, seed: int) -> Check:
+    kind = "bad" if name == "faults" else name
     return with_broker(
         broker, name, scripts("Torture"),
-        f'{PYTHON} Tests/Integration/Torture {broker} --seed "$SEED" --day {kind} --muster {MUSTER} --adapters {ADAPTERS} --output "$OUT"')
+        f'{PYTHON} Tests/Integration/Torture {broker} --seed {seed} --day {kind} --muster {MUSTER} --adapters {ADAPTERS} --output "$OUT"')
 
 
 def upgrade(broker: str) -> Check:
     return with_broker(
         broker, "upgrade", scripts("measure-moves", "measuring.py", "own_tools.py"),
-        f'Tests/Integration/measure-moves {MUSTER} {broker} --adapters {ADAPTERS} --output "$OUT" '
+        f'Tests/Integration/measure-moves {MUSTER} {broker} --adapters {ADAPTERS} --output "$OUT" --check --groups 300 --maximum-moves 1 '
         '--upgrade-from "$PREVIOUS/root/usr/bin/muster" --old-adapters "$PREVIOUS/root/usr/lib/muster"', uses_previous=True)
 
 
@@ -94,13 +96,17 @@ CHECKS = [
         dpkg-deb --extract .build/dist/muster_*.deb "$OUT/root"
         ln -s ../lib/muster/nats "$OUT/root/usr/bin/muster-nats"
         Tests/Tools/public-api dump .build/release "$OUT/public-api.json.gz\""""),
+    # A release never changes, so its package is built once on a machine.
     Check(
-        "previous", (), variables=("PREVIOUS_PACKAGE",), clone="previous", idle=f"""if [ -z "${{PREVIOUS_PACKAGE:-}}" ]; then
+        "previous", (), variables=("PREVIOUS_PACKAGE",), clone="previous", idle=f"""
+        kept=${{XDG_CACHE_HOME:-$HOME/.cache}}/muster/{PREVIOUS_COMMIT}.deb
+        if [ -z "${{PREVIOUS_PACKAGE:-}}" ] && [ ! -e "$kept" ]; then
             git checkout --detach {PREVIOUS_COMMIT}
             make dist
-            PREVIOUS_PACKAGE=$(echo .build/dist/muster_*.deb)
+            install -D -m 644 .build/dist/muster_*.deb "$kept.new"
+            mv "$kept.new" "$kept"
         fi
-        dpkg-deb --extract "$PREVIOUS_PACKAGE" "$OUT/root\""""),
+        dpkg-deb --extract "${{PREVIOUS_PACKAGE:-$kept}}" "$OUT/root\""""),
     packaged(
         "public-api", ("Tests/Tools/public-api Tests/CompatibilityTests/Recorded/*/public-api*",),
         'Tests/Tools/public-api compare "$PACKAGE/public-api.json.gz"'),
@@ -117,18 +123,17 @@ CHECKS = [
         "web-pages", (scripts("check-page", "check-replay", "headless_browser.py"), LOOPBACK, SCENARIOS),
         f"Tests/Integration/check-replay {MUSTER}; Tests/Integration/check-page {MUSTER}"),
     packaged("http-api", (scripts("check-api"), LOOPBACK), f"Tests/Integration/check-api {MUSTER}"),
-    Check(
-        "random-scenarios", (SIMULATOR,), uses=("package",), idle=f'{MUSTER} sim explore --seed "$SEED" --runs 400 --corpus "$OUT/corpus"'),
-    Check(
-        "scenarios", (SIMULATOR, SCENARIOS), uses=("package",),
-        idle=f'{MUSTER} sim run Simulations --seeds "$SEED..<$((SEED + 3))"; {MUSTER} sim run Simulations --seed $((SEED + 3)) --sealed'),
+    Check("random-scenarios", (SIMULATOR,), uses=("package",), idle=f'{MUSTER} sim explore --seed 1 --runs 400 --corpus "$OUT/corpus"'),
+    # `ci` runs them unencrypted, with the seeds that they name.
+    Check("sealed-scenarios", (SIMULATOR, SCENARIOS), uses=("package",), idle=f"{MUSTER} sim run Simulations --seed 1 --sealed"),
+    Check("large-scenarios", (SIMULATOR, "Tests/Soak/*.yaml"), uses=("package",), idle=f"{MUSTER} sim run Tests/Soak --seed 1"),
     installation("install-debian", "bookworm trixie"),
     installation("install-ubuntu", "noble", UBUNTU),
     adapter("nats", "newest"),
     upgrade("nats"),
     upgrade("kafka"),
-    day("nats", "faults", "bad"),
-    day("nats", "ordinary", "ordinary"),
+    day("nats", "faults", seed=7),
+    day("nats", "ordinary", seed=7),
     adapter("kafka"),
     adapter("rabbitmq", "4.2"),
     Check(
@@ -136,10 +141,10 @@ CHECKS = [
         f"""{PYTHON} Tests/Integration/Kubernetes "$IMAGE"/*-image.tar
         PATH="$PATH:$(echo "$PWD"/.build/kubernetes-*/bin | tr ' ' :)" Tests/Integration/check-kubernetes {MUSTER}""",
         uses=("package", "image"), requires=(NAMESPACES, MICROMAMBA, CGROUPS)),
-    day("kafka", "faults", "bad"),
-    day("kafka", "ordinary", "ordinary"),
-    day("rabbitmq", "faults", "bad"),
-    day("rabbitmq", "ordinary", "ordinary"),
+    day("kafka", "faults", seed=7),
+    day("kafka", "ordinary", seed=7),
+    day("rabbitmq", "faults", seed=7),
+    day("rabbitmq", "ordinary", seed=7),
 
     # These need builds of their own.
     Check(
@@ -148,16 +153,13 @@ CHECKS = [
     Check(
         "mutants", (SIMULATOR, SCENARIOS, "Tests/Mutants"),
         idle='make mutants; git diff -- Tests/Mutants | tee "$OUT/findings.patch"'),
+    Check("fuzz-corpus", (SIMULATOR, DECODERS, "Tests/Fuzz"), idle="Tests/Fuzz/run build", command="Tests/Fuzz/run replay"),
+    # These two share one.
+    Check("ci", (".",), ".ci/run", idle=f"{AS_IN_CI} make build-previous build-tests", requires=(NAMESPACES,), clone="ci"),
     Check(
-        "fuzz", (SIMULATOR, DECODERS, "Tests/Fuzz"), idle="Tests/Fuzz/run build", command='FUZZ_SEED=$SEED Tests/Fuzz/run fuzz 60'),
-    Check("readme", (TESTS,), f"git clean -ffdxq; make demo; {WITH_BROKER['nats']}; make test", clone="readme"),
-    Check(
-        "same-results", (SIMULATOR, SCENARIOS), f"make check-release MUSTER={MUSTER}", uses=("package",), clone="readme"),
-    Check("ci", (".",), ".ci/run", requires=(NAMESPACES,), clone="long"),
-    Check(
-        "long-tests", (TESTS, scripts("rabbitmq_versions.py")),
-        idle="CI=true make build-tests LONG=1",
-        command=f"{WITH_BROKER['nats']}; {WITH_BROKER['rabbitmq']}; CI=true make test LONG=1",
-        requires=(NAMESPACES, MICROMAMBA), clone="long"),
-    Check("swift-test", (TESTS,), idle="swift build --build-tests", command=f"{WITH_BROKER['nats']}; swift test", clone="plain"),
+        "same-results", (SIMULATOR, SCENARIOS), uses=("package",), clone="ci", idle=f"""{AS_IN_CI} make build-previous build-tests
+        for scenario in fault-swarm security/sealed-replay operations/orders-amid-faults; do
+            .build/debug/muster sim verify Simulations/$scenario.yaml --seed 7 --hashes "$OUT/hashes"
+            {MUSTER} sim verify Simulations/$scenario.yaml --seed 7 --compare "$OUT/hashes"
+        done"""),
 ]

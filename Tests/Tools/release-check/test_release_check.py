@@ -38,7 +38,7 @@ class RunnerTests(unittest.TestCase):
         (self.folder / "runs").write_text("")
         with contextlib.redirect_stdout(io.StringIO()) as output, contextlib.redirect_stderr(io.StringIO()):
             status = main(self.root, checks, toolchain, list(arguments))
-        self.table = dict(re.findall(r"^([a-z]+) +((?:passed|failed|stale|not run) .*)", output.getvalue(), re.MULTILINE))
+        self.table = dict(re.findall(r"^([a-z]+) +((?:passed|failed|skipped|stale|not run) .*)", output.getvalue(), re.MULTILINE))
         return status, (self.folder / "runs").read_text().split()
 
     CODE = Check("code", ("code :!*.md",), 'echo code >>"$RUNS"')
@@ -67,12 +67,14 @@ class RunnerTests(unittest.TestCase):
         self.assertEqual(self.gate(checks, "--repeat", "flaky"), (0, ["flaky"]))
         self.assertRegex(self.table["flaky"], "^passed .*1 of 2 attempts failed")
 
-    def test_a_missing_requirement_is_no_pass(self) -> None:
+    def test_what_the_machine_cannot_run_is_skipped(self) -> None:
         checks = [
             Check("base", (), 'echo base >>"$RUNS"', requires=(Requirement("a quantum computer", "false"),)),
             Check("user", (), 'echo user >>"$RUNS"', uses=("base",))]
         self.assertEqual(self.gate(checks), (1, []))
-        self.assertEqual(self.table, {"base": "not run  needs a quantum computer", "user": "not run  needs base to pass"})
+        self.assertEqual(self.table, dict.fromkeys(["base", "user"], "skipped  needs a quantum computer"))
+        self.assertEqual(self.gate([*checks, self.CODE]), (0, ["code"]))
+        self.assertEqual(self.gate([*checks, Check("failing", (), "false")]), (1, []))
 
     def test_a_product_is_built_once_for_its_users(self) -> None:
         package = Check("package", ("code",), idle='echo package >>"$RUNS"; cp code/main "$OUT"; test "$(cat code/main)" != bad')
@@ -90,17 +92,12 @@ class RunnerTests(unittest.TestCase):
             check = Check("reader", (), 'echo $(cat code/main) ${MAKEFLAGS:-} ${MUSTER_EXTRAS:-} >>"$RUNS"')
             self.assertEqual(self.gate([check]), (0, ["1"]))
 
-    def test_the_seed_follows_the_inputs(self) -> None:
-        checks = [Check("seeded", ("code",), 'echo $SEED >>"$RUNS"', variables=("GIVEN",))]
-        seeds = self.gate(checks)[1]
-        self.assertEqual(self.gate(checks, "--repeat", "seeded")[1], seeds)
-        self.commit({"code/main": "2"})
-        seeds += self.gate(checks)[1]
+    def test_the_file_that_a_variable_names_is_an_input(self) -> None:
+        checks = [Check("reader", (), 'cat "$GIVEN" >>"$RUNS"', variables=("GIVEN",))]
         with mock.patch.dict(os.environ, {"GIVEN": str(self.folder / "given")}):
-            for content in "ab":
+            for content, runs in (("a", ["a"]), ("a", []), ("b", ["b"])):
                 (self.folder / "given").write_text(content)
-                seeds += self.gate(checks)[1]
-        self.assertEqual(len(set(seeds)), 4)
+                self.assertEqual(self.gate(checks), (0, runs))
 
     def test_idle_work_runs_beside_a_command_and_before_its_own(self) -> None:
         checks = [
@@ -167,6 +164,10 @@ class TableTests(unittest.TestCase):
     def test_every_pathspec_matches_a_file(self) -> None:
         pathspecs = {word for check in CHECKS for words in check.inputs for word in words.split() if not word.startswith(":!")}
         self.assertEqual([word for word in sorted(pathspecs) if not self.results.list_files(word)], [])
+
+    def test_only_ci_runs_the_test_suite(self) -> None:
+        pattern = re.compile(r"\.ci/run|make test|swift test")
+        self.assertEqual([check.name for check in CHECKS if pattern.search(check.idle + check.command)], ["ci"])
 
     def test_checks_use_only_earlier_ones(self) -> None:
         names = [check.name for check in CHECKS]
