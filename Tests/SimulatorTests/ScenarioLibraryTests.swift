@@ -15,21 +15,7 @@ enum ScenarioLibrary {
 
     static let names = files.map { $0.deletingPathExtension().lastPathComponent }.sorted()
 
-    /// The files that take five seconds or more without optimisation, two thirds of the total time. `make release-check`
-    /// runs three seeds of these and of all others.
-    static let large: Set<String> = [
-        "broker-opens-late", "cancel-in-mid-copy", "capacity-change", "coordinator-killed-after-each-step",
-        "coordinator-killed-before-each-step", "coordinator-returns-in-outage", "drain-with-deadline", "flap-half-hour",
-        "join-storm", "lost-one-by-one", "new-broker-in-turn", "orders-amid-faults", "pause-and-resume", "rollback",
-        "rollback-amid-loss", "rollback-at-restart", "rolling-restart-slow", "source-dies-mid-copy", "stale-epoch",
-        "suspect-storm",
-        "target-dies-mid-copy", "topic-constraints", "two-coordinators", "voters-restart-in-outage", "weights-in-turn",
-        "zone-loss", "zone-loss-confirmed",
-    ]
-
-    static let small = names.filter { !large.contains($0) }
-
-    /// Some of each family, for runs without the long tests.
+    /// Some of each family. `.ci/run` runs all files, with all the seeds that they name.
     static let sample = [
         "single-crash", "partition-heals", "graceful-leave", "coordinator-death", "last-replica-is-copied",
         "copy-would-stop-writes",
@@ -51,7 +37,7 @@ enum ScenarioLibrary {
 
 @Suite struct ScenarioLibraryTests {
     @Test func theFilesAreFound() {
-        #expect(ScenarioLibrary.names.count > 100 && ScenarioLibrary.large.isSubset(of: ScenarioLibrary.names))
+        #expect(ScenarioLibrary.names.count > 100)
     }
 
     /// Commands find a scenario by its name, in whichever folder it is.
@@ -69,9 +55,10 @@ enum ScenarioLibrary {
         #expect(Set(lines.map { String($0[1]) }).subtracting(ScenarioLibrary.names) == [])
     }
 
-    @Test(arguments: Requirement.isLong ? ScenarioLibrary.small : ScenarioLibrary.sample)
+    @Test(arguments: ScenarioLibrary.sample)
     func holds(name: String) throws {
-        let report = Simulation.run(try ScenarioLibrary.scenario(name), seed: 1)
+        let scenario = try ScenarioLibrary.scenario(name)
+        let report = Simulation.run(scenario, seed: try #require(scenario.seeds.first))
         #expect(report.passed, "\(report)")
         #expect(!report.expectations.isEmpty)
     }

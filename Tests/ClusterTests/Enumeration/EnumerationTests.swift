@@ -10,7 +10,7 @@ import Testing
         for count in 1...2 { check(partitions(of: kind, replicas: count)) }
     }
 
-    @Test(.enabled(if: Requirement.isCI || Requirement.isLong), arguments: ModelPartition.Kind.allCases, 3...5)
+    @Test(.long, arguments: ModelPartition.Kind.allCases, 3...5)
     func upToFiveReplicas(kind: ModelPartition.Kind, count: Int) {
         check(partitions(of: kind, replicas: count))
     }
