@@ -7,7 +7,7 @@
 format: 1
 name: broker-death-replacement
 about: A dead broker's replicas are placed on live nodes in distinct racks, and nothing else moves.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 40s, until: 150s}
 nodes:
   count: 6

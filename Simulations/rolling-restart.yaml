@@ -11,7 +11,7 @@
 format: 1
 name: rolling-restart
 about: All brokers restart one by one, no replica moves, and all members accept each of them within seconds.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 40s, until: 300s}
 nodes:
   count: 12

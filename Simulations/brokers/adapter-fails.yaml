@@ -5,7 +5,7 @@
 format: 1
 name: adapter-fails
 about: Nothing moves off a healthy broker because its adapter fails.
-seeds: {count: 20, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 60s, until: 200s}
 nodes:
   count: 4

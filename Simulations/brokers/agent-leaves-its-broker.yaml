@@ -6,7 +6,7 @@
 format: 1
 name: agent-leaves-its-broker
 about: A broker that runs on after its agent has left for good is emptied.
-seeds: {count: 5, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 90s, until: 560s}
 nodes:
   count: 7

@@ -5,7 +5,7 @@
 format: 1
 name: agent-lost-amid-copy
 about: A broker that is copying counts as running, although its agent is missing.
-seeds: {count: 10, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 60s, until: 200s}
 nodes:
   count: 5

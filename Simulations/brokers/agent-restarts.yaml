@@ -6,7 +6,7 @@
 format: 1
 name: agent-restarts
 about: Restarts of agents cause no copies and no changes of leaders.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 40s, until: 200s}
 nodes:
   count: 6

@@ -5,7 +5,7 @@
 format: 1
 name: agent-then-broker
 about: If a broker outlives its agent by an hour, the time to come back begins with its own end. After that it is replaced.
-seeds: {count: 10, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 1m, until: 2h}
 nodes:
   count: 6

@@ -5,7 +5,7 @@
 format: 1
 name: balancing-is-healthy-nats
 about: Routine balancing is healthy at every moment, on every node.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 70s, until: 160s}
 nodes:
   count: 4

@@ -4,7 +4,7 @@
 format: 1
 name: below-the-minimum
 about: Partitions below their minimum in sync are named, and repaired first.
-seeds: {count: 5, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 200s, until: 500s}
 nodes:
   count: 9

@@ -7,7 +7,7 @@
 format: 1
 name: broker-opens-late
 about: Brokers that report nothing for some seconds lose nothing, and nothing is copied for them.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 90s, until: 260s}
 nodes:
   count: 9

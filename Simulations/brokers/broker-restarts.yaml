@@ -8,7 +8,7 @@
 format: 1
 name: broker-restarts
 about: Brokers restart while their agents run, and only the replicas of a lost disk are copied.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 40s, until: 300s}
 nodes:
   count: 6

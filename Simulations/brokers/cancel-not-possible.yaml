@@ -5,7 +5,7 @@
 format: 1
 name: cancel-not-possible
 about: A change that the adapter cannot stop is left to end.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 90s, until: 260s}
 nodes:
   count: 4

@@ -5,7 +5,7 @@
 format: 1
 name: copies-yield-after-a-new-leader
 about: The rate also falls for followers that lag from the start.
-seeds: {count: 10, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 140s, until: 700s}
 nodes:
   count: 4

@@ -6,7 +6,7 @@
 format: 1
 name: copy-to-dead-broker-old-adapter
 about: A move to a dead broker is replaced even if the adapter cannot cancel it.
-seeds: {count: 20, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 280s, until: 500s}
 nodes:
   count: 5

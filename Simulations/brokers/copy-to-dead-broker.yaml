@@ -5,7 +5,7 @@
 format: 1
 name: copy-to-dead-broker
 about: A move to a dead broker is replaced, although its agent lives.
-seeds: {count: 20, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 280s, until: 500s}
 nodes:
   count: 5

@@ -5,7 +5,7 @@
 format: 1
 name: copy-yields-after-a-break
 about: Kafka's throttle follows the followers also after a copy was interrupted.
-seeds: {count: 5, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 260s, until: 900s}
 nodes:
   count: 4

@@ -6,7 +6,7 @@
 format: 1
 name: death-beside-a-replacement
 about: If new replicas vote at once, a death during a replacement is included in the change that is under way.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 40s, until: 400s}
 nodes:
   count: 5

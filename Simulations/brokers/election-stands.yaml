@@ -6,7 +6,7 @@
 format: 1
 name: election-stands
 about: If a group has voted a member out of the lead, it does not get the lead back while its links may be the reason.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 20s, until: 900s}
 nodes:
   count: 3

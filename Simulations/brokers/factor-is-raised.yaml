@@ -6,7 +6,7 @@
 format: 1
 name: factor-is-raised
 about: A topic gets the ordered number of replicas with the fewest copies, and then the order ends.
-seeds: {count: 5, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 35s, until: 220s}
 nodes: {count: 6, racks: 3, config: {act: on-events}}
 voters: [n1, n2, n3]

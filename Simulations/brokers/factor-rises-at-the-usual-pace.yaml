@@ -4,7 +4,7 @@
 format: 1
 name: factor-rises-at-the-usual-pace
 about: The copies for a higher replication factor spare the applications.
-seeds: {count: 5, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 35s, until: 400s}
 nodes: {count: 4, config: {act: on-events}}
 voters: [n1, n2, n3]

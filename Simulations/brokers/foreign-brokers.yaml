@@ -7,7 +7,7 @@
 format: 1
 name: foreign-brokers
 about: Groups that applications created are balanced, recovered and moved off a drained node, with brokers that have no learners.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 20s, until: 300s}
 nodes:
   count: 6

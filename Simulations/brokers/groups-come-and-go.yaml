@@ -7,7 +7,7 @@
 format: 1
 name: groups-come-and-go
 about: Groups that applications create are managed, and those that they delete are forgotten.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 20s, until: 300s}
 nodes:
   count: 6

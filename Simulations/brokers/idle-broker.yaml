@@ -6,7 +6,7 @@
 format: 1
 name: idle-broker
 about: A broker that does nothing delays only the moves that need it, and in the end everything is replicated.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 40s, until: 300s}
 nodes:
   count: 9

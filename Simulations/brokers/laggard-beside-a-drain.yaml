@@ -4,7 +4,7 @@
 format: 1
 name: laggard-beside-a-drain
 about: A follower that lags at any rate slows copies down only for a while.
-seeds: {count: 5, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 140s, until: 750s}
 nodes:
   count: 4

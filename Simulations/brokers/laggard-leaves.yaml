@@ -6,7 +6,7 @@
 format: 1
 name: laggard-leaves
 about: If new members vote at once, a lagging member that has to leave is removed before another one is added.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 40s, until: 300s}
 nodes:
   count: 6

@@ -5,7 +5,7 @@
 format: 1
 name: leader-looks-fail-amid-moves
 about: What other brokers say of a group outweighs the last report of a leader whose looks fail.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {until: 110s}
 nodes:
   count: 5

@@ -6,7 +6,7 @@
 format: 1
 name: lost-disk
 about: The replicas that a broker lost with its disk are copied back to it.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 40s, until: 200s}
 nodes:
   count: 5

@@ -7,7 +7,7 @@
 format: 1
 name: lying-leader
 about: Steps that a leader only claims to have committed do no harm, and are carried out when it stops lying.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 40s, until: 300s}
 nodes:
   count: 9

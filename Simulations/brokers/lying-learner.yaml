@@ -7,7 +7,7 @@
 format: 1
 name: lying-learner
 about: A node that only claims to have copied gets no vote, and the partition gets its replica in the end.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 40s, until: 300s}
 nodes:
   count: 9

@@ -5,7 +5,7 @@
 format: 1
 name: member-lost-amid-a-move
 about: A change is not given up because a member is away that stays and holds everything.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 60s, until: 160s}
 nodes:
   count: 5

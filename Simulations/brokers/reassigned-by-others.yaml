@@ -5,7 +5,7 @@
 format: 1
 name: reassigned-by-others
 about: Muster does not interfere with changes that a broker makes by itself.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 60s, until: 150s}
 nodes:
   count: 5

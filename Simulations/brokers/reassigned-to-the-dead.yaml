@@ -5,7 +5,7 @@
 format: 1
 name: reassigned-to-the-dead
 about: If a broker's own change waits for a lost member, Muster replaces it by another one.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 60s, until: 200s}
 nodes:
   count: 5

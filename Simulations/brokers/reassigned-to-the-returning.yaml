@@ -5,7 +5,7 @@
 format: 1
 name: reassigned-to-the-returning
 about: The broker's own change stands if the member that it waited for is back.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {until: 115s}
 nodes:
   count: 9

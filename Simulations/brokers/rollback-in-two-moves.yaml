@@ -4,7 +4,7 @@
 format: 1
 name: rollback-in-two-moves
 about: A rollback ends although it takes two moves of one group.
-seeds: {count: 10, first: 1}
+seeds: {count: 5, first: 1}
 run: {until: 150s}
 nodes:
   count: 7

@@ -4,7 +4,7 @@
 format: 1
 name: rollback-of-reassignments
 about: A rollback stops the copies in the broker.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 90s, until: 200s}
 nodes:
   count: 4

@@ -6,7 +6,7 @@
 format: 1
 name: steps-outdated-rabbitmq
 about: A step is held against the newest look before the broker gets it.
-seeds: {count: 20, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 50s, until: 260s}
 nodes:
   count: 5

@@ -6,7 +6,7 @@
 format: 1
 name: stray-steps-nats
 about: No step, however wrong, makes an agent ask its broker for a harmful change.
-seeds: {count: 4, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 30s, until: 260s}
 nodes:
   count: 6

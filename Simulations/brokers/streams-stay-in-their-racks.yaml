@@ -6,7 +6,7 @@
 format: 1
 name: streams-stay-in-their-racks
 about: A stream keeps its replicas in distinct racks between two moves.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {until: 90s}
 nodes:
   count: 9

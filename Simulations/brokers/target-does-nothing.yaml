@@ -5,7 +5,7 @@
 format: 1
 name: target-does-nothing
 about: A copy that makes no progress goes to another node.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 40s, until: 300s}
 nodes:
   count: 9

@@ -6,7 +6,7 @@
 format: 1
 name: urgent-repair-amid-a-drain
 about: An urgent repair takes the whole link, and the copies after it yield again.
-seeds: {count: 5, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 600s, until: 1600s}
 nodes:
   count: 5

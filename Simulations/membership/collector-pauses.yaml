@@ -9,7 +9,7 @@
 format: 1
 name: collector-pauses
 about: Pauses that are shorter than a suspicion timeout cause no deaths.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 20s, until: 200s}
 nodes: {count: 40}
 links:

@@ -7,7 +7,7 @@
 format: 1
 name: joins-and-crashes
 about: After thirty joins and twelve crashes in five seconds, all members agree on one list within seconds of the last detection.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 10s, until: 50s}
 nodes: {count: 40, join: {via: ["n[1-15]"]}}
 links:

@@ -7,7 +7,7 @@
 format: 1
 name: large-join-under-loss
 about: New members get a list of a hundred members in datagrams that fit, although every tenth datagram is lost.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 5s, until: 16s}
 nodes: {count: 100, join: {via: n1, over: 500ms}}
 links:

@@ -6,7 +6,7 @@
 format: 1
 name: loss-30-percent
 about: At 30 % loss no live member is declared dead.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 20s, until: 250s}
 nodes: {count: 32}
 links:

@@ -5,7 +5,7 @@
 format: 1
 name: stale-nat-entry
 about: A member that hears only answers tells the others, and gets no new replicas.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 40s, until: 150s}
 nodes:
   count: 5

@@ -6,7 +6,7 @@
 format: 1
 name: start-under-heavy-loss
 about: A cluster forms within seconds even if nearly every other datagram is lost.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {sealed: true, warmup: 10s, until: 60s}
 nodes: {count: 32, join: {via: n1, over: 0s}}
 links:

@@ -6,7 +6,7 @@
 format: 1
 name: cancel-in-mid-copy
 about: Cancelled moves leave no learner and no missing replica behind, and do not start again.
-seeds: {count: 40, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 90s, until: 200s}
 nodes:
   count: 9

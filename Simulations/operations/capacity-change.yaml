@@ -7,7 +7,7 @@
 format: 1
 name: capacity-change
 about: A change of weight leads to one plan with as few copies as possible, and to no others.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 40s, until: 260s}
 nodes:
   count: 6

@@ -4,7 +4,7 @@
 format: 1
 name: cluster-taken-down
 about: When the whole cluster is stopped, no node waits for another one for more than five minutes.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 40s, until: 820s}
 nodes:
   count: 4

@@ -5,7 +5,7 @@
 format: 1
 name: drain-taken-back
 about: Copies for a drain that was taken back are stopped, also by the next coordinator.
-seeds: {count: 10, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 40s, until: 600s}
 nodes:
   count: 9

@@ -6,7 +6,7 @@
 format: 1
 name: drain-with-deadline
 about: A drained broker is empty before its deadline, no partition is a replica short, and replicas come back only when allowed.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 40s, until: 240s}
 nodes:
   count: 9

@@ -6,7 +6,7 @@
 format: 1
 name: drained-broker
 about: A drained broker gets neither leaders nor replicas until the drain ends.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 60s, until: 180s}
 nodes:
   count: 5

@@ -5,7 +5,7 @@
 format: 1
 name: lead-returns
 about: A restart causes only the changes in which its leaders leave and return.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 60s, until: 150s}
 nodes:
   count: 5

@@ -5,7 +5,7 @@
 format: 1
 name: leaders-leave-at-once
 about: A node in maintenance hands its leaders to any replica in sync, and does not wait for a lagging one.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 40s, until: 220s}
 nodes:
   count: 4

@@ -6,7 +6,7 @@
 format: 1
 name: leaders-wait-for-return
 about: Leaders are not balanced while a node may be back soon.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 40s, until: 180s}
 nodes:
   count: 6

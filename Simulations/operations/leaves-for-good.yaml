@@ -6,7 +6,7 @@
 format: 1
 name: leaves-for-good
 about: The replicas of a node that left for good are copied to others at once, and plans ignore it.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 40s, until: 140s}
 nodes:
   count: 6

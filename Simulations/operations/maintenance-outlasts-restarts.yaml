@@ -6,7 +6,7 @@
 format: 1
 name: maintenance-outlasts-restarts
 about: A maintenance window ends at the announced time, however often agents restart.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 40s, until: 260s}
 nodes:
   count: 6

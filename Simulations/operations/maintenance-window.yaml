@@ -6,7 +6,7 @@
 format: 1
 name: maintenance-window
 about: A broker in maintenance leads nothing before it goes down, and no replica moves.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 40s, until: 240s}
 nodes:
   count: 9

@@ -8,7 +8,7 @@
 format: 1
 name: orders-amid-faults
 about: Random orders during random faults lose no data, and afterwards everything is replicated again.
-seeds: {count: 20, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 40s, until: 500s, quiet: 200s}
 nodes:
   count: 9

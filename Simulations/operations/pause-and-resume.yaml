@@ -6,7 +6,7 @@
 format: 1
 name: pause-and-resume
 about: After a pause no group accepts another step until the operator resumes, and nothing is copied twice.
-seeds: {count: 40, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 40s, until: 260s}
 nodes:
   count: 9

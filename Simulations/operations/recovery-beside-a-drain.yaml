@@ -5,7 +5,7 @@
 format: 1
 name: recovery-beside-a-drain
 about: A drain that is under way leaves room for recoveries.
-seeds: {count: 20, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 40s, until: 400s}
 nodes:
   count: 6

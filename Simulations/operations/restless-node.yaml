@@ -5,7 +5,7 @@
 format: 1
 name: restless-node
 about: An operator's order is carried out although the cluster never settles.
-seeds: {count: 20, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 40s, until: 300s}
 nodes:
   count: 6

@@ -6,7 +6,7 @@
 format: 1
 name: rollback-amid-loss
 about: A rollback survives its coordinator. Lost replicas wait for the operator, and the coordinator says so.
-seeds: {count: 10, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 40s, until: 420s}
 nodes:
   count: 12

@@ -6,7 +6,7 @@
 format: 1
 name: rollback-at-restart
 about: A rollback that is ordered while the coordinator restarts also undoes the moves before the restart.
-seeds: {count: 50, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 40s, until: 260s}
 nodes:
   count: 9

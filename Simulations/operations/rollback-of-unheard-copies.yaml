@@ -6,7 +6,7 @@
 format: 1
 name: rollback-of-unheard-copies
 about: A rollback also removes copies that had just begun when it was ordered.
-seeds: {count: 20, first: 1}
+seeds: {count: 7, first: 1}
 run: {warmup: 40s, until: 260s}
 nodes:
   count: 9

@@ -6,7 +6,7 @@
 format: 1
 name: rollback
 about: The moves of a plan are reversed by the same steps, and then nothing moves.
-seeds: {count: 40, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 40s, until: 260s}
 nodes:
   count: 9

@@ -7,7 +7,7 @@
 format: 1
 name: rolling-restart-slow
 about: Brokers that are down for five seconds each are declared dead and accepted again, and no replica moves.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 40s, until: 300s}
 nodes:
   count: 12

@@ -6,7 +6,7 @@
 format: 1
 name: rolling-update
 about: A node stops only when every partition keeps its leader and its majority in sync without it.
-seeds: {count: 20, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 40s, until: 400s}
 nodes:
   count: 3

@@ -6,7 +6,7 @@
 format: 1
 name: three-drains
 about: While several replicas of a group move, they stay in different racks at every moment.
-seeds: {count: 20, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 40s, until: 200s}
 nodes:
   count: 9

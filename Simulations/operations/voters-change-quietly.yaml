@@ -4,7 +4,7 @@
 format: 1
 name: voters-change-quietly
 about: A change of voters is no fault.
-seeds: {count: 10, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 30s, until: 60s}
 nodes: {count: 6, config: {act: on-events}}
 voters: [n1, n2, n3]

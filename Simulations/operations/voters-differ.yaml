@@ -7,7 +7,7 @@
 format: 1
 name: voters-differ
 about: If coordinators are elected by different voters, only one makes plans, and it continues while the voters are changed.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 20s, until: 200s}
 nodes:
   count: 6

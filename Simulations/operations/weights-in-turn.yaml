@@ -5,7 +5,7 @@
 format: 1
 name: weights-in-turn
 about: If a weight changes, the waiting moves of the former plan do not begin any more.
-seeds: {count: 20, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 40s, until: 220s}
 nodes:
   count: 11

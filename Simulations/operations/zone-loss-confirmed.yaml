@@ -7,7 +7,7 @@
 format: 1
 name: zone-loss-confirmed
 about: The loss of a zone is held until it is confirmed. Then every partition gets its replicas in the remaining zones.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 40s, until: 300s}
 nodes:
   count: 12

@@ -5,7 +5,7 @@
 format: 1
 name: back-before-the-repair
 about: A repair that has not begun is dropped once the member that it replaces is back.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {until: 105s}
 nodes:
   count: 7

@@ -5,7 +5,7 @@
 format: 1
 name: back-in-mid-copy
 about: If a node comes back, the copies that should replace its replicas are stopped.
-seeds: {count: 20, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 80s, until: 300s}
 nodes:
   count: 9

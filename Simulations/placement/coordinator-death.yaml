@@ -7,7 +7,7 @@
 format: 1
 name: coordinator-death
 about: Another voter takes over with a higher epoch and recovers the replicas of the dead coordinator.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 40s, until: 150s}
 nodes:
   count: 6

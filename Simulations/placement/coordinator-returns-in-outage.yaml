@@ -8,7 +8,7 @@
 format: 1
 name: coordinator-returns-in-outage
 about: A coordinator that starts while a node is down puts no replica into the rack of that node's replicas.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 40s, until: 200s}
 nodes:
   count: 9

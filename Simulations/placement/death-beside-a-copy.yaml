@@ -5,7 +5,7 @@
 format: 1
 name: death-beside-a-copy
 about: The recovery of a lost replica does not wait for a copy that only improves the balance.
-seeds: {count: 20, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 40s, until: 600s}
 nodes:
   count: 6

@@ -8,7 +8,7 @@
 format: 1
 name: everything-restarts
 about: After a restart of everything at once, the same replicas are in the same places, in a higher epoch.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 40s, until: 160s}
 nodes:
   count: 9

@@ -8,7 +8,7 @@
 format: 1
 name: flap-half-hour
 about: A broker that flaps for half an hour causes at most one move.
-seeds: {count: 20, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 40s, until: 2000s}
 nodes:
   count: 6

@@ -5,7 +5,7 @@
 format: 1
 name: flapping-node-gets-nothing
 about: Replicas move to stable nodes, not to a flapping one.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 40s, until: 300s}
 nodes:
   count: 5

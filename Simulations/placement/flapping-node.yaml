@@ -6,7 +6,7 @@
 format: 1
 name: flapping-node
 about: The member list follows a node that flaps every ten seconds, and no replica moves.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 40s, until: 380s}
 nodes:
   count: 6

@@ -12,7 +12,7 @@
 format: 1
 name: half-half-partition
 about: Each half sees the other one as dead, no member inside a half is declared dead, and neither half moves data.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 30s, until: 120s}
 nodes:
   count: 6

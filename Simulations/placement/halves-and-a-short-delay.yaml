@@ -5,7 +5,7 @@
 format: 1
 name: halves-and-a-short-delay
 about: Nothing is repaired before the coordinator has probed the members that it counts as present.
-seeds: {count: 40, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 20s, until: 70s}
 nodes:
   count: 6

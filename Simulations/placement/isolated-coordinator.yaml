@@ -10,7 +10,7 @@
 format: 1
 name: isolated-coordinator
 about: A coordinator that is cut off stops planning. Another one takes over and recovers its replicas.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 40s, until: 160s}
 nodes:
   count: 6

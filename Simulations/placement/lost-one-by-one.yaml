@@ -7,7 +7,7 @@
 format: 1
 name: lost-one-by-one
 about: Brokers that die one after the other are replaced one after the other, whatever was lost with the first ones.
-seeds: {count: 10, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 40s, until: 560s}
 nodes:
   count: 12

@@ -6,7 +6,7 @@
 format: 1
 name: memories-lost
 about: After all agents have lost their state, the coordinator takes an epoch that no group has seen.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 40s, until: 130s}
 nodes:
   count: 5

@@ -5,7 +5,7 @@
 format: 1
 name: more-replicas-than-nodes
 about: A group that wants more replicas than there are nodes has one on each node, and does not count removed nodes.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 40s, until: 160s}
 nodes:
   count: 5

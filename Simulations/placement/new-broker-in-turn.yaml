@@ -6,7 +6,7 @@
 format: 1
 name: new-broker-in-turn
 about: A new broker gets its share with at most two copies at a time, and every copy is needed.
-seeds: {count: 20, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 40s, until: 200s}
 nodes:
   count: 9

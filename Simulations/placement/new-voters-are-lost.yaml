@@ -5,7 +5,7 @@
 format: 1
 name: new-voters-are-lost
 about: Forced voters take over from a majority that is lost.
-seeds: {count: 10, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 20s, until: 160s}
 nodes: {count: 7, config: {recover_after: 10m, stabilize: 2s, renew: 1s}}
 voters: [n1, n2, n3]

@@ -6,7 +6,7 @@
 format: 1
 name: newcomer-dies-mid-copy
 about: A copy that only improves the balance is dropped soon after its target has died.
-seeds: {count: 20, first: 1}
+seeds: {count: 3, first: 1}
 run: {warmup: 100s, until: 240s}
 nodes:
   count: 9

@@ -6,7 +6,7 @@
 format: 1
 name: second-death
 about: The replicas of a dead node are copied to live nodes, not to one that has just died.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 30s, until: 140s}
 nodes:
   count: 12

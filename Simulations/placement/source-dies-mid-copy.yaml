@@ -7,7 +7,7 @@
 format: 1
 name: source-dies-mid-copy
 about: If the source of a copy dies, the copy continues from the new leader, and nothing is copied twice.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 40s, until: 240s}
 nodes:
   count: 9

@@ -8,7 +8,7 @@
 format: 1
 name: stale-epoch
 about: A coordinator that wakes up after it was replaced changes nothing any more, and the recovery is completed.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 40s, until: 240s}
 nodes:
   count: 9

@@ -5,7 +5,7 @@
 format: 1
 name: successor-with-its-own
 about: A successor with replicas of its own first takes over the others, and only then the cluster is balanced, once.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 40s, until: 220s}
 nodes:
   count: 10

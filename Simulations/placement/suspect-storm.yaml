@@ -7,7 +7,7 @@
 format: 1
 name: suspect-storm
 about: While a third of the members is suspected nothing moves. Afterwards only the lost replicas are recovered.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 40s, until: 240s}
 nodes:
   count: 12

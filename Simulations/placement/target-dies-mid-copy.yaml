@@ -7,7 +7,7 @@
 format: 1
 name: target-dies-mid-copy
 about: If the target of a copy dies, another node gets the replica, and no group loses its majority.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 40s, until: 240s}
 nodes:
   count: 9

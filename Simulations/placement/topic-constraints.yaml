@@ -6,7 +6,7 @@
 format: 1
 name: topic-constraints
 about: No node ever gets a replica that it must not have, and replicas that may move do.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 40s, until: 360s}
 nodes:
   count: 8

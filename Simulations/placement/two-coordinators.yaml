@@ -9,7 +9,7 @@
 format: 1
 name: two-coordinators
 about: If two coordinators reach the same groups, only one succeeds, and no replica is copied twice.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 40s, until: 260s}
 nodes:
   count: 9

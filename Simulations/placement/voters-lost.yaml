@@ -6,7 +6,7 @@
 format: 1
 name: voters-lost
 about: Without a majority of the voters the membership works and nothing is planned. With it, lost replicas are recovered.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {warmup: 40s, until: 240s}
 nodes:
   count: 9

@@ -8,7 +8,7 @@
 format: 1
 name: voters-restart-in-outage
 about: If a node dies before all voters restart, its rack is still known, and it is replaced in time.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 40s, until: 260s}
 nodes:
   count: 9

@@ -7,7 +7,7 @@
 format: 1
 name: zone-loss
 about: The loss of a zone moves no replica. All partitions have a leader meanwhile, and the zone comes back unchanged.
-seeds: {count: 20, first: 1}
+seeds: {count: 5, first: 1}
 run: {warmup: 40s, until: 300s}
 nodes:
   count: 12

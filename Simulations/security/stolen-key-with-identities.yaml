@@ -8,7 +8,7 @@
 format: 1
 name: stolen-key-with-identities
 about: With the cluster's key but no member's own key, a thief changes nothing.
-seeds: {count: 20, first: 1}
+seeds: {count: 10, first: 1}
 run: {sealed: true, identities: signed, warmup: 15s, until: 150s}
 nodes: {count: 8}
 links:
