@@ -5,7 +5,7 @@ format: 1
 name: roll-learns-of-late-restarts
 about: Later turns wait for their brokers once one has restarted late.
 seeds: {count: 3, first: 1}
-run: {warmup: 35s, until: 100s}
+run: {warmup: 35s, until: 110s}
 nodes: {count: 5, config: {act: on-events}}
 voters: [n1, n2, n3]
 topics:
