@@ -96,8 +96,8 @@ public struct ClusterConfiguration: Hashable, Codable, Sendable {
     }
     /// How long the load must be uneven before it is balanced, with ``Balance/load``.
     public var balanceAfter: Nanoseconds {
-        get { storedBalanceAfter ?? LoadTrigger.usualPatience }
-        set { storedBalanceAfter = newValue == LoadTrigger.usualPatience ? nil : newValue }
+        get { storedBalanceAfter ?? Self.usualBalanceAfter }
+        set { storedBalanceAfter = newValue == Self.usualBalanceAfter ? nil : newValue }
     }
     /// Patterns for the names of topics that balancing leaves alone, as in ``managedPatterns``. They are still repaired
     /// and drained.
@@ -115,6 +115,7 @@ public struct ClusterConfiguration: Hashable, Codable, Sendable {
     private var storedAct: Act?
     private var storedBalance: Balance?
     private var storedBalanceAfter: Nanoseconds?
+    package static let usualBalanceAfter: Nanoseconds = .seconds(30 * 60)
     private var storedUnbalancedPatterns: [String]?
     private var storedScale: Scale?
 

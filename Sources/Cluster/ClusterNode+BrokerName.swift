@@ -39,7 +39,7 @@ extension ClusterNode {
         change(&attributes)
         if attributes.troubles != former.troubles || attributes.facts != former.facts {
             guard !isSilent else { return }
-            if !everybodyReads(version: ClusterNode.evidenceVersion) {
+            if !everybodyReads(version: ProtocolVersion.evidence) {
                 (attributes.troubles, attributes.facts) = (NodeAttributes.Troubles(), BrokerFacts())
             }
         }

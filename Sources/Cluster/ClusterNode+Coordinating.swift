@@ -2,9 +2,6 @@ package import SWIM
 
 /// Runs this node's coordinator, and publishes what it decides.
 extension ClusterNode {
-    /// The first protocol version in which members read a step's goal.
-    static let goalVersion = 4
-
     /// Begins a tick, if that is due. On a small cluster it ends at once.
     mutating func advanceCoordinator(at now: Instant, into effects: inout ClusterEffects) {
         guard coordinator != nil, let deadline = coordinator?.deadline, deadline <= now else { return }
@@ -59,7 +56,7 @@ extension ClusterNode {
             coordinator!.inherited.update(to: newestPlan())
         }
         let (voters, majority) = (election.electorate.compactMap { $0 }, election.candidate.majority)
-        let isCurrent = everybodyReads(version: ClusterNode.evidenceVersion)
+        let isCurrent = everybodyReads(version: ProtocolVersion.evidence)
         let own = witness.memory.creators
         let others = replication.state.creators(rememberedBy: 1, of: voters)
         coordinator!.situation.creators = own + others.filter { !own.contains($0) }
@@ -108,8 +105,8 @@ extension ClusterNode {
     private func audience(force: Bool) -> CoordinatorTick.Audience {
         let floor = force ? nil : replication.state.owner(local)?.tenure?.floor
         return CoordinatorTick.Audience(
-            readsGoals: everybodyReads(version: ClusterNode.goalVersion) && !Mutant.keepsGoalsToItself.isActive,
-            readsRefusals: everybodyReads(version: ClusterNode.evidenceVersion),
+            readsGoals: everybodyReads(version: ProtocolVersion.goal) && !Mutant.keepsGoalsToItself.isActive,
+            readsRefusals: everybodyReads(version: ProtocolVersion.evidence),
             floor: floor ?? replication.state.lastVersion)
     }
 }

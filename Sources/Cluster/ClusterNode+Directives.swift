@@ -62,7 +62,8 @@ extension ClusterNode {
         guard !isSilent else { return }
         let needed = Mutant.keepsTopics.isActive ? NodeAttributes.firstProtocolVersion : orders.directives.firstVersion
         let versions = [
-            Self.rebootVersion, Self.restartVersion, Self.standingVersion, Self.evidenceVersion, Self.topicVersion,
+            ProtocolVersion.reboot, ProtocolVersion.restart, ProtocolVersion.standing, ProtocolVersion.evidence,
+            ProtocolVersion.topic,
         ]
         let version = versions.first { $0 <= needed && everybodyReads(version: $0) }
         let pages = orders.takePages(

@@ -83,4 +83,11 @@ extension ClusterNode {
 
     /// The directive that applies to a node, as far as this node knows; nil if there is none.
     package func order(for name: String, at now: Instant) -> Directive? { orders.directives.order(for: name, at: now) }
+
+    /// What this node knows of each member's agent and broker.
+    ///
+    /// - Complexity: O(members)
+    var nodeStandings: NodeStandings {
+        NodeStandings(membership, replication.state, witness.voterObservations.agentless)
+    }
 }

@@ -52,7 +52,7 @@ extension ClusterNode {
     }
 
     private mutating func publishMemory(force: Bool = false, at now: Instant) {
-        let withCreators = !witness.memory.creators.isEmpty && everybodyReads(version: ClusterNode.evidenceVersion)
+        let withCreators = !witness.memory.creators.isEmpty && everybodyReads(version: ProtocolVersion.evidence)
         let pages = witness.takeMemoryPages(
             withCreators: withCreators, lastVersion: replication.state.lastVersion, force: force)
         replication.publish(pages, at: now)

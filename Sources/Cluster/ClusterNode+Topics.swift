@@ -59,7 +59,7 @@ extension ClusterNode {
                 rule: "no-voters", text: "no voters are configured in 'cluster.voters', so no node can place topics")
         }
         if let refusalToAct { return refusalToAct }
-        if let reader = firstReader(below: ClusterNode.topicVersion) {
+        if let reader = firstReader(below: ProtocolVersion.topic) {
             return Reason(
                 rule: "older-release",
                 text: "\(reader) runs an older release, which does not support 'muster topics set': upgrade it first")
@@ -87,8 +87,6 @@ extension ClusterNode {
         return nil
     }
 
-    /// The first protocol version in which members read agreed topics.
-    static let topicVersion = 3
     /// How long an encoded topic may be: the rest of the entry is for stamp, author and age.
     private static let longestTopic = StateEntry.largestValue - 64
 

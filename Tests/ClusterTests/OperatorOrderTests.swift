@@ -43,7 +43,7 @@ import Testing
 
     @Test func votersStayWhileAMemberIsTooOld() throws {
         let harness = try ReplacementTests.settled(seed: 306)
-        for (version, rule) in [(ClusterNode.standingVersion - 1, "older-release"), (ClusterNode.standingVersion, nil)]
+        for (version, rule) in [(ProtocolVersion.standing - 1, "older-release"), (ProtocolVersion.standing, nil)]
         {
             harness.nodes[4].brain.describeItself(at: harness.now) { $0.protocolVersion = version }
             harness.run(for: .seconds(3))

@@ -99,7 +99,7 @@ import Testing
         }
         let restored = RunningTimes(restored: RunningTimes(directives: records).bytes(at: now)).directives
         #expect(restored.map(\.content) == [contents[2], contents[0], contents[1]])
-        #expect(DirectiveRegister(restored: records).firstVersion == ClusterNode.rebootVersion)
+        #expect(DirectiveRegister(restored: records).firstVersion == ProtocolVersion.reboot)
     }
 
     @Test(arguments: [HostStatus.Shutdown.later, .imminent])

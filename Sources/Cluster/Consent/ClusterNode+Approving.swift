@@ -1,25 +1,6 @@
 package import Placement
 package import SWIM
 
-/// A proposal of the coordinator, as far as its pages have arrived.
-package struct ProposalView: Hashable, Sendable {
-    package var summary: ProposalSummary
-    /// The first moves, in the order in which they would start.
-    package var moves: [Move]
-
-    package init(_ summary: ProposalSummary, moves: [Move]) { (self.summary, self.moves) = (summary, moves) }
-}
-
-/// The last approval, and what became of it.
-package struct ApprovalView: Hashable, Sendable {
-    /// ``ProposalSummary/id``
-    package var proposal: UInt32
-    /// Why it has ended, with the rule `done` or `void`; nil while it applies.
-    package var ending: Reason?
-
-    package init(proposal: UInt32, ending: Reason?) { (self.proposal, self.ending) = (proposal, ending) }
-}
-
 extension ClusterNode {
     /// How much the coordinator may do, by the most careful voter that is present.
     package var act: ClusterConfiguration.Act {
@@ -76,5 +57,15 @@ extension ClusterNode {
         keepDirectives(isOwn: true, at: now, into: &effects)
         endInput(at: now, into: &effects)
         return nil
+    }
+
+    /// Why Muster does not balance, and how to go on; nil if no other balancer was found.
+    var rivalryWarning: Reason? {
+        guard case .rivalry(let partition)? = orders.directives.active(.rivalry)?.content else { return nil }
+        return Reason(
+            rule: "another-balancer",
+            text:
+                "another tool has undone Muster's moves three times, most recently for \(partition), so Muster has "
+                + "stopped rebalancing: switch the other balancer off, and run 'muster plan resume'")
     }
 }

@@ -70,15 +70,3 @@ extension Situation {
     /// Whether another balancer is at work. Then Muster only repairs, and obeys orders.
     var isContested: Bool { directives.active(.rivalry) != nil }
 }
-
-extension ClusterNode {
-    /// Why Muster does not balance, and how to go on; nil if no other balancer was found.
-    var rivalryWarning: Reason? {
-        guard case .rivalry(let partition)? = orders.directives.active(.rivalry)?.content else { return nil }
-        return Reason(
-            rule: "another-balancer",
-            text:
-                "another tool has undone Muster's moves three times, most recently for \(partition), so Muster has "
-                + "stopped rebalancing: switch the other balancer off, and run 'muster plan resume'")
-    }
-}

@@ -172,13 +172,16 @@ enum Hold: Hashable, Codable {
                 text: "the agent on \(name) is down, but its broker is healthy, so its replicas stay: "
                     + "start the agent")
         case .refused(let name, let partition, let text, _):
-            let isOwn = text.hasPrefix(MoveWait.ownObjection)
-            let (who, why) = isOwn ? ("Muster", text.dropFirst(MoveWait.ownObjection.count)) : ("the broker", text[...])
+            let isOwn = text.hasPrefix(Hold.ownObjection)
+            let (who, why) = isOwn ? ("Muster", text.dropFirst(Hold.ownObjection.count)) : ("the broker", text[...])
             return Reason(
                 rule: "target-refused",
                 text: "\(who) rejected \(name) as a target for \(partition), so other nodes are preferred: \(why)")
         }
     }
+
+    /// The start of a refusal that is Muster's own, and not the broker's.
+    static let ownObjection = "Muster objects: "
 
     /// By this rule other nodes recognise that a rollback is complete.
     static let rolledBackRule = "rolled-back"

@@ -40,9 +40,6 @@ enum MoveWait: Hashable, Codable {
     /// So many moves wait that the reason is not given for each.
     case behind
 
-    /// The start of a refusal that is Muster's own, and not the broker's.
-    static let ownObjection = "Muster objects: "
-
     /// The reason for programs and people.
     func reason(_ roster: Roster) -> Reason {
         switch self {
@@ -62,7 +59,7 @@ enum MoveWait: Hashable, Codable {
             Reason(rule: "recovery-first", text: "repairs run before rebalancing")
         case .away(let id):
             Reason(rule: "target-away", text: "\(roster.name(of: id)) has just gone down and may return")
-        case .refused(let id, let text) where text.hasPrefix(MoveWait.ownObjection):
+        case .refused(let id, let text) where text.hasPrefix(Hold.ownObjection):
             Reason(rule: PlanView.MoveView.refusedRule, text: "on \(roster.name(of: id)) \(text)")
         case .refused(let id, let text):
             Reason(

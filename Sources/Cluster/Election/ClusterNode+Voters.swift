@@ -135,7 +135,7 @@ extension ClusterNode {
 
     /// A joint list would leave no coordinator while the majority of the new voters is away.
     private func mayJoin(_ wanted: [String]) -> Bool {
-        isMajorityPresent(wanted) && everybodyReads(version: ClusterNode.standingVersion)
+        isMajorityPresent(wanted) && everybodyReads(version: ProtocolVersion.standing)
     }
 
     // MARK: - Refusals

@@ -48,12 +48,3 @@ extension NodeStandings {
         self.init(members, agentless: agentless)
     }
 }
-
-extension ClusterNode {
-    /// What this node knows of each member's agent and broker.
-    ///
-    /// - Complexity: O(members)
-    var nodeStandings: NodeStandings {
-        NodeStandings(membership, replication.state, witness.voterObservations.agentless)
-    }
-}

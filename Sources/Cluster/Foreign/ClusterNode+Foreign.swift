@@ -1,63 +1,6 @@
 package import Placement
 package import SWIM
 
-/// What the driver of a broker that does not know Muster tells its node.
-package enum ForeignInput: Codable, Sendable {
-    /// The driver begins, with what an earlier run saved.
-    case attach(ForeignMemory, changeTimeout: Nanoseconds)
-    /// A look has ended; nil: it has failed. The clock is in milliseconds since 1970.
-    case look(Look?, beganAt: Instant, clock: UInt64)
-    /// The same, as the difference from the last look that the node has taken.
-    case changes(LookChanges, beganAt: Instant, clock: UInt64)
-    /// A poll has taken longer than ``ForeignOutput/patience``, and goes on.
-    case overdue(beganAt: Instant)
-    /// A look is about to begin that has only to follow the moves.
-    case focus
-    /// A look is about to begin, and takes the throttle along.
-    case throttle
-    /// The adapter is free to begin changes.
-    case ready
-    /// The adapter has answered the changes for these steps.
-    case answers([ReplicaStep], [ChangeAnswer])
-}
-
-/// What the driver has to do and to show after an input.
-package struct ForeignOutput: Sendable {
-    /// What to save; nil if it has not changed. Its epoch must be on disk before a change begins.
-    package var memory: ForeignMemory?
-    /// What has become of the next steps, after ``ForeignInput/ready``.
-    package var turns: [Turn] = []
-    /// The watched groups whose lead the broker should give up, after ``ForeignInput/ready``.
-    package var handOvers: [WatchedGroup.ID] = []
-    /// The watched groups that the broker should lead again, after ``ForeignInput/ready``.
-    package var takeOvers: [WatchedGroup.ID] = []
-    /// The groups whose leftovers on this node the broker should delete, after ``ForeignInput/ready``.
-    package var leftovers: [Look.Group] = []
-    /// After a look: whether the next one may be told as its difference from this one.
-    package var isLookTaken = false
-    /// After ``ForeignInput/focus``: the groups to ask about; nil: all.
-    package var focus: [Look.Group]?
-    /// After a look: the broker's replicas; nil if it is not known yet whether these are all, or if only some were
-    /// looked at again.
-    package var reports: [ReplicaReport]?
-    /// After a look: the broker's groups that cannot be reported, each with the name of an unknown member.
-    package var unreported: [(partition: PartitionID, stranger: String)] = []
-    /// After ``ForeignInput/throttle`` and ``ForeignInput/ready``: how fast the broker may send copies.
-    package var throttle: Throttle?
-    /// After ``ForeignInput/throttle``: whether the look should remove Muster's throttles that serve no copy.
-    package var removesThrottles = false
-    /// After a look: how long the next one may take until it is ``ForeignInput/overdue(beganAt:)``; nil: no limit.
-    package var patience: Nanoseconds?
-    /// After a look: whether the next one should follow soon.
-    package var isPaced = false
-    /// After a look: whether the next one should follow at once, and keep nothing from earlier ones.
-    package var needsFreshLook = false
-    /// After a look: the member that has this broker's name already.
-    package var rival: Member?
-
-    package init() {}
-}
-
 extension ClusterNode {
     /// Handles an input of the driver of a broker that does not know Muster.
     @discardableResult
@@ -176,7 +119,7 @@ extension ClusterNode {
     /// Tells the other members that this node's reports may be out of date. The next result of a poll ends that.
     private mutating func noteOverduePoll(beganAt: Instant, at now: Instant) {
         guard foreign?.isAnswering == true, foreign?.hasLooked(since: beganAt) == false,
-            everybodyReads(version: ClusterNode.overdueVersion), !Mutant.trustsOverduePolls.isActive
+            everybodyReads(version: ProtocolVersion.overdue), !Mutant.trustsOverduePolls.isActive
         else { return }
         let complaint = BrokerComplaint(.overduePoll, text: "\((now - min(now, beganAt)) / .seconds(1)) s")
         describeItself(at: now) { $0.troubles.complaints.append(complaint) }
@@ -194,7 +137,7 @@ extension ClusterNode {
         var facts = takeFacts(from: look.rules, at: now)
         (facts.unmoved, facts.throttles) = (foreign.unmoved?.text, look.heading.throttles)
         var complaints = foreign.complaints
-        if !complaints.isEmpty, !everybodyReads(version: ClusterNode.standingVersion) {
+        if !complaints.isEmpty, !everybodyReads(version: ProtocolVersion.standing) {
             complaints = complaints.compactMap(\.readableEarlier)
         }
         describeItself(at: now) { [domain] attributes in

@@ -60,7 +60,7 @@ extension ForeignBroker {
                 next: change.next, until: now + changeTimeout.multipliedSaturating(by: 2))
             return .change(change)
         } catch {
-            let text = MoveWait.ownObjection + error.reason.text
+            let text = Hold.ownObjection + error.reason.text
             let isPassing = error.isPassing && !Mutant.blamesTargetsForLateGossip.isActive
             entries[place].note(isPassing ? nil : Refused(step: step, text: text))
             return .refused(error.reason)

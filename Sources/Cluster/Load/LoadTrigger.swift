@@ -31,7 +31,6 @@ package struct LoadTrigger: Codable {
 
     /// How far above its share a node may be after a plan, in thousandths.
     package static let tolerance: UInt32 = 50
-    package static let usualPatience: Nanoseconds = .seconds(30 * 60)
     /// Below these means per node the bytes, and the bytes per second, are not worth a move.
     package static let (triflingBytes, triflingTraffic): (UInt64, UInt64) = (64 << 20, 64 << 10)
     /// A peak above this calls for balancing, in thousandths.

@@ -63,11 +63,11 @@ struct DirectiveEntry: Hashable, Codable {
     var firstVersion: Int {
         switch content {
         case .directive, .loss: NodeAttributes.firstProtocolVersion
-        case .topic: ClusterNode.topicVersion
-        case .claim, .approval: ClusterNode.evidenceVersion
-        case .voters, .loan, .resize, .rivalry: ClusterNode.standingVersion
-        case .roll(let roll): roll.needsReboot ? ClusterNode.rebootVersion : ClusterNode.standingVersion
-        case .restart(let record): record.hostBoot == nil ? ClusterNode.restartVersion : ClusterNode.rebootVersion
+        case .topic: ProtocolVersion.topic
+        case .claim, .approval: ProtocolVersion.evidence
+        case .voters, .loan, .resize, .rivalry: ProtocolVersion.standing
+        case .roll(let roll): roll.needsReboot ? ProtocolVersion.reboot : ProtocolVersion.standing
+        case .restart(let record): record.hostBoot == nil ? ProtocolVersion.restart : ProtocolVersion.reboot
         }
     }
 

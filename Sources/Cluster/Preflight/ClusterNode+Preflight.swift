@@ -129,7 +129,8 @@ extension ClusterNode {
     private func blindSpots(of operation: ClusterOperation) -> [Preflight.Finding] {
         guard membership.presentCount > 1, effect(of: operation) != nil else { return [] }
         if isCatchingUp { return [.unchecked("the moves", because: "this agent has only just started")] }
-        guard replication.state.partitions.voting == .none, let reader = firstReader(below: Self.restartVersion) else {
+        guard replication.state.partitions.voting == .none, let reader = firstReader(below: ProtocolVersion.restart)
+        else {
             return []
         }
         return [.unchecked("whether copies stop writes", because: "\(reader) runs a release before 0.5.0")]

@@ -53,4 +53,16 @@ extension ClusterNode {
         let checkpoint = checkpoint()
         recorder?.begin(checkpoint, at: now)
     }
+
+    /// The recording up to now; nil if nothing is recorded.
+    ///
+    /// - Parameters:
+    ///   - release: which release this is.
+    ///   - epoch: the wall-clock time at which the monotonic clock was 0, in nanoseconds since 1970.
+    package func recording(release: String, epoch: UInt64, at now: Instant) -> NodeRecording? {
+        guard let recorder else { return nil }
+        return NodeRecording(
+            release: release, member: local, name: membership.localMember.name, epoch: epoch, endedAt: now,
+            parts: recorder.parts, oversize: recorder.parts.isEmpty ? recorder.oversize : nil)
+    }
 }

@@ -25,7 +25,7 @@ extension ClusterView {
             return false
         }
         return chosen.allSatisfy { $0.member.state == .alive }
-            && running.allSatisfy { $0.protocolVersion ?? 0 >= ClusterNode.standingVersion }
+            && running.allSatisfy { $0.protocolVersion ?? 0 >= ProtocolVersion.standing }
     }
 }
 

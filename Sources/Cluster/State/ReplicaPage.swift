@@ -217,14 +217,14 @@ extension ReplicaReport: PageElement {
             report.peers?.omitted = group.voters.filter { $0 != local && !inSync.contains($0) }
         }
         (report.inSync, report.hasNoneInSync) = ([], nil)
-        guard version < ClusterNode.restartVersion else { return report }
+        guard version < ProtocolVersion.restart else { return report }
         report.copyStopsWrites = nil
         report.surplusVoters = nil
-        guard version < ClusterNode.standingVersion else { return report }
+        guard version < ProtocolVersion.standing else { return report }
         report.minInSync = nil
-        guard version < ClusterNode.evidenceVersion else { return report }
+        guard version < ProtocolVersion.evidence else { return report }
         (report.peers, report.traffic) = (nil, nil)
-        guard version < ClusterNode.votingVersion else { return report }
+        guard version < ProtocolVersion.voting else { return report }
         report.votesAtOnce = votesAtOnce
         report.preferredLeader = nil
         report.upcomingVoters = []

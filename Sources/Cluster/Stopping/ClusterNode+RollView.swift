@@ -18,7 +18,7 @@ extension ClusterNode {
                 rule: "roll-under-way",
                 text: "another roll is restarting \(present.node); if its command was killed, it ends within 30 s")
         }
-        if roll.needsReboot, let reader = firstReader(below: Self.rebootVersion) {
+        if roll.needsReboot, let reader = firstReader(below: ProtocolVersion.reboot) {
             return Reason(rule: "older-release", text: "\(reader) runs a release before 0.6.0: upgrade it first")
         }
         // A turn is renewed while its node is away, too.
@@ -60,7 +60,7 @@ extension ClusterNode {
         switch progress.state {
         case .ready:
             // An agent of 0.4.0 says this until its broker is well.
-            return attributes.protocolVersion ?? 0 >= ClusterNode.restartVersion ? .awaitingRestart : .recovering
+            return attributes.protocolVersion ?? 0 >= ProtocolVersion.restart ? .awaitingRestart : .recovering
         case .shutdownScheduled:
             return .awaitingRestart
         case .restarted:

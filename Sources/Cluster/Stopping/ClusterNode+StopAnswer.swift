@@ -207,6 +207,13 @@ extension ClusterNode {
         guard let lastLeave, !Mutant.outlastsClusters.isActive else { return false }
         return now - lastLeave >= StopRequest.shutdownPatience
     }
+
+    /// Whether voters are missing, so that the others have no majority without a member.
+    func isLastVoter(_ id: MemberID) -> Bool {
+        let voters = election.electorate
+        let present = voters.compactMap(\.self)
+        return present.count < voters.count && present.count == voters.count.majority && present.contains(id)
+    }
 }
 
 extension ForeignBroker {

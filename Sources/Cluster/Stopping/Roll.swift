@@ -5,9 +5,9 @@ package struct Roll: Hashable, Codable, Sendable {
     /// For how long a turn lasts after its last renewal.
     package static let lease: Nanoseconds = .seconds(30)
     /// The first protocol version in which nodes verify their restarts.
-    package static let verifyingVersion = ClusterNode.restartVersion
+    package static let verifyingVersion = ProtocolVersion.restart
     /// The first protocol version in which nodes know ``needsReboot``.
-    package static let rebootVersion = ClusterNode.rebootVersion
+    package static let rebootVersion = ProtocolVersion.reboot
 
     /// Tells one run of the command from all others.
     package var token: UInt64

@@ -39,12 +39,3 @@ extension StopAnswer {
     /// Whether the stop makes a fault worse. That may be safe, but a roll is no emergency.
     var worsensFault: Bool { !weakened.isEmpty || isLastVoter }
 }
-
-extension ClusterNode {
-    /// Whether voters are missing, so that the others have no majority without a member.
-    func isLastVoter(_ id: MemberID) -> Bool {
-        let voters = election.electorate
-        let present = voters.compactMap(\.self)
-        return present.count < voters.count && present.count == voters.count.majority && present.contains(id)
-    }
-}

@@ -51,9 +51,9 @@ extension RunningTimes {
             writer.write(RunningTimes.votersMark)
             voters.write(to: &writer)
         }
-        let released = directives.filter { $0.firstVersion <= ClusterNode.standingVersion }
+        let released = directives.filter { $0.firstVersion <= ProtocolVersion.standing }
         // An earlier release stops at the first record that it cannot read.
-        let later = directives.filter { $0.firstVersion > ClusterNode.standingVersion }
+        let later = directives.filter { $0.firstVersion > ProtocolVersion.standing }
             .sorted { $0.firstVersion < $1.firstVersion }
         let bytes = DirectivePages.persisted(released, at: now) + writer.bytes
         var rest = observations.flatMap(\.bytes)

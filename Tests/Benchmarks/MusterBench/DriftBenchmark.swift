@@ -74,7 +74,7 @@ struct DriftBenchmark {
             if minute == 1_440 { (peaks, leaderChanges, bytesMoved) = ([], 0, 0) }
             write(in: minute, at: now)
             let need = LoadTrigger.need(of: LoadBalance(nodes: cluster.nodes, partitions: cluster.partitions))
-            let due = trigger.note(need, patience: LoadTrigger.usualPatience, at: now)
+            let due = trigger.note(need, patience: ClusterConfiguration.usualBalanceAfter, at: now)
             guard due > .none else { continue }
             var policy = Self.policy
             policy.purposes = due.purposes

@@ -1,0 +1,56 @@
+package import Placement
+package import SWIM
+
+extension ClusterNode {
+    /// Takes an operator's order, whole or not at all.
+    ///
+    /// - Returns: the reason if it is refused.
+    package mutating func accept(_ order: OperatorOrder, at now: Instant, into effects: inout ClusterEffects) -> Reason?
+    {
+        if isRecorded { record(.order(order), at: now) }
+        defer { if isRecorded { record(effects) } }
+        if let objection = objection(to: order, at: now) { return objection }
+        beginInput(at: now, effects)
+        let isInformed = replication.comparison.hasAgreed
+        switch order {
+        case .directives(let directives):
+            for directive in directives { orders.take(directive, isInformed: isInformed, at: now) }
+        case .voters(let names, _):
+            if isMajorityLost { force(names, at: now, into: &effects) }
+            orders.take([.voters(VoterList(names).voters)], isInformed: isInformed, at: now)
+        case .resize(let resize):
+            orders.take(records(for: resize), isInformed: isInformed, at: now)
+        case .roll(let roll):
+            orders.take([.roll(roll)], isInformed: isInformed, at: now)
+        case .endRoll(let token, let isFinished):
+            guard let record = orders.directives[.roll], record.roll?.token == token else { return nil }
+            _ = orders.end(
+                record, because: Reason(rule: isFinished ? "done" : "void", text: "its command has ended"), at: now)
+        }
+        keepDirectives(isOwn: true, at: now, into: &effects)
+        followVoters(at: now, into: &effects)
+        followRoll(at: now)
+        endInput(at: now, into: &effects)
+        return nil
+    }
+
+    func objection(to order: OperatorOrder, at now: Instant) -> Reason? {
+        if case .directives(let directives) = order { return objection(toAll: directives)?.reason }
+        guard !isSilent else { return Reason(rule: "not-serving", text: "the node is leaving") }
+        guard !election.candidate.voters.isEmpty else {
+            return Reason(rule: "no-voters", text: "no voters are configured in 'cluster.voters'")
+        }
+        if let reader = firstReader(below: ProtocolVersion.standing) {
+            return Reason(rule: "older-release", text: "\(reader) runs a release before 0.4.0: upgrade it first")
+        }
+        guard orders.directives.hasRoom(for: 1) else {
+            return Reason(rule: "too-many-directives", text: "too many operations are active: end some first")
+        }
+        switch order {
+        case .voters(let names, let isForced): return objection(toVoters: names, isForced: isForced, at: now)
+        case .resize(let resize): return refusalToAct ?? objection(to: resize)
+        case .roll(let roll): return refusalToAct ?? objection(to: roll, at: now)
+        case .directives, .endRoll: return nil
+        }
+    }
+}

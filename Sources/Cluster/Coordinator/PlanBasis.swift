@@ -1,0 +1,48 @@
+import Placement
+import SWIM
+
+/// What a plan was made from. Another plan is made only when something of this changes.
+struct PlanBasis: Equatable, Codable {
+    /// One of ``partitions`` that is planned with more replicas than its broker wants, and that lower number.
+    struct Grown: Equatable, Codable {
+        var place: Int
+        var replicationFactor: Int
+    }
+
+    var nodes: [Node] = []
+    var partitions: [Partition] = []
+    var grown: [Grown] = []
+    /// What the topics demand.
+    var constraints: [PlacementRule] = []
+    /// The topics that balancing leaves alone.
+    var unbalancedTopics: [String] = []
+    /// If there are any, balancing by load copies only to these nodes.
+    var takers: [String] = []
+    var rooms = Rooms()
+    /// Whether the settings of a node contradict its broker's rack.
+    var areRacksInDoubt = false
+    /// Partitions with an unfinished change.
+    var unfinished: [PartitionID] = []
+    /// Nodes that failed to copy a replica. They get nothing if others can take it.
+    var avoided: [String] = []
+    /// What brokers have refused, or what exceeds their limits. It is heeded unless a partition has no other place.
+    var refusedTargets: [PlacementRule] = []
+    /// Nodes that are away for a moment. They keep what they have, but no lost replica waits for them.
+    var away: [String] = []
+    /// Partitions whose group cannot decide anything, or that exist and no member reports. In order.
+    var refused: [Refusal] = []
+    /// Partitions whose moves operators have cancelled; nil: all.
+    var cancelled: [PartitionID?] = []
+    /// Partitions whose goals were given up, or were reached but not enough.
+    var open: [PartitionID] = []
+    /// What may be done besides repairs and orders.
+    var licence = Licence()
+    /// Whether the load is evened out, not the counts.
+    var isByLoad = false
+    /// The target leaves out a planned move that may become possible although no other input changes. This flag makes
+    /// the next input differ, so that there is another plan.
+    var leavesOut = false
+
+    /// - Complexity: O(log partitions)
+    func partition(_ id: PartitionID) -> Partition? { partitions.element(id, sortedBy: \.id) }
+}
