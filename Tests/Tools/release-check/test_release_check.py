@@ -178,7 +178,7 @@ class TableTests(unittest.TestCase):
         self.assertEqual([name for name, files in self.results.files.items() if "config/manual/tasks.md" in files], ["package", "ci"])
 
     def test_the_core_is_an_input_of_every_check(self) -> None:
-        core = "Sources/Cluster/ClusterNode.swift"
+        core = "Sources/Cluster/Node/ClusterNode.swift"
         self.assertEqual([name for name, files in self.results.files.items() if core not in files], ["previous"])
 
 
