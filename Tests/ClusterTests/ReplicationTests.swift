@@ -27,14 +27,14 @@ import Testing
 
         /// Does what is due. Returns the packets to send.
         func advance(to now: Instant) -> [[UInt8]] {
-            var effects = ClusterEffects()
+            var effects = Effects()
             replication.advance(to: now, &membership, into: &effects, counting: &statistics)
             return effects.packets
         }
 
         /// Reads a packet. Returns the packets to send.
         func receive(_ packet: [UInt8], from sender: Member, at now: Instant) throws -> [[UInt8]] {
-            var effects = ClusterEffects()
+            var effects = Effects()
             switch try ClusterNode.Message(packet.span.bytes, isHeld: { _, _ in false }) {
             case .news(let content):
                 _ = replication.receive(
@@ -57,7 +57,7 @@ import Testing
 
         /// Sees another digest. Returns the packets to send.
         func observe(_ digest: UInt64, at now: Instant) throws -> [[UInt8]] {
-            var effects = ClusterEffects()
+            var effects = Effects()
             let found = membership.slot(of: Member.fixture(member.name == "n1" ? 2 : 1).id)
             let slot = try #require(found)
             _ = replication.observe(
@@ -117,11 +117,11 @@ import Testing
     }
 }
 
-extension ClusterEffects {
+extension Effects {
     /// What has to be sent.
     fileprivate var packets: [[UInt8]] {
-        network.datagrams.map { datagram in
-            network.withBytes(of: datagram) { span in span.withUnsafeBytes { [UInt8]($0) } }
+        datagrams.map { datagram in
+            withBytes(of: datagram) { span in span.withUnsafeBytes { [UInt8]($0) } }
         }
     }
 }

@@ -100,13 +100,13 @@ extension ClusterNode {
         case .entries(let content):
             receive(content, from: member, areUpdates: false, at: now)
         case .digest(let digest):
-            replication.receive(digest, from: member, into: &effects, counting: &statistics)
+            replication.receive(digest, from: member, into: &effects.network, counting: &statistics)
         case .versions(let versions):
             let claim = replication.receive(
-                versions, from: member, membership, at: now, into: &effects, counting: &statistics)
+                versions, from: member, membership, at: now, into: &effects.network, counting: &statistics)
             if let claim { outrank(claim, at: now) }
         case .request(let request):
-            replication.receive(request, from: member, into: &effects, counting: &statistics)
+            replication.receive(request, from: member, into: &effects.network, counting: &statistics)
         }
     }
 
@@ -118,18 +118,5 @@ extension ClusterNode {
             content, from: member, areUpdates: areUpdates, membership, at: now, counting: &statistics)
         for entry in reception.accepted { noteAccepted(entry) }
         if let claim = reception.claim { outrank(claim, at: now) }
-    }
-}
-
-extension ClusterEffects {
-    /// Sends one message to a member.
-    mutating func send(
-        _ kind: ClusterMessageKind, to member: Member, counting statistics: inout ClusterStatistics,
-        _ write: (inout PacketWriter) -> Void
-    ) {
-        statistics.sent[kind.index] &+= 1
-        var writer = network.makeWriter()
-        write(&writer)
-        network.send(writer, to: member.endpoint, receiver: member.id, incarnation: member.incarnation)
     }
 }

@@ -156,7 +156,7 @@ public struct ClusterNode: ~Copyable {
             membership.receive(packet, from: sender, at: now, into: &effects.network)
             if let (slot, digest) = membership.lastPeerDigest, !isLeaving {
                 isStateTouched = replication.observe(
-                    digest, of: slot, membership, at: now, into: &effects, counting: &statistics)
+                    digest, of: slot, membership, at: now, into: &effects.network, counting: &statistics)
             }
             if effects.network.events.count > firstEvent {
                 let isJoin = packet.unsafeLoad(as: UInt8.self) == MessageKind.join.rawValue

@@ -106,8 +106,3 @@ extension BrokerRules {
         return words.joined(separator: " ")
     }
 }
-
-extension WatchedGroup.ID: CustomStringConvertible {
-    /// `consumer orders/billing`
-    package var description: String { "\(kind) \(name)" }
-}

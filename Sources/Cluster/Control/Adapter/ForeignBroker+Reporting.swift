@@ -3,6 +3,9 @@ import SWIM
 
 /// What the node takes from the ledger: the reports, and what to save.
 extension ForeignBroker {
+    /// The limits of the last look.
+    var quotas: Quotas? { Quotas(look?.rules.limits, claims: claims) }
+
     /// What the node has not taken yet, beside the entries that say so themselves.
     struct Untold: Codable {
         /// Whether it is to take all reports.

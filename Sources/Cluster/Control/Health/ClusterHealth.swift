@@ -67,7 +67,7 @@ package struct ClusterHealth {
         }
         guard let first = complaints.first else { return }
         let text = first.complaint.sentence(about: first.node, others: complaints.count - 1)
-        var fault = ClusterFault(kind.subject, kind.rawValue, text)
+        var fault = ClusterFault(kind.isAboutGroup ? .group : .broker, kind.rawValue, text)
         (fault.needsOperator, fault.nodes, fault.isWarning) = (kind.needsOperator, complaints.map(\.node), true)
         faults.append(fault)
     }

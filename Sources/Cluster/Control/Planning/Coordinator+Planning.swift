@@ -245,10 +245,3 @@ extension Coordinator {
             "\(name) keeps \(partition.id): its topic is not declared, and placement.manage does not include it")
     }
 }
-
-extension PlacementRule {
-    /// A rule for one partition.
-    init(_ partition: PartitionID, _ demand: Demand) {
-        self.init(topic: partition.topic, index: partition.index, demand)
-    }
-}

@@ -114,3 +114,12 @@ extension Rooms.Misfit {
             move.partition, "not-enough-capacity", limit?.shortage ?? "\(node ?? "") has no capacity for it" + ending)
     }
 }
+
+extension Quotas {
+    /// The same with the members' names in the place of their brokers'.
+    func named(by roster: Roster) -> Quotas {
+        var names: [String: String] = [:]
+        for entry in roster.entries where entry.isPresent { names[entry.attributes?.brokerName ?? ""] = entry.name }
+        return renamingNodes(names)
+    }
+}

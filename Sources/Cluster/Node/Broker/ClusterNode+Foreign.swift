@@ -1,4 +1,4 @@
-package import Placement
+import Placement
 package import SWIM
 
 extension ClusterNode {

@@ -51,19 +51,3 @@ extension ClusterNode {
         return largestOther >= counts[own] ?? 1
     }
 }
-
-extension BrokerRules {
-    /// What they say is wrong with the node.
-    var complaints: [BrokerComplaint] {
-        [
-            BrokerComplaint(.alarm, about: alarms, remedy: alarmRemedy),
-            BrokerComplaint(.failedDisk, about: failedDisks), BrokerComplaint(.unseen, about: unseen),
-        ].compactMap(\.self)
-    }
-
-    /// The broker's command that clears one of the alarms.
-    private var alarmRemedy: String? {
-        guard !Mutant.hidesAlarmRemedies.isActive else { return nil }
-        return remedies?.first { alarms.contains($0.kind) }?.command
-    }
-}

@@ -10,7 +10,7 @@ extension ClusterNode {
         guard let request = outcome.request else { return }
         for id in outcome.asked {
             guard let member = membership.member(id) else { continue }
-            effects.send(.promiseRequest, to: member, counting: &statistics) { request.write(to: &$0) }
+            effects.network.send(.promiseRequest, to: member, counting: &statistics) { request.write(to: &$0) }
         }
     }
 
@@ -24,7 +24,7 @@ extension ClusterNode {
         let reply = election.receive(request, from: member.id, membership, abstains: abstains, at: now, &outcome)
         follow(outcome, at: now, into: &effects)
         guard let reply else { return }
-        effects.send(.promiseReply, to: member, counting: &statistics) { reply.write(to: &$0) }
+        effects.network.send(.promiseReply, to: member, counting: &statistics) { reply.write(to: &$0) }
     }
 
     /// Acts on what an input has changed in the election.

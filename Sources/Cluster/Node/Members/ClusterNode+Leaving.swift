@@ -29,7 +29,7 @@ extension ClusterNode {
     /// Every member is told directly, because the leave itself spreads faster than updates do.
     private mutating func announceNoReturn(at now: Instant, into effects: inout ClusterEffects) {
         describeItself(at: now) { $0.stopping = .gone }
-        replication.tellEveryMember(StateKey(.attributes), membership, into: &effects, counting: &statistics)
+        replication.tellEveryMember(StateKey(.attributes), membership, into: &effects.network, counting: &statistics)
     }
 
     /// How often the last updates are sent before a node leaves, because no other member has them yet.
@@ -37,7 +37,7 @@ extension ClusterNode {
 
     private mutating func announceLeave(at now: Instant, into effects: inout ClusterEffects) {
         for _ in 0..<ClusterNode.lastRounds where !isSilent && replication.hasUpdates {
-            replication.tellUpdates(&membership, at: now, into: &effects, counting: &statistics)
+            replication.tellUpdates(&membership, at: now, into: &effects.network, counting: &statistics)
         }
         isLeaving = true
         coordinator = nil

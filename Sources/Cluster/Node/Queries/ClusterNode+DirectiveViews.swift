@@ -113,13 +113,3 @@ extension ClusterNode {
         return view
     }
 }
-
-extension Scheduling {
-    /// Whether every replica has to leave the node.
-    var isLeaving: Bool {
-        switch self {
-        case .draining, .replaced: true
-        case .up, .cordoned, .maintenance: false
-        }
-    }
-}

@@ -1,5 +1,5 @@
-package import Placement
-package import SWIM
+import Placement
+import SWIM
 
 extension ClusterNode {
     /// - Complexity: O(members), and O(partitions) while a member is stopped.

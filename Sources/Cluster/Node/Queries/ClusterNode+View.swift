@@ -370,14 +370,6 @@ extension ClusterNode {
     }
 }
 
-extension UInt64 {
-    /// The sum, or the largest number if it is larger.
-    func addingSaturating(_ other: UInt64) -> UInt64 {
-        let (sum, overflow) = addingReportingOverflow(other)
-        return overflow ? .max : sum
-    }
-}
-
 extension PlannedMove {
     /// The view of a move that waits or is done, by the sizes in the plan.
     fileprivate var outline: PlanView.MoveView {

@@ -1,4 +1,4 @@
-import SWIM
+package import SWIM
 
 /// Records a node's inputs, so that they can be replayed later; see ``Recorder``.
 extension ClusterNode {

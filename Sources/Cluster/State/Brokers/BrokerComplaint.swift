@@ -19,9 +19,8 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
         /// A poll takes much longer than usual.
         case overduePoll = "poll-overdue"
 
-        var subject: ClusterFault.Subject {
-            self == .watchedGroupShort || self == .watchedGroupBehind ? .group : .broker
-        }
+        /// Whether it is about a group that still works, instead of the broker.
+        var isAboutGroup: Bool { self == .watchedGroupShort || self == .watchedGroupBehind }
 
         /// Whether no waiting ends it.
         var needsOperator: Bool { ![.watchedGroup, .watchedGroupBehind, .overduePoll].contains(self) }
@@ -43,7 +42,7 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
     }
 
     /// The same for members before protocol 6, which would take what they do not know for a tag.
-    var readableEarlier: BrokerComplaint? { kind.subject == .group ? nil : BrokerComplaint(kind, text: text) }
+    var readableEarlier: BrokerComplaint? { kind.isAboutGroup ? nil : BrokerComplaint(kind, text: text) }
 
     /// What the complaint keeps Muster from judging, as a noun phrase; nil if nothing.
     var unseen: String? {
@@ -84,5 +83,21 @@ extension BrokerComplaint {
     init?(_ kind: Kind, about subjects: [String], remedy: String? = nil) {
         guard !subjects.isEmpty, !Mutant.ignoresAlarms.isActive else { return nil }
         self.init(kind, text: NameList(subjects).text, remedy: remedy)
+    }
+}
+
+extension BrokerRules {
+    /// What they say is wrong with the node.
+    var complaints: [BrokerComplaint] {
+        [
+            BrokerComplaint(.alarm, about: alarms, remedy: alarmRemedy),
+            BrokerComplaint(.failedDisk, about: failedDisks), BrokerComplaint(.unseen, about: unseen),
+        ].compactMap(\.self)
+    }
+
+    /// The broker's command that clears one of the alarms.
+    private var alarmRemedy: String? {
+        guard !Mutant.hidesAlarmRemedies.isActive else { return nil }
+        return remedies?.first { alarms.contains($0.kind) }?.command
     }
 }

@@ -42,3 +42,8 @@ package struct WatchedGroup: Hashable, Codable, Sendable {
         self.members = members
     }
 }
+
+extension WatchedGroup.ID: CustomStringConvertible {
+    /// `consumer orders/billing`
+    package var description: String { "\(kind) \(name)" }
+}

@@ -3,7 +3,7 @@ import SWIM
 
 /// The kinds of faults that a cluster has, and how many nodes each is about. A roll tells old faults from new ones by this.
 struct FaultCounts: Hashable, Codable {
-    private struct Entry: Hashable, Codable {
+    struct Entry: Hashable, Codable {
         /// A digest of the fault's rule.
         var rule: UInt64
         var nodes: UInt64
@@ -11,21 +11,12 @@ struct FaultCounts: Hashable, Codable {
 
     /// So many fit into a packet. Further kinds count as new.
     private static let mostEntries = 24
-    private static let missingRule = "member-missing"
+    static let missingRule = "member-missing"
 
-    private var entries: [Entry] = []
+    var entries: [Entry] = []
 
     /// A healthy cluster.
     init() {}
-
-    /// - Complexity: O(members + replicas)
-    init(_ view: ClusterView) {
-        let missing = view.members.count { $0.member.state != .alive }
-        entries = ClusterHealth(view).faults.map { fault in
-            let nodes = fault.reason.rule == Self.missingRule ? missing : fault.nodes.count
-            return Entry(rule: fault.reason.rule.digest, nodes: UInt64(nodes))
-        }
-    }
 
     var isEmpty: Bool { entries.isEmpty }
     var missingMembers: UInt64 { nodes(of: Self.missingRule.digest) ?? 0 }

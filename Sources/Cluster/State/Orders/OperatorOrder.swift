@@ -1,6 +1,3 @@
-package import Placement
-package import SWIM
-
 /// What an operator can ask of the cluster through any agent, beside a single ``Directive`` and topics.
 package enum OperatorOrder: Hashable, Codable, Sendable {
     /// Several directives that take effect together, so that one plan has them all.

@@ -150,25 +150,3 @@ package struct RollView: Hashable, Sendable {
     /// Whether the turn waits for a shutdown that is scheduled on the node's host.
     package var isShutdownScheduled = false
 }
-
-extension ClusterView {
-    /// How far the node of ``roll`` is. Its turn is done only while the cluster is no worse than before the roll.
-    ///
-    /// - Complexity: O(members + replicas)
-    package var rollStage: RollView.Stage? {
-        guard let roll, roll.stage == .done else { return roll?.stage }
-        let faults = FaultCounts(self)
-        guard !faults.isEmpty else { return .done }
-        guard !Mutant.rollsOnlyInHealth.isActive else { return .recovering }
-        guard !faults.isWorse(than: roll.oldFaults) || Mutant.rollsPastNewFaults.isActive else { return .recovering }
-        return isInSync(roll.roll.node) ? .done : .recovering
-    }
-
-    private func isInSync(_ node: String) -> Bool {
-        guard let own = members.first(where: { $0.member.name == node && $0.member.state == .alive }) else {
-            return false
-        }
-        return !own.isBrokerAbsent
-            && partitions.indices.allSatisfy { partitions[$0].standing[own.member.id] ?? .inSync == .inSync }
-    }
-}

@@ -202,7 +202,7 @@ struct Replication: ~Copyable {
     ///
     /// - Parameter membership: chooses the members that receive updates.
     mutating func advance(
-        to now: Instant, _ membership: inout Membership, into effects: inout ClusterEffects,
+        to now: Instant, _ membership: inout Membership, into effects: inout Effects,
         counting statistics: inout ClusterStatistics
     ) {
         if let deadline = hosted.deadline, deadline <= now { publishHosted(at: now) }
@@ -228,7 +228,7 @@ struct Replication: ~Copyable {
 
     /// Sends updates to a few members.
     mutating func tellUpdates(
-        _ membership: inout Membership, at now: Instant, into effects: inout ClusterEffects,
+        _ membership: inout Membership, at now: Instant, into effects: inout Effects,
         counting statistics: inout ClusterStatistics
     ) {
         let slots = membership.randomPeers(UpdateQueue.fanOut)
@@ -252,7 +252,7 @@ struct Replication: ~Copyable {
 
     /// Sends one of this node's entries to all present members.
     func tellEveryMember(
-        _ key: StateKey, _ membership: borrowing Membership, into effects: inout ClusterEffects,
+        _ key: StateKey, _ membership: borrowing Membership, into effects: inout Effects,
         counting statistics: inout ClusterStatistics
     ) {
         guard let entry = state.entry(StateEntry.Reference(owner: local, key: key)) else { return }
@@ -261,7 +261,7 @@ struct Replication: ~Copyable {
 
     private func tellEveryMember(
         _ kind: ClusterMessageKind, _ entries: [StateEntry], _ membership: borrowing Membership,
-        into effects: inout ClusterEffects, counting statistics: inout ClusterStatistics
+        into effects: inout Effects, counting statistics: inout ClusterStatistics
     ) {
         for slot in 0..<membership.slotCount {
             guard let member = membership.member(at: slot), member.state.isPresent, member.id != local else { continue }
@@ -285,7 +285,7 @@ struct Replication: ~Copyable {
 
     /// Requests the attributes of joiners.
     private mutating func askForJoiners(
-        _ membership: borrowing Membership, at now: Instant, into effects: inout ClusterEffects,
+        _ membership: borrowing Membership, at now: Instant, into effects: inout Effects,
         counting statistics: inout ClusterStatistics
     ) {
         for (asked, members) in joiners.takeRound(interval: gossipInterval, at: now) {
@@ -300,7 +300,7 @@ struct Replication: ~Copyable {
     }
 
     private static func ask(
-        _ member: Member, for references: [StateEntry.Reference], into effects: inout ClusterEffects,
+        _ member: Member, for references: [StateEntry.Reference], into effects: inout Effects,
         counting statistics: inout ClusterStatistics
     ) {
         for first in stride(from: 0, to: references.count, by: RequestMessage.largestCount) {
@@ -392,7 +392,7 @@ struct Replication: ~Copyable {
     /// - Parameter slot: the member's slot.
     mutating func observe(
         _ digest: UInt64, of slot: Int, _ membership: borrowing Membership, at now: Instant,
-        into effects: inout ClusterEffects, counting statistics: inout ClusterStatistics
+        into effects: inout Effects, counting statistics: inout ClusterStatistics
     ) -> Bool {
         let isEqual = digest == state.digest
         if !isEqual, joiners.isFlooded(at: now) { return false }
@@ -403,7 +403,7 @@ struct Replication: ~Copyable {
     }
 
     private mutating func beginComparison(
-        with member: Member, at now: Instant, into effects: inout ClusterEffects,
+        with member: Member, at now: Instant, into effects: inout Effects,
         counting statistics: inout ClusterStatistics
     ) {
         comparison.begin(with: member.id, at: now)
@@ -412,7 +412,7 @@ struct Replication: ~Copyable {
     }
 
     private mutating func continueComparison(
-        _ membership: borrowing Membership, at now: Instant, into effects: inout ClusterEffects,
+        _ membership: borrowing Membership, at now: Instant, into effects: inout Effects,
         counting statistics: inout ClusterStatistics
     ) {
         guard let peer = comparison.peer, let member = membership.member(peer), member.state.isPresent else {
@@ -426,7 +426,7 @@ struct Replication: ~Copyable {
 
     /// Answers the digests of another member's state.
     func receive(
-        _ digest: DigestMessage, from member: Member, into effects: inout ClusterEffects,
+        _ digest: DigestMessage, from member: Member, into effects: inout Effects,
         counting statistics: inout ClusterStatistics
     ) {
         for message in state.answer(to: digest) {
@@ -438,7 +438,7 @@ struct Replication: ~Copyable {
     /// entries.
     mutating func receive(
         _ versions: VersionsMessage, from member: Member, _ membership: borrowing Membership, at now: Instant,
-        into effects: inout ClusterEffects, counting statistics: inout ClusterStatistics
+        into effects: inout Effects, counting statistics: inout ClusterStatistics
     ) -> ReplicatedState.OwnVersion? {
         // Only from the member that was asked.
         guard comparison.peer == member.id else { return nil }
@@ -455,7 +455,7 @@ struct Replication: ~Copyable {
 
     /// Sends the entries that a member asks for.
     func receive(
-        _ request: RequestMessage, from member: Member, into effects: inout ClusterEffects,
+        _ request: RequestMessage, from member: Member, into effects: inout Effects,
         counting statistics: inout ClusterStatistics
     ) {
         // The answer is limited by `packetsPerAnswer`. Entries that do not fit are requested again.
@@ -469,7 +469,7 @@ struct Replication: ~Copyable {
 
     /// Requests missing entries from the peer of the comparison, and sends those that it lacks.
     private mutating func exchangeDifferences(
-        with member: Member, isLast: Bool, into effects: inout ClusterEffects,
+        with member: Member, isLast: Bool, into effects: inout Effects,
         counting statistics: inout ClusterStatistics
     ) {
         let (missing, surplus) = comparison.round.takeDifferences(isLast: isLast)
@@ -478,7 +478,7 @@ struct Replication: ~Copyable {
     }
 
     private static func send(
-        _ entries: [StateEntry], to member: Member, into effects: inout ClusterEffects,
+        _ entries: [StateEntry], to member: Member, into effects: inout Effects,
         counting statistics: inout ClusterStatistics
     ) {
         for packet in ReplicatedState.packets(of: entries) {

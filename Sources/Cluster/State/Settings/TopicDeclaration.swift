@@ -41,3 +41,10 @@ extension TopicDeclaration {
         }
     }
 }
+
+extension PlacementRule {
+    /// A rule for one partition.
+    init(_ partition: PartitionID, _ demand: Demand) {
+        self.init(topic: partition.topic, index: partition.index, demand)
+    }
+}

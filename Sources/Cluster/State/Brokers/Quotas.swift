@@ -39,10 +39,8 @@ package struct Quotas: Equatable, Codable, Sendable {
         (self.limits, self.claims) = (limits, claims)
     }
 
-    /// The same with the members' names in the place of their brokers'.
-    func named(by roster: Roster) -> Quotas {
-        var names: [String: String] = [:]
-        for entry in roster.entries where entry.isPresent { names[entry.attributes?.brokerName ?? ""] = entry.name }
+    /// The same with other names for some nodes.
+    func renamingNodes(_ names: [String: String]) -> Quotas {
         var named = self
         for place in limits.indices { named.limits[place].node = limits[place].node.map { names[$0] ?? $0 } }
         return named
@@ -123,9 +121,4 @@ extension BrokerLimit {
     var shortage: String {
         "its copy would exceed \(name)" + (node.map { " on \($0)" } ?? "") + (remedy.map { ": \($0)" } ?? "")
     }
-}
-
-extension ForeignBroker {
-    /// The limits of the last look.
-    var quotas: Quotas? { Quotas(look?.rules.limits, claims: claims) }
 }
