@@ -41,7 +41,7 @@ public struct BrokerContext: Sendable {
     /// Passes on what the broker says about its node, after a report.
     package let announce: @Sendable (BrokerRules) -> Void
     /// Passes looks and answers to the node, for a broker that does not know Muster. Nil if the node is not running.
-    package let foreign: @Sendable (ForeignInput) async -> ForeignOutput?
+    package let adapterInput: @Sendable (AdapterInput) async -> AdapterOutput?
 
     /// Creates a context.
     package init(
@@ -49,7 +49,7 @@ public struct BrokerContext: Sendable {
         report: @escaping @Sendable ([ReplicaReport]) -> Void, reportAbsence: @escaping @Sendable () -> Void,
         name: @escaping @Sendable (MemberID) -> String?,
         announce: @escaping @Sendable (BrokerRules) -> Void = { _ in },
-        foreign: @escaping @Sendable (ForeignInput) async -> ForeignOutput? = { _ in nil }
+        adapterInput: @escaping @Sendable (AdapterInput) async -> AdapterOutput? = { _ in nil }
     ) {
         self.member = member
         self.steps = steps
@@ -58,6 +58,6 @@ public struct BrokerContext: Sendable {
         self.reportAbsence = reportAbsence
         self.name = name
         self.announce = announce
-        self.foreign = foreign
+        self.adapterInput = adapterInput
     }
 }

@@ -550,6 +550,6 @@ extension MusterNode {
             reportAbsence: { gateway.submit { $0.reportBrokerAbsence() } },
             name: { id in hub.read { $0.member(id)?.name } ?? nil },
             announce: { rules in gateway.submit { $0.announce(rules) } },
-            foreign: { input in await gateway.ask(or: nil) { $0.take(input) } })
+            adapterInput: { input in await gateway.ask(or: nil) { $0.take(input) } })
     }
 }

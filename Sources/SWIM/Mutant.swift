@@ -369,7 +369,7 @@ package enum Mutant: String, CaseIterable, Sendable {
     /// A leadership transfer changes the order of the followers.
     case reordersFollowers = "reorders-followers"
     /// A node that cannot lead a partition at the moment of its return never gets it back.
-    case endsLoansEarly = "ends-loans-early"
+    case endsFailbacksEarly = "ends-failbacks-early"
     /// An alarm is reported without the broker's command for it.
     case hidesAlarmRemedies = "hides-alarm-remedies"
     /// A node can stop although its adapter knows of something that it cannot see.
@@ -430,8 +430,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case leavesDisksFull = "leaves-disks-full"
     /// Nothing is balanced while a disk is full, even if no replica can leave it.
     case waitsForFullDisks = "waits-for-full-disks"
-    /// A joiner's claim ends while a node is in maintenance, although no plan by load fills a node then.
-    case endsClaimsEarly = "ends-claims-early"
+    /// A joiner's backfill ends while a node is in maintenance, although no plan by load fills a node then.
+    case endsBackfillsEarly = "ends-backfills-early"
     /// The relief of a full disk is proposed only when no node is away.
     case proposesReliefLate = "proposes-relief-late"
 
@@ -624,10 +624,10 @@ package enum Mutant: String, CaseIterable, Sendable {
     case rollsPastNewFaults = "rolls-past-new-faults"
     /// A roll takes another replica from an under-replicated partition.
     case rollsWeakGroups = "rolls-weak-groups"
-    /// Leaders are balanced while a node has lent its own.
-    case balancesLentLeaders = "balances-lent-leaders"
+    /// Leaders are balanced before a node has its own back.
+    case balancesBeforeFailback = "balances-before-failback"
     /// A node gets leaders back that it had only borrowed.
-    case lendsTwice = "lends-twice"
+    case failsBackTwice = "fails-back-twice"
     /// A node may stop unasked although a group of two then refuses writes.
     case stopsPairs = "stops-pairs"
     /// A node may stop unasked although only its memory holds a group.
@@ -669,7 +669,7 @@ package enum Mutant: String, CaseIterable, Sendable {
     /// A roll waits for the leaders of a node that is in maintenance.
     case rollsWaitForMaintenance = "rolls-wait-for-maintenance"
     /// A node never gets its leaders back if all moves are cancelled when it returns.
-    case cancelsLoans = "cancels-loans"
+    case cancelsFailbacks = "cancels-failbacks"
     /// Subscribers lose a leader whenever its agent is silent.
     case routesNeedAgents = "routes-need-agents"
     /// A replica that has crashed on a running broker is waited for, and never removed and added again.
@@ -679,7 +679,7 @@ package enum Mutant: String, CaseIterable, Sendable {
     /// A copy to a broker without an agent is given up, although the leader reaches that broker.
     case losesReachedTargets = "loses-reached-targets"
     /// The coordinator tries to create a declared partition in a broker that was not written for Muster.
-    case createsInForeignBrokers = "creates-in-foreign-brokers"
+    case createsThroughAdapters = "creates-through-adapters"
     /// A new broker that has a partition before its agent starts is not filled.
     case fillsOnlyEmptyBrokers = "fills-only-empty-brokers"
     /// Another balancer that only moves preferred leaders is not noticed.
@@ -706,7 +706,7 @@ package enum Mutant: String, CaseIterable, Sendable {
     case alarmsAtFreshLeaders = "alarms-at-fresh-leaders"
     /// A node that has forgotten all partitions is healthy as soon as it is back.
     case trustsEmptyTables = "trusts-empty-tables"
-    /// With `act: always`, a new node's claim permits copies between the other nodes.
+    /// With `act: always`, a new node's backfill permits copies between the other nodes.
     case joinersBalanceAll = "joiners-balance-all"
     /// A move is done while its new replica is not reached.
     case countsUnreachedAsCopied = "counts-unreached-as-copied"
@@ -714,8 +714,8 @@ package enum Mutant: String, CaseIterable, Sendable {
     case dropsLongPlans = "drops-long-plans"
     /// Brief moves start without regard to how quickly the brokers complete them.
     case startsAllAtOnce = "starts-all-at-once"
-    /// A leadership that two nodes have lent at the same moment returns to each of them in turn.
-    case returnsToTwoLenders = "returns-to-two-lenders"
+    /// A leadership that two nodes have handed over at the same moment returns to each of them in turn.
+    case failsBackToTwoNodes = "fails-back-to-two-nodes"
     /// The delay for an unreported replica begins again whenever its node's reports are incomplete for a moment.
     case restartsLossDelays = "restarts-loss-delays"
     /// Rebalancing by load may undo all plans but the last one.

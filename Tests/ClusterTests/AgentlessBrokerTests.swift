@@ -31,7 +31,7 @@ import Testing
         var brokers = AgentlessBrokers()
         let (id, seen) = (MemberID.fixture(4), AgentlessBroker(.fixture(4), isSeen: true))
         var isNew = brokers.update([seen, seen], isPresent: { _ in false }, at: at(1))
-        #expect(isNew && brokers.witnesses(of: id) == 2 && brokers.lostAt(id) == nil)
+        #expect(isNew && brokers.sightings(of: id) == 2 && brokers.lostAt(id) == nil)
         isNew = brokers.update([seen], isPresent: { _ in false }, at: at(2))
         #expect(!isNew && brokers.isSeen(id))
         isNew = brokers.update([AgentlessBroker(id, node: "n4", name: "r4")], isPresent: { _ in false }, at: at(3))

@@ -84,8 +84,8 @@ import Testing
         let harness = Harness(count: 3)
         harness.hasBrokers = false
         harness.start()
-        harness.nodes[0].brain.foreign = ForeignBroker(
-            local: harness.nodes[0].id, memory: ForeignMemory(), changeTimeout: .seconds(30))
+        harness.nodes[0].brain.polledBroker = PolledBroker(
+            local: harness.nodes[0].id, memory: SavedBrokerState(), changeTimeout: .seconds(30))
         harness.run(for: .seconds(5))
         harness.command(.direct(.drain(node: "c", within: nil)), 0)
         #expect(harness.view(of: 0).directives.map(\.state) == [.active])
@@ -99,14 +99,14 @@ import Testing
 
     @Test func theViewChangesOnceTheBrokerForgetsANode() {
         let harness = Harness(count: 1, voters: ["a"])
-        func changesView(_ input: ForeignInput) -> Bool {
+        func changesView(_ input: AdapterInput) -> Bool {
             var effects = ClusterEffects()
             harness.nodes[0].brain.take(input, at: harness.now, into: &effects)
             return effects.viewChanged
         }
         var look = Look(.init(node: "1"), groups: [])
         look.rules.nodes = ["1", "3"]
-        _ = changesView(.attach(ForeignMemory(), changeTimeout: .seconds(30)))
+        _ = changesView(.attach(SavedBrokerState(), changeTimeout: .seconds(30)))
         for _ in 0..<2 { _ = changesView(.look(look, beganAt: harness.now, clock: 1)) }
         #expect(!changesView(.look(look, beganAt: harness.now, clock: 1)))
         look.rules.nodes = ["1"]

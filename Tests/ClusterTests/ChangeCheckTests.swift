@@ -137,7 +137,7 @@ import Testing
         #expect(step.goal(by: nil, roster) == nil && step.goal(by: move(removing: "stranger"), roster) == nil)
         step.goal = step.goal(by: move(removing: "n4"), roster)
         bench.look([group])
-        var expected = ForeignChange(group, next: .add("r3"), replicas: ["r2", "r3", "r1"])
+        var expected = RequestedChange(group, next: .add("r3"), replicas: ["r2", "r3", "r1"])
         (expected.replaces, expected.isReplacedDead) = ("r4", true)
         #expect(bench.turns([step]).map(\.outcome) == [.change(expected)])
     }

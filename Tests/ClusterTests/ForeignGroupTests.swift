@@ -5,7 +5,7 @@ import Testing
 @testable import Cluster
 
 /// Groups that applications declare on brokers that were not written for Muster.
-@Suite struct ForeignGroupTests {
+@Suite struct PolledGroupTests {
     private func report(_ topic: String, voters: [UInt64], wanted: Int? = nil) -> ReplicaReport {
         var report = ReplicaReport(
             partition: PartitionID(topic: topic, index: 0), group: .fixture(voters), bytes: 1, totalBytes: 1,

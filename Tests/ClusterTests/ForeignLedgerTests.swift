@@ -5,7 +5,7 @@ import Testing
 @testable import Cluster
 
 /// How the ledger turns a broker's looks into reports.
-@Suite struct ForeignLedgerTests {
+@Suite struct PolledBrokerTests {
     private static func ids(_ numbers: UInt64...) -> [MemberID] { numbers.map(MemberID.fixture) }
 
     @Test func theLeaderNumbersAndTheOthersDoNot() throws {

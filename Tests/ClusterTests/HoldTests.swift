@@ -139,7 +139,7 @@ import Testing
                 "no response from b1, b2, b3, b4, b5 and 3 more: 8 of 19 members, no more than 60 % are left" + advice
             ),
             (
-                .unconfirmed(name: "b7", witnesses: 1, needed: 2), nil,
+                .unconfirmed(name: "b7", deathVotes: 1, needed: 2), nil,
                 "b7 seems dead, but only 1 of 2 required voters agree" + advice
             ),
             (

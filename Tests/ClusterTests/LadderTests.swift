@@ -52,16 +52,16 @@ import Testing
                 let input = coordinator.beginTick(
                     state: node.brain.replication.state, membership: node.brain.membership,
                     directives: DirectiveRegister(),
-                    voterObservations: voterObservations, flapHistory: node.brain.witness.flapHistory, hasQuorum: true,
+                    voterObservations: voterObservations, flapHistory: node.brain.observer.flapHistory, hasQuorum: true,
                     at: harness.now + .milliseconds(100) * step)
                 _ = coordinator.tick(input, for: .init(readsGoals: true, readsRefusals: true, floor: 0))
             }
             return coordinator
         }
-        let confirmed = plan(node.brain.witness.voterObservations)
+        let confirmed = plan(node.brain.observer.voterObservations)
         #expect(confirmed.target.goals.contains { $0.move.class == .recover })
         var voterObservations = VoterObservations(quorum: 2)
-        voterObservations.update(node.brain.witness.voterObservations.statements.filter { $0.voter == node.id })
+        voterObservations.update(node.brain.observer.voterObservations.statements.filter { $0.voter == node.id })
         let alone = plan(voterObservations)
         #expect(alone.target.goals.isEmpty)
         #expect(alone.holds.contains { if case .unconfirmed("e", 1, 2) = $0 { true } else { false } })
@@ -110,7 +110,7 @@ import Testing
         let missing = [6, 7, 8].map { harness.nodes[$0].id }
         for (id, domain) in zip(missing, ["r6", "r7", "r8"]) {
             #expect(node.brain.replication.state.attributes(of: id) == nil)
-            #expect(node.brain.witness.voterObservations.attributes(of: id)?.domain == [domain])
+            #expect(node.brain.observer.voterObservations.attributes(of: id)?.domain == [domain])
             #expect(harness.view(of: started).members.first { $0.member.id == id }?.attributes?.domain == [domain])
         }
     }

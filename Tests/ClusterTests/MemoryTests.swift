@@ -185,8 +185,8 @@ import Testing
         for index in 0..<3 { harness.crash(index) }
         for index in 0..<3 { harness.restart(index) }
         harness.run(for: .seconds(10))
-        let voterObservations = harness.nodes[0].brain.witness.voterObservations
-        #expect(voterObservations.witnesses(of: dead) == 3 && voterObservations.name(of: dead) == "e")
+        let voterObservations = harness.nodes[0].brain.observer.voterObservations
+        #expect(voterObservations.deathVotes(of: dead) == 3 && voterObservations.name(of: dead) == "e")
         #expect(voterObservations.attributes(of: dead)?.domain == ["dc", "r2"])
         #expect(
             harness.run(atMost: .seconds(60)) {

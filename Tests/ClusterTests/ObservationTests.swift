@@ -16,13 +16,13 @@ import Testing
 
     @Test func oneVoterAloneIsNotBelieved() {
         var voterObservations = VoterObservations(quorum: 2)
-        #expect(voterObservations.deadSince(.fixture(9)) == nil && voterObservations.witnesses(of: .fixture(9)) == 0)
+        #expect(voterObservations.deadSince(.fixture(9)) == nil && voterObservations.deathVotes(of: .fixture(9)) == 0)
         voterObservations.update([statement(1, [dead(9, 60)]), statement(2, [dead(8, 5)]), statement(3, [])])
-        #expect(voterObservations.deadSince(.fixture(9)) == nil && voterObservations.witnesses(of: .fixture(9)) == 1)
+        #expect(voterObservations.deadSince(.fixture(9)) == nil && voterObservations.deathVotes(of: .fixture(9)) == 1)
         voterObservations.update([
             statement(1, [dead(9, 60)]), statement(2, [dead(8, 5), dead(9, 2)]), statement(3, []),
         ])
-        #expect(voterObservations.witnesses(of: .fixture(9)) == 2)
+        #expect(voterObservations.deathVotes(of: .fixture(9)) == 2)
         #expect(voterObservations.deadSince(.fixture(9)) == now.earlier(by: .seconds(2)))
     }
 
@@ -48,7 +48,7 @@ import Testing
         var voterObservations = VoterObservations(quorum: 2)
         let probation = Observation(.fixture(8), probation: .seconds(30))
         voterObservations.update([statement(1, [dead(9, 60), dead(9, 5), dead(9, 70), probation, probation])])
-        #expect(voterObservations.witnesses(of: .fixture(9)) == 1 && voterObservations.deadSince(.fixture(9)) == nil)
+        #expect(voterObservations.deathVotes(of: .fixture(9)) == 1 && voterObservations.deadSince(.fixture(9)) == nil)
         #expect(voterObservations.probation(of: .fixture(8)) == nil)
         voterObservations.update([statement(1, [dead(9, 60), dead(9, 5)]), statement(2, [dead(9, 50)])])
         #expect(voterObservations.deadSince(.fixture(9)) == now.earlier(by: .seconds(5)))

@@ -43,8 +43,7 @@ import Testing
 
     @Test func votersStayWhileAMemberIsTooOld() throws {
         let harness = try ReplacementTests.settled(seed: 306)
-        for (version, rule) in [(ProtocolVersion.standing - 1, "older-release"), (ProtocolVersion.standing, nil)]
-        {
+        for (version, rule) in [(ProtocolVersion.standing - 1, "older-release"), (ProtocolVersion.standing, nil)] {
             harness.nodes[4].brain.describeItself(at: harness.now) { $0.protocolVersion = version }
             harness.run(for: .seconds(3))
             #expect(give(.voters(["a", "b", "d"]), harness) == rule)
@@ -112,7 +111,7 @@ import Testing
     @Test(arguments: [
         DirectiveEntry.Content.voters(["a", "b", "c"]),
         .roll(Roll(token: .max, list: 7, node: "a", acceptsStalls: true)),
-        .loan(Loan(node: "a", page: 2, marks: [0, 9, .max])), .resize(Resize(pattern: "o*", replicas: 3)),
+        .failback(Failback(node: "a", page: 2, marks: [0, 9, .max])), .resize(Resize(pattern: "o*", replicas: 3)),
         .rivalry(PartitionID(topic: "o", index: 4)),
     ])
     func ordersAndVotersAreSavedWholeOrNotAtAll(content: DirectiveEntry.Content) {

@@ -56,10 +56,10 @@ import Testing
     /// The voters were replaced, and the new ones have not promised anything yet.
     @Test func anEpochThatSomebodyHadIsNotHadAgain() {
         var candidate = EpochCandidate(voters: ["a"], local: "a", renewInterval: .seconds(1), promised: 4)
-        candidate.noteClaim(of: 9, by: .fixture(1))
-        candidate.noteClaim(of: EpochVoter.largestEpoch, by: .fixture(2))
-        let others = [8, 9, 10].map { candidate.isClaimed($0, except: .fixture(2)) }
-        #expect(others == [true, true, false] && !candidate.isClaimed(9, except: .fixture(1)))
+        candidate.noteAnnouncement(of: 9, by: .fixture(1))
+        candidate.noteAnnouncement(of: EpochVoter.largestEpoch, by: .fixture(2))
+        let others = [8, 9, 10].map { candidate.isTaken($0, except: .fixture(2)) }
+        #expect(others == [true, true, false] && !candidate.isTaken(9, except: .fixture(1)))
         #expect(candidate.highestEpoch == 4, "a claim alone makes no coordinator to follow")
         var random = RandomGenerator(seed: 1)
         let now = Instant(nanoseconds: 1)

@@ -32,7 +32,7 @@ import Testing
             var effects = ClusterEffects()
             harness.nodes[index].brain.configuration.attributes.domain = []
             harness.nodes[index].brain.take(
-                .attach(ForeignMemory(), changeTimeout: .seconds(30)), at: harness.now, into: &effects)
+                .attach(SavedBrokerState(), changeTimeout: .seconds(30)), at: harness.now, into: &effects)
             harness.nodes[index].brain.take(
                 .look(look, beganAt: harness.now, clock: 1), at: harness.now, into: &effects)
         }

@@ -115,7 +115,7 @@ enum ClusterValues {
             .uncertain(partitions: 300, expected: 5), .invalidInput("n1 twice"), .paused, .rolledBack, .rollingBack,
             .stabilizing(until: soon), .recoverDelay(name: "n1", until: soon),
             .massFailure(missing: missing, known: 19, limit: 3), .minority(missing: missing, known: 9, percent: 50),
-            .unconfirmed(name: "n1", witnesses: 1, needed: 2), .maintenance(name: "n1", until: soon),
+            .unconfirmed(name: "n1", deathVotes: 1, needed: 2), .maintenance(name: "n1", until: soon),
             .flapping(name: "n1", until: soon), .drainLate(name: "n1", left: 3),
             .successorMissing(name: "n1", successor: "n2"), .cancelled(orders), .cancelled(nil),
             .brokerSilent(name: "n1"), .unreported(name: "n1", replicas: 300, until: soon),

@@ -11,7 +11,7 @@ extension ClusterNode {
             let audience = audience(force: false)
             let input = coordinator!.beginTick(
                 state: replication.state, membership: membership, directives: orders.directives,
-                voterObservations: witness.voterObservations, flapHistory: witness.flapHistory,
+                voterObservations: observer.voterObservations, flapHistory: observer.flapHistory,
                 hasQuorum: election.candidate.hasQuorum(at: now), at: now)
             if defersTicks, configuration.scale.isLarge(partitions: input.state.partitions.rows.count) {
                 coordinator!.awaitedTick = Coordinator.AwaitedTick(
@@ -57,13 +57,13 @@ extension ClusterNode {
         }
         let (voters, majority) = (election.electorate.compactMap { $0 }, election.candidate.majority)
         let isCurrent = everybodyReads(version: ProtocolVersion.evidence)
-        let own = witness.memory.creators
+        let own = observer.memory.creators
         let others = replication.state.creators(rememberedBy: 1, of: voters)
         coordinator!.situation.creators = own + others.filter { !own.contains($0) }
-        coordinator!.situation.requirements = foreign?.requirements ?? []
-        coordinator!.situation.quotas = foreign?.quotas
-        coordinator!.situation.isForeign = foreign != nil
-        if let look = foreign?.look { coordinator!.claimWatch.note(look) }
+        coordinator!.situation.requirements = polledBroker?.requirements ?? []
+        coordinator!.situation.quotas = polledBroker?.quotas
+        coordinator!.situation.usesAdapter = polledBroker != nil
+        if let look = polledBroker?.look { coordinator!.nodeEvents.note(look) }
         coordinator!.rememberedCreators =
             isCurrent ? replication.state.creators(rememberedBy: majority, of: voters) : nil
     }
@@ -74,20 +74,20 @@ extension ClusterNode {
     ) {
         effects.report(coordinator!.takeEndedMoves())
         for item in coordinator!.takeFailures() {
-            witness.noteFailure(of: item.member, item.failure, at: now)
+            observer.noteFailure(of: item.member, item.failure, at: now)
             coordinator!.note(.observations, at: now)
         }
         var haveEnded = false
         for ending in coordinator!.takeEndings() where orders.end(ending.record, because: ending.reason, at: now) {
             haveEnded = true
         }
-        var records = coordinator!.claimWatch.take() + (coordinator!.rivalWatch.take().map { [.rivalry($0)] } ?? [])
+        var records = coordinator!.nodeEvents.take() + (coordinator!.rivalWatch.take().map { [.rivalry($0)] } ?? [])
         if !records.isEmpty, !orders.directives.hasRoom(for: records.count) { records = [] }
         orders.take(records, isInformed: replication.comparison.hasAgreed, at: now)
         if haveEnded || !records.isEmpty { keepDirectives(isOwn: true, at: now, into: &effects) }
         if outcome.hasChanged {
             effects.markViewChanged()
-            witness.expect(creators: plannedCreators, at: now)
+            observer.expect(creators: plannedCreators, at: now)
         }
         let said = replication.state.entry(StateEntry.Reference(owner: local, key: StateKey(.tenure)))?.value
         replication.publish(outcome.pages.filter { $0.key.kind != .tenure || $0.value != said }, at: now)

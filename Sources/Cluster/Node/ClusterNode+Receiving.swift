@@ -102,9 +102,9 @@ extension ClusterNode {
         case .digest(let digest):
             replication.receive(digest, from: member, into: &effects.network, counting: &statistics)
         case .versions(let versions):
-            let claim = replication.receive(
+            let ownVersion = replication.receive(
                 versions, from: member, membership, at: now, into: &effects.network, counting: &statistics)
-            if let claim { outrank(claim, at: now) }
+            if let ownVersion { outrank(ownVersion, at: now) }
         case .request(let request):
             replication.receive(request, from: member, into: &effects.network, counting: &statistics)
         }
@@ -117,6 +117,6 @@ extension ClusterNode {
         let reception = replication.receive(
             content, from: member, areUpdates: areUpdates, membership, at: now, counting: &statistics)
         for entry in reception.accepted { noteAccepted(entry) }
-        if let claim = reception.claim { outrank(claim, at: now) }
+        if let ownVersion = reception.ownVersion { outrank(ownVersion, at: now) }
     }
 }

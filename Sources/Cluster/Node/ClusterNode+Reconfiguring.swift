@@ -23,7 +23,7 @@ extension ClusterNode {
         configuration.renewInterval = former.renewInterval
         orders.declare(wanted.topics)
         replication.reconfigure(configuration)
-        witness.reconfigure(configuration, majority: election.candidate.majority)
+        observer.reconfigure(configuration, majority: election.candidate.majority)
         if !isSilent {
             let (attributes, domain) = (configuration.attributes, domain)
             describeItself(at: now) {

@@ -18,11 +18,11 @@ extension ClusterNode {
             effects.markViewChanged()
             if !changes.isDisjoint(with: [.presence, .attributes]) { orders.noteReaders(at: now) }
             if !changes.isDisjoint(with: [.presence, .observations]) {
-                witness.lookForBrokers(in: replication.state, membership, at: now)
+                observer.lookForBrokers(in: replication.state, membership, at: now)
             }
             if changes.contains(.observations) {
-                witness.listen(to: election.electorate.compactMap { $0 }, in: replication.state, at: now)
-                if witness.isVoter { witness.expect(creators: plannedCreators, at: now) }
+                observer.listen(to: election.electorate.compactMap { $0 }, in: replication.state, at: now)
+                if observer.isVoter { observer.expect(creators: plannedCreators, at: now) }
             }
             if changes.contains(.directives) { adoptDirectives(at: now, into: &effects) }
             if !changes.isDisjoint(with: [.attributes, .directives]) { followVoters(at: now, into: &effects) }
@@ -39,7 +39,7 @@ extension ClusterNode {
             }
             if !changes.isDisjoint(with: [.plan, .groups, .progress]) { inbox.isStale = true }
             updateInbox(at: now, into: &effects)
-            witness.note(
+            observer.note(
                 changes, partitions: replication.state.partitions.rows.count * configuration.scale.factor, at: now)
             coordinator?.note(changes, at: now)
             assert(replication.state.checkInvariants(), "the replicated state is inconsistent")
@@ -54,7 +54,7 @@ extension ClusterNode {
             noteReturn(event, at: now)
             replication.note(event, membership)
             election.note(event, membership)
-            witness.note(event, at: now)
+            observer.note(event, at: now)
         }
         firstEvent = events.count
         if membership.presentCount > 1 { replication.introduce(at: now) }
@@ -120,7 +120,7 @@ extension ClusterNode {
         if mustPersist {
             effects.persisted = persistedState(at: now)
             // Their surplus voters may have changed.
-            for step in fresh where step.leader == local { foreign?.repeatReport(on: step.partition) }
+            for step in fresh where step.leader == local { polledBroker?.repeatReport(on: step.partition) }
         }
         for step in fresh { effects.perform(step) }
         if inbox.hasChanged { effects.markDesiredChanged() }

@@ -16,13 +16,13 @@ extension ClusterNode {
     }
 
     /// Updates what this node remembers and publishes about other members, if that is due.
-    mutating func advanceWitness(at now: Instant, into effects: inout ClusterEffects) {
-        guard let deadline = witness.deadline, deadline <= now else { return }
+    mutating func advanceObserver(at now: Instant, into effects: inout ClusterEffects) {
+        guard let deadline = observer.deadline, deadline <= now else { return }
         let creators = plannedCreators
         let described = describedAbsentees
-        let mustPersist = witness.remember(
+        let mustPersist = observer.remember(
             replication.state, membership, creators: creators, described: described, at: now)
-        if !configuration.confirmsSaves { witness.noteSaved() }
+        if !configuration.confirmsSaves { observer.noteSaved() }
         publishMemory(at: now)
         publishAgentless(at: now)
         let pages = takeObservationPages(at: now)
@@ -36,7 +36,7 @@ extension ClusterNode {
     }
 
     /// Whether something waits for ``noteSaved(at:into:)``.
-    package var awaitsSave: Bool { witness.memory.hasUnsavedCreators || listKeeper.saving != nil || !canSave }
+    package var awaitsSave: Bool { observer.memory.hasUnsavedCreators || listKeeper.saving != nil || !canSave }
 
     /// Everything that ``ClusterEffects/persisted`` has asked for is on disk. See
     /// ``ClusterConfiguration/confirmsSaves``.
@@ -45,26 +45,26 @@ extension ClusterNode {
         defer { if isRecorded { record(effects) } }
         firstEvent = effects.network.events.count
         listKeeper.disk = .working
-        witness.noteSaved()
+        observer.noteSaved()
         if !isSilent { publishMemory(at: now) }
         publishVoters(at: now)
         endInput(at: now, into: &effects)
     }
 
     private mutating func publishMemory(force: Bool = false, at now: Instant) {
-        let withCreators = !witness.memory.creators.isEmpty && everybodyReads(version: ProtocolVersion.evidence)
-        let pages = witness.takeMemoryPages(
+        let withCreators = !observer.memory.creators.isEmpty && everybodyReads(version: ProtocolVersion.evidence)
+        let pages = observer.takeMemoryPages(
             withCreators: withCreators, lastVersion: replication.state.lastVersion, force: force)
         replication.publish(pages, at: now)
     }
 
     /// Other members hold entries of this node that this process has not published. Publishes everything again, with
     /// higher versions.
-    mutating func outrank(_ claim: ReplicatedState.OwnVersion, at now: Instant) {
-        replication.outrank(claim, at: now)
-        if claim.isOfDirectives {
+    mutating func outrank(_ ownVersion: ReplicatedState.OwnVersion, at now: Instant) {
+        replication.outrank(ownVersion, at: now)
+        if ownVersion.isOfDirectives {
             orders.expectIndex()
-            witness.expectIndices()
+            observer.expectIndices()
         }
         republishIfDue(at: now)
     }

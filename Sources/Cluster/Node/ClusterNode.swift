@@ -56,14 +56,14 @@ public struct ClusterNode: ~Copyable {
     var inbox = StepInbox()
     var openMoves: OpenMoves
     var orders: Orders
-    var witness: Witness
+    var observer: MemberObserver
     var stopRequest: StopRequest?
     var rollTurn: RollTurn?
     package internal(set) var host = HostStatus()
     /// A digest of the last ``BrokerRules/run`` that the local broker has reported.
     var brokerRun: UInt64?
     /// The ledger of the local broker, if that does not know Muster.
-    var foreign: ForeignBroker?
+    var polledBroker: PolledBroker?
     /// The local broker's groups with a member that has no agent.
     var shownStrangers: [Look.Group] = []
     var roomWatch = RoomWatch()
@@ -102,7 +102,7 @@ public struct ClusterNode: ~Copyable {
             local: local.id, bootEpoch: local.bootEpoch, topics: agreed.topics,
             managing: configuration.managedPatterns, followsBrokers: configuration.brokerTopics?.ownsReplicas ?? false,
             secret: RandomGenerator.mix(seed ^ 0x7374_6174_6521_2121))
-        witness = Witness(
+        observer = MemberObserver(
             local: local.id, isVoter: orders.isVoter, majority: election.candidate.majority, configuration)
         state.raiseGroupEpochLimit(to: election.candidate.epochLimit)
         if configuration.publishesAttributes {
@@ -119,8 +119,8 @@ public struct ClusterNode: ~Copyable {
         // brings the current time. Topics follow once it is known that every member reads them.
         let oldest = NodeAttributes.firstProtocolVersion
         _ = state.publish(orders.takePages(readableIn: oldest, lastVersion: state.lastVersion, at: nil))
-        witness.restore(restored.memory, observations: times.observations, into: &state)
-        _ = state.publish(witness.takeMemoryPages(withCreators: false, lastVersion: state.lastVersion))
+        observer.restore(restored.memory, observations: times.observations, into: &state)
+        _ = state.publish(observer.takeMemoryPages(withCreators: false, lastVersion: state.lastVersion))
         membership.stateDigest = state.digest
         replication = Replication(configuration, state: state)
         updateDeadline()
@@ -194,7 +194,7 @@ public struct ClusterNode: ~Copyable {
         guard !isSilent else { return }
         advanceElection(at: now, into: &effects)
         advanceCoordinator(at: now, into: &effects)
-        advanceWitness(at: now, into: &effects)
+        advanceObserver(at: now, into: &effects)
         advanceOrders(at: now, into: &effects)
         followVoters(at: now, into: &effects)
         advanceStopRequest(at: now)
@@ -231,7 +231,7 @@ public struct ClusterNode: ~Copyable {
         if coordinator != nil { earliest = Instant.earlier(earliest, coordinator?.deadline) }
         earliest = Instant.earlier(earliest, inbox.deadline)
         earliest = Instant.earlier(earliest, orders.deadline)
-        earliest = Instant.earlier(earliest, witness.deadline)
+        earliest = Instant.earlier(earliest, observer.deadline)
         earliest = Instant.earlier(earliest, stopRequest?.until)
         earliest = Instant.earlier(earliest, rollTurn?.checkAt)
         earliest = Instant.earlier(earliest, listKeeper.handsOverUntil)

@@ -35,9 +35,10 @@ struct AdapterDriver: BrokerDriver {
         exchange.attach(context)
         defer { exchange.end() }
         let memory = readMemory()
-        _ = await context.foreign(.attach(memory.restored, changeTimeout: UInt64(changes.timeout / .nanoseconds(1))))
+        _ = await context.adapterInput(
+            .attach(memory.restored, changeTimeout: UInt64(changes.timeout / .nanoseconds(1))))
         let session = AdapterSession(
-            node: context.foreign, expectedName: brokerName, looks: looks, changes: changes,
+            node: context.adapterInput, expectedName: brokerName, looks: looks, changes: changes,
             memory: AdapterMemoryKeeper(file: file, saved: memory))
         // Requests that arrive while one is handled are merged into one.
         let (lookWishes, look) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))

@@ -4,7 +4,7 @@ import Placement
 import SWIM
 import SystemCalls
 
-/// ``ForeignMemory`` as its file has it.
+/// ``SavedBrokerState`` as its file has it.
 struct AdapterMemory: Equatable {
     /// A configuration of a group that the broker beside this agent leads.
     struct Configuration: Codable, Equatable {
@@ -28,7 +28,7 @@ struct AdapterMemory: Equatable {
     var configurations: [PartitionID: Configuration] = [:]
     /// The members, by the names of their brokers.
     var identities: [String: MemberID] = [:]
-    /// ``ForeignMemory/lent``
+    /// ``SavedBrokerState/failbackMarks``
     var lent: [UInt32]?
     /// The broker's rack.
     var rack: String?
@@ -36,9 +36,9 @@ struct AdapterMemory: Equatable {
 }
 
 extension AdapterMemory {
-    init(_ memory: ForeignMemory) {
+    init(_ memory: SavedBrokerState) {
         (epoch, rack) = (memory.epoch, memory.rack)
-        lent = memory.lent
+        lent = memory.failbackMarks
         for group in memory.configurations {
             configurations[group.partition] = Configuration(
                 index: group.index, epoch: group.epoch, members: group.members)
@@ -50,16 +50,16 @@ extension AdapterMemory {
     }
 
     /// The same for the node.
-    var restored: ForeignMemory {
-        var memory = ForeignMemory()
+    var restored: SavedBrokerState {
+        var memory = SavedBrokerState()
         (memory.epoch, memory.rack) = (epoch, rack)
-        memory.lent = lent
+        memory.failbackMarks = lent
         memory.configurations = configurations.sorted { $0.key < $1.key }.map { partition, group in
-            ForeignMemory.Configuration(partition, index: group.index, epoch: group.epoch, members: group.members)
+            SavedBrokerState.Configuration(partition, index: group.index, epoch: group.epoch, members: group.members)
         }
         memory.identities = identities.sorted { $0.key < $1.key }.map { BrokerIdentity(name: $0.key, member: $0.value) }
         memory.traffic = traffic.sorted { $0.key < $1.key }.map { partition, traffic in
-            ForeignMemory.Traffic(partition, rate: traffic.bytesPerSecond, span: traffic.milliseconds)
+            SavedBrokerState.Traffic(partition, rate: traffic.bytesPerSecond, span: traffic.milliseconds)
         }
         return memory
     }

@@ -9,7 +9,7 @@ final class AdapterMemoryKeeper: Sendable {
 
     private struct State {
         /// What is not in the file yet.
-        var unsaved: ForeignMemory?
+        var unsaved: SavedBrokerState?
         /// The highest epoch that the node has told, and the one in the file.
         var epoch: UInt64
         var savedEpoch: UInt64
@@ -32,7 +32,7 @@ final class AdapterMemoryKeeper: Sendable {
     var brokers: [String] { state.withLock { $0.brokers } }
 
     /// Takes what the node remembers now.
-    func note(_ memory: ForeignMemory) {
+    func note(_ memory: SavedBrokerState) {
         state.withLock { state in
             // Looks and changes are answered on different tasks, so an earlier memory may arrive later.
             state.epoch = max(state.epoch, memory.epoch)

@@ -16,7 +16,7 @@ import SystemCalls
 final class AdapterSession: Sendable {
     /// The result of a look.
     struct Sight: Sendable {
-        var output: Result<ForeignOutput, BrokerCommandFailure>
+        var output: Result<AdapterOutput, BrokerCommandFailure>
         /// How many replicas the broker holds that the adapter cannot see.
         var hidden = 0
         /// The beginning of the program's standard error.
@@ -59,7 +59,7 @@ final class AdapterSession: Sendable {
     /// How long the program may take to remove its throttles.
     private static let unthrottleTimeout = Duration.seconds(5)
 
-    private let node: @Sendable (ForeignInput) async -> ForeignOutput?
+    private let node: @Sendable (AdapterInput) async -> AdapterOutput?
     /// The expected name of the broker; nil if `node.broker` is not set.
     private let expectedName: String?
     private let memory: AdapterMemoryKeeper
@@ -82,7 +82,7 @@ final class AdapterSession: Sendable {
 
     /// Creates a session. The programs are started by the first request.
     init(
-        node: @escaping @Sendable (ForeignInput) async -> ForeignOutput?, expectedName: String?, looks: BrokerCommand,
+        node: @escaping @Sendable (AdapterInput) async -> AdapterOutput?, expectedName: String?, looks: BrokerCommand,
         changes: BrokerCommand, memory: AdapterMemoryKeeper
     ) {
         self.node = node
@@ -141,8 +141,8 @@ final class AdapterSession: Sendable {
         }
     }
 
-    private func tell(_ input: ForeignInput) async -> ForeignOutput {
-        let output = await node(input) ?? ForeignOutput()
+    private func tell(_ input: AdapterInput) async -> AdapterOutput {
+        let output = await node(input) ?? AdapterOutput()
         if let changed = output.memory { memory.note(changed) }
         if output.throttle != nil { mayBeThrottled.store(true, ordering: .relaxed) }
         return output
@@ -157,14 +157,14 @@ final class AdapterSession: Sendable {
     func look(isFresh: Bool) async -> Sight {
         let isWhole = isWholeLookDue.exchange(false, ordering: .relaxed) || isFresh
         let focus = isWhole || !remembers.load(ordering: .relaxed) ? nil : await tell(.focus).focus
-        let pace = throttles.load(ordering: .relaxed) ? await tell(.throttle) : ForeignOutput()
+        let pace = throttles.load(ordering: .relaxed) ? await tell(.throttle) : AdapterOutput()
         let beganAt = Instant.now()
         async let _ = reportOverduePoll(beganAt: beganAt)
         let (result, errors) = await lookQueue.waiting {
             self.read(isFresh ? .freshLook : .look, pace, about: focus, $0)
         }
         // The agent is stopping, and has ended the program. The broker has not failed.
-        guard !Task.isCancelled else { return Sight(output: result.map { _ in ForeignOutput() }, errors: errors) }
+        guard !Task.isCancelled else { return Sight(output: result.map { _ in AdapterOutput() }, errors: errors) }
         let clock = UInt64(max(1, Date().timeIntervalSince1970 * 1000))
         let reading = try? result.get()
         let output = await tell(
@@ -178,7 +178,7 @@ final class AdapterSession: Sendable {
         }
         // If the numbers are not saved, they are created again after a restart. That is harmless.
         if memory.isDue { await lookQueue.waiting { _ in try? self.memory.save() } }
-        let checked = result.flatMap { look -> Result<ForeignOutput, BrokerCommandFailure> in
+        let checked = result.flatMap { look -> Result<AdapterOutput, BrokerCommandFailure> in
             guard let rival = output.rival else { return .success(output) }
             let problem =
                 "\(look.heading.node) is already the broker on \(rival.name); every agent needs its own \"node.broker\""
@@ -196,7 +196,7 @@ final class AdapterSession: Sendable {
     }
 
     private func read(
-        _ request: AdapterRequest, _ pace: ForeignOutput, about focus: [Look.Group]?, _ isCancelled: () -> Bool
+        _ request: AdapterRequest, _ pace: AdapterOutput, about focus: [Look.Group]?, _ isCancelled: () -> Bool
     ) -> (Result<LookReader.Reading, BrokerCommandFailure>, [UInt8]) {
         var size = 0
         defer { if size > Self.longAnswer { Heap.trim() } }
@@ -246,7 +246,7 @@ final class AdapterSession: Sendable {
 
     // MARK: - Changing
 
-    private typealias Wish = (step: ReplicaStep, change: ForeignChange)
+    private typealias Wish = (step: ReplicaStep, change: RequestedChange)
 
     /// Carries out the next steps that the node allows, as many as the program takes at once. Returns nothing if there
     /// are no more until the next look.

@@ -23,7 +23,7 @@ struct LookReader {
         }
 
         /// The same for the node.
-        func input(beganAt: Instant, clock: UInt64) -> ForeignInput {
+        func input(beganAt: Instant, clock: UInt64) -> AdapterInput {
             switch self {
             case .whole(let look): .look(look, beganAt: beganAt, clock: clock)
             case .changes(let changes): .changes(changes, beganAt: beganAt, clock: clock)

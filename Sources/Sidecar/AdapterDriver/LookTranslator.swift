@@ -117,7 +117,7 @@ extension Look.Group {
 
 extension BrokerChange {
     /// A change as the adapter gets it.
-    init(_ change: ForeignChange) {
+    init(_ change: RequestedChange) {
         let next: Next =
             switch change.next {
             case .add(let name): .add(name)

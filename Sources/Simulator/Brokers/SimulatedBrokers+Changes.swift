@@ -19,7 +19,7 @@ extension SimulatedBrokers {
     ///
     /// - Parameter step: the step behind it. Only the checks of the run read it.
     mutating func begin(
-        _ change: ForeignChange, for step: ReplicaStep, at node: Int, time: UInt64, _ reach: Reach
+        _ change: RequestedChange, for step: ReplicaStep, at node: Int, time: UInt64, _ reach: Reach
     ) -> ChangeAnswer {
         // An adapter that gets no answer cannot tell whether the change has begun.
         guard reach(node, node), processes[node].lie == nil, !processes[node].faults.contains(.adapterFails) else {
@@ -59,7 +59,7 @@ extension SimulatedBrokers {
     /// Gets the whole list of replicas, copies and drops by itself, and prefers the first one as leader. It takes a
     /// broker whose death it has not noticed yet, and then waits for ever.
     private mutating func beginLikeKafka(
-        _ change: ForeignChange, _ index: Int, leader: Int, at time: UInt64, _ reach: Reach
+        _ change: RequestedChange, _ index: Int, leader: Int, at time: UInt64, _ reach: Reach
     ) throws(Declined) {
         guard change.next != .cancel else { return cancelChange(of: index, reach) }
         let (group, list) = (groups[index], members(named: change.replicas))
@@ -87,7 +87,7 @@ extension SimulatedBrokers {
 
     /// Adds and drops single members, which vote at once. Its adapter asks the target before it begins.
     private mutating func beginLikeRabbitMQ(
-        _ change: ForeignChange, _ index: Int, leader: Int, at time: UInt64, _ reach: Reach
+        _ change: RequestedChange, _ index: Int, leader: Int, at time: UInt64, _ reach: Reach
     ) throws(Declined) {
         try compare(change, index)
         var next = groups[index].configuration
@@ -119,7 +119,7 @@ extension SimulatedBrokers {
     /// Replaces one member by another in one change, and compares nothing. A leader steps down whether or not the
     /// wanted one can take over.
     private mutating func beginLikeNATS(
-        _ change: ForeignChange, _ index: Int, leader: Int, at time: UInt64, _ reach: Reach
+        _ change: RequestedChange, _ index: Int, leader: Int, at time: UInt64, _ reach: Reach
     ) throws(Declined) {
         let voters = groups[index].configuration.voters
         if case .lead(let name) = change.next {
@@ -153,7 +153,7 @@ extension SimulatedBrokers {
         wanted.compactMap { names.firstIndex(of: $0).map { ids[$0] } }
     }
 
-    private func compare(_ change: ForeignChange, _ index: Int) throws(Declined) {
+    private func compare(_ change: RequestedChange, _ index: Int) throws(Declined) {
         guard members(named: change.group.members.map(\.name)).sorted() == groups[index].configuration.voters.sorted()
         else { throw Declined(.configuration, "its members have changed") }
     }

@@ -45,7 +45,7 @@ extension Engine {
         }
     }
 
-    private func harm(of change: ForeignChange, _ index: Int, at node: Int, isTakenBack: Bool) -> String? {
+    private func harm(of change: RequestedChange, _ index: Int, at node: Int, isTakenBack: Bool) -> String? {
         let (group, seen) = (brokers.groups[index], change.group)
         if let becomes = seen.becomes, !group.upcoming.isEmpty, !group.isMustersChange,
             seen.members.allSatisfy({ $0.lag != nil || !becomes.contains($0.name) }), !isTakenBack

@@ -97,7 +97,7 @@ extension Engine {
     }
 
     /// What the driver tells its node of a look.
-    private func input(after looking: SimulatedAdapter.Looking, at node: Int) -> ForeignInput {
+    private func input(after looking: SimulatedAdapter.Looking, at node: Int) -> AdapterInput {
         let clock = UInt64(max(1, (1_700_000_000 + hosts[node].wallOffset) * 1_000 + Int(now / 1_000_000)))
         let beganAt = hosts[node].clock(at: looking.beganAt)
         let changed = adapters[node].isLookTaken ? adapters[node].accounts.changed : nil
@@ -178,7 +178,7 @@ extension Engine {
     }
 
     @discardableResult
-    private mutating func tell(_ input: ForeignInput, _ node: Int) -> ForeignOutput {
+    private mutating func tell(_ input: AdapterInput, _ node: Int) -> AdapterOutput {
         let output = nodes[node].take(input, at: hosts[node].clock(at: now), into: &effects)
         if let memory = output.memory { adapters[node].memory = memory }
         drain(node)

@@ -36,10 +36,10 @@ struct SimulatedAdapter {
     /// The changes that the adapter has been given, and when the broker gets them.
     var changing: (turns: [Turn], at: UInt64)?
     /// The changes that the broker has begun since the last look began.
-    var unseen: [(change: ForeignChange, at: UInt64)] = []
+    var unseen: [(change: RequestedChange, at: UInt64)] = []
     /// A question whether the node can stop that waits for a look, and the brokers' own objection at that time.
     var question: (fault: Int, askedAt: UInt64, objection: String?)?
-    var memory = ForeignMemory()
+    var memory = SavedBrokerState()
     /// The highest epoch from which a change was begun.
     var epoch: UInt64 = 0
     /// The number of the valid event.

@@ -13,7 +13,7 @@ struct ModelCluster {
     private(set) var harm: String?
     private let hasOtherPartition: Bool
     private var state: ReplicatedState
-    private var ledgers: [ForeignBroker] = []
+    private var ledgers: [PolledBroker] = []
     private var version: UInt64 = 1
     /// Counts the changes of a native group.
     private var index: UInt64 = 1
@@ -31,7 +31,7 @@ struct ModelCluster {
         configuration.act = .onEvents
         configuration.topics = [TopicDeclaration(name: Self.id.topic, partitions: 1, replicationFactor: model.factor)]
         coordinator = Coordinator(epoch: 1, configuration: configuration, at: now)
-        coordinator.situation.isForeign = model.kind != .native
+        coordinator.situation.usesAdapter = model.kind != .native
         state = .fixture(0, present: (1...model.nodeCount).map(UInt64.init), topics: configuration.topics)
         // Nodes that are down have reported while all was well.
         let healthy = model.replicas.map { _ in ModelPartition.State.inSync }
@@ -39,7 +39,7 @@ struct ModelCluster {
             model.kind, healthy, leader: model.leader ?? 1, factor: model.factor, minInSync: model.minInSync,
             spares: model.nodeCount - healthy.count)
         if model.kind != .native {
-            ledgers = nodes.map { ForeignBroker(local: member($0), memory: ForeignMemory(), changeTimeout: 1) }
+            ledgers = nodes.map { PolledBroker(local: member($0), memory: SavedBrokerState(), changeTimeout: 1) }
         }
         report()
         self.model = model
@@ -100,9 +100,9 @@ struct ModelCluster {
         }
     }
 
-    private var surroundings: ForeignBroker.Surroundings {
+    private var surroundings: PolledBroker.Surroundings {
         let members = nodes.map { Member.fixture($0, model.down[$0] == nil ? .alive : .dead) }
-        return ForeignBroker.Surroundings(
+        return PolledBroker.Surroundings(
             members: members.map { BrokerNames.Candidate(member: $0, broker: $0.name) },
             evidence: NodeStandings(members.map { ($0.id, NodeStanding(agent: $0.state)) }), table: state.partitions,
             nodeCount: model.nodeCount)
@@ -141,7 +141,7 @@ struct ModelCluster {
         ]
     }
 
-    private mutating func poll(_ node: Int, in cluster: ForeignBroker.Surroundings) -> [ReplicaReport] {
+    private mutating func poll(_ node: Int, in cluster: PolledBroker.Surroundings) -> [ReplicaReport] {
         let members = model.replicas.map { replica in
             Look.Member(name: "n\(replica.node)", lag: replica.state == .inSync ? 0 : replica.state.isRunning ? 1 : nil)
         }
@@ -190,7 +190,7 @@ struct ModelCluster {
         }
     }
 
-    private mutating func begin(_ change: ForeignChange) -> Bool {
+    private mutating func begin(_ change: RequestedChange) -> Bool {
         func node(_ name: String) -> Int { Int(name.dropFirst())! }
         switch (change.next, model.kind) {
         case (.cancel, _): return false

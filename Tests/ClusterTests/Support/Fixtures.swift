@@ -225,7 +225,7 @@ extension Hold {
             .uncertain(partitions: 300, expected: 5), .invalidInput("a twice"), .paused, .rolledBack, .rollingBack,
             .stabilizing(until: soon), .recoverDelay(name: "a", until: soon),
             .massFailure(missing: missing, known: 19, limit: 3), .minority(missing: missing, known: 9, percent: 50),
-            .unconfirmed(name: "a", witnesses: 1, needed: 2), .maintenance(name: "a", until: soon),
+            .unconfirmed(name: "a", deathVotes: 1, needed: 2), .maintenance(name: "a", until: soon),
             .flapping(name: "a", until: soon), .drainLate(name: "a", left: 3),
             .successorMissing(name: "a", successor: "b"), .cancelled(PartitionID(topic: "orders", index: 7)),
             .cancelled(nil), .brokerSilent(name: "a"), .unreported(name: "a", replicas: 300, until: soon),

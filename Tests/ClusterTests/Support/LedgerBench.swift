@@ -7,7 +7,7 @@ import SWIM
 struct LedgerBench {
     static let orders = PartitionID(topic: "orders", index: 0)
 
-    var ledger: ForeignBroker
+    var ledger: PolledBroker
     var members = (1...4).map {
         BrokerNames.Candidate(member: .fixture($0, $0 == 4 ? .dead : .alive), broker: "r\($0)")
     }
@@ -20,18 +20,18 @@ struct LedgerBench {
     var watched: [WatchedGroup] = []
     var now = Instant(nanoseconds: 0)
 
-    init(_ local: UInt64 = 1, memory: ForeignMemory = ForeignMemory(), scale: Scale = Scale()) {
-        ledger = ForeignBroker(local: .fixture(local), memory: memory, changeTimeout: .seconds(30), scale: scale)
+    init(_ local: UInt64 = 1, memory: SavedBrokerState = SavedBrokerState(), scale: Scale = Scale()) {
+        ledger = PolledBroker(local: .fixture(local), memory: memory, changeTimeout: .seconds(30), scale: scale)
         heading = Look.Heading(node: "r\(local)")
         heading.relays = true
     }
 
-    private var cluster: ForeignBroker.Surroundings {
+    private var cluster: PolledBroker.Surroundings {
         let signs = members.map { candidate in
             let member = candidate.member
             return (member.id, NodeStanding(agent: member.state, answersAgent: !absent.contains(Int(member.id.low))))
         }
-        return ForeignBroker.Surroundings(
+        return PolledBroker.Surroundings(
             members: members, agentless: agentless, evidence: NodeStandings(signs), table: table, nodeCount: 4,
             retention: .seconds(24 * 3_600))
     }

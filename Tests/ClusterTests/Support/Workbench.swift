@@ -100,7 +100,7 @@ struct Workbench {
     mutating func look(after time: Nanoseconds = 0, brake: Hold? = nil, isCurrent: Bool = true) {
         now = now + time
         if isCurrent { coordinator.basis.nodes = coordinator.nodes.compactMap(\.self) }
-        coordinator.basis.licence.balancing = coordinator.configuration.balancing
+        coordinator.basis.permissions.balancing = coordinator.configuration.balancing
         let brakes = Brakes(brake.map { [$0] } ?? [])
         coordinator.advanceGoals(in: state.partitions, brakes)
         coordinator.measureCopies(in: state.partitions)

@@ -25,7 +25,7 @@ import Testing
     /// A node whose members n1 to n3 have the brokers r1 to r3. It has the real ledger, and steps that the test sets.
     private final class Node: Sendable {
         static let ids = (1...3).map { MemberID(high: 0, low: $0) }
-        private let ledger = Mutex<ForeignBroker?>(nil)
+        private let ledger = Mutex<PolledBroker?>(nil)
         let steps: [ReplicaStep]
         let failures = Atomic(0)
 
@@ -37,23 +37,23 @@ import Testing
             BrokerContext(
                 member: LocalMember(id: Self.ids[0], name: "n1", endpoint: Endpoint(ipv4: 1, port: 1), bootEpoch: 7),
                 steps: ReplicaSteps(), desired: DesiredSteps(), report: { _ in }, reportAbsence: {}, name: { _ in nil },
-                foreign: { input in self.ledger.withLock { self.take(input, &$0) } })
+                adapterInput: { input in self.ledger.withLock { self.take(input, &$0) } })
         }
 
-        private func take(_ input: ForeignInput, _ ledger: inout ForeignBroker?) -> ForeignOutput {
+        private func take(_ input: AdapterInput, _ ledger: inout PolledBroker?) -> AdapterOutput {
             let members = Self.ids.map { id in
                 BrokerNames.Candidate(
                     member: Member(
                         id: id, name: "n\(id.low)", endpoint: Endpoint(ipv4: 1, port: 1),
                         incarnation: Incarnation(bootEpoch: 1)), broker: "r\(id.low)")
             }
-            let cluster = ForeignBroker.Surroundings(
+            let cluster = PolledBroker.Surroundings(
                 members: members, evidence: NodeStandings(Self.ids.map { ($0, NodeStanding(agent: .alive)) }),
                 table: ReplicaTable(topics: []), nodeCount: 3)
-            var output = ForeignOutput()
+            var output = AdapterOutput()
             switch input {
             case .attach(let memory, let timeout):
-                ledger = ForeignBroker(local: Self.ids[0], memory: memory, changeTimeout: timeout)
+                ledger = PolledBroker(local: Self.ids[0], memory: memory, changeTimeout: timeout)
             case .look(let look?, let beganAt, let clock):
                 _ = ledger?.take(look, beganAt: beganAt, clock: clock, in: cluster, at: .now())
                 (output.reports, output.isLookTaken) = (ledger?.reports, true)
@@ -238,7 +238,7 @@ import Testing
         let session = AdapterSession(
             node: { input in
                 if case .overdue = input { _ = FileManager.default.createFile(atPath: told, contents: nil) }
-                var output = ForeignOutput()
+                var output = AdapterOutput()
                 output.patience = .milliseconds(50)
                 return output
             }, expectedName: nil, looks: driver.looks, changes: driver.changes,
@@ -302,10 +302,10 @@ import Testing
     }
 
     @Test func theGroupsThatWereHandedOverAreSaved() throws {
-        var memory = ForeignMemory()
-        memory.lent = [7, .max]
+        var memory = SavedBrokerState()
+        memory.failbackMarks = [7, .max]
         let kept = try JSONDecoder().decode(AdapterMemory.self, from: JSONEncoder().encode(AdapterMemory(memory)))
-        #expect(kept.restored.lent == [7, .max])
+        #expect(kept.restored.failbackMarks == [7, .max])
     }
 
     /// 0.1.0 saved the groups by topic.

@@ -23,7 +23,7 @@ import Testing
     }
 
     /// A session whose adapter logs its process ID and each request, and runs `delay` before it responds.
-    private func makeSession(delay: String = ":", output: ForeignOutput = .paused) -> AdapterSession {
+    private func makeSession(delay: String = ":", output: AdapterOutput = .paused) -> AdapterSession {
         let script = """
             while read -r x; do
                 echo "$$ $x" >> "$1/requests"
@@ -98,7 +98,7 @@ import Testing
     /// With `act: never`, the node does not allow the removal.
     @Test(arguments: [(true, true), (true, false), (false, true)])
     func anInheritedThrottleIsRemovedOnlyIfAllowed(isCopying: Bool, isAllowed: Bool) async {
-        var output = ForeignOutput()
+        var output = AdapterOutput()
         (output.isPaced, output.removesThrottles) = (isCopying, isAllowed)
         let session = makeSession(output: output)
         await pollTwice(session)
@@ -107,9 +107,9 @@ import Testing
     }
 }
 
-extension ForeignOutput {
-    fileprivate static var paused: ForeignOutput {
-        var output = ForeignOutput()
+extension AdapterOutput {
+    fileprivate static var paused: AdapterOutput {
+        var output = AdapterOutput()
         output.throttle = Throttle(bytesPerSecond: 1_000_000, groups: [], isPaused: true)
         return output
     }

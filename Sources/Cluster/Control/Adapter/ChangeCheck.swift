@@ -21,10 +21,10 @@ struct ChangeCheck {
     /// The number of the group's configuration, if this broker leads it.
     let index: UInt64?
     let names: BrokerNames
-    let cluster: ForeignBroker.Surroundings
+    let cluster: PolledBroker.Surroundings
 
     /// The change that the step demands; nil if the group is already in that state.
-    func change() throws(Objection) -> ForeignChange? {
+    func change() throws(Objection) -> RequestedChange? {
         var next = try next()
         if next.isDone(in: group) { return nil }
         guard let goal = step.goal else {
@@ -52,7 +52,7 @@ struct ChangeCheck {
         return try change(next, goal)
     }
 
-    private func next() throws(Objection) -> ForeignChange.Next {
+    private func next() throws(Objection) -> RequestedChange.Next {
         switch step.action {
         case .addLearner(let member): return .add(try name(of: member))
         case .demote(let member), .removeLearner(let member): return .drop(try name(of: member))
@@ -92,7 +92,7 @@ struct ChangeCheck {
     // MARK: - Rules
 
     /// Only one agent acts for a group, and only on the members that the coordinator saw.
-    private func checkConfiguration(for next: ForeignChange.Next) throws(Objection) {
+    private func checkConfiguration(for next: RequestedChange.Next) throws(Objection) {
         let isSame =
             group.members.count == step.expectedVoters.count
             && group.members.allSatisfy { names[$0.name].map(step.expectedVoters.contains) ?? false }
@@ -120,7 +120,7 @@ struct ChangeCheck {
 
     /// Whether the broker's own change has to be stopped first. It stands unless the coordinator takes it back, or
     /// unless it waits for a member that the broker does not reach.
-    private func cancels(_ becomes: [String], for next: ForeignChange.Next) throws(Objection) -> Bool {
+    private func cancels(_ becomes: [String], for next: RequestedChange.Next) throws(Objection) -> Bool {
         let isTakenBack = if case .drop(let name) = next { becomes.contains(name) } else { false }
         let isStuck = becomes.contains { name in
             seen[name]?.isReached != true && !(Mutant.waitsForPresentAgents.isActive && node(name).isPresent)
@@ -182,14 +182,14 @@ struct ChangeCheck {
 
     /// A change with everything that a broker may need. A broker that is told only a part of the goal would keep that
     /// part.
-    private func change(_ next: ForeignChange.Next, _ goal: ReplicaStep.Goal) throws(Objection) -> ForeignChange {
+    private func change(_ next: RequestedChange.Next, _ goal: ReplicaStep.Goal) throws(Objection) -> RequestedChange {
         let now = group.members.map(\.name)
         var goals: [String] = []
         for id in goal.voters { goals.append(try name(of: id)) }
         let planned = goal.leader.flatMap { names.name(of: $0) } ?? group.leader
         let leader = if case .lead(let name) = next { name } else { planned }
         let replicas = rotatedList(of: goals, to: leader) ?? newList(of: goals, ledBy: leader, for: next)
-        var change = ForeignChange(group, next: next, replicas: replicas)
+        var change = RequestedChange(group, next: next, replicas: replicas)
         if replicas.count == orderedReplicas { change.resizes = true }
         let (leaving, coming) = (now.filter { !replicas.contains($0) }, replicas.first { !now.contains($0) })
         let isDead = { (name: String) in seen[name]?.isReached != true }
@@ -217,7 +217,7 @@ struct ChangeCheck {
         return Array(order[first...] + order[..<first])
     }
 
-    private func newList(of goals: [String], ledBy leader: String?, for next: ForeignChange.Next) -> [String] {
+    private func newList(of goals: [String], ledBy leader: String?, for next: RequestedChange.Next) -> [String] {
         let now = group.members.map(\.name)
         let joiners = ordered(goals.filter { !now.contains($0) }, for: next)
         var replicas = now.filter(goals.contains) + joiners
@@ -240,7 +240,7 @@ struct ChangeCheck {
 
     /// New members, beginning with the one that this change adds. A broker that replaces one member at a time then keeps
     /// the group spread between two changes.
-    private func ordered(_ joiners: [String], for next: ForeignChange.Next) -> [String] {
+    private func ordered(_ joiners: [String], for next: RequestedChange.Next) -> [String] {
         var first: String?
         if case .add(let name) = next { first = name }
         if case .drop(let name) = next, joiners.count > 1 {

@@ -2,7 +2,7 @@ import Placement
 import SWIM
 
 /// Steps become changes, if the last look allows them.
-extension ForeignBroker {
+extension PolledBroker {
     /// Considers the steps that were not considered since the last look, until the adapter has as many changes as it
     /// takes at once. Empty if there are no more.
     ///
@@ -118,8 +118,8 @@ extension ForeignBroker {
     }
 }
 
-extension ForeignBroker.Entry {
-    fileprivate mutating func note(_ refusal: ForeignBroker.Refused?) {
+extension PolledBroker.Entry {
+    fileprivate mutating func note(_ refusal: PolledBroker.Refused?) {
         if refusal?.text != self.refusal?.text { isUntold = true }
         self.refusal = refusal
     }

@@ -2,7 +2,7 @@ import Placement
 import SWIM
 
 /// What the last look says is wrong with the node, and with the groups that Muster only watches.
-extension ForeignBroker {
+extension PolledBroker {
     /// A watched group that has just appeared or lost its leader, and is not whole yet.
     struct Newcomer: Codable {
         var id: WatchedGroup.ID
@@ -81,7 +81,7 @@ extension ForeignBroker {
     }
 }
 
-extension [ForeignBroker.Newcomer] {
+extension [PolledBroker.Newcomer] {
     fileprivate func first(withID id: WatchedGroup.ID) -> Element? {
         let place = partitioningIndex { $0.id >= id }
         return place < count && self[place].id == id ? self[place] : nil

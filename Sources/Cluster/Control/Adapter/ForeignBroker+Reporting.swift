@@ -2,9 +2,9 @@ import Placement
 import SWIM
 
 /// What the node takes from the ledger: the reports, and what to save.
-extension ForeignBroker {
+extension PolledBroker {
     /// The limits of the last look.
-    var quotas: Quotas? { Quotas(look?.rules.limits, claims: claims) }
+    var quotas: Quotas? { Quotas(look?.rules.limits, usages: quotaUsages) }
 
     /// What the node has not taken yet, beside the entries that say so themselves.
     struct Untold: Codable {

@@ -6,7 +6,7 @@ import SWIM
 ///
 /// Such a broker has neither learners nor epochs. It does not number its groups' configurations, and cannot compare a
 /// configuration before it changes one. This type does all that, as far as it is possible from outside.
-struct ForeignBroker: Codable {
+struct PolledBroker: Codable {
     /// What is noted of one group of the last look.
     struct Entry: Codable {
         /// The report on this broker's replica; nil if it has none, or if the group cannot be reported.
@@ -14,7 +14,7 @@ struct ForeignBroker: Codable {
         /// Whether the report or the refusal has changed since ``takeReports(at:)``.
         var isUntold = false
         /// The numbered configuration, if this broker leads.
-        @Indirect var configuration: ForeignMemory.Configuration?
+        @Indirect var configuration: SavedBrokerState.Configuration?
         /// Whether the group has a member that no agent reports as its broker.
         var hasStranger = false
         /// Since when ``report`` has been kept from an earlier look.
@@ -36,7 +36,7 @@ struct ForeignBroker: Codable {
 
     /// A change that was begun and whose effect is not visible yet.
     struct UnderWay: Codable {
-        var next: ForeignChange.Next
+        var next: RequestedChange.Next
         /// After this time the change counts as lost.
         var until: Instant
     }
@@ -84,7 +84,7 @@ struct ForeignBroker: Codable {
     /// The groups of the last look that require tags, in order.
     private(set) var requirements: [TagRequirement] = []
     /// The groups of the last look that have limits, in order.
-    private(set) var claims: [Quotas.Claim]?
+    private(set) var quotaUsages: [Quotas.Usage]?
     /// The watched groups on this node; nil before the first look.
     private(set) var unmoved: UnmovedGroups?
     /// When the leftovers were last listed for deletion.
@@ -95,14 +95,14 @@ struct ForeignBroker: Codable {
     /// Nil before the first poll.
     var patience: PollPatience?
     /// Nil if no watched group has to come back.
-    var loan: WatchedLoan?
+    var failback: WatchedFailback?
     /// Nil unless the adapter can take watched groups over.
     var ownLeads: OwnLeads?
     /// The watched groups that applications are still creating, or that elect a leader, in order.
     private(set) var newcomers: [Newcomer]?
 
     /// What was saved by an earlier run, until the first look.
-    private var restored: ForeignMemory
+    private var restored: SavedBrokerState
     /// The members whose agents could ask their brokers at the last look.
     private var speaking: [MemberID] = []
     private(set) var hasReported = false
@@ -114,21 +114,21 @@ struct ForeignBroker: Codable {
     private var heardRevision: UInt64 = 0
     let scale: Scale
 
-    init(local: MemberID, memory: ForeignMemory, changeTimeout: Nanoseconds, scale: Scale = Scale()) {
+    init(local: MemberID, memory: SavedBrokerState, changeTimeout: Nanoseconds, scale: Scale = Scale()) {
         self.local = local
         self.scale = scale
         self.changeTimeout = changeTimeout
         restored = memory
-        loan = memory.lent.map(WatchedLoan.init(marks:))
+        failback = memory.failbackMarks.map(WatchedFailback.init(marks:))
         epoch = memory.epoch
         rack = Mutant.forgetsRacks.isActive ? nil : memory.rack?.printable(atMost: BrokerFacts.longestText)
     }
 
     /// What has to survive a restart.
-    var memory: ForeignMemory {
+    var memory: SavedBrokerState {
         var memory = restored
         memory.epoch = epoch
-        memory.lent = loan?.marks
+        memory.failbackMarks = failback?.marks
         guard look != nil else { return memory }
         memory.configurations = entries.compactMap(\.configuration)
         memory.identities = names.known
@@ -231,7 +231,9 @@ struct ForeignBroker: Codable {
         let keepsRack = heading.isDrained && !Mutant.forgetsRacksAtShutdown.isActive
         let rack = look.rules.rack ?? (keepsRack ? self.rack : nil)
         if names != self.names || rack != self.rack { saveAtOnce() }
-        (self.rack, self.names, self.speaking, isAnswering, restored) = (rack, names, speaking, true, ForeignMemory())
+        (self.rack, self.names, self.speaking, isAnswering, restored) = (
+            rack, names, speaking, true, SavedBrokerState()
+        )
         if !changes.isNarrow { lookedAt = beganAt }
         if isPassOver { (cursor, isPassOver) = (nil, false) }
         if isSurvey {
@@ -332,8 +334,8 @@ struct ForeignBroker: Codable {
         }
         let mayRequire = !requirements.isEmpty || changes.groups.changed.contains { !$0.requires.isEmpty }
         if mayRequire, !changes.groups.isEmpty { requirements = look.groups.compactMap(TagRequirement.init) }
-        if claims != nil || changes.groups.changed.contains(where: { $0.limits != nil }), !changes.groups.isEmpty {
-            claims = look.groups.compactMap(Quotas.Claim.init)
+        if quotaUsages != nil || changes.groups.changed.contains(where: { $0.limits != nil }), !changes.groups.isEmpty {
+            quotaUsages = look.groups.compactMap(Quotas.Usage.init)
         }
         self.look = look
         return look
@@ -441,13 +443,13 @@ struct ForeignBroker: Codable {
     ///
     /// - Parameter isVoid: whether it gets a new number although its members are the same.
     private static func configuration(
-        of group: Look.Group, after former: ForeignMemory.Configuration?, isVoid: Bool, heard: UInt64, clock: UInt64
-    ) -> ForeignMemory.Configuration {
+        of group: Look.Group, after former: SavedBrokerState.Configuration?, isVoid: Bool, heard: UInt64, clock: UInt64
+    ) -> SavedBrokerState.Configuration {
         let members = group.members.map(\.name)
         if let former, !isVoid, former.members == members, former.index >= heard { return former }
         // The clock of the former leader's agent may be ahead.
         let known = max(former?.index ?? 0, heard)
-        return ForeignMemory.Configuration(
+        return SavedBrokerState.Configuration(
             group.partition, index: max(clock, known < .max ? known + 1 : known), epoch: former?.epoch ?? 0,
             members: members)
     }

@@ -2,7 +2,7 @@ package import Placement
 
 /// A change of one group, in the broker's own names. It has neither epoch nor index, because the broker knows none.
 /// Brokers differ in the parts that they use.
-package struct ForeignChange: Hashable, Codable, Sendable {
+package struct RequestedChange: Hashable, Codable, Sendable {
     /// The next single change.
     package enum Next: Hashable, Codable, Sendable {
         case add(String)
@@ -55,7 +55,7 @@ package enum ChangeAnswer: Hashable, Codable, Sendable {
 package struct Turn: Hashable, Codable, Sendable {
     package enum Outcome: Hashable, Codable, Sendable {
         /// The adapter should begin this change.
-        case change(ForeignChange)
+        case change(RequestedChange)
         /// The group is already as the step wants it.
         case done
         case refused(Reason)

@@ -1,14 +1,14 @@
 package import SWIM
 
 /// What the driver of a broker that does not know Muster tells its node.
-package enum ForeignInput: Codable, Sendable {
+package enum AdapterInput: Codable, Sendable {
     /// The driver begins, with what an earlier run saved.
-    case attach(ForeignMemory, changeTimeout: Nanoseconds)
+    case attach(SavedBrokerState, changeTimeout: Nanoseconds)
     /// A look has ended; nil: it has failed. The clock is in milliseconds since 1970.
     case look(Look?, beganAt: Instant, clock: UInt64)
     /// The same, as the difference from the last look that the node has taken.
     case changes(LookChanges, beganAt: Instant, clock: UInt64)
-    /// A poll has taken longer than ``ForeignOutput/patience``, and goes on.
+    /// A poll has taken longer than ``AdapterOutput/patience``, and goes on.
     case overdue(beganAt: Instant)
     /// A look is about to begin that has only to follow the moves.
     case focus

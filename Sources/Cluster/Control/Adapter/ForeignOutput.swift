@@ -2,31 +2,31 @@ package import Placement
 package import SWIM
 
 /// What the driver has to do and to show after an input.
-package struct ForeignOutput: Sendable {
+package struct AdapterOutput: Sendable {
     /// What to save; nil if it has not changed. Its epoch must be on disk before a change begins.
-    package var memory: ForeignMemory?
-    /// What has become of the next steps, after ``ForeignInput/ready``.
+    package var memory: SavedBrokerState?
+    /// What has become of the next steps, after ``AdapterInput/ready``.
     package var turns: [Turn] = []
-    /// The watched groups whose lead the broker should give up, after ``ForeignInput/ready``.
+    /// The watched groups whose lead the broker should give up, after ``AdapterInput/ready``.
     package var handOvers: [WatchedGroup.ID] = []
-    /// The watched groups that the broker should lead again, after ``ForeignInput/ready``.
+    /// The watched groups that the broker should lead again, after ``AdapterInput/ready``.
     package var takeOvers: [WatchedGroup.ID] = []
-    /// The groups whose leftovers on this node the broker should delete, after ``ForeignInput/ready``.
+    /// The groups whose leftovers on this node the broker should delete, after ``AdapterInput/ready``.
     package var leftovers: [Look.Group] = []
     /// After a look: whether the next one may be told as its difference from this one.
     package var isLookTaken = false
-    /// After ``ForeignInput/focus``: the groups to ask about; nil: all.
+    /// After ``AdapterInput/focus``: the groups to ask about; nil: all.
     package var focus: [Look.Group]?
     /// After a look: the broker's replicas; nil if it is not known yet whether these are all, or if only some were
     /// looked at again.
     package var reports: [ReplicaReport]?
     /// After a look: the broker's groups that cannot be reported, each with the name of an unknown member.
     package var unreported: [(partition: PartitionID, stranger: String)] = []
-    /// After ``ForeignInput/throttle`` and ``ForeignInput/ready``: how fast the broker may send copies.
+    /// After ``AdapterInput/throttle`` and ``AdapterInput/ready``: how fast the broker may send copies.
     package var throttle: Throttle?
-    /// After ``ForeignInput/throttle``: whether the look should remove Muster's throttles that serve no copy.
+    /// After ``AdapterInput/throttle``: whether the look should remove Muster's throttles that serve no copy.
     package var removesThrottles = false
-    /// After a look: how long the next one may take until it is ``ForeignInput/overdue(beganAt:)``; nil: no limit.
+    /// After a look: how long the next one may take until it is ``AdapterInput/overdue(beganAt:)``; nil: no limit.
     package var patience: Nanoseconds?
     /// After a look: whether the next one should follow soon.
     package var isPaced = false

@@ -8,13 +8,13 @@ struct OwnLeads: Codable {
     private static let gossipTime: Nanoseconds = .seconds(5)
 
     /// What the node led at a time that has turned out to be calm.
-    private var confirmed: [Loan.Mark]
+    private var confirmed: [Failback.Mark]
     /// What it led at `sampledAt`.
-    private var sample: [Loan.Mark]
+    private var sample: [Failback.Mark]
     private var sampledAt: Instant
     private var calmFrom: Instant
 
-    init(_ led: [Loan.Mark], at now: Instant) {
+    init(_ led: [Failback.Mark], at now: Instant) {
         confirmed = led
         sample = led
         sampledAt = now
@@ -27,15 +27,15 @@ struct OwnLeads: Codable {
         sample = confirmed
     }
 
-    mutating func note(_ led: @autoclosure () -> [Loan.Mark], at now: Instant) {
+    mutating func note(_ led: @autoclosure () -> [Failback.Mark], at now: Instant) {
         guard now >= calmFrom, now >= sampledAt + Self.gossipTime else { return }
         confirmed = sample
         sample = led()
         sampledAt = now
     }
 
-    /// Those of the groups that the node leads now which it has not borrowed.
-    func own(among led: [Loan.Mark], at now: Instant) -> [Loan.Mark] {
+    /// Those of the groups that the node leads now which do not fail back to another node.
+    func own(among led: [Failback.Mark], at now: Instant) -> [Failback.Mark] {
         guard now < calmFrom, !Mutant.takesBorrowedLeaders.isActive else { return led }
         return led.filter(Set(confirmed).contains)
     }

@@ -1,7 +1,7 @@
 import Placement
 import SWIM
 
-extension ForeignBroker {
+extension PolledBroker {
     /// What the node knows of its cluster, as far as the ledger needs it.
     struct Surroundings {
         var members: [BrokerNames.Candidate]

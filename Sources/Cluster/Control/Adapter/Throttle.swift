@@ -13,7 +13,7 @@ package struct Throttle: Hashable, Sendable {
     package var isUrgent: Bool { groups.contains { $0.standing(isTold: true).isAtRisk } }
 }
 
-extension ForeignBroker {
+extension PolledBroker {
     /// Nil if the broker is to send no copy, or cannot slow it down.
     func throttle(for steps: [ReplicaStep]) -> Throttle? {
         guard let look, look.heading.throttles == true else { return nil }

@@ -2,10 +2,10 @@ import SWIM
 
 /// The watched groups that this node has handed over before a stop, and takes back afterwards.
 ///
-/// The coordinator does not know watched groups, so it cannot keep a ``Loan`` for them. The node saves this one itself.
-struct WatchedLoan: Codable {
+/// The coordinator does not know watched groups, so it cannot keep a ``Failback`` for them. The node saves this one itself.
+struct WatchedFailback: Codable {
     private struct Item: Codable {
-        var mark: Loan.Mark
+        var mark: Failback.Mark
         /// How often the broker was asked to return the group.
         var attempts = 0
     }
@@ -19,13 +19,13 @@ struct WatchedLoan: Codable {
     private var items: [Item]
     private var askedAt: Instant?
 
-    init(marks: [Loan.Mark] = []) { items = Set(marks).sorted().map { Item(mark: $0) } }
+    init(marks: [Failback.Mark] = []) { items = Set(marks).sorted().map { Item(mark: $0) } }
 
-    var marks: [Loan.Mark] { items.map(\.mark) }
+    var marks: [Failback.Mark] { items.map(\.mark) }
     var count: Int { items.count }
 
-    mutating func add(_ lent: [Loan.Mark], at now: Instant) {
-        self = WatchedLoan(marks: marks + lent)
+    mutating func add(_ failbackMarks: [Failback.Mark], at now: Instant) {
+        self = WatchedFailback(marks: marks + failbackMarks)
         askedAt = now
     }
 
@@ -51,10 +51,10 @@ struct WatchedLoan: Codable {
         return due
     }
 
-    private func item(for mark: Loan.Mark) -> Item? { items.element(mark, sortedBy: \.mark) }
+    private func item(for mark: Failback.Mark) -> Item? { items.element(mark, sortedBy: \.mark) }
 }
 
 extension WatchedGroup.ID {
-    /// Stands for the group in a ``WatchedLoan``.
-    var mark: Loan.Mark { Loan.Mark(truncatingIfNeeded: RandomGenerator.mix(description.digest)) }
+    /// Stands for the group in a ``WatchedFailback``.
+    var mark: Failback.Mark { Failback.Mark(truncatingIfNeeded: RandomGenerator.mix(description.digest)) }
 }

@@ -8,47 +8,48 @@ extension Coordinator {
     /// Whether nothing may begin. Groups that are on their way still reach their goals.
     var isOnlyWatching: Bool { situation.act == .never && !Mutant.actsWhenForbidden.isActive }
 
-    /// ``Licence/isCalm``; always false if nothing is ever proposed.
+    /// ``MovePermissions/isCalm``; always false if nothing is ever proposed.
     var isCalm: Bool {
-        !balancesFreely && target.isReached && !isMissingReplicas && situation.directives.loans.isEmpty
+        !balancesFreely && target.isReached && !isMissingReplicas && situation.directives.failbacks.isEmpty
             && situation.roster.entries.allSatisfy { entry in
                 !situation.isNamed(entry.id) || entry.standing.isSpeaking && !entry.isSteppingAside
             }
     }
 
-    mutating func licence(for basis: PlanBasis) -> Licence {
-        let lenders = lenders()
-        var licence = Licence(act: situation.act, balancing: configuration.balancing, isCalm: isCalm)
-        (licence.loans, licence.lenders) = (situation.directives.loans.count, lenders)
-        licence.approval = situation.directives.active(.approval)?.approval
+    mutating func permissions(for basis: PlanBasis) -> MovePermissions {
+        let returnedNodes = returnedNodes()
+        var permissions = MovePermissions(act: situation.act, balancing: configuration.balancing, isCalm: isCalm)
+        (permissions.failbacks, permissions.returnedNodes) = (situation.directives.failbacks.count, returnedNodes)
+        permissions.approval = situation.directives.active(.approval)?.approval
         for record in situation.directives.records where record.isActive {
-            guard let claim = record.claim else { continue }
-            guard let entry = situation.roster.id(named: claim.node).flatMap({ situation.roster[$0] }), !balancesFreely
+            guard let backfill = record.backfill else { continue }
+            guard let entry = situation.roster.id(named: backfill.node).flatMap({ situation.roster[$0] }),
+                !balancesFreely
             else {
                 if hasPlanned { end(record, "void", "the node is gone, or is rebalanced like any other") }
                 continue
             }
             if entry.isPresent, situation.node(for: entry)?.state == .up, !situation.isContested {
-                licence.claims.append(claim)
+                permissions.backfills.append(backfill)
             }
         }
         let isFrozen =
             Mutant.keepsOldLeaderCounts.isActive
-            && situation.directives.records.contains { $0.isActive && $0.claim != nil }
-        if licence.isCalm, licence.claims.isEmpty, !isFrozen { claimWatch.noteCalm(basis.partitions) }
-        guard basis.isByLoad else { return licence }
-        licence.wanted = canRelieve(basis) ? .relief : licence.isCalm || isOnlyWatching ? basis.need : .none
-        if basis.nodes != self.basis.nodes || !licence.claims.isEmpty { loadTrigger.noteEvent() }
-        licence.due = loadTrigger.note(licence.wanted, patience: configuration.balanceAfter, at: situation.now)
-        licence.isLeaderPause = licence.due == .copies && loadTrigger.isPausing(at: situation.now)
+            && situation.directives.records.contains { $0.isActive && $0.backfill != nil }
+        if permissions.isCalm, permissions.backfills.isEmpty, !isFrozen { nodeEvents.noteCalm(basis.partitions) }
+        guard basis.isByLoad else { return permissions }
+        permissions.wanted = canRelieve(basis) ? .relief : permissions.isCalm || isOnlyWatching ? basis.need : .none
+        if basis.nodes != self.basis.nodes || !permissions.backfills.isEmpty { loadTrigger.noteEvent() }
+        permissions.due = loadTrigger.note(permissions.wanted, patience: configuration.balanceAfter, at: situation.now)
+        permissions.isLeaderPause = permissions.due == .copies && loadTrigger.isPausing(at: situation.now)
         // Balancing that has begun goes on to its aim, also if something else calls for another plan.
-        let begun = self.basis.licence.due
+        let begun = self.basis.permissions.due
         if begun < .relief, target.goals.contains(where: { $0.move.isBalance && !$0.isOver }),
             !Mutant.dropsBegunBalancing.isActive
         {
-            licence.due = max(licence.due, begun)
+            permissions.due = max(permissions.due, begun)
         }
-        return licence
+        return permissions
     }
 
     /// The plan to carry out. What the planner wants beyond it becomes the proposal.
@@ -58,16 +59,16 @@ extension Coordinator {
         // While a node is being replaced nothing is balanced: its successor may end up with more than its share, and
         // everything would be balanced again.
         guard !balancesFreely else {
-            withdrawConsent(because: "all plans run automatically")
+            withdrawApproval(because: "all plans run automatically")
             return try plan(basis, for: isReplacing ? [.recover, .spread, .drain] : Set(Move.Class.allCases))
         }
         guard !isOnlyWatching else { return try watchedPlan() }
-        var plan = try licensedPlan()
+        var plan = try automaticPlan()
         let isIdle = !plan.moves.contains(where: isAdoptable)
         // A full disk cannot wait until every node is back.
-        let isUrgent = basis.licence.wanted == .relief && target.isReached && !Mutant.proposesReliefLate.isActive
-        let isSettled = isIdle && (basis.licence.isCalm || isUrgent)
-        if isSettled { try propose() } else { consent.proposal = nil }
+        let isUrgent = basis.permissions.wanted == .relief && target.isReached && !Mutant.proposesReliefLate.isActive
+        let isSettled = isIdle && (basis.permissions.isCalm || isUrgent)
+        if isSettled { try propose() } else { approvals.proposal = nil }
         let planned = Set(plan.moves.map(\.partition))
         let approved = approvedMoves(isSettled: isSettled).filter { !planned.contains($0.partition) }
         if !basis.isByLoad { plan.lowerBound += approved.reduce(0) { $0 + $1.add.count } }
@@ -75,30 +76,30 @@ extension Coordinator {
         guard isIdle, target.isReached else { return plan }
         // No plan by load fills a node while another one is in maintenance.
         let isPostponed =
-            basis.isByLoad && basis.nodes.contains { $0.state == .maintenance } && !Mutant.endsClaimsEarly.isActive
-        for claim in basis.licence.claims where !(isPostponed && claim.isForReplicas) {
-            guard let record = situation.directives.active(.claim(claim.node)) else { continue }
-            end(record, "done", "\(claim.node) has its share")
+            basis.isByLoad && basis.nodes.contains { $0.state == .maintenance } && !Mutant.endsBackfillsEarly.isActive
+        for backfill in basis.permissions.backfills where !(isPostponed && backfill.isForReplicas) {
+            guard let record = situation.directives.active(.backfill(backfill.node)) else { continue }
+            end(record, "done", "\(backfill.node) has its share")
         }
         return plan
     }
 
     /// The moves that need no approval.
-    private func licensedPlan() throws(PlacementError) -> Plan {
-        var licence = basis.licence
-        let duties: Set<Move.Class> = licence.act == .always ? [.recover, .spread, .drain] : [.recover, .drain]
+    private func automaticPlan() throws(PlacementError) -> Plan {
+        var permissions = basis.permissions
+        let duties: Set<Move.Class> = permissions.act == .always ? [.recover, .spread, .drain] : [.recover, .drain]
         guard !isReplacing else { return try plan(basis, for: duties) }
-        let isDue = licence.act == .always && (licence.due >= .copies || basis.hasSurplus)
-        if isDue || !licence.joiners.isEmpty || Mutant.balancesUnasked.isActive {
-            var input = licence.act == .always && licence.due == .relief ? basis.relievingFullDisks : basis
+        let isDue = permissions.act == .always && (permissions.due >= .copies || basis.hasSurplus)
+        if isDue || !permissions.joiners.isEmpty || Mutant.balancesUnasked.isActive {
+            var input = permissions.act == .always && permissions.due == .relief ? basis.relievingFullDisks : basis
             // The rest of a plan is uneven if its copies between the other nodes are left out. And each plan by load
-            // would find more such copies, so the claim would never end.
-            if !isDue, !Mutant.thinsJoinersPlans.isActive { input.takers = licence.joiners }
-            if licence.act == .always, Mutant.joinersBalanceAll.isActive { input.takers = [] }
+            // would find more such copies, so the backfill would never end.
+            if !isDue, !Mutant.thinsJoinersPlans.isActive { input.takers = permissions.joiners }
+            if permissions.act == .always, Mutant.joinersBalanceAll.isActive { input.takers = [] }
             if isDue { input.refusedTargets += noReturns }
             var plan = try permitted(self.plan(input))
             // Replicas that have to leave a crowded rack are placed with all nodes in mind, or they would move again.
-            if licence.act == .always, !input.takers.isEmpty, !Mutant.spreadsOnlyToJoiners.isActive,
+            if permissions.act == .always, !input.takers.isEmpty, !Mutant.spreadsOnlyToJoiners.isActive,
                 plan.moves.contains(where: { $0.class == .spread && isAdoptable($0) })
             {
                 input.takers = []
@@ -107,9 +108,9 @@ extension Coordinator {
             // Its leaders are balanced for copies that may have been left out.
             if plan.moves.contains(where: { $0.class != .leader && isAdoptable($0) }) { return plan }
         }
-        if licence.isLeaderPause, !Mutant.movesLeadersForCopies.isActive { licence.due = .none }
+        if permissions.isLeaderPause, !Mutant.movesLeadersForCopies.isActive { permissions.due = .none }
         let plan = try plan(basis, for: duties.union([.leader]))
-        return plan.keeping(licence.permitted(among: plan.moves, on: basis))
+        return plan.keeping(permissions.permitted(among: plan.moves, on: basis))
     }
 
     /// Rules that keep rebalancing by load from undoing the last copies, which may have been planned for new nodes only.
@@ -127,7 +128,9 @@ extension Coordinator {
         }
     }
 
-    private func permitted(_ plan: Plan) -> Plan { plan.keeping(basis.licence.permitted(among: plan.moves, on: basis)) }
+    private func permitted(_ plan: Plan) -> Plan {
+        plan.keeping(basis.permissions.permitted(among: plan.moves, on: basis))
+    }
 
     /// No moves, and a refusal for each that a repair or an order needs.
     private mutating func watchedPlan() throws(PlacementError) -> Plan {

@@ -2,7 +2,7 @@ import Placement
 import SWIM
 
 /// What waits for an operator, and what one has approved.
-struct Consent: Codable {
+struct ApprovalState: Codable {
     var proposal: Proposal?
     /// The approval whose moves have begun.
     var begun: DirectiveEntry?
@@ -18,14 +18,15 @@ extension Coordinator {
         let circumstances = circumstances
         var basis = basis
         for grown in basis.grown { basis.partitions[grown.place].replicationFactor = grown.replicationFactor }
-        if consent.proposal?.stands(on: basis, circumstances: circumstances) == true, !Mutant.proposesAnew.isActive {
+        if approvals.proposal?.stands(on: basis, circumstances: circumstances) == true, !Mutant.proposesAnew.isActive {
             return
         }
-        let wanted = basis.isByLoad && !basis.hasSurplus ? basis.licence.wanted : max(.copies, basis.licence.wanted)
+        let wanted =
+            basis.isByLoad && !basis.hasSurplus ? basis.permissions.wanted : max(.copies, basis.permissions.wanted)
         let plan = try plan(wanted == .relief ? basis.relievingFullDisks : basis, for: wanted.purposes)
         // What lowers a number of replicas is listed first, so that the operator sees it.
         let moves = plan.moves.filter(isAdoptable)
-        consent.proposal = Proposal(
+        approvals.proposal = Proposal(
             Array(
                 (moves.filter(\.isShrinking) + moves.filter { !$0.isShrinking }).prefix(configuration.scale.largestPlan)
             ),
@@ -60,15 +61,15 @@ extension Coordinator {
         guard let record = situation.directives.active(.approval), !Mutant.forgetsApprovals.isActive else { return }
         let open = target.goals.filter { !$0.isOver }
         guard !open.isEmpty else { return }
-        consent.begun = record
-        consent.approved = open.filter(\.isWaiting).map { goal in
+        approvals.begun = record
+        approvals.approved = open.filter(\.isWaiting).map { goal in
             let staying = goal.change.target.map(situation.roster.name).filter { !goal.move.add.contains($0) }
             return Proposal.Change(goal.move, from: staying + goal.move.remove)
         }
     }
 
-    mutating func withdrawConsent(because text: String) {
-        consent = Consent()
+    mutating func withdrawApproval(because text: String) {
+        approvals = ApprovalState()
         if let record = situation.directives.active(.approval) { end(record, "void", text) }
     }
 
@@ -77,30 +78,30 @@ extension Coordinator {
     /// - Parameter isSettled: whether nothing else is to do and no node is away, so that the proposal is up to date.
     mutating func approvedMoves(isSettled: Bool) -> [Move] {
         guard let record = situation.directives.active(.approval), let approval = record.approval else {
-            consent.approved = []
+            approvals.approved = []
             return []
         }
         guard approval.circumstances == circumstances || Mutant.approvesForEver.isActive else {
             end(record, "void", "the nodes or the settings have changed since the proposal")
             return []
         }
-        if consent.begun?.isCopy(of: record) != true {
-            guard let proposal = consent.proposal, proposal.summary.id == approval.proposal else {
+        if approvals.begun?.isCopy(of: record) != true {
+            guard let proposal = approvals.proposal, proposal.summary.id == approval.proposal else {
                 if isSettled { end(record, "void", "the cluster has changed, so the proposal is out of date") }
                 return []
             }
-            (consent.begun, consent.approved) = (record, proposal.changes)
+            (approvals.begun, approvals.approved) = (record, proposal.changes)
         } else {
             let tried = Set(target.goals.lazy.filter { !$0.isWaiting }.map(\.partition))
-            consent.approved.removeAll { tried.contains($0.move.partition) }
+            approvals.approved.removeAll { tried.contains($0.move.partition) }
         }
         let present = Set(basis.nodes.lazy.filter { $0.state == .up }.map(\.id)).subtracting(basis.away)
-        let moves = consent.approved.filter { $0.applies(to: basis) }.map(\.move).filter { move in
+        let moves = approvals.approved.filter { $0.applies(to: basis) }.map(\.move).filter { move in
             let takers = move.add + (move.leaderAfter == move.leaderBefore ? [] : [move.leaderAfter ?? ""])
             return isAdoptable(move) && takers.allSatisfy(present.contains)
         }
         let fitting = moves.count - basis.rooms.misfits(among: moves).count
-        if fitting > 0 { consent.proposal = nil } else if isSettled { end(record, "done", "its moves have finished") }
+        if fitting > 0 { approvals.proposal = nil } else if isSettled { end(record, "done", "its moves have finished") }
         return moves
     }
 }

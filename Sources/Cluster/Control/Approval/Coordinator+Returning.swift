@@ -1,13 +1,13 @@
 import Placement
 import SWIM
 
-/// Gives each node the leaders back that it has lent.
+/// Gives a node its leaders back once it has returned.
 extension Coordinator {
-    /// The nodes that can lead again and have a ``Loan``. Ends the loans of nodes that get no leaders back.
-    mutating func lenders() -> [String] {
+    /// The nodes that can lead again and have a ``Failback``. Ends the failbacks of nodes that get no leaders back.
+    mutating func returnedNodes() -> [String] {
         var names: [String] = []
-        for record in situation.directives.loans {
-            guard let name = record.loan?.node else { continue }
+        for record in situation.directives.failbacks {
+            guard let name = record.failback?.node else { continue }
             guard let entry = situation.roster.id(named: name).flatMap({ situation.roster[$0] }),
                 !situation.isGivenUp(entry), situation.directives.emptying(of: name) == nil
             else {
@@ -22,30 +22,33 @@ extension Coordinator {
         return names
     }
 
-    /// A plan with the moves that return leaders, in place of those that balance them. Ends the loans that are paid back.
+    /// A plan with the moves that return leaders, in place of those that balance them. Ends the completed failbacks.
     ///
     /// - Complexity: O(partitions) for each node that is back.
     mutating func returningLeaders(_ planned: Plan, in table: ReplicaTable) -> Plan {
-        let loans = situation.directives.loans
-        guard !loans.isEmpty, !isOnlyWatching else { return planned }
+        let failbacks = situation.directives.failbacks
+        guard !failbacks.isEmpty, !isOnlyWatching else { return planned }
         var plan = planned
         // Leaders are uneven only until they are back.
-        if !Mutant.balancesLentLeaders.isActive { plan.moves.removeAll { $0.class == .leader && $0.isBalance } }
-        // A loan outlasts a cancellation of all moves.
-        guard situation.directives.active(.cancellation(nil)) == nil || Mutant.cancelsLoans.isActive else {
+        if !Mutant.balancesBeforeFailback.isActive { plan.moves.removeAll { $0.class == .leader && $0.isBalance } }
+        // A failback outlasts a cancellation of all moves.
+        guard situation.directives.active(.cancellation(nil)) == nil || Mutant.cancelsFailbacks.isActive else {
             return plan
         }
         let (moving, active) = (Set(plan.moves.map(\.partition)), target.active)
-        for name in basis.licence.lenders {
-            let own = loans.filter { $0.loan?.node == name }
-            // Two nodes that went at the same moment may both have lent a partition. The first by name gets it back.
-            let earlier = Mutant.returnsToTwoLenders.isActive ? [] : loans.prefix { $0.loan?.node != name }
-            let marks = Set(own.flatMap { $0.loan?.marks ?? [] }).subtracting(earlier.flatMap { $0.loan?.marks ?? [] })
-            let lent = basis.partitions.filter { $0.replicas.contains(name) && marks.contains(Loan.mark(of: $0.id)) }
-            let returns = lent.compactMap { returning($0, to: name, in: table) }
+        for name in basis.permissions.returnedNodes {
+            let own = failbacks.filter { $0.failback?.node == name }
+            // Two nodes that went at the same moment may both have led a partition. The first by name gets it back.
+            let earlier = Mutant.failsBackToTwoNodes.isActive ? [] : failbacks.prefix { $0.failback?.node != name }
+            let marks = Set(own.flatMap { $0.failback?.marks ?? [] }).subtracting(
+                earlier.flatMap { $0.failback?.marks ?? [] })
+            let formerlyLed = basis.partitions.filter {
+                $0.replicas.contains(name) && marks.contains(Failback.mark(of: $0.id))
+            }
+            let returns = formerlyLed.compactMap { returning($0, to: name, in: table) }
             let possible = returns.filter { !moving.contains($0.partition) && active[$0.partition] == nil }
             plan.moves += possible
-            if returns.isEmpty, !lent.contains(where: { active[$0.id] != nil }) {
+            if returns.isEmpty, !formerlyLed.contains(where: { active[$0.id] != nil }) {
                 for record in own { end(record, "done", "\(name) has its leaders back") }
             } else {
                 basis.leavesOut = true
@@ -76,6 +79,6 @@ extension Move {
     /// How much longer than usual the broker may refuse the move before it is given up. A broker that has just started
     /// may not reach all others yet, and a return that is given up is never tried again.
     var patienceWithRefusals: Nanoseconds {
-        reasons.first?.rule == Self.returnRule && !Mutant.endsLoansEarly.isActive ? .seconds(45) : 0
+        reasons.first?.rule == Self.returnRule && !Mutant.endsFailbacksEarly.isActive ? .seconds(45) : 0
     }
 }

@@ -2,15 +2,15 @@ import Placement
 import SWIM
 
 /// What the coordinator may do now besides repairs and orders.
-struct Licence: Equatable, Codable {
+struct MovePermissions: Equatable, Codable {
     var act = ClusterConfiguration.Act.always
     /// ``ClusterConfiguration/balancing``
     var balancing: [String] = []
-    /// The claims of nodes that can take what they claim, in the order of the nodes.
-    var claims: [Claim] = []
-    /// How many records of loans there are, and the nodes that can take their leaders back.
-    var loans = 0
-    var lenders: [String] = []
+    /// The backfills of nodes that can take replicas now, in the order of the nodes.
+    var backfills: [Backfill] = []
+    /// How many records of failbacks there are, and the nodes that can take their leaders back.
+    var failbacks = 0
+    var returnedNodes: [String] = []
     var approval: Approval?
     /// The balancing that the load calls for, and that which it has called for long enough.
     var wanted = LoadTrigger.Need.none
@@ -21,16 +21,18 @@ struct Licence: Equatable, Codable {
     var isCalm = false
 
     /// The nodes that are to get their share of the replicas.
-    var joiners: [String] { claims.filter(\.isForReplicas).map(\.node) }
+    var joiners: [String] { backfills.filter(\.isForReplicas).map(\.node) }
 
     /// The moves of a plan that may be made without an approval.
     ///
-    /// - Complexity: O(moves), and O(partitions) for each claim.
+    /// - Complexity: O(moves), and O(partitions) for each backfill.
     func permitted(among moves: [Move], on basis: PlanBasis) -> [Move] {
-        var owed = claims.map { claim in claim.leaders - basis.partitions.count { $0.replicas.first == claim.node } }
+        var owed = backfills.map { backfill in
+            backfill.leaders - basis.partitions.count { $0.replicas.first == backfill.node }
+        }
         return moves.filter { move in
             guard !permits(move) else { return true }
-            guard move.class == .leader, let place = claims.firstIndex(where: { $0.node == move.leaderAfter })
+            guard move.class == .leader, let place = backfills.firstIndex(where: { $0.node == move.leaderAfter })
             else { return false }
             owed[place] -= 1
             return owed[place] >= 0

@@ -41,7 +41,7 @@ struct RivalWatch: Codable {
             (relieved, filled) = (relieved.intersection(names), filled.intersection(names))
         }
         // A node that is out loses its leaders without a rival.
-        if basis.nodes != former.nodes || !basis.away.isEmpty || basis.licence.loans > 0 { promoted = [] }
+        if basis.nodes != former.nodes || !basis.away.isEmpty || basis.permissions.failbacks > 0 { promoted = [] }
         var moves: [PartitionID: PlacementTarget.Goal] = [:]
         for goal in goals { moves[goal.partition] = goal }
         let undone = basis.partitions.first { partition in

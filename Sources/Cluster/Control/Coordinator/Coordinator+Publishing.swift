@@ -45,7 +45,7 @@ extension Coordinator {
             epoch: epoch, isActive: true, generation: generation, lowerBound: target.lowerBound,
             stepPages: stepPages.pages.count, movePages: movePages.pages.count, refusalPages: refusalPages.count,
             holdPages: holdPages.count, floor: audience.floor)
-        let proposal = audience.readsRefusals ? consent.proposal : nil
+        let proposal = audience.readsRefusals ? approvals.proposal : nil
         if force || proposal?.summary != toldProposal.summary {
             let proposed = proposal.map(proposalPages) ?? []
             toldProposal = ToldProposal(summary: proposal?.summary, pages: proposed.count)

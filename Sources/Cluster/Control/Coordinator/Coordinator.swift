@@ -69,8 +69,8 @@ struct Coordinator: Codable {
     var stranded: [Refusal] = []
     var directiveProgress = DirectiveProgress()
     /// What waits for an operator, and what one has approved.
-    var consent = Consent()
-    var claimWatch = ClaimWatch()
+    var approvals = ApprovalState()
+    var nodeEvents = NodeEventDetector()
     var rivalWatch = RivalWatch()
     var loadTrigger = LoadTrigger()
     /// The members that a majority of the voters remembers as creators of partitions, sorted; nil if some members
@@ -180,14 +180,14 @@ struct Coordinator: Codable {
     mutating func tick(_ input: CoordinatorTick.Input, for audience: CoordinatorTick.Audience)
         -> CoordinatorTick.Outcome
     {
-        let (oldHolds, proposed, table) = (holds, consent.proposal?.summary, input.state.partitions)
+        let (oldHolds, proposed, table) = (holds, approvals.proposal?.summary, input.state.partitions)
         let hasLooked = look(at: input)
         let brakes = applyBrakes(hasQuorum: input.hasQuorum)
         chooseTarget(in: table, brakes, hasLooked: hasLooked)
         takeSteps(in: table, brakes)
         areGroupsChanging = target.goals.indices.contains { target.goals[$0].isActive }
 
-        let (now, proposal) = (situation.now, consent.proposal?.summary)
+        let (now, proposal) = (situation.now, approvals.proposal?.summary)
         let hasChanged =
             holds != oldHolds || haveStepsChanged || haveMovesChanged || holdPages.isStale(at: now)
             || proposal != proposed
@@ -231,7 +231,7 @@ struct Coordinator: Codable {
         if isNews { reviewAt = min(reviewAt, now) }
         guard isNews || !input.changes.isDisjoint(with: [.surveyed, .directives]) else { return false }
         if input.hasQuorum {
-            claimWatch.look(at: situation, table, hasPlanned: hasPlanned, balancesFreely: balancesFreely)
+            nodeEvents.look(at: situation, table, hasPlanned: hasPlanned, balancesFreely: balancesFreely)
         }
         showStranded()
         return true
@@ -242,7 +242,7 @@ struct Coordinator: Codable {
         let brakes = Brakes(situation.brakes(hasQuorum: hasQuorum, pause: pause))
         settling.noteStorm(isMassLoss: brakes.holds.contains(where: \.isMassLoss), in: situation)
         // No review would withdraw it.
-        if !brakes.permitRepairs { consent.proposal = nil }
+        if !brakes.permitRepairs { approvals.proposal = nil }
         holds = brakes.holds
         if target.isRollback, pause == nil { holds.append(.rollingBack) }
         holds += situation.delays + situation.absences + situation.orderHolds + situation.failures

@@ -161,8 +161,8 @@ struct Diagnoser: BrokerEvidence {
         else { return nil }
         let others = row.holders.filter { partition[$0.owner] == nil && self[$0.owner].standing.isPresent }
         return others.map(\.report.group).first { rival in
-            let witnesses = others.count { $0.report.group == rival && rival.voters.contains($0.owner) }
-            return witnesses >= rival.voters.count.majority && rival.voters.allSatisfy { partition[$0] == nil }
+            let supporters = others.count { $0.report.group == rival && rival.voters.contains($0.owner) }
+            return supporters >= rival.voters.count.majority && rival.voters.allSatisfy { partition[$0] == nil }
         }?.voters
     }
 }

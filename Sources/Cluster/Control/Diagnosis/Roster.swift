@@ -36,9 +36,9 @@ struct Roster {
         /// When its broker was last seen, if it stayed longer than its agent.
         var brokerLostAt: Instant?
         /// Whether it is known from more than a single member's reports.
-        var isWitnessed = true
+        var isCorroborated = true
         /// How many voters see it as dead.
-        var witnesses = 0
+        var deathVotes = 0
         /// Whether enough voters see it as dead to place its replicas elsewhere. If so, they agree on the time in
         /// ``since``.
         var isConfirmed = true

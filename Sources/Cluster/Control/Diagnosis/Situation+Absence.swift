@@ -104,7 +104,7 @@ extension Situation {
             let until = recoverAt(entry) ?? entry.goneSince + configuration.recoverAfter
             if until > now { return [.recoverDelay(name: entry.name, until: until)] }
             guard recoverAt(entry) == nil else { return [] }
-            return [.unconfirmed(name: entry.name, witnesses: entry.witnesses, needed: witnessesNeeded)]
+            return [.unconfirmed(name: entry.name, deathVotes: entry.deathVotes, needed: deathVotesNeeded)]
         }
     }
 

@@ -48,7 +48,7 @@ extension Situation {
     /// several members name it, because a single one can name anything. Members that are in maintenance, or whose loss
     /// an operator has confirmed, do not count: their absence is expected.
     private func isCounted(_ entry: Roster.Entry) -> Bool {
-        guard entry.isWitnessed || Mutant.countsStrangers.isActive else { return false }
+        guard entry.isCorroborated || Mutant.countsStrangers.isActive else { return false }
         // Maintenance may also pause its process, which makes it suspect.
         if entry.state != .alive, directives.maintenanceEnd(of: entry.name, at: now) != nil { return false }
         if entry.isPresent {

@@ -21,10 +21,10 @@ struct Situation: Codable {
     var directives = DirectiveRegister()
     var roster = Roster()
     /// How many voters must see a member as dead before it is given up.
-    private(set) var witnessesNeeded = 1
+    private(set) var deathVotesNeeded = 1
     var diagnoses = Diagnoses()
     /// Whether the brokers were not written for Muster.
-    var isForeign = false
+    var usesAdapter = false
     /// Whether a present voter has not published yet all partitions that it remembers.
     private var isExistenceOpen = false
     /// Targets that brokers refuse.
@@ -107,7 +107,7 @@ struct Situation: Codable {
         in membership: borrowing Membership, _ state: ReplicatedState, _ voterObservations: VoterObservations,
         _ flapHistory: FlapHistory
     ) -> [Roster.Entry] {
-        witnessesNeeded = voterObservations.quorum
+        deathVotesNeeded = voterObservations.quorum
         var entries: [Roster.Entry] = []
         isExistenceOpen = false
         for slot in 0..<membership.slotCount {
@@ -126,7 +126,7 @@ struct Situation: Codable {
             entry.failure = flapHistory.failure(of: member.id)
             if entry.isPresent, !state.hasFullExistence(of: member.id) { isExistenceOpen = true }
             if member.state == .dead {
-                entry.witnesses = voterObservations.witnesses(of: member.id)
+                entry.deathVotes = voterObservations.deathVotes(of: member.id)
                 // The time that several voters agree on counts, not what this node happens to have seen since its
                 // start.
                 let since = voterObservations.deadSince(member.id)
@@ -161,7 +161,7 @@ struct Situation: Codable {
     private func entries(
         of unknown: [MemberID], beside members: Roster, _ state: ReplicatedState, _ voterObservations: VoterObservations
     ) -> [Roster.Entry] {
-        let witnessed = witnessed(among: unknown, in: state.partitions, members: members)
+        let corroborated = corroborated(among: unknown, in: state.partitions, members: members)
         return unknown.map { id in
             // An identity that was unknown before keeps its time. Voters may have missed it for longer than this node
             // has coordinated.
@@ -170,7 +170,7 @@ struct Situation: Codable {
                 id: id, name: voterObservations.name(of: id) ?? Roster.nameOfUnknown(id), state: nil,
                 since: min(since, voterObservations.deadSince(id) ?? since),
                 attributes: attributes(of: id, state, voterObservations), isSelfDescribed: false, hasReported: false,
-                isWitnessed: witnessed.contains(id))
+                isCorroborated: corroborated.contains(id))
             entry.noteBroker(voterObservations)
             return entry
         }
@@ -218,23 +218,23 @@ struct Situation: Codable {
     }
 
     /// The unknown identities that more than one present member names.
-    private func witnessed(among unknown: [MemberID], in table: ReplicaTable, members: Roster) -> Set<MemberID> {
-        var witnessed: Set<MemberID> = []
+    private func corroborated(among unknown: [MemberID], in table: ReplicaTable, members: Roster) -> Set<MemberID> {
+        var corroborated: Set<MemberID> = []
         var first: [MemberID: MemberID] = [:]
         let open = Set(unknown)
         for row in table.rows {
-            guard witnessed.count < unknown.count else { break }
+            guard corroborated.count < unknown.count else { break }
             for holder in row.holders where members.isPresent(holder.owner) {
                 for id in holder.report.group.voters + holder.report.group.learners where open.contains(id) {
                     if first[id, default: holder.owner] == holder.owner {
                         first[id] = holder.owner
                     } else {
-                        witnessed.insert(id)
+                        corroborated.insert(id)
                     }
                 }
             }
         }
-        return witnessed
+        return corroborated
     }
 
     /// Whether a member is gone, and a group that names it still has its quorum.

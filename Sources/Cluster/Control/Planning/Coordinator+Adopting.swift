@@ -100,7 +100,7 @@ extension Coordinator {
         target.adopt(adopted, limit: configuration.scale.largestPlan)
         let copying = adopted.lazy.map(\.move).filter { $0.isBalance && !$0.add.isEmpty }
         if basis.isByLoad, !copying.isEmpty { loadTrigger.noteCopies(Array(copying), at: situation.now) }
-        if basis.licence.due >= .copies, adopted.contains(where: \.move.isBalance) {
+        if basis.permissions.due >= .copies, adopted.contains(where: \.move.isBalance) {
             loadTrigger.notePlan(hasCopies: !copying.isEmpty, at: situation.now)
         }
         target.refused = refused

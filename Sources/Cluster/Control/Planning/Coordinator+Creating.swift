@@ -29,7 +29,7 @@ extension Coordinator {
             return Refusal(
                 row.id, "replicas-lost", "\(text); if its data is permanently lost, \(restart) to recreate it empty")
         }
-        if situation.isForeign, !Mutant.createsInForeignBrokers.isActive {
+        if situation.usesAdapter, !Mutant.createsThroughAdapters.isActive {
             let text = "\(row.id) is declared, but the broker does not have it: create it with the broker's own tools"
             return Refusal(row.id, "not-created", text)
         }

@@ -43,7 +43,7 @@ extension Coordinator {
             if basis.isByLoad { reviewAt = min(reviewAt, now + loadInterval) }
         }
         uncertain = input.uncertain
-        input.basis.licence = licence(for: input.basis)
+        input.basis.permissions = permissions(for: input.basis)
         guard input.basis != basis else { return }
         if !hasPlanned { inheritApproval() }
         rivalWatch.compare(input.basis, with: basis, target.goals, at: now)
@@ -59,7 +59,7 @@ extension Coordinator {
         // The plan has dealt with the goals that were given up. It may also have changed which nodes matter to the
         // planner.
         basis.open = target.open
-        basis.licence.isCalm = isCalm
+        basis.permissions.isCalm = isCalm
         basis.nodes = nodes.compactMap(\.self)
     }
 

@@ -38,7 +38,7 @@ extension Coordinator {
     var isSuperseded: Bool {
         !target.isReached && !target.isRollback && !Mutant.followsStalePlans.isActive
             && (nodes.compactMap(\.self) != basis.nodes || situation.areRacksInDoubt != basis.areRacksInDoubt
-                || (situation.act, configuration.balancing) != (basis.licence.act, basis.licence.balancing)
+                || (situation.act, configuration.balancing) != (basis.permissions.act, basis.permissions.balancing)
                     && !Mutant.finishesForbiddenPlans.isActive)
     }
 

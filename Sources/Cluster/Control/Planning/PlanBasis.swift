@@ -36,7 +36,7 @@ struct PlanBasis: Equatable, Codable {
     /// Partitions whose goals were given up, or were reached but not enough.
     var open: [PartitionID] = []
     /// What may be done besides repairs and orders.
-    var licence = Licence()
+    var permissions = MovePermissions()
     /// Whether the load is evened out, not the counts.
     var isByLoad = false
     /// The target leaves out a planned move that may become possible although no other input changes. This flag makes

@@ -36,7 +36,7 @@ package struct PlanPreview {
         let (entries, table) = Self.reports(of: brokers, by: look, traffic: traffic, configuration)
         coordinator.situation.update(to: Roster(entries), in: table)
         coordinator.situation.requirements = look.groups.compactMap(TagRequirement.init)
-        coordinator.situation.quotas = Quotas(look.rules.limits, claims: look.groups.compactMap(Quotas.Claim.init))
+        coordinator.situation.quotas = Quotas(look.rules.limits, usages: look.groups.compactMap(Quotas.Usage.init))
         // By then the missing nodes are given up.
         _ = coordinator.situation.advance(to: start + configuration.recoverAfter + configuration.reportPatience)
         coordinator.situation.diagnose(table)
@@ -56,7 +56,7 @@ package struct PlanPreview {
                 incarnation: Incarnation(bootEpoch: 0), state: broker.rules == nil ? .dead : .alive)
         }
         var table = ReplicaTable(topics: [], managing: configuration.managedPatterns)
-        let cluster = ForeignBroker.Surroundings(
+        let cluster = PolledBroker.Surroundings(
             members: members.map { BrokerNames.Candidate(member: $0, broker: $0.name) },
             evidence: NodeStandings(members.map { ($0.id, NodeStanding(agent: $0.state)) }), table: table,
             nodeCount: members.count)
@@ -68,7 +68,7 @@ package struct PlanPreview {
         for (broker, member) in zip(brokers, members) {
             var own = Look(Look.Heading(node: broker.name), groups: held[broker.name] ?? [])
             own.heading.relays = true
-            var ledger = ForeignBroker(local: member.id, memory: ForeignMemory(), changeTimeout: 0)
+            var ledger = PolledBroker(local: member.id, memory: SavedBrokerState(), changeTimeout: 0)
             _ = ledger.take(own, beganAt: start, clock: 2, in: cluster, at: start)
             var reports = ledger.reports ?? []
             for place in reports.indices { reports[place].traffic = traffic(reports[place].partition) }
@@ -101,7 +101,7 @@ extension Coordinator {
         var plan = try plan(basis, for: [])
         let goals = target.goals + target.backlog
         let moves = goals.map(\.move)
-        plan.moves = moves.isEmpty ? consent.proposal?.changes.map(\.move) ?? [] : moves
+        plan.moves = moves.isEmpty ? approvals.proposal?.changes.map(\.move) ?? [] : moves
         // The planner knows neither a replica on a failed disk, nor a change of the broker that is given up.
         for (place, goal) in goals.enumerated() {
             guard let partition = situation.diagnosis(of: goal.partition, in: table) else { continue }

@@ -59,11 +59,11 @@ package struct StopAnswer: Hashable, Sendable {
     /// Whether the node can stop now.
     package var isYes: Bool {
         guard !isShutdown else { return true }
-        return isYesIfStallsAreAccepted && !needsConsent && !isLeading
+        return isYesIfStallsAreAccepted && !causesOutage && !isLeading
     }
 
     /// Whether groups stall or lose their messages, however long the node waits.
-    package var needsConsent: Bool { !stalled.isEmpty || !stalledWatched.isEmpty || !lost.isEmpty }
+    package var causesOutage: Bool { !stalled.isEmpty || !stalledWatched.isEmpty || !lost.isEmpty }
 
     /// Whether it leads a group that another member could lead.
     package var isLeading: Bool { !led.isEmpty || isHandingOver }

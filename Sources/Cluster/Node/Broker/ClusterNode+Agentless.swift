@@ -4,7 +4,7 @@ import SWIM
 extension ClusterNode {
     /// Handles a report of the local broker.
     mutating func takeReport(_ reports: [ReplicaReport], at now: Instant) {
-        witness.noteSightings(in: reports.lazy.map(\.seenBrokers), at: now)
+        observer.noteSightings(in: reports.lazy.map(\.seenBrokers), at: now)
         let reports = trafficMeter.measure(reports, in: replication.state.partitions, at: now)
         replication.report(readable(openMoves.labelled(reports)), at: now)
         statistics.rejectedReports = replication.rejectedReports
@@ -36,9 +36,9 @@ extension ClusterNode {
 
     /// The local broker is gone, or does not answer.
     mutating func noteBrokerAbsent(at now: Instant) {
-        foreign?.isAnswering = false
+        polledBroker?.isAnswering = false
         replication.noteBrokerAbsent(at: now)
-        witness.noteBrokerAbsent()
+        observer.noteBrokerAbsent()
         noteBroker(isPresent: false, at: now)
         noteAbsenceForRoll(at: now)
         publishAgentless(at: now)
@@ -49,9 +49,9 @@ extension ClusterNode {
     /// - Complexity: O(brokers that are seen), and O(members) if the agent of any of them is missing
     mutating func publishAgentless(at now: Instant, force: Bool = false) {
         guard !isSilent else { return }
-        var brokers = witness.agentlessBrokers(membership, at: now)
+        var brokers = observer.agentlessBrokers(membership, at: now)
         if !brokers.isEmpty, !everybodyReads(version: ProtocolVersion.agentless) { brokers = [] }
-        let pages = witness.takePages(of: brokers, lastVersion: replication.state.lastVersion, force: force)
+        let pages = observer.takePages(of: brokers, lastVersion: replication.state.lastVersion, force: force)
         replication.publish(pages, at: now)
     }
 }

@@ -5,37 +5,39 @@ extension ClusterNode {
     /// Handles an input of the driver of a broker that does not know Muster.
     @discardableResult
     package mutating func take(
-        _ input: ForeignInput, at now: Instant, into effects: inout ClusterEffects
-    ) -> ForeignOutput {
+        _ input: AdapterInput, at now: Instant, into effects: inout ClusterEffects
+    ) -> AdapterOutput {
         if case .look(let look?, let beganAt, let clock) = input {
-            let changes = LookChanges(from: foreign?.look, to: look)
+            let changes = LookChanges(from: polledBroker?.look, to: look)
             return take(.changes(changes, beganAt: beganAt, clock: clock), at: now, into: &effects)
         }
-        if isRecorded { record(.foreign(input), at: now) }
+        if isRecorded { record(.adapter(input), at: now) }
         defer { if isRecorded { record(effects) } }
         beginInput(at: now, effects)
-        var output = ForeignOutput()
+        var output = AdapterOutput()
         switch input {
         case .attach(let memory, let changeTimeout):
-            foreign = ForeignBroker(
+            polledBroker = PolledBroker(
                 local: local, memory: memory, changeTimeout: changeTimeout, scale: configuration.scale)
             trafficMeter = TrafficMeter(restored: Mutant.forgetsTraffic.isActive ? [] : memory.traffic)
             if !isSilent {
-                describeItself(at: now) { [domain, foreign] in ($0.domain, $0.facts.rack) = (domain, foreign?.rack) }
+                describeItself(at: now) { [domain, polledBroker] in
+                    ($0.domain, $0.facts.rack) = (domain, polledBroker?.rack)
+                }
             }
         case .look(_, let beganAt, _):
-            foreign?.fail(lookBeganAt: beganAt)
+            polledBroker?.fail(lookBeganAt: beganAt)
             noteLook(at: now, &output)
         case .changes(let changes, let beganAt, let clock):
             take(changes, beganAt: beganAt, clock: clock, at: now, &output)
-            var patience = foreign?.patience ?? PollPatience()
+            var patience = polledBroker?.patience ?? PollPatience()
             patience.note(now - min(now, beganAt))
-            foreign?.patience = patience
+            polledBroker?.patience = patience
             output.patience = patience.limit
         case .overdue(let beganAt):
             noteOverduePoll(beganAt: beganAt, at: now)
         case .focus:
-            output.focus = foreign?.focus(on: movingPartitions)
+            output.focus = polledBroker?.focus(on: movingPartitions)
         case .throttle:
             output.throttle = takeThrottle()
             output.removesThrottles = removesThrottles
@@ -44,15 +46,15 @@ extension ClusterNode {
             output.leftovers = takeLeftovers(at: now)
             output.turns = takeTurns(at: now)
             output.handOvers = takeHandOvers(at: now)
-            foreign?.lend(output.handOvers, at: now)
+            polledBroker?.noteFailback(output.handOvers, at: now)
             output.takeOvers = takeTakeOvers(at: now)
             effects.note(output.turns)
         case .answers(let steps, let answers):
-            for (step, answer) in zip(steps, answers) { foreign?.end(step, answer, at: now) }
-            reportForeign(at: now)
+            for (step, answer) in zip(steps, answers) { polledBroker?.end(step, answer, at: now) }
+            reportPolledGroups(at: now)
         }
-        if trafficMeter.takeSave(at: now) || foreign?.takeSave(at: now) == true {
-            output.memory = foreign?.memory
+        if trafficMeter.takeSave(at: now) || polledBroker?.takeSave(at: now) == true {
+            output.memory = polledBroker?.memory
             output.memory?.traffic = trafficMeter.saved
         }
         endInput(at: now, into: &effects)
@@ -68,48 +70,50 @@ extension ClusterNode {
     }
 
     private mutating func take(
-        _ changes: LookChanges, beganAt: Instant, clock: UInt64, at now: Instant, _ output: inout ForeignOutput
+        _ changes: LookChanges, beganAt: Instant, clock: UInt64, at now: Instant, _ output: inout AdapterOutput
     ) {
-        let shown = (foreign?.look?.rules.nodes, foreign?.unmoved?.text)
-        let rules = changes.rules ?? foreign?.look?.rules ?? BrokerRules()
+        let shown = (polledBroker?.look?.rules.nodes, polledBroker?.unmoved?.text)
+        let rules = changes.rules ?? polledBroker?.look?.rules ?? BrokerRules()
         // Until the first report the room lacks the node's replicas. Adding them is no rise that has to last.
-        if foreign?.hasReported == false, rules.room != nil, !Mutant.keepsFirstRoom.isActive { roomWatch = RoomWatch() }
+        if polledBroker?.hasReported == false, rules.room != nil, !Mutant.keepsFirstRoom.isActive {
+            roomWatch = RoomWatch()
+        }
         let isOwnCluster = !isOfOtherCluster(rules)
         do {
-            let (cluster, former) = (surroundings(at: now), isOwnCluster ? nil : foreign?.look)
+            let (cluster, former) = (surroundings(at: now), isOwnCluster ? nil : polledBroker?.look)
             let taken =
                 isOwnCluster ? changes : LookChanges(from: former, to: changes.applied(to: former).ofOtherCluster)
-            output.rival = foreign?.take(taken, beganAt: beganAt, clock: clock, in: cluster, at: now)
+            output.rival = polledBroker?.take(taken, beganAt: beganAt, clock: clock, in: cluster, at: now)
         }
-        output.isLookTaken = isOwnCluster && output.rival == nil && foreign != nil
+        output.isLookTaken = isOwnCluster && output.rival == nil && polledBroker != nil
         // The view shows these from the look itself.
-        if shown != (foreign?.look?.rules.nodes, foreign?.unmoved?.text) { replication.noteChange(.progress) }
+        if shown != (polledBroker?.look?.rules.nodes, polledBroker?.unmoved?.text) { replication.noteChange(.progress) }
         noteLook(at: now, &output)
         // Sightings expire sooner than the next survey of a large broker is due.
-        guard !changes.isNarrow, output.reports == nil, let seen = foreign?.seenBrokers else { return }
-        if !Mutant.seesOnlyInSurveys.isActive { witness.noteSightings(in: [seen], at: now) }
+        guard !changes.isNarrow, output.reports == nil, let seen = polledBroker?.seenBrokers else { return }
+        if !Mutant.seesOnlyInSurveys.isActive { observer.noteSightings(in: [seen], at: now) }
         publishAgentless(at: now)
     }
 
     /// Publishes what follows from a look, whether it has succeeded or not.
-    private mutating func noteLook(at now: Instant, _ output: inout ForeignOutput) {
-        guard foreign?.isAnswering == true else {
+    private mutating func noteLook(at now: Instant, _ output: inout AdapterOutput) {
+        guard polledBroker?.isAnswering == true else {
             noteBrokerAbsent(at: now)
             return followRoll(hasLooked: true, at: now)
         }
-        guard let look = foreign?.look, let groups = foreign?.groupsWithStrangers else { return }
+        guard let look = polledBroker?.look, let groups = polledBroker?.groupsWithStrangers else { return }
         for group in groups where group.member(look.heading.node) != nil {
-            output.unreported.append((group.partition, foreign?.stranger(in: group) ?? ""))
+            output.unreported.append((group.partition, polledBroker?.stranger(in: group) ?? ""))
         }
         if groups != shownStrangers {
             shownStrangers = groups
             replication.noteChange(.progress)
         }
         noteWatchedLeaders(at: now)
-        output.reports = reportForeign(at: now)
-        output.isPaced = foreign?.isPaced ?? false
+        output.reports = reportPolledGroups(at: now)
+        output.isPaced = polledBroker?.isPaced ?? false
         let steps = inbox.steps
-        foreign?.paceCopies(for: steps, at: now)
+        polledBroker?.paceCopies(for: steps, at: now)
         describe(look, unreported: output.unreported.count + look.heading.hidden, at: now)
         followRoll(hasLooked: true, at: now)
         output.needsFreshLook = needsFreshLook
@@ -118,7 +122,7 @@ extension ClusterNode {
 
     /// Tells the other members that this node's reports may be out of date. The next result of a poll ends that.
     private mutating func noteOverduePoll(beganAt: Instant, at now: Instant) {
-        guard foreign?.isAnswering == true, foreign?.hasLooked(since: beganAt) == false,
+        guard polledBroker?.isAnswering == true, polledBroker?.hasLooked(since: beganAt) == false,
             everybodyReads(version: ProtocolVersion.overdue), !Mutant.trustsOverduePolls.isActive
         else { return }
         let complaint = BrokerComplaint(.overduePoll, text: "\((now - min(now, beganAt)) / .seconds(1)) s")
@@ -126,17 +130,17 @@ extension ClusterNode {
     }
 
     private mutating func takeThrottle() -> Throttle? {
-        let throttle = foreign?.throttle(for: inbox.steps)
-        if throttle != nil { foreign?.hasThrottled = true }
+        let throttle = polledBroker?.throttle(for: inbox.steps)
+        if throttle != nil { polledBroker?.hasThrottled = true }
         return throttle
     }
 
     /// Publishes what a look says about the node.
     private mutating func describe(_ look: Look, unreported: Int, at now: Instant) {
-        guard let foreign, !isSilent else { return }
+        guard let polledBroker, !isSilent else { return }
         var facts = takeFacts(from: look.rules, at: now)
-        (facts.unmoved, facts.throttles) = (foreign.unmoved?.text, look.heading.throttles)
-        var complaints = foreign.complaints
+        (facts.unmoved, facts.throttles) = (polledBroker.unmoved?.text, look.heading.throttles)
+        var complaints = polledBroker.complaints
         if !complaints.isEmpty, !everybodyReads(version: ProtocolVersion.standing) {
             complaints = complaints.compactMap(\.readableEarlier)
         }
@@ -144,19 +148,19 @@ extension ClusterNode {
             (attributes.brokerName, attributes.isBrokerDrained) = (look.heading.node, look.heading.isDrained)
             (attributes.facts, attributes.domain) = (facts, domain)
             attributes.troubles.unreported = unreported
-            attributes.troubles.missesLeaders = foreign.missesLeaders
+            attributes.troubles.missesLeaders = polledBroker.missesLeaders
             attributes.troubles.complaints = complaints
         }
     }
 
     /// Publishes what has changed of the broker's replicas. Returns all of them if they were all looked at.
     @discardableResult
-    private mutating func reportForeign(at now: Instant) -> [ReplicaReport]? {
+    private mutating func reportPolledGroups(at now: Instant) -> [ReplicaReport]? {
         let steps = inbox.steps
         let version = reportVersion
-        foreign?.keepRefusals(of: steps)
-        foreign?.untold.version = version
-        switch foreign?.takeReports() {
+        polledBroker?.keepRefusals(of: steps)
+        polledBroker?.untold.version = version
+        switch polledBroker?.takeReports() {
         case .all(let reports)?:
             takeReport(reports, at: now)
             return reports
@@ -168,17 +172,17 @@ extension ClusterNode {
 
     private mutating func takeTurns(at now: Instant) -> [Turn] {
         var steps = inbox.steps.filter { $0.leader == local }
-        guard !steps.isEmpty, foreign?.isPassOver == false else {
-            foreign?.isPassOver = true
+        guard !steps.isEmpty, polledBroker?.isPassOver == false else {
+            polledBroker?.isPassOver = true
             return []
         }
         if steps.contains(where: { $0.goal == nil }) { addGoals(to: &steps, at: now) }
         let turns: [Turn]
         do {
             let cluster = surroundings(at: now)
-            turns = foreign?.turns(for: steps, in: cluster, at: now) ?? []
+            turns = polledBroker?.turns(for: steps, in: cluster, at: now) ?? []
         }
-        reportForeign(at: now)
+        reportPolledGroups(at: now)
         return turns
     }
 
@@ -187,7 +191,7 @@ extension ClusterNode {
     package func turns(for steps: [ReplicaStep], at now: Instant) -> [Turn] {
         let cluster = surroundings(at: now)
         return steps.compactMap { step in
-            foreign?.outcome(of: step, in: cluster, at: now).map { Turn(step: step, outcome: $0) }
+            polledBroker?.outcome(of: step, in: cluster, at: now).map { Turn(step: step, outcome: $0) }
         }
     }
 
@@ -202,8 +206,8 @@ extension ClusterNode {
         }
     }
 
-    private func surroundings(at now: Instant) -> ForeignBroker.Surroundings {
-        let (state, observations) = (replication.state, witness.voterObservations)
+    private func surroundings(at now: Instant) -> PolledBroker.Surroundings {
+        let (state, observations) = (replication.state, observer.voterObservations)
         var members: [BrokerNames.Candidate] = []
         var relieved: [MemberID] = []
         for slot in 0..<membership.slotCount {
@@ -216,7 +220,7 @@ extension ClusterNode {
             default: break
             }
         }
-        return ForeignBroker.Surroundings(
+        return PolledBroker.Surroundings(
             members: members,
             agentless: observations.agentless.named.map { BrokerIdentity(name: $0.name, member: $0.member) },
             evidence: nodeStandings.noting(state.partitions.contacts), table: state.partitions,

@@ -18,7 +18,7 @@ extension ClusterNode {
         guard configuration.attributes.domain.isEmpty, !Mutant.ignoresBrokersRacks.isActive else {
             return configuration.attributes.domain
         }
-        return foreign?.rack.map { [DomainName.fitting($0)] } ?? []
+        return polledBroker?.rack.map { [DomainName.fitting($0)] } ?? []
     }
 
     /// Handles the broker's rules after the report of its replicas, and returns what the node publishes of them. A
@@ -29,7 +29,7 @@ extension ClusterNode {
         if let room = rules.room { roomWatch.note(room, held: replication.hostedBytes, at: now) }
         let isOverridden = configuration.attributes.capacity != nil || Mutant.ignoresRoom.isActive
         return BrokerFacts(
-            room: isOverridden ? nil : roomWatch.room, rack: foreign?.rack, cluster: rules.cluster?.digest,
+            room: isOverridden ? nil : roomWatch.room, rack: polledBroker?.rack, cluster: rules.cluster?.digest,
             tags: rules.tags)
     }
 

@@ -4,18 +4,20 @@ import SWIM
 extension ClusterNode {
     /// Notes which watched groups the last poll shows this node to lead.
     mutating func noteWatchedLeaders(at now: Instant) {
-        guard foreign?.look?.heading.takesOver == true else { return }
+        guard polledBroker?.look?.heading.takesOver == true else { return }
         let isAnotherStopping = membership.members.contains { member in
             guard member.id != local, member.state.isPresent else { return false }
             return replication.state.attributes(of: member.id)?.stopping ?? .scheduled != .scheduled
         }
-        foreign?.noteOwnLeads(isAnotherStopping: isAnotherStopping, at: now)
+        polledBroker?.noteOwnLeads(isAnotherStopping: isAnotherStopping, at: now)
     }
 
     /// The watched groups that the broker should lead again now.
     mutating func takeTakeOvers(at now: Instant) -> [WatchedGroup.ID] {
-        guard foreign?.loan != nil, mayLeadAgain(at: now), !Mutant.keepsWatchedLeadersAway.isActive else { return [] }
-        return foreign?.takeDueLoans(at: now) ?? []
+        guard polledBroker?.failback != nil, mayLeadAgain(at: now), !Mutant.keepsWatchedLeadersAway.isActive else {
+            return []
+        }
+        return polledBroker?.takeDueFailbacks(at: now) ?? []
     }
 
     private func mayLeadAgain(at now: Instant) -> Bool {
@@ -30,34 +32,34 @@ extension ClusterNode {
     }
 }
 
-extension ForeignBroker {
+extension PolledBroker {
     /// Notes that the broker is asked to hand these groups over.
-    mutating func lend(_ groups: [WatchedGroup.ID], at now: Instant) {
+    mutating func noteFailback(_ groups: [WatchedGroup.ID], at now: Instant) {
         let marks = ownLeads?.own(among: groups.filter(\.isWorthReturning).map(\.mark), at: now) ?? []
         guard !marks.isEmpty else { return }
-        loan = loan ?? WatchedLoan()
-        loan?.add(marks, at: now)
+        failback = failback ?? WatchedFailback()
+        failback?.add(marks, at: now)
         saveAtOnce()
     }
 
     fileprivate mutating func noteOwnLeads(isAnotherStopping: Bool, at now: Instant) {
         guard let look else { return }
         let led = look.watched.filter { $0.leader == look.heading.node && $0.handsOver && $0.id.isWorthReturning }
-        let marks = { [loan] in led.map(\.id.mark) + (loan?.marks ?? []) }
+        let marks = { [failback] in led.map(\.id.mark) + (failback?.marks ?? []) }
         let isAnotherDown = led.contains { group in group.members.contains { $0.lag == nil } }
         ownLeads = ownLeads ?? OwnLeads(marks(), at: now)
         if isAnotherStopping || isAnotherDown { ownLeads?.noteRestart(at: now) }
         ownLeads?.note(marks(), at: now)
     }
 
-    fileprivate mutating func takeDueLoans(at now: Instant) -> [WatchedGroup.ID] {
-        guard isAnswering, let look, let lookedAt, var rest = loan else { return [] }
+    fileprivate mutating func takeDueFailbacks(at now: Instant) -> [WatchedGroup.ID] {
+        guard isAnswering, let look, let lookedAt, var rest = failback else { return [] }
         guard look.heading.takesOver == true, !look.heading.isDrained else { return [] }
         // A broker that is still starting lists only some groups. The others would count as deleted.
         guard look.watched.allSatisfy({ $0.id.isWorthReturning || $0.leader != nil }) else { return [] }
         let due = rest.takeDue(in: look, polledAt: lookedAt, at: now)
-        if rest.count != loan?.count { saveAtOnce() }
-        loan = rest.count > 0 ? rest : nil
+        if rest.count != failback?.count { saveAtOnce() }
+        failback = rest.count > 0 ? rest : nil
         return due
     }
 }

@@ -14,15 +14,15 @@ extension ClusterNode {
         guard mayTidy, highestTenure() != nil, catchingUpFor(at: now) == 0, !Mutant.keepsLeftovers.isActive else {
             return []
         }
-        return foreign?.takeLeftovers(at: now) ?? []
+        return polledBroker?.takeLeftovers(at: now) ?? []
     }
 
     /// Whether the next look should remove Muster's throttles that serve no copy. A node always takes back what it has
     /// set itself, or a copy would stay paused.
-    var removesThrottles: Bool { mayTidy || foreign?.hasThrottled == true }
+    var removesThrottles: Bool { mayTidy || polledBroker?.hasThrottled == true }
 }
 
-extension ForeignBroker {
+extension PolledBroker {
     /// The groups that have a leftover on this node, and whose leaders confirm that it is no member. The list is made
     /// once in each `changeTimeout`, so that a deletion has time to show.
     ///

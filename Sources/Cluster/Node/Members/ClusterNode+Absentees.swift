@@ -9,14 +9,14 @@ extension ClusterNode {
     private var handsOverAbsentees: Bool { election.list.isWritten && !Mutant.handsOverNoMembers.isActive }
 
     mutating func takeObservationPages(force: Bool = false, at now: Instant) -> [Publication] {
-        let absentees = handsOverAbsentees ? witness.memory.absentees : []
-        return witness.takePages(from: replication.state, membership, describing: absentees, force: force, at: now)
+        let absentees = handsOverAbsentees ? observer.memory.absentees : []
+        return observer.takePages(from: replication.state, membership, describing: absentees, force: force, at: now)
     }
 
     /// The absent members that present and former voters describe.
     var describedAbsentees: [RememberedMember] {
         guard handsOverAbsentees else { return [] }
-        let brokers = witness.voterObservations.agentless.named
+        let brokers = observer.voterObservations.agentless.named
         var members: [RememberedMember] = []
         for owner in replication.state.owners where mayCoordinate(owner.id) {
             for entry in owner.pages(.observationPages) {

@@ -22,7 +22,7 @@ extension ClusterNode {
     private var hasHeardNonVoters: Bool {
         let list = election.list
         let present = membership.members.filter { $0.state.isPresent && !list.isKeeper($0.name) }
-        let unseen = witness.memory.members.count { membership.member($0.id) == nil && !list.isKeeper($0.name) }
+        let unseen = observer.memory.members.count { membership.member($0.id) == nil && !list.isKeeper($0.name) }
         let heard = present.count { replication.state.attributes(of: $0.id) != nil }
         return 2 * heard >= present.count + unseen
     }

@@ -29,7 +29,7 @@ extension ClusterNode {
     func members(removedAs name: String, isForced: Bool) -> [MemberID] {
         let bearers = ClusterNode.members(named: name, in: membership)
         // Dead members are dropped from the list after some time, but groups may still name them.
-        guard !bearers.isEmpty else { return witness.voterObservations.agentless.members(called: name) }
+        guard !bearers.isEmpty else { return observer.voterObservations.agentless.members(called: name) }
         return bearers.filter { isForced ? $0.id != local : !$0.state.isPresent }.map(\.id)
     }
 

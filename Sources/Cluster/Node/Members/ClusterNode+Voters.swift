@@ -22,7 +22,7 @@ extension ClusterNode {
         guard election.list.isWritten else { return }
         let list = election.list
         // A list of a former coordinator must not win after this voter has helped to elect the next one.
-        let confirms = isChangingVoters && witness.isVoter && list.stamp.epoch >= election.promise.promisedEpoch
+        let confirms = isChangingVoters && observer.isVoter && list.stamp.epoch >= election.promise.promisedEpoch
         let statement = VoterStatement(list, keeps: confirms ? keptDigest : nil)
         guard statement != listKeeper.saving ?? listKeeper.told else { return }
         listKeeper.saving = statement
@@ -53,7 +53,7 @@ extension ClusterNode {
 
     /// Equal on voters that have saved the same orders, and know of the same partitions.
     private var keptDigest: UInt64 {
-        Mutant.countsEmptyVoters.isActive ? 0 : orders.directives.digest &+ UInt64(witness.memory.existedCount)
+        Mutant.countsEmptyVoters.isActive ? 0 : orders.directives.digest &+ UInt64(observer.memory.existedCount)
     }
 
     private mutating func adopt(_ list: VoterList, at now: Instant, into effects: inout ClusterEffects) {
@@ -63,9 +63,9 @@ extension ClusterNode {
         let outcome = election.adopt(list, membership)
         configuration.voters = list.voters
         orders.isVoter = list.isKeeper(membership.localMember.name)
-        witness.become(voter: orders.isVoter, at: now)
-        witness.reconfigure(configuration, majority: election.candidate.majority)
-        witness.listen(to: election.electorate.compactMap { $0 }, in: replication.state, at: now)
+        observer.become(voter: orders.isVoter, at: now)
+        observer.reconfigure(configuration, majority: election.candidate.majority)
+        observer.listen(to: election.electorate.compactMap { $0 }, in: replication.state, at: now)
         election.replaceSettings(sharedSettings, comparingWith: replication.state)
         follow(outcome, at: now, into: &effects)
         coordinator?.reconfigure(configuration, at: now)

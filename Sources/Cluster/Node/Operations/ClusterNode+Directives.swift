@@ -8,9 +8,9 @@ extension ClusterNode {
         var persisted = election.promise
         persisted.directives = RunningTimes(
             directives: orders.kept, voters: election.list.isWritten ? election.list : nil,
-            observations: witness.rememberedObservations(membership, at: now), openMoves: openMoves
+            observations: observer.rememberedObservations(membership, at: now), openMoves: openMoves
         ).bytes(at: now)
-        persisted.memory = witness.memory.bytes
+        persisted.memory = observer.memory.bytes
         return persisted
     }
 
@@ -23,7 +23,7 @@ extension ClusterNode {
     mutating func anchorDirectives(at now: Instant) {
         guard !isAnchored else { return }
         isAnchored = true
-        witness.resume(at: now)
+        observer.resume(at: now)
         if orders.anchor(at: now) { publishDirectives(at: now) }
     }
 
@@ -93,7 +93,7 @@ extension ClusterNode {
                 return membership.member(id).map { $0.state == .left } ?? true
             }
         }
-        let agentless = witness.voterObservations.agentless
+        let agentless = observer.voterObservations.agentless
         missing.removeAll(where: agentless.isSeen)
         return missing.sorted().withoutRepetitions
     }

@@ -111,7 +111,7 @@ extension ClusterNode {
         }
         let bearers = members(named: node)
         // Dead members are dropped from the list after some time, but their brokers may still run.
-        if bearers.isEmpty, !witness.voterObservations.agentless.members(called: node).isEmpty { return nil }
+        if bearers.isEmpty, !observer.voterObservations.agentless.members(called: node).isEmpty { return nil }
         guard !bearers.isEmpty else { return DirectiveObjection(.unknownNode, "no member is named \(node)") }
         guard bearers.contains(where: { $0.state != .left || isCountedOn($0.id) }) else {
             return DirectiveObjection(.nodeLeft, "\(node) has left, and has no replicas")

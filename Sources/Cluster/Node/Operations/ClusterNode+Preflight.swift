@@ -74,8 +74,8 @@ extension ClusterNode {
 
     /// Muster does not move the broker's own quorum, so that shrinks once the nodes are switched off.
     private func quorumFindings(without nodes: [String]) -> [Preflight.Finding] {
-        guard !nodes.isEmpty, let foreign, let look = foreign.look else { return [] }
-        let brokers = nodes.flatMap { members(named: $0) }.compactMap { foreign.names.name(of: $0.id) }
+        guard !nodes.isEmpty, let polledBroker, let look = polledBroker.look else { return [] }
+        let brokers = nodes.flatMap { members(named: $0) }.compactMap { polledBroker.names.name(of: $0.id) }
         return look.watched.filter { $0.id.kind == WatchedGroup.quorum }.compactMap { quorum in
             let standing = look.standing(of: quorum)
             guard brokers.contains(where: { standing[$0] != nil }) else { return nil }
@@ -150,14 +150,15 @@ extension ClusterNode {
         trial.situation.now = now
         trial.situation.directives = expected
         trial.situation.configuration.topics = orders.topics(agreeingOn: expected.topics)
-        trial.situation.requirements = foreign?.requirements ?? []
-        trial.situation.quotas = foreign?.quotas
+        trial.situation.requirements = polledBroker?.requirements ?? []
+        trial.situation.quotas = polledBroker?.quotas
         let members = trial.situation.members(
-            in: membership, replication.state, witness.voterObservations, witness.flapHistory)
+            in: membership, replication.state, observer.voterObservations, observer.flapHistory)
         return PlacementTrial(
             scope: scope, operation: operation, coordinator: trial,
             inherited: coordinator == nil ? newestPlan() : nil, members: members, state: replication.state,
-            voterObservations: witness.voterObservations, look: foreign?.isAnswering == true ? foreign?.look : nil)
+            voterObservations: observer.voterObservations,
+            look: polledBroker?.isAnswering == true ? polledBroker?.look : nil)
     }
 
     /// The partitions that an operation is about, and the records by which the coordinator would learn of it.
@@ -167,7 +168,7 @@ extension ClusterNode {
         case .order(.directives(let directives)):
             return emptied.isEmpty ? nil : (.drained(emptied), directives.map { .directive($0) })
         case .order(.resize(var resize)):
-            // Without consent the operation is refused anyway, and the operator sees what the consent is for.
+            // Without its flag the operation is refused anyway, and the operator sees what the flag accepts.
             resize.mayLower = true
             let records = records(for: resize)
             let declared = records.compactMap { if case .topic(let topic) = $0 { topic.name } else { nil } }

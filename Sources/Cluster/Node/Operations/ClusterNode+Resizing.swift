@@ -93,7 +93,7 @@ extension ClusterNode {
     }
 
     private func refusal(_ text: String, _ command: String?, for topic: TopicDeclaration) -> Reason {
-        let command = command.flatMap(TopicCommand(for: topic, tool: foreign?.look?.rules.tool).filling)
+        let command = command.flatMap(TopicCommand(for: topic, tool: polledBroker?.look?.rules.tool).filling)
         return Reason(rule: "broker-decides", text: text + (command.map { "; run: \($0)" } ?? ""))
     }
 

@@ -97,7 +97,7 @@ extension ClusterNode {
         let topics = orders.topics
         guard topics != configuration.topics else { return }
         let wanted = Set(topics.map(\.name))
-        if configuration.topics.contains(where: { !wanted.contains($0.name) }) { witness.noteTopics(at: now) }
+        if configuration.topics.contains(where: { !wanted.contains($0.name) }) { observer.noteTopics(at: now) }
         configuration.topics = topics
         // A partition is not created again while its data may come back. To give the data up, an operator removes the
         // members that had it. To create the partition again, empty, the operator then declares its topic again.

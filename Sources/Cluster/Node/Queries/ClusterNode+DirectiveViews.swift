@@ -65,7 +65,8 @@ extension ClusterNode {
     /// Whether a node's agent has not said yet what its broker holds, and no other agent can tell. Such a broker may have
     /// run for long without an agent.
     private func isUnheard(_ name: String) -> Bool {
-        guard foreign != nil, let id = roster.id(named: name), isPresent(id), !Mutant.drainsTheUnheard.isActive else {
+        guard polledBroker != nil, let id = roster.id(named: name), isPresent(id), !Mutant.drainsTheUnheard.isActive
+        else {
             return false
         }
         let state = replication.state

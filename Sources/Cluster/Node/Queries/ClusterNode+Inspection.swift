@@ -12,7 +12,7 @@ extension ClusterNode {
     }
 
     /// The settings in force, and the last look at the broker if that does not know Muster.
-    package var setup: (configuration: ClusterConfiguration, look: Look?) { (configuration, foreign?.look) }
+    package var setup: (configuration: ClusterConfiguration, look: Look?) { (configuration, polledBroker?.look) }
 
     /// Whether this node coordinates, and has heard from a majority of the voters recently enough to act.
     package func hasMajority(at now: Instant) -> Bool { election.candidate.hasQuorum(at: now) }
@@ -32,8 +32,8 @@ extension ClusterNode {
         var situation = coordinator?.situation ?? Situation(configuration, at: now)
         if coordinator == nil {
             situation.directives = orders.directives
-            let (state, observations) = (replication.state, witness.voterObservations)
-            let members = situation.members(in: membership, state, observations, witness.flapHistory)
+            let (state, observations) = (replication.state, observer.voterObservations)
+            let members = situation.members(in: membership, state, observations, observer.flapHistory)
             situation.update(members: members, from: state, observations)
         }
         situation.now = now
@@ -88,6 +88,6 @@ extension ClusterNode {
     ///
     /// - Complexity: O(members)
     var nodeStandings: NodeStandings {
-        NodeStandings(membership, replication.state, witness.voterObservations.agentless)
+        NodeStandings(membership, replication.state, observer.voterObservations.agentless)
     }
 }

@@ -44,7 +44,8 @@ extension ClusterNode {
 
     /// A warning for each of the first few nodes that Muster has emptied and lost, and that the broker still counts.
     private func lingeringNodes(_ members: [MemberView], parts: [MemberID: PartitionPlaces.Part]) -> [Reason] {
-        guard let foreign, foreign.isAnswering, let rules = foreign.look?.rules, !Mutant.forgetsInSilence.isActive
+        guard let polledBroker, polledBroker.isAnswering, let rules = polledBroker.look?.rules,
+            !Mutant.forgetsInSilence.isActive
         else { return [] }
         var views: [MemberID: MemberView] = [:]
         for view in members { views[view.member.id] = view }
@@ -55,7 +56,7 @@ extension ClusterNode {
                 || view.member.state == .dead && view.stateAge >= configuration.recoverAfter
         }
         let lingering = rules.nodes.compactMap { node in
-            foreign.names[node].flatMap { isGone($0) && parts[$0]?.replicas ?? 0 == 0 ? (node, $0) : nil }
+            polledBroker.names[node].flatMap { isGone($0) && parts[$0]?.replicas ?? 0 == 0 ? (node, $0) : nil }
         }
         return lingering.prefix(NameList.mostNames).map { node, id in
             let kept =

@@ -30,10 +30,10 @@ extension ClusterNode {
         view.constraints = configuration.topics.flatMap { $0.rules(unplaced: unplaced, aliases: aliases) }
         let agreed = Set(orders.directives.topics.map(\.name))
         view.topics = configuration.topics.map { TopicView(declaration: $0, isAgreed: agreed.contains($0.name)) }
-        view.quotas = foreign?.quotas
+        view.quotas = polledBroker?.quotas
         view.isResumable = isResumable
-        view.agentlessBrokers = witness.voterObservations.agentless.named
-        view.runningBrokers = witness.voterObservations.agentless.seen
+        view.agentlessBrokers = observer.voterObservations.agentless.named
+        view.runningBrokers = observer.voterObservations.agentless.seen
         view.plan = planView(roster: roster)
         dropOutdatedRefusals(in: &view)
         let (members, parts) = (view.members, view.places.parts)
@@ -100,16 +100,18 @@ extension ClusterNode {
     private func memberViews(_ parts: [MemberID: PartitionPlaces.Part], at now: Instant) -> [MemberView] {
         let local = local
         var members =
-            ClusterNode.memberViews(membership, replication.state, witness.voterObservations, parts, at: now)
+            ClusterNode.memberViews(membership, replication.state, observer.voterObservations, parts, at: now)
             + ClusterNode.unheardMembers(
-                witness.memory.strangers, membership, witness.voterObservations, parts, at: now)
+                observer.memory.strangers, membership, observer.voterObservations, parts, at: now)
         for index in members.indices {
             let (scheduling, remaining) = scheduling(of: members[index].member.name, at: now)
             members[index].scheduling = scheduling
             members[index].schedulingRemaining = remaining
             if !scheduling.isLeaving { members[index].replicasToMove = 0 }
             // Beside earlier releases it is not published, and `muster leave` needs it.
-            if members[index].member.id == local { members[index].attributes?.facts.unmoved = foreign?.unmoved?.text }
+            if members[index].member.id == local {
+                members[index].attributes?.facts.unmoved = polledBroker?.unmoved?.text
+            }
         }
         members.sort { first, second in
             let (isFirst, isSecond) = (first.member.id == local, second.member.id == local)

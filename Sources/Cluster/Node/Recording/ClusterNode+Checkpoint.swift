@@ -48,13 +48,13 @@ extension ClusterNode {
         try parts.exchange(&inbox)
         try parts.exchange(&openMoves)
         try orders.exchange(with: &parts)
-        try witness.exchange(with: &parts)
+        try observer.exchange(with: &parts)
         try election.exchange(with: &parts)
         try parts.exchange(&statistics)
         try parts.exchange(&stopRequest)
         try parts.exchange(&reach)
         try parts.exchange(&returnedAt)
-        try parts.exchange(&foreign)
+        try parts.exchange(&polledBroker)
         try parts.exchange(&shownStrangers)
         try parts.exchange(&roomWatch)
         try parts.exchange(&trafficMeter)
@@ -62,7 +62,7 @@ extension ClusterNode {
         try parts.exchange(&rollTurn)
         try parts.exchange(&brokerRun)
         try parts.exchange(&host)
-        guard foreign?.entries.count ?? 0 == foreign?.look?.groups.count ?? 0 else {
+        guard polledBroker?.entries.count ?? 0 == polledBroker?.look?.groups.count ?? 0 else {
             throw CheckpointError("the broker's ledger contradicts itself")
         }
         if parts.isRestoring { updateDeadline() }

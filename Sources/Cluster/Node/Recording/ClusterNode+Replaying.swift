@@ -17,7 +17,7 @@ extension ClusterNode {
         case .declare(let topics): _ = declare(topics, at: now, into: &effects)
         case .withdraw(let topic): _ = withdraw(topic: topic, at: now, into: &effects)
         case .peersToRemember: _ = peersToRemember(at: now)
-        case .foreign(let input): take(input, at: now, into: &effects)
+        case .adapter(let input): take(input, at: now, into: &effects)
         case .tickEnded: endTick(at: now, into: &effects)
         case .saved: noteSaved(at: now, into: &effects)
         case .saveFailed: noteSaveFailed(at: now, into: &effects)

@@ -16,7 +16,7 @@ package enum NodeInput: Codable, Sendable {
     case withdraw(topic: String)
     /// ``ClusterNode/peersToRemember(at:)``, which draws random numbers.
     case peersToRemember
-    case foreign(ForeignInput)
+    case adapter(AdapterInput)
     /// ``ClusterNode/endTick(_:at:into:)``
     case tickEnded
     /// ``ClusterNode/noteSaved(at:into:)``
@@ -49,14 +49,14 @@ extension NodeInput {
         case .declare: "the declaration of topics"
         case .withdraw: "the withdrawal of a topic"
         case .peersToRemember: "the request for addresses to remember"
-        case .foreign(.attach): "the adapter's saved state"
-        case .foreign(.look): "a failed poll"
-        case .foreign(.overdue): "an overdue poll"
-        case .foreign(.throttle): "the request for the throttle"
-        case .foreign(.ready): "the request for changes"
-        case .foreign(.answers): "the adapter's responses"
-        case .foreign(.changes): "a poll of the broker"
-        case .foreign(.focus): "the request for the moving partitions"
+        case .adapter(.attach): "the adapter's saved state"
+        case .adapter(.look): "a failed poll"
+        case .adapter(.overdue): "an overdue poll"
+        case .adapter(.throttle): "the request for the throttle"
+        case .adapter(.ready): "the request for changes"
+        case .adapter(.answers): "the adapter's responses"
+        case .adapter(.changes): "a poll of the broker"
+        case .adapter(.focus): "the request for the moving partitions"
         case .tickEnded: "the end of the coordinator's work"
         case .saved: "the end of a write"
         case .saveFailed: "a failed write"

@@ -141,7 +141,7 @@ package struct Recorder: Sendable {
             segments[last].reports = reports
             append(encoding: changes, to: last)
         } else if let last = begin(.other, at: now) {
-            if case .foreign(.changes(let changes, _, _)) = input {
+            if case .adapter(.changes(let changes, _, _)) = input {
                 let least = changes.groups.changed.count * Recorder.leastGroupSize
                 guard least <= segmentSize else { return giveUp(least, from: segments[last].number) }
             }

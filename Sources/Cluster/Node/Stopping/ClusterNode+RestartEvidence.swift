@@ -12,7 +12,7 @@ extension ClusterNode {
         return orders.directives.records.compactMap(\.restart).filter { $0.token == token && $0.node != name }
     }
 
-    var isBrokerAnswering: Bool { foreign?.isAnswering ?? !replication.state.isBrokerAbsent(local) }
+    var isBrokerAnswering: Bool { polledBroker?.isAnswering ?? !replication.state.isBrokerAbsent(local) }
 
     /// Whether a roll waits for a restart that only a failed poll can show.
     var watchesForAbsence: Bool {

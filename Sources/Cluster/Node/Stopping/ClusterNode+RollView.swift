@@ -75,7 +75,7 @@ extension ClusterNode {
     private func areLeadersOwed(to node: String, plan: PlanView?, at now: Instant) -> Bool {
         // A node in maintenance gets its leaders back only afterwards.
         let isAway = orders.directives.window(of: node, at: now) != nil && !Mutant.rollsWaitForMaintenance.isActive
-        if !isAway, orders.directives.loans.contains(where: { $0.loan?.node == node }) { return true }
+        if !isAway, orders.directives.failbacks.contains(where: { $0.failback?.node == node }) { return true }
         return plan?.moves.contains { !$0.state.isOver && $0.move.class == .leader && $0.move.leaderAfter == node }
             ?? false
     }

@@ -55,7 +55,7 @@ extension ClusterNode {
                 // It may go down at any moment.
                 stopRequest?.stage = .agreed
                 turn.state = isBrokerAnswering && turn.newAgentSince == nil ? .ready : nil
-            } else if hasLooked || foreign == nil {
+            } else if hasLooked || polledBroker == nil {
                 judgeStop(&turn, of: roll, at: now)
             }
         }
@@ -69,7 +69,7 @@ extension ClusterNode {
     /// Whether the turn waits for a look at all groups that keeps nothing from earlier looks.
     var needsFreshLook: Bool {
         guard let turn = rollTurn, let since = turn.restartedAt ?? turn.clearSince else { return false }
-        return foreign?.hasLooked(since: since) == false
+        return polledBroker?.hasLooked(since: since) == false
     }
 
     private mutating func judgeStop(_ turn: inout RollTurn, of roll: Roll, at now: Instant) {
@@ -87,7 +87,7 @@ extension ClusterNode {
 
     private func allows(_ roll: Roll, _ answer: StopAnswer) -> Bool {
         guard !roll.needsReboot || host.boot != nil else { return false }
-        guard answer.isClear, roll.acceptsStalls || !answer.needsConsent else { return false }
+        guard answer.isClear, roll.acceptsStalls || !answer.causesOutage else { return false }
         guard !answer.worsensFault || Mutant.rollsWeakGroups.isActive else { return false }
         guard !Mutant.rollsTogether.isActive else { return true }
         // Whatever the groups allow, a roll takes one node at a time. So no further agent may be missing.
@@ -105,7 +105,7 @@ extension ClusterNode {
         record.evidence = evidence(since: record)
         turn.newAgentSince = record.evidence == .newAgent ? turn.newAgentSince ?? now : nil
         guard record.evidence.showsRestart else { return false }
-        if let since = turn.newAgentSince, foreign?.hasLooked(since: since + RollTurn.shutdownTime) == false {
+        if let since = turn.newAgentSince, polledBroker?.hasLooked(since: since + RollTurn.shutdownTime) == false {
             return false
         }
         keep(record, at: now)
@@ -124,10 +124,12 @@ extension ClusterNode {
 
     /// Whether news from after a time shows the broker with all its replicas in sync.
     private func isBrokerWell(since: Instant, at now: Instant) -> Bool {
-        guard let foreign else {
+        guard let polledBroker else {
             return now - since >= configuration.stabilize && nodeStandings.standing(of: local).isSpeaking
         }
-        guard foreign.isAnswering, foreign.hasLooked(since: since), let look = foreign.look else { return false }
+        guard polledBroker.isAnswering, polledBroker.hasLooked(since: since), let look = polledBroker.look else {
+            return false
+        }
         let isWell = { (members: [Look.Member]) in !members.contains { $0.name == look.heading.node && $0.lag != 0 } }
         return look.groups.allSatisfy { isWell($0.members) } && look.watched.allSatisfy { isWell($0.members) }
     }

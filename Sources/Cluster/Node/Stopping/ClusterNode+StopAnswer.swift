@@ -33,12 +33,12 @@ extension ClusterNode {
         let stop = Stop(
             node: id, earlier: earlier, evidence: evidence,
             // The broker may be back: only the look can tell.
-            isBrokerDown: evidence.standing(of: id).state == .down && (foreign?.allowsAbsence(of: id) ?? true),
+            isBrokerDown: evidence.standing(of: id).state == .down && (polledBroker?.allowsAbsence(of: id) ?? true),
             isDeadBrokerUnknown: isDeadBrokerUnknown(at: now), now: now)
         var answer = StopAnswer()
         (answer.keepsLeaders, answer.first) = (act == .never, stop.earlier.first)
         answer.isCoordinated = coordinationView(at: now).coordinator != nil
-        answer.seesOthers = membership.presentCount > 1 || foreign != nil
+        answer.seesOthers = membership.presentCount > 1 || polledBroker != nil
         answer.isLastVoter = isLastVoter(id)
         let judged = judgePartitions(stop, into: &answer)
         judgeWatchedGroups(stop, into: &answer)
@@ -50,9 +50,9 @@ extension ClusterNode {
         }
         if catchingUpFor(at: now) > 0 || comparingFor(at: now) > 0 { answer.isEarly = true }
         noteUnseen(stop, judged: judged, into: &answer)
-        guard let foreign, !Mutant.stopsByOldLooks.isActive else { return answer }
-        answer.isBlind = isBlind(foreign, to: stop)
-        answer.needsLook = answer.isClear && !foreign.hasLooked(since: askedAt ?? now)
+        guard let polledBroker, !Mutant.stopsByOldLooks.isActive else { return answer }
+        answer.isBlind = isBlind(polledBroker, to: stop)
+        answer.needsLook = answer.isClear && !polledBroker.hasLooked(since: askedAt ?? now)
         return answer
     }
 
@@ -71,7 +71,7 @@ extension ClusterNode {
             let unheard = group.voters.count { stop.evidence.standing(of: $0).agent == nil }
             standing.replicationFactor = min(standing.replicationFactor, nodes + unheard)
             var (leads, isVolatile) = (group.leader == stop.node, false)
-            if let foreign, foreign.isAnswering, let look = foreign.look {
+            if let polledBroker, polledBroker.isAnswering, let look = polledBroker.look {
                 guard let seen = look.place(of: row.id).map({ look.groups[$0] }) else {
                     // The group was deleted, or only other agents see it.
                     if look.heading.showsAll == true { continue }
@@ -85,8 +85,10 @@ extension ClusterNode {
                     standing.replicationFactor = max(standing.replicationFactor, min(seen.wants, seen.members.count))
                 }
                 if look.knowsMembers(of: seen) {
-                    standing = standing.limited { id in foreign.names.name(of: id).flatMap { fresh[$0] } ?? .unknown }
-                    leads = leads || seen.leader.flatMap { foreign.names[$0] } == stop.node
+                    standing = standing.limited { id in
+                        polledBroker.names.name(of: id).flatMap { fresh[$0] } ?? .unknown
+                    }
+                    leads = leads || seen.leader.flatMap { polledBroker.names[$0] } == stop.node
                 }
             }
             standing = standing.limited { isCountedOn($0, stop) ? .inSync : .unknown }
@@ -109,7 +111,7 @@ extension ClusterNode {
     }
 
     private func judgeWatchedGroups(_ stop: Stop, into answer: inout StopAnswer) {
-        foreign?.judgeWatched(stopOf: stop.node, isBrokerGone: stop.isBrokerDown, into: &answer) { id in
+        polledBroker?.judgeWatched(stopOf: stop.node, isBrokerGone: stop.isBrokerDown, into: &answer) { id in
             !stop.earlier.contains(id) && !mayHaveJustDied(id, stop)
                 && stop.evidence.standing(of: id).agent != .suspect
         }
@@ -132,7 +134,7 @@ extension ClusterNode {
 
     /// A new agent learns which members are dead, but not what they had published.
     private func isDeadBrokerUnknown(at now: Instant) -> Bool {
-        guard foreign != nil, !Mutant.trustsUnknownBrokers.isActive else { return false }
+        guard polledBroker != nil, !Mutant.trustsUnknownBrokers.isActive else { return false }
         return (0..<membership.slotCount).contains { slot in
             guard let id = membership.member(at: slot)?.id, hasJustDied(id, at: now) else { return false }
             return replication.state.attributes(of: id) == nil && !knowsBroker(of: id)
@@ -151,30 +153,31 @@ extension ClusterNode {
         guard !stop.isBrokerDown, !Mutant.takesSilenceForHealth.isActive else { return answer.unshown = 0 }
         let attributes = replication.state.attributes(of: stop.node)
         let troubles = attributes?.troubles ?? NodeAttributes.Troubles()
-        answer.unreported = max(troubles.unreported, foreign?.unjudged(on: stop.node, isKnown: judged.contains) ?? 0)
+        answer.unreported = max(
+            troubles.unreported, polledBroker?.unjudged(on: stop.node, isKnown: judged.contains) ?? 0)
         // The answer rests on what this node's adapter sees, too.
-        answer.unseen = (troubles.complaints + (foreign?.complaints ?? [])).compactMap(\.unseen).first
+        answer.unseen = (troubles.complaints + (polledBroker?.complaints ?? [])).compactMap(\.unseen).first
         // Only the node's own look is sure to show all its watched groups.
-        guard stop.node != local, let look = foreign?.look, look.heading.showsAll != true else { return }
+        guard stop.node != local, let look = polledBroker?.look, look.heading.showsAll != true else { return }
         if attributes?.facts.unmoved != nil, !Mutant.judgesUnseenGroups.isActive { answer.unshown += 1 }
     }
 
     /// Whether no look of this node can tell how the groups of the stopping node are.
-    private func isBlind(_ foreign: ForeignBroker, to stop: Stop) -> Bool {
+    private func isBlind(_ polledBroker: PolledBroker, to stop: Stop) -> Bool {
         // No group can name a member whose broker's name is unknown.
         guard knowsBroker(of: stop.node) else { return true }
         let isOwn = stop.node == local
         // A look at another cluster shows none of the node's groups.
-        if !isOwn, foreign.look?.heading.isOfOtherCluster == true, !Mutant.answersForOtherClusters.isActive {
+        if !isOwn, polledBroker.look?.heading.isOfOtherCluster == true, !Mutant.answersForOtherClusters.isActive {
             return true
         }
         // A broker that does not answer is only known to be gone if another agent can ask its own.
         let isKnownDown = isOwn && stop.isBrokerDown && stop.evidence.isAnySpeaking
-        return !foreign.isAnswering && !isKnownDown
+        return !polledBroker.isAnswering && !isKnownDown
     }
 
     func knowsBroker(of id: MemberID) -> Bool {
-        foreign?.names.name(of: id) != nil || foreign?.memory.identities.contains { $0.member == id } ?? false
+        polledBroker?.names.name(of: id) != nil || polledBroker?.memory.identities.contains { $0.member == id } ?? false
     }
 
     // MARK: - Other stops
@@ -216,7 +219,7 @@ extension ClusterNode {
     }
 }
 
-extension ForeignBroker {
+extension PolledBroker {
     /// Holds the stop of a member against the watched groups of the last look.
     ///
     /// - Parameter isStaying: whether a member counts as the look shows it.

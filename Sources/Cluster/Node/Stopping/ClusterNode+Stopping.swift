@@ -77,8 +77,8 @@ extension ClusterNode {
     /// The watched groups whose lead the broker should give up now, because this node is about to stop. At most once for
     /// each look.
     mutating func takeHandOvers(at now: Instant) -> [WatchedGroup.ID] {
-        guard var request = stopRequest, let lookedAt = foreign?.lookedAt, request.handedOverAt != lookedAt,
-            foreign?.look?.watched.isEmpty == false, act != .never
+        guard var request = stopRequest, let lookedAt = polledBroker?.lookedAt, request.handedOverAt != lookedAt,
+            polledBroker?.look?.watched.isEmpty == false, act != .never
         else { return [] }
         let led = stopAnswer(for: local, at: now).ledWatched
         guard !led.isEmpty else { return [] }

@@ -1,7 +1,7 @@
 package import Placement
 
 /// What an agent saves for a broker that stores nothing for Muster.
-package struct ForeignMemory: Hashable, Codable, Sendable {
+package struct SavedBrokerState: Hashable, Codable, Sendable {
     /// A configuration of a group that the broker beside this agent leads.
     package struct Configuration: Hashable, Codable, Sendable {
         package var partition: PartitionID
@@ -40,7 +40,7 @@ package struct ForeignMemory: Hashable, Codable, Sendable {
     /// The members, in the order of the names of their brokers.
     package var identities: [BrokerIdentity] = []
     /// Hashes of the watched groups that the node has handed over, and takes back; nil if there are none.
-    package var lent: [UInt32]?
+    package var failbackMarks: [UInt32]?
     /// The broker's rack.
     package var rack: String?
     /// In the order of their partitions.

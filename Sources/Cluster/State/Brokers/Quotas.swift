@@ -4,7 +4,7 @@ import SWIM
 /// What is left of a broker's limits, and which groups count against them, as one look shows it.
 package struct Quotas: Equatable, Codable, Sendable {
     /// The limits of one group.
-    struct Claim: Equatable, Codable {
+    struct Usage: Equatable, Codable {
         let partition: PartitionID
         let limits: [String]
         /// ``Look/Group/reserves``
@@ -31,12 +31,12 @@ package struct Quotas: Equatable, Codable, Sendable {
     /// In the order of their names.
     private var limits: [BrokerLimit]
     /// In the order of their partitions.
-    private let claims: [Claim]
+    private let usages: [Usage]
 
     /// Nil if no group has a limit.
-    init?(_ limits: [BrokerLimit]?, claims: [Claim]?) {
-        guard let limits, let claims, !claims.isEmpty else { return nil }
-        (self.limits, self.claims) = (limits, claims)
+    init?(_ limits: [BrokerLimit]?, usages: [Usage]?) {
+        guard let limits, let usages, !usages.isEmpty else { return nil }
+        (self.limits, self.usages) = (limits, usages)
     }
 
     /// The same with other names for some nodes.
@@ -46,20 +46,20 @@ package struct Quotas: Equatable, Codable, Sendable {
         return named
     }
 
-    private func claim(of partition: PartitionID) -> Claim? { claims.element(partition, sortedBy: \.partition) }
+    private func usage(of partition: PartitionID) -> Usage? { usages.element(partition, sortedBy: \.partition) }
 
-    private func places(of claim: Claim) -> [Int] {
-        claim.limits.flatMap { name in
+    private func places(of usage: Usage) -> [Int] {
+        usage.limits.flatMap { name in
             limits.partitioningIndex { $0.name >= name }..<limits.partitioningIndex { $0.name > name }
         }
     }
 
     /// What new replicas on some nodes take of each limit of their group.
     private func shares(of partition: PartitionID, bytes: UInt64, on nodes: [String]) -> [(place: Int, bytes: UInt64)] {
-        guard let claim = claim(of: partition) else { return [] }
-        return places(of: claim).map { place in
+        guard let usage = usage(of: partition) else { return [] }
+        return places(of: usage).map { place in
             let count = limits[place].node.map { nodes.contains($0) ? 1 : 0 } ?? nodes.count
-            return (place, claim.share(of: limits[place], bytes: bytes) * UInt64(count))
+            return (place, usage.share(of: limits[place], bytes: bytes) * UInt64(count))
         }
     }
 
@@ -82,12 +82,12 @@ package struct Quotas: Equatable, Codable, Sendable {
     /// The rules that keep partitions off the nodes on which they do not fit even alone.
     ///
     /// - Parameter partitions: the planner's input, in order.
-    /// - Complexity: O(claims × nodes)
+    /// - Complexity: O(groups with limits × nodes)
     func rules(among partitions: [Partition], on nodes: [Node]) -> [PlacementRule] {
         partitions.compactMap { partition in
-            guard let claim = claim(of: partition.id) else { return nil }
-            let short = places(of: claim).map { limits[$0] }
-                .filter { claim.share(of: $0, bytes: partition.bytes) > $0.free }
+            guard let usage = usage(of: partition.id) else { return nil }
+            let short = places(of: usage).map { limits[$0] }
+                .filter { usage.share(of: $0, bytes: partition.bytes) > $0.free }
             let full = short.contains { $0.node == nil } ? nodes.map(\.id) : short.compactMap(\.node)
             let excluded = nodes.map(\.id).filter { full.contains($0) && !partition.replicas.contains($0) }
             guard !excluded.isEmpty else { return nil }
@@ -106,9 +106,9 @@ package struct Quotas: Equatable, Codable, Sendable {
             demands[demands.count - 1].capacities[node] = limit.capacity
         }
         for (partition, bytes, replicas) in groups {
-            guard let claim = claim(of: partition) else { continue }
-            for place in demands.indices where claim.limits.contains(demands[place].name) {
-                let all = max(bytes, claim.reserves).multipliedSaturating(by: UInt64(replicas))
+            guard let usage = usage(of: partition) else { continue }
+            for place in demands.indices where usage.limits.contains(demands[place].name) {
+                let all = max(bytes, usage.reserves).multipliedSaturating(by: UInt64(replicas))
                 demands[place].bytes = demands[place].bytes.addingSaturating(all)
             }
         }

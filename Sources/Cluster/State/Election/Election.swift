@@ -271,7 +271,7 @@ struct Election: ~Copyable {
         let promised = voter.promise.promisedEpoch
         return PromiseReply(
             epoch: request.epoch, round: request.round, isGranted: isGranted,
-            promisedEpoch: isGranted ? promised : max(promised, candidate.claim?.epoch ?? 0))
+            promisedEpoch: isGranted ? promised : max(promised, candidate.announced?.epoch ?? 0))
     }
 
     private func isRenewal(_ request: PromiseRequest, for id: MemberID) -> Bool {
@@ -282,7 +282,7 @@ struct Election: ~Copyable {
         _ request: PromiseRequest, for id: MemberID, _ membership: borrowing Membership, at now: Instant,
         _ outcome: inout Outcome
     ) -> Bool {
-        guard isRenewal(request, for: id) || !candidate.isClaimed(request.epoch, except: id) else { return false }
+        guard isRenewal(request, for: id) || !candidate.isTaken(request.epoch, except: id) else { return false }
         var isHolderPresent = false
         if let holder = voter.promise.promisedTo { isHolderPresent = mayRenew(holder, membership) }
         let decision = voter.decide(
@@ -313,7 +313,7 @@ struct Election: ~Copyable {
             outcome.endedTenure = groupEpoch
         }
         for id in state.tenured {
-            if let tenure = state.owner(id)?.tenure { candidate.noteClaim(of: tenure.epoch, by: id) }
+            if let tenure = state.owner(id)?.tenure { candidate.noteAnnouncement(of: tenure.epoch, by: id) }
         }
         guard let (owner, tenure) = highestTenure(in: state, membership), owner != local else { return outcome }
         notice(tenure.epoch, &outcome)

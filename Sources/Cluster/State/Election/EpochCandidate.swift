@@ -22,7 +22,7 @@ struct EpochCandidate: Codable {
     }
 
     /// A node says that it has or had an epoch.
-    struct Claim: Codable {
+    struct AnnouncedEpoch: Codable {
         var epoch: UInt64
         var owner: MemberID
     }
@@ -50,7 +50,7 @@ struct EpochCandidate: Codable {
     private(set) var highestEpoch: UInt64
     /// The highest epoch that a node claims to have or to have had, by any voter list. Nodes do not follow it because
     /// of that. But no epoch is given twice, and a new voter remembers no promises of its own.
-    private(set) var claim: Claim?
+    private(set) var announced: AnnouncedEpoch?
     /// When another node that coordinates in the highest epoch was last heard of.
     private(set) var heardAt: Instant?
 
@@ -185,13 +185,13 @@ struct EpochCandidate: Codable {
     }
 
     /// A node says that it has or had an epoch. An implausible one is ignored.
-    mutating func noteClaim(of epoch: UInt64, by owner: MemberID) {
-        if epoch <= epochLimit, epoch > claim?.epoch ?? 0 { claim = Claim(epoch: epoch, owner: owner) }
+    mutating func noteAnnouncement(of epoch: UInt64, by owner: MemberID) {
+        if epoch <= epochLimit, epoch > announced?.epoch ?? 0 { announced = AnnouncedEpoch(epoch: epoch, owner: owner) }
     }
 
     /// Whether another node says that it has or had this epoch, or that a later one exists.
-    func isClaimed(_ epoch: UInt64, except owner: MemberID) -> Bool {
-        claim.map { epoch < $0.epoch || epoch == $0.epoch && owner != $0.owner } ?? false
+    func isTaken(_ epoch: UInt64, except owner: MemberID) -> Bool {
+        announced.map { epoch < $0.epoch || epoch == $0.epoch && owner != $0.owner } ?? false
     }
 
     /// The coordinator of an epoch was heard of.
@@ -317,7 +317,7 @@ struct EpochCandidate: Codable {
         }
         guard let standAt, standAt <= now else { return .none }
         self.standAt = nil
-        let epoch = min(max(highestEpoch, claim?.epoch ?? 0), EpochVoter.largestEpoch - 1) + 1
+        let epoch = min(max(highestEpoch, announced?.epoch ?? 0), EpochVoter.largestEpoch - 1) + 1
         role = .candidate(epoch: epoch)
         beginRound(at: now)
         nextAsk = now + renewInterval / 4

@@ -46,7 +46,7 @@ struct ReplicatedState: Codable {
     /// The members that have ever coordinated, in the order of their identities.
     private(set) var tenured: [MemberID] = []
     /// The members that have published anything about brokers without agents, in the order of their identities.
-    private(set) var witnesses: [MemberID] = []
+    private(set) var sightingOwners: [MemberID] = []
     let local: MemberID
     /// The highest version made so far.
     private(set) var lastVersion: UInt64
@@ -71,7 +71,7 @@ struct ReplicatedState: Codable {
 
     /// What a checkpoint has. The rest follows from it, see ``reindex()``.
     private enum CodingKeys: CodingKey {
-        case owners, free, tenured, witnesses, local, lastVersion, hasPublishedInventory, count, partitions
+        case owners, free, tenured, sightingOwners, local, lastVersion, hasPublishedInventory, count, partitions
         case highestGroupEpoch, groupEpochLimit, hasExcessiveEpochs, changes
     }
 
@@ -340,8 +340,10 @@ struct ReplicatedState: Codable {
         case .observations, .observationPages:
             changes.insert(.observations)
         case .agentless, .agentlessPages:
-            let place = witnesses.partitioningIndex { $0 >= entry.owner }
-            if place == witnesses.count || witnesses[place] != entry.owner { witnesses.insert(entry.owner, at: place) }
+            let place = sightingOwners.partitioningIndex { $0 >= entry.owner }
+            if place == sightingOwners.count || sightingOwners[place] != entry.owner {
+                sightingOwners.insert(entry.owner, at: place)
+            }
             changes.insert(.observations)
         case .existence:
             break
@@ -424,7 +426,7 @@ struct ReplicatedState: Codable {
         case .observations, .observationPages:
             changes.insert(.observations)
         case .agentless:
-            witnesses.removeAll { $0 == entry.owner }
+            sightingOwners.removeAll { $0 == entry.owner }
             changes.insert(.observations)
         case .agentlessPages:
             changes.insert(.observations)

@@ -1,6 +1,6 @@
 import SWIM
 
-/// An operator's consent to a proposal.
+/// An operator's approval of a proposal.
 struct Approval: Hashable, Codable {
     /// ``ProposalSummary/id``
     var proposal: UInt32

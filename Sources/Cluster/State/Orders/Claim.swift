@@ -2,18 +2,18 @@ import SWIM
 
 /// What a node is to get without an operator's approval, because something has happened to it.
 ///
-/// A claim is kept like a directive, so the next coordinator honours it, too.
-struct Claim: Hashable, Codable {
+/// A backfill is kept like a directive, so the next coordinator honours it, too.
+struct Backfill: Hashable, Codable {
     var node: String
     /// Whether it gets its share of the replicas. In any case it gets leaders.
     var isForReplicas: Bool
     /// It gets no more leaders than this, and no more than its share. Only 0.3.0 sets a limit here.
-    var leaders = Claim.anyLeaders
+    var leaders = Backfill.anyLeaders
 
     static let anyLeaders = Int(Int32.max)
 }
 
-extension Claim {
+extension Backfill {
     init(from reader: inout PacketReader) throws(WireError) {
         node = try reader.readName()
         isForReplicas = try reader.readFlag()

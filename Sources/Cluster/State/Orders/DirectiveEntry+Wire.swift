@@ -17,12 +17,12 @@ extension DirectiveEntry {
         /// Only for members that speak version 3.
         case topic = 10
         /// Only for members that speak version 5.
-        case claim = 11
+        case backfill = 11
         case approval = 12
         /// Only for members that speak version 6.
         case voters = 13
         case roll = 14
-        case loan = 15
+        case failback = 15
         case resize = 16
         case rivalry = 17
         /// Only for members that speak version 7.
@@ -53,11 +53,11 @@ extension DirectiveEntry {
         case .directive(let directive): DirectiveEntry.write(directive, to: &writer)
         case .loss(let member): writer.write(member)
         case .topic(let topic): topic.write(to: &writer)
-        case .claim(let claim): claim.write(to: &writer)
+        case .backfill(let backfill): backfill.write(to: &writer)
         case .approval(let approval): approval.write(to: &writer)
         case .voters(let names): VoterList.write(names, to: &writer)
         case .roll(let roll): roll.write(to: &writer)
-        case .loan(let loan): loan.write(to: &writer, isOver: !isActive)
+        case .failback(let failback): failback.write(to: &writer, isOver: !isActive)
         case .resize(let resize): resize.write(to: &writer)
         case .rivalry(let partition): writer.write(partition)
         case .restart(let record): record.write(to: &writer)
@@ -102,11 +102,11 @@ extension DirectiveEntry {
         case .directive(.rollback): .rollback
         case .directive(.confirm), .loss: .confirm
         case .topic: .topic
-        case .claim: .claim
+        case .backfill: .backfill
         case .approval: .approval
         case .voters: .voters
         case .roll(let roll): roll.needsReboot ? .rebootingRoll : .roll
-        case .loan: .loan
+        case .failback: .failback
         case .resize: .resize
         case .rivalry: .rivalry
         case .restart(let record): record.hostBoot == nil ? .restart : .reboot
@@ -155,8 +155,8 @@ extension DirectiveEntry {
             return .loss(of: try reader.readMemberID())
         case .topic:
             return .topic(try TopicDeclaration(from: &reader))
-        case .claim:
-            return .claim(try Claim(from: &reader))
+        case .backfill:
+            return .backfill(try Backfill(from: &reader))
         case .approval:
             return .approval(try Approval(from: &reader))
         case .voters:
@@ -165,8 +165,8 @@ extension DirectiveEntry {
             return .voters(names)
         case .roll, .rebootingRoll:
             return .roll(try Roll(from: &reader, needsReboot: kind == .rebootingRoll))
-        case .loan:
-            return .loan(try Loan(from: &reader))
+        case .failback:
+            return .failback(try Failback(from: &reader))
         case .resize:
             return .resize(try Resize(from: &reader))
         case .rivalry:

@@ -11,7 +11,7 @@ struct DirectiveEntry: Hashable, Codable {
         /// A topic on which the members agree. The record ends when the files' declarations apply again.
         case topic(TopicDeclaration)
         /// What a node is to get after an event. The coordinator makes and ends such records.
-        case claim(Claim)
+        case backfill(Backfill)
         /// An operator has approved a proposal.
         case approval(Approval)
         /// The voters that an operator wants, sorted. The record ends once they are the voters.
@@ -19,7 +19,7 @@ struct DirectiveEntry: Hashable, Codable {
         /// Whose turn it is in a rolling restart.
         case roll(Roll)
         /// Leaders that a node gets back. The coordinator makes and ends such records.
-        case loan(Loan)
+        case failback(Failback)
         /// Topics get another number of replicas. The record ends once they have it.
         case resize(Resize)
         /// Another balancer undoes Muster's moves, such as that of this partition.
@@ -55,7 +55,7 @@ struct DirectiveEntry: Hashable, Codable {
         switch content {
         case .directive(let directive): directive
         case .loss: .confirm
-        case .topic, .claim, .approval, .voters, .roll, .loan, .resize, .rivalry, .restart: nil
+        case .topic, .backfill, .approval, .voters, .roll, .failback, .resize, .rivalry, .restart: nil
         }
     }
 
@@ -64,15 +64,15 @@ struct DirectiveEntry: Hashable, Codable {
         switch content {
         case .directive, .loss: NodeAttributes.firstProtocolVersion
         case .topic: ProtocolVersion.topic
-        case .claim, .approval: ProtocolVersion.evidence
-        case .voters, .loan, .resize, .rivalry: ProtocolVersion.standing
+        case .backfill, .approval: ProtocolVersion.evidence
+        case .voters, .failback, .resize, .rivalry: ProtocolVersion.standing
         case .roll(let roll): roll.needsReboot ? ProtocolVersion.reboot : ProtocolVersion.standing
         case .restart(let record): record.hostBoot == nil ? ProtocolVersion.restart : ProtocolVersion.reboot
         }
     }
 
-    var claim: Claim? {
-        if case .claim(let claim) = content { claim } else { nil }
+    var backfill: Backfill? {
+        if case .backfill(let backfill) = content { backfill } else { nil }
     }
 
     var approval: Approval? {
@@ -87,8 +87,8 @@ struct DirectiveEntry: Hashable, Codable {
         if case .roll(let roll) = content { roll } else { nil }
     }
 
-    var loan: Loan? {
-        if case .loan(let loan) = content { loan } else { nil }
+    var failback: Failback? {
+        if case .failback(let failback) = content { failback } else { nil }
     }
 
     var resize: Resize? {
@@ -111,11 +111,11 @@ struct DirectiveEntry: Hashable, Codable {
         case .directive(let directive): directive.subject
         case .loss(let member): .loss(member)
         case .topic(let topic): .topic(topic.name)
-        case .claim(let claim): .claim(claim.node)
+        case .backfill(let backfill): .backfill(backfill.node)
         case .approval: .approval
         case .voters: .voters
         case .roll: .roll
-        case .loan(let loan): .loan(loan.node, page: loan.page)
+        case .failback(let failback): .failback(failback.node, page: failback.page)
         case .resize(let resize): .resize(resize.pattern)
         case .rivalry: .rivalry
         case .restart(let record): .restart(record.node)

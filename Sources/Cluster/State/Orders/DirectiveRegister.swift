@@ -87,9 +87,9 @@ struct DirectiveRegister: Codable {
     /// The topics that the members agree on.
     var topics: [TopicDeclaration] { records.compactMap { $0.isActive ? $0.topic : nil } }
 
-    /// The loans that have not ended.
-    var loans: [DirectiveEntry] {
-        records[position(of: .loan("", page: 0))..<position(of: .resize(""))].filter(\.isActive)
+    /// The failbacks that have not ended.
+    var failbacks: [DirectiveEntry] {
+        records[position(of: .failback("", page: 0))..<position(of: .resize(""))].filter(\.isActive)
     }
 
     /// The orders for other numbers of replicas that have not ended, the newest first.
@@ -162,7 +162,8 @@ struct DirectiveRegister: Codable {
         let node: String
         switch record.subject {
         case .node(let name), .window(let name): node = name
-        case .flow, .cancellation, .loss, .topic, .claim, .approval, .voters, .roll, .loan, .resize, .rivalry, .restart:
+        case .flow, .cancellation, .loss, .topic, .backfill, .approval, .voters, .roll, .failback, .resize, .rivalry,
+            .restart:
             return
         }
         guard let order = self[.node(node)], let window = self[.window(node)], order.isNewer(than: window) else {

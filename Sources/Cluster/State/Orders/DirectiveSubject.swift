@@ -17,7 +17,7 @@ enum DirectiveSubject: Hashable {
     /// A topic that the members agree on.
     case topic(String)
     /// What a node is to get after an event.
-    case claim(String)
+    case backfill(String)
     /// The proposal that an operator has approved.
     case approval
     /// Who the voters are to be.
@@ -25,7 +25,7 @@ enum DirectiveSubject: Hashable {
     /// The rolling restart.
     case roll
     /// A part of the leaders that a node gets back.
-    case loan(String, page: Int)
+    case failback(String, page: Int)
     /// The number of replicas of the topics that fit a pattern.
     case resize(String)
     /// Whether another balancer is at work.
@@ -41,11 +41,11 @@ enum DirectiveSubject: Hashable {
         case .cancellation: 3
         case .loss: 4
         case .topic: 5
-        case .claim: 6
+        case .backfill: 6
         case .approval: 7
         case .voters: 8
         case .roll: 9
-        case .loan: 10
+        case .failback: 10
         case .resize: 11
         case .rivalry: 12
         case .restart: 13
@@ -57,10 +57,10 @@ extension DirectiveSubject: Comparable {
     static func < (lhs: DirectiveSubject, rhs: DirectiveSubject) -> Bool {
         switch (lhs, rhs) {
         case (.node(let first), .node(let second)), (.window(let first), .window(let second)),
-            (.topic(let first), .topic(let second)), (.claim(let first), .claim(let second)),
+            (.topic(let first), .topic(let second)), (.backfill(let first), .backfill(let second)),
             (.resize(let first), .resize(let second)), (.restart(let first), .restart(let second)):
             first.utf8.lexicographicallyPrecedes(second.utf8)
-        case (.loan(let first, let page), .loan(let second, let otherPage)):
+        case (.failback(let first, let page), .failback(let second, let otherPage)):
             first == second ? page < otherPage : first.utf8.lexicographicallyPrecedes(second.utf8)
         case (.cancellation(let first), .cancellation(let second)):
             // All moves come before a partition's.

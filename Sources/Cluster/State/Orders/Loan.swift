@@ -3,8 +3,8 @@ import SWIM
 
 /// Partitions that a node has led before it handed over or failed, and that it gets back.
 ///
-/// A loan is kept like a directive, so the next coordinator returns the same partitions.
-struct Loan: Hashable, Codable {
+/// A failback is kept like a directive, so the next coordinator returns the same partitions.
+struct Failback: Hashable, Codable {
     /// Stands for a partition. Two partitions with the same mark cost one needless change of a leader.
     typealias Mark = UInt32
 
@@ -19,15 +19,15 @@ struct Loan: Hashable, Codable {
         Mark(truncatingIfNeeded: RandomGenerator.mix(partition.topic.digest &+ UInt64(partition.index)))
     }
 
-    /// The records for all that a node has lent; none if that is nothing.
-    static func pages(of node: String, _ marks: [Mark]) -> [Loan] {
+    /// The records for all that a node has led; none if that is nothing.
+    static func pages(of node: String, _ marks: [Mark]) -> [Failback] {
         stride(from: 0, to: marks.count, by: mostMarks).map { first in
-            Loan(node: node, page: first / mostMarks, marks: Array(marks[first...].prefix(mostMarks)))
+            Failback(node: node, page: first / mostMarks, marks: Array(marks[first...].prefix(mostMarks)))
         }
     }
 }
 
-extension Loan {
+extension Failback {
     init(from reader: inout PacketReader) throws(WireError) {
         self.init(node: try reader.readName(), page: try reader.readNumber(upTo: Int(UInt16.max)), marks: [])
         for _ in 0..<(try reader.readNumber(upTo: Self.mostMarks)) { marks.append(try reader.read()) }
@@ -35,7 +35,7 @@ extension Loan {
 
     /// node · page · number of marks · marks
     ///
-    /// - Parameter isOver: whether the loan has ended, so that its marks can be left out.
+    /// - Parameter isOver: whether the failback has ended, so that its marks can be left out.
     func write(to writer: inout ValueWriter, isOver: Bool) {
         writer.write(node)
         writer.write(number: page)

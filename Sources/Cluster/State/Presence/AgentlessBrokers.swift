@@ -8,7 +8,7 @@ struct AgentlessBrokers: Codable {
     private struct Record: Codable {
         var member: MemberID
         /// How many brokers see it.
-        var witnesses = 0
+        var sightings = 0
         /// When it was last seen; nil if it never was, or is now.
         var lostAt: Instant?
         var node = ""
@@ -32,23 +32,23 @@ struct AgentlessBrokers: Codable {
         var found: [Record] = []
         for broker in brokers.sorted(by: { $0.member < $1.member }) where !isPresent(broker.member) {
             if found.last?.member != broker.member { found.append(Record(member: broker.member)) }
-            if broker.isSeen, !Mutant.missesAgentlessBrokers.isActive { found[found.count - 1].witnesses += 1 }
+            if broker.isSeen, !Mutant.missesAgentlessBrokers.isActive { found[found.count - 1].sightings += 1 }
             if !broker.node.isEmpty { found[found.count - 1].node = broker.node }
             if !broker.name.isEmpty { found[found.count - 1].name = broker.name }
         }
         var hasChanged = false
         for index in found.indices {
             let former = self[found[index].member]
-            if (former?.witnesses ?? 0 > 0) != (found[index].witnesses > 0) { hasChanged = true }
-            if found[index].witnesses == 0 {
-                found[index].lostAt = former.flatMap { $0.witnesses > 0 ? now : $0.lostAt }
+            if (former?.sightings ?? 0 > 0) != (found[index].sightings > 0) { hasChanged = true }
+            if found[index].sightings == 0 {
+                found[index].lostAt = former.flatMap { $0.sightings > 0 ? now : $0.lostAt }
             }
         }
         let isKnown = Set(found.map(\.member))
         for former in records where !isKnown.contains(former.member) && !isPresent(former.member) {
-            guard former.witnesses > 0 || former.lostAt != nil else { continue }
-            if former.witnesses > 0 { hasChanged = true }
-            found.append(Record(member: former.member, lostAt: former.witnesses > 0 ? now : former.lostAt))
+            guard former.sightings > 0 || former.lostAt != nil else { continue }
+            if former.sightings > 0 { hasChanged = true }
+            found.append(Record(member: former.member, lostAt: former.sightings > 0 ? now : former.lostAt))
         }
         found.sort { $0.member < $1.member }
         records = found
@@ -56,16 +56,16 @@ struct AgentlessBrokers: Codable {
     }
 
     /// Whether a member's broker is running although its agent is missing.
-    func isSeen(_ member: MemberID) -> Bool { witnesses(of: member) > 0 }
+    func isSeen(_ member: MemberID) -> Bool { sightings(of: member) > 0 }
 
     /// How many brokers see a member's broker.
-    func witnesses(of member: MemberID) -> Int { self[member]?.witnesses ?? 0 }
+    func sightings(of member: MemberID) -> Int { self[member]?.sightings ?? 0 }
 
     /// When a member's broker was last seen beside a missing agent; nil if it never was, or is now.
     func lostAt(_ member: MemberID) -> Instant? { Mutant.datesLossesByAgents.isActive ? nil : self[member]?.lostAt }
 
     /// The members whose brokers are running although their agents are missing.
-    var seen: [MemberID] { records.lazy.filter { $0.witnesses > 0 }.map(\.member) }
+    var seen: [MemberID] { records.lazy.filter { $0.sightings > 0 }.map(\.member) }
 
     /// The members whose brokers were seen beside a missing agent, and are not any more.
     var lost: [MemberID] { records.lazy.filter { $0.lostAt != nil }.map(\.member) }
@@ -76,6 +76,6 @@ struct AgentlessBrokers: Codable {
     /// The brokers whose own names are known.
     var named: [AgentlessBroker] {
         records.lazy.filter { !$0.name.isEmpty }
-            .map { AgentlessBroker($0.member, isSeen: $0.witnesses > 0, node: $0.node, name: $0.name) }
+            .map { AgentlessBroker($0.member, isSeen: $0.sightings > 0, node: $0.node, name: $0.name) }
     }
 }

@@ -34,7 +34,8 @@ extension RunningTimes {
         }
         guard (try? reader.read()) == RunningTimes.separator else { return }
         while !bytes[reader.offset...].starts(with: RunningTimes.laterMark) {
-            guard observations.count < Witness.mostObservations, let observation = try? Observation(from: &reader)
+            guard observations.count < MemberObserver.mostObservations,
+                let observation = try? Observation(from: &reader)
             else { return }
             observations.append(observation)
         }

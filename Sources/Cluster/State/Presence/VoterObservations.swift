@@ -75,7 +75,7 @@ struct VoterObservations: Codable {
     }
 
     /// How many voters see a member as dead.
-    func witnesses(of member: MemberID) -> Int {
+    func deathVotes(of member: MemberID) -> Int {
         let first = deaths.partitioningIndex { $0.member >= member }
         return deaths[first...].prefix { $0.member == member }.count
     }

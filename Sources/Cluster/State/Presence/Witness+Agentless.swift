@@ -2,9 +2,9 @@ import SWIM
 
 /// Brokers whose agents are missing. If other brokers see them, their nodes publish that: a missing agent is not a
 /// missing broker.
-extension Witness {
-    /// With this many witnesses, further ones add nothing.
-    private static let enoughWitnesses = 3
+extension MemberObserver {
+    /// With this many sightings, further ones add nothing.
+    private static let enoughSightings = 3
 
     /// The local broker reports which other ones it sees.
     mutating func noteSightings(in groups: some Sequence<[MemberID]>, at now: Instant) {
@@ -18,10 +18,10 @@ extension Witness {
     ///
     /// - Complexity: O(what the members publish about them)
     mutating func lookForBrokers(in state: ReplicatedState, _ membership: borrowing Membership, at now: Instant) {
-        guard !state.witnesses.isEmpty || !voterObservations.agentless.isEmpty else { return }
+        guard !state.sightingOwners.isEmpty || !voterObservations.agentless.isEmpty else { return }
         var brokers: [AgentlessBroker] = []
         // What a missing member has published about other brokers does not count.
-        for id in state.witnesses where membership.standing(of: id)?.state.isPresent ?? false {
+        for id in state.sightingOwners where membership.standing(of: id)?.state.isPresent ?? false {
             for entry in state.owner(id)?.pages(.agentlessPages) ?? [] {
                 if case .agentlessPages(let page) = entry.payload { brokers += page }
             }
@@ -48,7 +48,7 @@ extension Witness {
         var brokers = memory.agentless.filter { (!$0.name.isEmpty || known.isSeen($0.member)) && isMissing($0.member) }
         for id in sightings.members(at: now, lasting: patience) where isMissing(id) {
             let isTold = sightings.told.contains { $0.member == id && $0.isSeen }
-            guard isTold || known.witnesses(of: id) < Witness.enoughWitnesses else { continue }
+            guard isTold || known.sightings(of: id) < MemberObserver.enoughSightings else { continue }
             if let place = brokers.firstIndex(where: { $0.member == id }) {
                 brokers[place].isSeen = true
             } else {

@@ -4,7 +4,7 @@ import SWIM
 ///
 /// The coordinator's plans depend on it: how long a member has been dead, which members come and go too often, and
 /// which members groups name that no node has heard of. A node that is no voter only reads it.
-struct Witness: ~Copyable {
+struct MemberObserver: ~Copyable {
     /// Which version of a voter's observations has arrived, and when.
     private struct HeardStatement: Codable {
         var voter: MemberID
@@ -260,7 +260,7 @@ struct Witness: ~Copyable {
 
     /// Publishes this voter's observations soon, or after a pause if they were just published.
     mutating func observeSoon(at now: Instant) {
-        let due = max(now, observedAt.map { $0 + Witness.observationPause } ?? now)
+        let due = max(now, observedAt.map { $0 + MemberObserver.observationPause } ?? now)
         observeAt = Instant.earlier(observeAt, due)
     }
 
@@ -286,7 +286,7 @@ struct Witness: ~Copyable {
             // The approximate time of death, and whether the member is on probation. Durations are left out, because
             // they change all the time.
             let meaning = Observation(
-                observation.member, absence: observation.absence.map { Witness.roughly(now.earlier(by: $0)) },
+                observation.member, absence: observation.absence.map { MemberObserver.roughly(now.earlier(by: $0)) },
                 probation: observation.probation > 0 ? .milliseconds(1) : 0, name: observation.name,
                 attributes: observation.attributes
             ).bytes
@@ -302,7 +302,7 @@ struct Witness: ~Copyable {
             for observation in observations where observation.probation > 0 {
                 pause = min(pause, observation.probation)
             }
-            observeAt = Instant.earlier(observeAt, now + max(pause, Witness.observationPause))
+            observeAt = Instant.earlier(observeAt, now + max(pause, MemberObserver.observationPause))
         }
         return pages.update(elements, lastVersion: state.lastVersion, force: force, all: isRefreshed)
     }
@@ -311,8 +311,8 @@ struct Witness: ~Copyable {
     /// last publication is lost. So the interval is a small part of ``ClusterConfiguration/recoverAfter``. It is longer
     /// if many members are missing, to limit its cost.
     private func observationInterval(for bytes: Int) -> Nanoseconds {
-        let bounds = Witness.observationIntervals
-        let spacing = Witness.observationSpacing
+        let bounds = MemberObserver.observationIntervals
+        let spacing = MemberObserver.observationSpacing
         let affordable = spacing.time.multipliedSaturating(by: UInt64(max(0, bytes) / spacing.bytes))
         return min(max(recoverAfter / 8, bounds.lowerBound, affordable), bounds.upperBound)
     }
@@ -357,9 +357,9 @@ struct Witness: ~Copyable {
             if let lostAt = agentless.lostAt(id) { noteAbsence(of: id, since: lostAt) }
         }
         // The latest deaths matter most, because their time is still running.
-        if observations.count > Witness.mostObservations {
+        if observations.count > MemberObserver.mostObservations {
             observations.sort { $0.isYounger(than: $1) }
-            observations.removeLast(observations.count - Witness.mostObservations)
+            observations.removeLast(observations.count - MemberObserver.mostObservations)
         }
         observations.sort { $0.member < $1.member }
         return observations

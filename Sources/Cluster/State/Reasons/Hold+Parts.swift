@@ -40,8 +40,8 @@ extension Hold {
             (.massFailure, [.members(missing), .count(known), .count(limit)])
         case .minority(let missing, let known, let percent):
             (.minority, [.members(missing), .count(known), .count(percent)])
-        case .unconfirmed(let name, let witnesses, let needed):
-            (.unconfirmed, [.name(name), .count(witnesses), .count(needed)])
+        case .unconfirmed(let name, let deathVotes, let needed):
+            (.unconfirmed, [.name(name), .count(deathVotes), .count(needed)])
         case .maintenance(let name, let until): (.maintenance, [.name(name), .until(until)])
         case .flapping(let name, let until): (.flapping, [.name(name), .until(until)])
         case .drainLate(let name, let left): (.drainLate, [.name(name), .count(left)])

@@ -72,7 +72,7 @@ extension Hold {
                 missing: try NameList(from: &reader), known: try reader.readCount(), percent: try reader.readCount())
         case .unconfirmed:
             self = .unconfirmed(
-                name: try reader.readText(), witnesses: try reader.readCount(), needed: try reader.readCount())
+                name: try reader.readText(), deathVotes: try reader.readCount(), needed: try reader.readCount())
         case .maintenance: self = .maintenance(name: try reader.readText(), until: try reader.readFuture())
         case .flapping: self = .flapping(name: try reader.readText(), until: try reader.readFuture())
         case .drainLate:

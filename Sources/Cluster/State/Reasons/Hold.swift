@@ -28,7 +28,7 @@ enum Hold: Hashable, Codable {
     /// This node sees too few of the members that it knows.
     case minority(missing: NameList, known: Int, percent: Int)
     /// Too few voters see a node as dead.
-    case unconfirmed(name: String, witnesses: Int, needed: Int)
+    case unconfirmed(name: String, deathVotes: Int, needed: Int)
     /// A node in maintenance is away.
     case maintenance(name: String, until: Instant)
     /// A node came and went too often.
@@ -127,10 +127,10 @@ enum Hold: Hashable, Codable {
                 rule: "mass-failure",
                 text: "no response from \(missing.text): \(missing.count) of \(known) members, \(lack) left"
                     + Hold.advice)
-        case .unconfirmed(let name, let witnesses, let needed):
+        case .unconfirmed(let name, let deathVotes, let needed):
             return Reason(
                 rule: "unconfirmed-death",
-                text: "\(name) seems dead, but only \(witnesses) of \(needed) required voters agree" + Hold.advice)
+                text: "\(name) seems dead, but only \(deathVotes) of \(needed) required voters agree" + Hold.advice)
         case .maintenance(let name, _):
             return Reason(
                 rule: "maintenance", text: "\(name) is down for maintenance; its replicas stay in place")

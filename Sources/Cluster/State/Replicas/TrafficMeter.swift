@@ -19,14 +19,14 @@ struct TrafficMeter: Codable {
     private var items: [Item] = []
     private var savedAt: Instant?
 
-    init(restored: [ForeignMemory.Traffic] = []) {
+    init(restored: [SavedBrokerState.Traffic] = []) {
         items = restored.map { Item(partition: $0.partition, average: WriteAverage(rate: $0.rate, span: $0.span)) }
     }
 
     /// What has to survive a restart.
-    var saved: [ForeignMemory.Traffic] {
+    var saved: [SavedBrokerState.Traffic] {
         items.compactMap { item in
-            item.average.rate.map { ForeignMemory.Traffic(item.partition, rate: $0, span: item.average.span) }
+            item.average.rate.map { SavedBrokerState.Traffic(item.partition, rate: $0, span: item.average.span) }
         }
     }
 

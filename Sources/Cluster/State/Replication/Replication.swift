@@ -10,7 +10,7 @@ struct Replication: ~Copyable {
         /// The entries that were new, and are stored now.
         var accepted: [StateEntry] = []
         /// The versions that the packet claims of this node's own entries, if these have to be published again.
-        var claim: ReplicatedState.OwnVersion?
+        var ownVersion: ReplicatedState.OwnVersion?
     }
 
     private let inPlace = InPlace()
@@ -173,9 +173,9 @@ struct Replication: ~Copyable {
 
     /// Other members hold entries of this node that are newer than its own, or that it does not have. They are usually
     /// of an earlier run of the process. Everything has to be published again with higher versions.
-    mutating func outrank(_ claim: ReplicatedState.OwnVersion, at now: Instant) {
-        state.outrank(claim.version)
-        republication.request(includingTenure: claim.isOfTenure, at: now)
+    mutating func outrank(_ ownVersion: ReplicatedState.OwnVersion, at now: Instant) {
+        state.outrank(ownVersion.version)
+        republication.request(includingTenure: ownVersion.isOfTenure, at: now)
     }
 
     /// This process has taken a higher boot epoch. Its entries follow, or they would count as those of an earlier run.
@@ -346,7 +346,8 @@ struct Replication: ~Copyable {
                 // However many versions of this node's entries a packet claims, they are answered once.
                 if state.mustOutrank(entry.key, version: entry.version) {
                     include(
-                        ReplicatedState.OwnVersion(entry.key, version: entry.version), in: &reception.claim, membership,
+                        ReplicatedState.OwnVersion(entry.key, version: entry.version), in: &reception.ownVersion,
+                        membership,
                         counting: &statistics)
                 }
             case .refused:
@@ -366,14 +367,14 @@ struct Replication: ~Copyable {
     /// Only plausible versions are outranked. Otherwise a single claim could use up the versions that others accept
     /// from this node.
     private func include(
-        _ claim: ReplicatedState.OwnVersion, in own: inout ReplicatedState.OwnVersion?,
+        _ ownVersion: ReplicatedState.OwnVersion, in own: inout ReplicatedState.OwnVersion?,
         _ membership: borrowing Membership, counting statistics: inout ClusterStatistics
     ) {
-        guard claim.version <= Replication.largestRelayedVersion(of: membership.localIncarnation) else {
+        guard ownVersion.version <= Replication.largestRelayedVersion(of: membership.localIncarnation) else {
             statistics.implausibleVersions &+= 1
             return
         }
-        own = own?.union(claim) ?? claim
+        own = own?.union(ownVersion) ?? ownVersion
     }
 
     private static func largestVersion(of incarnation: Incarnation) -> UInt64 {
@@ -447,7 +448,7 @@ struct Replication: ~Copyable {
         state.fetch(versions.items.map(\.reference))
         let difference = state.compare(with: versions)
         var own: ReplicatedState.OwnVersion?
-        for claim in difference.own { include(claim, in: &own, membership, counting: &statistics) }
+        for ownVersion in difference.own { include(ownVersion, in: &own, membership, counting: &statistics) }
         comparison.record(missing: difference.request, surplus: difference.send)
         exchangeDifferences(with: member, isLast: comparison.round.isAnswered, into: &effects, counting: &statistics)
         return own

@@ -10,7 +10,7 @@ struct LeaderTally {
         var group: GroupConfiguration
 
         /// Whether the broker says that it leads.
-        var isClaim: Bool { group.leader == owner }
+        var isFromLeader: Bool { group.leader == owner }
     }
 
     /// The current reports of the agents that can ask their brokers.
@@ -18,22 +18,22 @@ struct LeaderTally {
 
     /// The report to follow; nil if the votes support no leader.
     func winner(after former: Route, _ evidence: NodeStandings) -> GroupConfiguration? {
-        let claim = newestClaim
-        if let claim, claim.leader == former.leader { return claim }
+        let newest = newestLeaderReport
+        if let newest, newest.leader == former.leader { return newest }
         if let favourite, let group = report(naming: favourite) {
             let isNew = favourite != former.deposed && (favourite != former.lastLeader || former.leader != nil)
             if isNew || group.index > former.index || isUndisputed(favourite, evidence) { return group }
         }
-        if let claim, claim.index > former.index { return claim }
+        if let newest, newest.index > former.index { return newest }
         if let leader = former.leader { return report(naming: leader) }
-        return claim?.index == former.index ? claim : nil
+        return newest?.index == former.index ? newest : nil
     }
 
-    /// The claim whose index is above that of all other claims.
-    private var newestClaim: GroupConfiguration? {
+    /// Of the reports from brokers that say they lead, the one whose index is above all others.
+    private var newestLeaderReport: GroupConfiguration? {
         let newest = votes.first { vote in
-            vote.isClaim
-                && !votes.contains { $0.isClaim && $0.owner != vote.owner && $0.group.index >= vote.group.index }
+            vote.isFromLeader
+                && !votes.contains { $0.isFromLeader && $0.owner != vote.owner && $0.group.index >= vote.group.index }
         }
         return newest?.group
     }
@@ -52,11 +52,11 @@ struct LeaderTally {
     /// Whether all votes are for a leader, including its own if its agent can ask it.
     private func isUndisputed(_ leader: MemberID, _ evidence: NodeStandings) -> Bool {
         guard votes.allSatisfy({ $0.group.leader == leader }) else { return false }
-        return votes.contains(where: \.isClaim) || !evidence.standing(of: leader).isSpeaking
+        return votes.contains(where: \.isFromLeader) || !evidence.standing(of: leader).isSpeaking
     }
 
     private func report(naming leader: MemberID) -> GroupConfiguration? {
-        let own = votes.first { $0.owner == leader && $0.isClaim }
+        let own = votes.first { $0.owner == leader && $0.isFromLeader }
         return (own ?? votes.first { $0.group.leader == leader })?.group
     }
 }

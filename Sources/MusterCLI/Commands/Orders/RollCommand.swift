@@ -71,7 +71,7 @@ struct RollCommand: AsyncParsableCommand {
         var loses: String?
         var obstacle: String?
 
-        var needsConsent: Bool { unavailable != nil || loses != nil }
+        var causesOutage: Bool { unavailable != nil || loses != nil }
 
         var text: String {
             "\(node): \(command)" + (unavailable.map { "\n  unavailable meanwhile: \($0)" } ?? "")
@@ -121,7 +121,7 @@ struct RollCommand: AsyncParsableCommand {
             if !conductor.turn.isRestarted {
                 try await checkHealth(before: previews.first, isVerified: older == nil, client)
             }
-            guard acceptStalls || !previews.contains(where: \.needsConsent) else {
+            guard acceptStalls || !previews.contains(where: \.causesOutage) else {
                 throw CommandFailure(
                     "nothing was restarted, because partitions would become unavailable or lose messages; --accept-stalls allows that",
                     status: Exit.refused)
@@ -189,7 +189,7 @@ struct RollCommand: AsyncParsableCommand {
                 Terminal.print(try OutputFormat.json(preview, isPretty: false))
             } else if dryRun {
                 Terminal.print(preview.text)
-            } else if preview.needsConsent || preview.obstacle != nil {
+            } else if preview.causesOutage || preview.obstacle != nil {
                 Terminal.say(preview.text)
             }
             previews.append(preview)
