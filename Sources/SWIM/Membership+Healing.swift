@@ -3,7 +3,7 @@ extension Membership {
     /// Schedules contacts while there is a dead member or a seed to contact.
     mutating func armHealing() {
         guard healing.nextRound == nil, configuration.features.contains(.healing), leaving == nil,
-            !Mutant.noHealing.isActive,
+            !MembershipMutant.noHealing.isActive,
             joining.isComplete, !table.dead.isEmpty || joining.hasContacts
         else { return }
         healing.nextRound = nextHealingRound
@@ -68,7 +68,7 @@ extension Membership {
         contactDead(slot, into: &effects)
         // Comparisons of lists cover only present members. So the death is sent once more: a member that knows of a
         // leave or a removal then corrects this one.
-        if !Mutant.missesRemovals.isActive { queue.repeatOnce(slot, limit: retransmitLimit) }
+        if !MembershipMutant.missesRemovals.isActive { queue.repeatOnce(slot, limit: retransmitLimit) }
     }
 
     /// Whether a present member is at an address.
@@ -82,7 +82,7 @@ extension Membership {
     private mutating func contactDead(_ slot: Int, into effects: inout Effects) {
         let record = table.records[slot]
         // The member that has this address now could not decrypt the packet.
-        guard !isTaken(record.endpoint) || Mutant.writesToFormerTenants.isActive else { return }
+        guard !isTaken(record.endpoint) || MembershipMutant.writesToFormerTenants.isActive else { return }
         let sequence = nextSequence()
         healing.note(Healing.Contact(sequence: sequence, id: record.id))
         statistics.healingContacts &+= 1

@@ -24,7 +24,7 @@ extension Membership {
         }
     }
 
-    var provesSenders: Bool { configuration.provesSenders && !Mutant.believesHearsay.isActive }
+    var provesSenders: Bool { configuration.provesSenders && !MembershipMutant.believesHearsay.isActive }
 
     /// Asks the member itself.
     mutating func look(into hearsay: Update, of slot: Int, into effects: inout Effects) {

@@ -90,7 +90,7 @@ extension Membership {
         probing.isNeighboursTurn.toggle()
         guard probing.isNeighboursTurn, configuration.features.contains(.burstGossip),
             table.suspectCount <= configuration.suspicionConfirmations, clock >= probing.undividedUntil,
-            !Mutant.ignoresNeighbours.isActive,
+            !MembershipMutant.ignoresNeighbours.isActive,
             let slot = table.findNeighbour(), table.records[slot].state == .alive
         else { return nil }
         return slot
@@ -101,7 +101,7 @@ extension Membership {
         probing.noteAttempt(sequence, at: clock)
         let isRepeated =
             probing.attempts.count == 1 && configuration.features.contains(.adaptiveProbing)
-            && !Mutant.triplesPings.isActive
+            && !MembershipMutant.triplesPings.isActive
         sendMessage(.ping, sequence: sequence, to: target, isRepeated: isRepeated, into: &effects)
     }
 
@@ -150,7 +150,7 @@ extension Membership {
     }
 
     private mutating func askHelpers(about slot: Int, sequence: UInt32, into effects: inout Effects) {
-        var count = Mutant.noIndirectProbes.isActive ? 0 : configuration.indirectProbes
+        var count = MembershipMutant.noIndirectProbes.isActive ? 0 : configuration.indirectProbes
         if configuration.features.contains(.probeAwareness) {
             // A member in poor health needs more witnesses.
             count += min(health.score, count)
@@ -182,7 +182,7 @@ extension Membership {
         // A silent target or helper suggests that this member itself hears nothing. A target that is probably dead
         // suggests no such thing, and the helpers may be dead, too. If this counted, several deaths at once would slow
         // down the search for the others.
-        if !ended.isProbablyDead || Mutant.deathsSlowProbing.isActive {
+        if !ended.isProbablyDead || MembershipMutant.deathsSlowProbing.isActive {
             health.worsen(by: ended.helpersHeard < ended.helpersAsked ? 2 : 1)
         }
         let record = table.records[ended.target]
@@ -191,7 +191,7 @@ extension Membership {
         // Enough others have accused the suspect since the probe began.
         guard
             !ended.isProbablyDead || table.accuserCount(of: ended.target) <= configuration.suspicionConfirmations
-                || Mutant.confirmsTooMuch.isActive
+                || MembershipMutant.confirmsTooMuch.isActive
         else { return }
         accuse(ended.target, into: &effects)
     }
@@ -200,7 +200,7 @@ extension Membership {
     mutating func recordAck(_ sequence: UInt32, from slot: Int?, into effects: inout Effects) {
         guard let slot else { return }
         if let current = probing.current {
-            if Mutant.anyAckCounts.isActive { probing.current?.isAcknowledged = true }
+            if MembershipMutant.anyAckCounts.isActive { probing.current?.isAcknowledged = true }
             if slot == current.target, let sentAt = probing.attempts.sentAt(sequence) {
                 probing.roundTrips.record(clock - sentAt, of: slot, id: table.records[slot].id)
                 effects.measure(roundTrip: clock - sentAt)
@@ -216,7 +216,7 @@ extension Membership {
         }
         guard let index = relays.firstIndex(where: { $0.sequence == sequence && $0.target == slot }) else { return }
         let relay = relays.remove(at: index)
-        guard !Mutant.helperKeepsAck.isActive else { return }
+        guard !MembershipMutant.helperKeepsAck.isActive else { return }
         var writer = effects.makeWriter()
         header(.ack, sequence: relay.requesterSequence).write(to: &writer)
         piggyback(on: &writer, receiver: table.slot(of: relay.requester))

@@ -16,7 +16,7 @@ extension Membership {
             }
             return
         }
-        guard configuration.features.contains(.antiEntropy), !Mutant.noAntiEntropy.isActive else { return }
+        guard configuration.features.contains(.antiEntropy), !MembershipMutant.noAntiEntropy.isActive else { return }
         reconciliation.lastMismatch = clock
         guard let since = reconciliation.mismatchSince else {
             reconciliation.mismatchSince = clock
@@ -326,7 +326,7 @@ extension Membership {
             apply(update, from: reader, into: &effects)
             return
         }
-        if Mutant.pagesKill.isActive, update.state == .dead, update.incarnation >= record.incarnation {
+        if MembershipMutant.pagesKill.isActive, update.state == .dead, update.incarnation >= record.incarnation {
             change(slot, to: .dead, incarnation: update.incarnation, event: .died, into: &effects)
         } else if update.state == .dead, record.state.isPresent {
             if update.incarnation >= record.incarnation { suspectReportedDead(update, of: slot, into: &effects) }
@@ -354,7 +354,7 @@ extension Membership {
         guard configuration.features.contains([.suspicion, .antiEntropy]) else { return true }
         // An incarnation that is new here has not been suspected for long enough.
         guard record.incarnation == incarnation else {
-            return !record.state.isPresent || Mutant.raisedDeathBelieved.isActive
+            return !record.state.isPresent || MembershipMutant.raisedDeathBelieved.isActive
         }
         if record.state == .alive { return false }
         if record.isQuestioned, table.accuserCount(of: slot) == 0 { return false }
@@ -367,7 +367,7 @@ extension Membership {
 
     /// Whether a suspicion has as many confirmations as it needs for the shortest timeout.
     private func isConfirmed(_ suspicion: Suspicion) -> Bool {
-        suspicion.confirmations >= max(1, configuration.suspicionConfirmations) && !Mutant.countsAnew.isActive
+        suspicion.confirmations >= max(1, configuration.suspicionConfirmations) && !MembershipMutant.countsAnew.isActive
     }
 
     /// Suspects a member that is alive here and dead according to another member. If it is alive, it hears of the

@@ -2,7 +2,9 @@ extension Membership {
     /// Applies a claim if it overrides the list's entry: by incarnation, then alive < suspect < dead < left.
     mutating func apply(_ update: Update, from reader: borrowing PacketReader, into effects: inout Effects) {
         let known = table.slot(of: update.id)
-        guard isAdmissible(update, slot: known), !update.isRemoval || !Mutant.keepsRemoved.isActive else { return }
+        guard isAdmissible(update, slot: known), !update.isRemoval || !MembershipMutant.keepsRemoved.isActive else {
+            return
+        }
         guard let slot = known else {
             // A member that was never listed needs no removal.
             if update.isRemoval { return }
@@ -66,7 +68,7 @@ extension Membership {
                 return
             }
             change(slot, to: .dead, incarnation: update.incarnation, event: .died, into: &effects)
-        case .left where Mutant.leftMeansDead.isActive:
+        case .left where MembershipMutant.leftMeansDead.isActive:
             change(slot, to: .dead, incarnation: update.incarnation, event: .died, into: &effects)
         case .left where update.isRemoval:
             remove(slot, incarnation: update.incarnation, into: &effects)
@@ -77,8 +79,8 @@ extension Membership {
 
     /// Whether a claimed state overrides the listed one at an equal incarnation.
     private func overrides(_ claimed: MemberState, _ held: MemberState) -> Bool {
-        if Mutant.aliveBeatsSuspect.isActive, held == .suspect, claimed == .alive { return true }
-        if Mutant.deadIsNotFinal.isActive, held == .dead, claimed == .alive { return true }
+        if MembershipMutant.aliveBeatsSuspect.isActive, held == .suspect, claimed == .alive { return true }
+        if MembershipMutant.deadIsNotFinal.isActive, held == .dead, claimed == .alive { return true }
         return claimed.rawValue > held.rawValue
     }
 
@@ -156,7 +158,7 @@ extension Membership {
     ) {
         let before = table.records[slot].state
         // Others miss this member, too. So a probe of it has not failed through this member's own fault.
-        if state == .dead, table.accuserCount(of: slot) > 1, !Mutant.deathsStayOwnFaults.isActive {
+        if state == .dead, table.accuserCount(of: slot) > 1, !MembershipMutant.deathsStayOwnFaults.isActive {
             health.improve(by: 2)
         }
         table.update(slot, state: state, incarnation: incarnation, at: clock)
@@ -164,7 +166,7 @@ extension Membership {
         setTimer(.retention, for: slot, after: configuration.retention)
         if table.peers.isEmpty { stopProbing() }
         // This death and the suspicion of another member suggest that more are gone. Full rounds find those sooner.
-        if state == .dead, table.suspectCount > 0, !Mutant.deathsSlowProbing.isActive {
+        if state == .dead, table.suspectCount > 0, !MembershipMutant.deathsSlowProbing.isActive {
             probing.undividedUntil = clock + 15 * configuration.probeInterval
         }
         if before != state {

@@ -23,7 +23,7 @@ extension Membership {
     ///   - rest: the rest of the packet.
     mutating func isVouchedFor(_ update: Update, rest: borrowing PacketReader) -> Bool {
         guard let informant, informant.id != update.id, update.endpoint != nil, !isNewMember,
-            configuration.features.contains([.stormControl, .antiEntropy]), !Mutant.noStrangerBudget.isActive
+            configuration.features.contains([.stormControl, .antiEntropy]), !MembershipMutant.noStrangerBudget.isActive
         else { return true }
         if provesSenders { return false }
         if let isBelieved = informant.isBelieved { return isBelieved }

@@ -316,7 +316,7 @@ public struct Membership: ~Copyable {
         let slot = Int(timer.slot)
         guard table.records[slot].isOccupied,
             table.records[slot].revision == timer.revision
-                || Mutant.timerIgnoresIncarnation.isActive && timer.kind == .suspicion && slot != 0
+                || MembershipMutant.timerIgnoresIncarnation.isActive && timer.kind == .suspicion && slot != 0
         else { return }
         switch timer.kind {
         case .suspicion:

@@ -1,5 +1,5 @@
 import Foundation
-import SWIM
+import Simulator
 
 /// The file that says which scenario and seed find each seeded bug: one line with these three words for each.
 struct Findings {
@@ -17,14 +17,14 @@ struct Findings {
         }
     }
 
-    subscript(mutant: Mutant) -> MutantRow.Finding? { findings[mutant.rawValue] }
+    subscript(mutant: String) -> MutantRow.Finding? { findings[mutant] }
 
     /// Stores a finding. Returns whether it is new.
-    mutating func store(_ finding: MutantRow.Finding, for mutant: Mutant) throws -> Bool {
+    mutating func store(_ finding: MutantRow.Finding, for mutant: String) throws -> Bool {
         guard self[mutant]?.scenario != finding.scenario || self[mutant]?.seed != finding.seed else { return false }
-        findings[mutant.rawValue] = finding
-        let lines = Mutant.allCases.compactMap { mutant in
-            self[mutant].map { "\(mutant.rawValue) \($0.scenario) \($0.seed)\n" }
+        findings[mutant] = finding
+        let lines = Simulation.mutants.compactMap { mutant in
+            self[mutant].map { "\(mutant) \($0.scenario) \($0.seed)\n" }
         }
         try lines.sorted().joined().write(toFile: Self.path, atomically: true, encoding: .utf8)
         return true

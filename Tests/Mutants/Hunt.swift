@@ -15,7 +15,7 @@
         init(scenarios: [Scenario]) { self.scenarios = scenarios }
 
         /// Tries the stored run, then the other seeds of its scenario, and then all scenarios.
-        mutating func row(of mutant: Mutant, stored: MutantRow.Finding?, seeds: UInt64) async throws -> MutantRow {
+        mutating func row(of mutant: String, stored: MutantRow.Finding?, seeds: UInt64) async throws -> MutantRow {
             var row = MutantRow(mutant: mutant)
             if let stored, let scenario = scenarios.first(where: { $0.name == stored.scenario }) {
                 await search([(scenario, stored.seed)], &row)
@@ -43,9 +43,9 @@
             while row.finding == nil, !rest.isEmpty {
                 let wave = rest.prefix(Hunt.waveSize)
                 rest = rest.dropFirst(Hunt.waveSize)
-                Mutant.active = row.mutant
+                activeMutant = row.mutant
                 let reports = await Hunt.run(wave)
-                Mutant.active = nil
+                activeMutant = nil
                 row.runs += reports.count
                 let found = zip(wave, reports).first { !$1.passed && Simulation.run($0.scenario, seed: $0.seed).passed }
                 guard let (run, report) = found else { continue }

@@ -30,8 +30,8 @@ struct MusterMutants {
             }
             let seeds = arguments.dropFirst().first.flatMap { UInt64($0) } ?? 20
             let names = Array(arguments.dropFirst(2))
-            for name in names where Mutant(rawValue: name) == nil { throw Failure("there is no mutant '\(name)'") }
-            let mutants = Mutant.allCases.filter { names.isEmpty || names.contains($0.rawValue) }
+            for name in names where !Simulation.mutants.contains(name) { throw Failure("there is no mutant '\(name)'") }
+            let mutants = Simulation.mutants.filter { names.isEmpty || names.contains($0) }
             guard !shrinks else { return try shrink(path, with: mutants, seeds: seeds) }
 
             var (hunt, findings) = (Hunt(scenarios: try load(path)), try Findings())
@@ -43,7 +43,7 @@ struct MusterMutants {
                 print(row)
                 fflush(nil)
                 guard let finding = row.finding else {
-                    survivors.append(mutant.rawValue)
+                    survivors.append(mutant)
                     continue
                 }
                 if try findings.store(finding, for: mutant) { stored += 1 }
@@ -60,13 +60,13 @@ struct MusterMutants {
     }
 
     #if Mutants
-        private static func shrink(_ file: String, with mutants: [Mutant], seeds: UInt64) throws {
+        private static func shrink(_ file: String, with mutants: [String], seeds: UInt64) throws {
             let shrinking = try Shrinking(file: file)
             for mutant in mutants {
                 if let smallest = try shrinking.smallest(with: mutant, seeds: seeds) {
                     print(try Shrinking.describe(smallest, mutant))
                 } else {
-                    print("== \(mutant.rawValue): no seed up to \(seeds) fails because of it\n")
+                    print("== \(mutant): no seed up to \(seeds) fails because of it\n")
                 }
                 fflush(nil)
             }

@@ -1,5 +1,4 @@
 import Foundation
-import SWIM
 
 /// The result for one seeded bug, as a line of the table.
 struct MutantRow: CustomStringConvertible {
@@ -14,7 +13,7 @@ struct MutantRow: CustomStringConvertible {
     }
 
     /// The bug.
-    var mutant: Mutant
+    var mutant: String
     /// The number of runs.
     var runs = 0
     /// The run that found the bug; nil if none did.
@@ -25,8 +24,8 @@ struct MutantRow: CustomStringConvertible {
 
     /// The row in columns.
     var description: String {
-        guard let finding else { return MutantRow.line(mutant.rawValue, "-", "SURVIVED", "\(runs) runs") }
-        return MutantRow.line(mutant.rawValue, "\(finding.seed)", finding.scenario, finding.expectation)
+        guard let finding else { return MutantRow.line(mutant, "-", "SURVIVED", "\(runs) runs") }
+        return MutantRow.line(mutant, "\(finding.seed)", finding.scenario, finding.expectation)
     }
 
     private static func line(_ name: String, _ seeds: String, _ scenario: String, _ expectation: String) -> String {

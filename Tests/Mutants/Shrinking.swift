@@ -16,14 +16,14 @@
         }
 
         /// Searches for a seed that fails only with the bug, and shrinks that run. Returns nil if there is none.
-        func smallest(with mutant: Mutant, seeds: UInt64) throws -> Shrinker? {
-            defer { Mutant.active = nil }
+        func smallest(with mutant: String, seeds: UInt64) throws -> Shrinker? {
+            defer { activeMutant = nil }
             for seed in 1...max(1, seeds) {
-                Mutant.active = mutant
+                activeMutant = mutant
                 guard !Simulation.run(scenario, seed: seed).passed else { continue }
-                Mutant.active = nil
+                activeMutant = nil
                 guard Simulation.run(scenario, seed: seed).passed else { continue }
-                Mutant.active = mutant
+                activeMutant = mutant
                 guard var shrinker = try Shrinker(text, file: file, seed: seed) else { continue }
                 shrinker.run()
                 return shrinker
@@ -32,11 +32,11 @@
         }
 
         /// One line about the result, and the smallest scenario.
-        static func describe(_ shrinker: Shrinker, _ mutant: Mutant) throws -> String {
+        static func describe(_ shrinker: Shrinker, _ mutant: String) throws -> String {
             let (before, after) = (shrinker.original, shrinker.progress)
             let needsBug = try Simulation.run(Scenario(parsing: shrinker.text, file: "-"), seed: shrinker.seed).passed
             return """
-                == \(mutant.rawValue): faults \(before.faults) -> \(after.faults), nodes \(before.nodes) -> \
+                == \(mutant): faults \(before.faults) -> \(after.faults), nodes \(before.nodes) -> \
                 \(after.nodes), partitions \(before.partitions) -> \(after.partitions), seconds \
                 \(Int(before.seconds)) -> \(Int(after.seconds)), runs \(after.runs)\
                 \(needsBug ? "" : "; FAILS WITHOUT THE BUG TOO")

@@ -19,7 +19,7 @@ import Testing
     /// No scenario could find a seeded bug that no code checks for.
     @Test func everySeededBugIsInTheCode() throws {
         let files = try ["SWIM", "Placement", "Cluster", "Simulator"].flatMap(PurityTests.sources)
-        let list = try #require(files.first { $0.name == "Mutant.swift" }?.text)
+        let list = files.filter { $0.name.hasSuffix("Mutant.swift") }.map(\.text).joined()
         let bugs = try Pattern(#"(?m)^ +case (\w+) = ""#).matches(in: list, group: 1)
         #expect(bugs.count > 100)
         let use = try Pattern(#"Mutant\.(\w+)\.isActive"#)

@@ -51,7 +51,8 @@ enum ScenarioLibrary {
         let lines = try String(contentsOf: file, encoding: .utf8).split(separator: "\n").map {
             $0.split(separator: " ")
         }
-        #expect(Set(lines.map { String($0[0]) }).symmetricDifference(Mutant.allCases.map(\.rawValue)) == [])
+        #expect(Set(lines.map { String($0[0]) }).symmetricDifference(Simulation.mutants) == [])
+        #expect(Set(Simulation.mutants).count == Simulation.mutants.count)
         #expect(Set(lines.map { String($0[1]) }).subtracting(ScenarioLibrary.names) == [])
     }
 

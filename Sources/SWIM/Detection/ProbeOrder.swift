@@ -32,7 +32,7 @@ struct ProbeOrder: Codable {
     @inline(__always)
     mutating func advance(in table: borrowing MemberSlots, random: inout RandomGenerator) -> Int? {
         guard !table.peers.isEmpty else { return nil }
-        while end < table.records.count, !Mutant.newcomersWait.isActive {
+        while end < table.records.count, !MembershipMutant.newcomersWait.isActive {
             doublings += 1
             next *= 2
         }
@@ -44,7 +44,7 @@ struct ProbeOrder: Codable {
                 next += 1
                 if slot != 0, slot < table.records.count, table.records[slot].isOccupied,
                     table.records[slot].state.isPresent,
-                    !Mutant.newcomersAreNotProbed.isActive || slot <= 4
+                    !MembershipMutant.newcomersAreNotProbed.isActive || slot <= 4
                 {
                     return slot
                 }

@@ -171,7 +171,7 @@ struct BroadcastQueue: Codable {
 
     /// Removes the update about a member.
     mutating func remove(_ slot: Int) {
-        guard !Mutant.forgottenUpdatesStay.isActive else { return }
+        guard !MembershipMutant.forgottenUpdatesStay.isActive else { return }
         drop(slot)
     }
 

@@ -107,7 +107,7 @@ struct Update {
         if accusers > 0 {
             writer.write(UInt8(accusers))
             for index in 0..<accusers {
-                let isRelabelled = Mutant.relabelledAccusers.isActive && index == 0
+                let isRelabelled = MembershipMutant.relabelledAccusers.isActive && index == 0
                 writer.write(isRelabelled ? table.records[0].id : table.accuser(index, of: slot))
             }
         }

@@ -11,7 +11,7 @@ extension SimulatedBrokers {
             guard
                 step.expectedIndex == group.configuration.index
                     && step.expectedVoters.sorted() == group.configuration.voters.sorted()
-                    || Mutant.noCompareAndSet.isActive
+                    || BrokerMutant.noCompareAndSet.isActive
             else { return .configuration }
         }
         guard let next = configuration(after: step, group) else { return .senseless }
@@ -40,7 +40,7 @@ extension SimulatedBrokers {
         case .addLearner:
             return old.learners.isEmpty ? nil : .inFlight
         case .promote(let id, _):
-            guard isWhole(id) || Mutant.reportsBelieved.isActive && claimsAll(id, group) else {
+            guard isWhole(id) || BrokerMutant.reportsBelieved.isActive && claimsAll(id, group) else {
                 return isReached(id) ? .behind : .unreachable
             }
         case .transferLeader(let id):

@@ -38,7 +38,7 @@ struct ChangeCheck {
             return try change(.cancel, goal)
         }
         // The coordinator may take a member for lost whose broker is healthy. Then the new member is added first.
-        if case .drop(let name) = next, holdsEverything(name), !Mutant.dropsTheAgentless.isActive,
+        if case .drop(let name) = next, holdsEverything(name), !AdapterMutant.dropsTheAgentless.isActive,
             let joiner = goal.voters.first(where: { !step.expectedVoters.contains($0) })
         {
             next = .add(try self.name(of: joiner))
@@ -96,12 +96,13 @@ struct ChangeCheck {
         let isSame =
             group.members.count == step.expectedVoters.count
             && group.members.allSatisfy { names[$0.name].map(step.expectedVoters.contains) ?? false }
-        guard isSame && (index ?? step.expectedIndex) == step.expectedIndex || Mutant.comparesNoMembers.isActive else {
+        guard isSame && (index ?? step.expectedIndex) == step.expectedIndex || AdapterMutant.comparesNoMembers.isActive
+        else {
             // The leader's own report corrects a step that was made from an old one.
             throw Objection(
                 "other-configuration", "the partition has changed since this step was planned", isPassing: index != nil)
         }
-        guard group.leader != heading.node, !Mutant.actsForOtherLeaders.isActive else { return }
+        guard group.leader != heading.node, !AdapterMutant.actsForOtherLeaders.isActive else { return }
         // If the leader's agent is missing, the coordinator chooses another agent for the group.
         let isUnspoken = group.leader.map { !node($0).isPresent } ?? false
         guard next == .lead(heading.node) || isUnspoken else {
@@ -113,7 +114,7 @@ struct ChangeCheck {
     /// A step may arrive before the order for another number of replicas from which it stems.
     private func checkOrder(of goal: ReplicaStep.Goal) throws(Objection) {
         guard cluster.table.followsBrokers, group.voting == .none, group.becomes == nil, orderedReplicas == nil,
-            goal.voters.count != group.wants, !Mutant.outrunsResizes.isActive
+            goal.voters.count != group.wants, !AdapterMutant.outrunsResizes.isActive
         else { return }
         throw Objection("order-unknown", "no request for \(goal.voters.count) replicas has arrived", isPassing: true)
     }
@@ -123,14 +124,14 @@ struct ChangeCheck {
     private func cancels(_ becomes: [String], for next: RequestedChange.Next) throws(Objection) -> Bool {
         let isTakenBack = if case .drop(let name) = next { becomes.contains(name) } else { false }
         let isStuck = becomes.contains { name in
-            seen[name]?.isReached != true && !(Mutant.waitsForPresentAgents.isActive && node(name).isPresent)
+            seen[name]?.isReached != true && !(AdapterMutant.waitsForPresentAgents.isActive && node(name).isPresent)
         }
         let members = becomes.joined(separator: ", ")
-        guard isTakenBack || isStuck || Mutant.overridesBrokersChanges.isActive else {
+        guard isTakenBack || isStuck || AdapterMutant.overridesBrokersChanges.isActive else {
             throw Objection("change-in-flight", "the broker is already reassigning it to \(members)")
         }
         // Other adapters replace a change that cannot end by the next one.
-        guard heading.cancels || isStuck || Mutant.hidesLackOfCancel.isActive else {
+        guard heading.cancels || isStuck || AdapterMutant.hidesLackOfCancel.isActive else {
             throw Objection(
                 "cannot-cancel", "its adapter cannot cancel the reassignment to \(members), so the copy continues")
         }
@@ -138,36 +139,39 @@ struct ChangeCheck {
     }
 
     private func checkAdding(_ name: String) throws(Objection) {
-        guard node(name).canTake || Mutant.addsTheUnfit.isActive else {
+        guard node(name).canTake || AdapterMutant.addsTheUnfit.isActive else {
             throw Objection("target-unfit", "\(name) cannot take a replica now")
         }
         // A new member counts for the majority before it has any data.
         let isWhole = standing.inSync == group.members.count
-        guard isWhole || standing.adding(name).canDecide || Mutant.addsBesideLaggards.isActive
+        guard isWhole || standing.adding(name).canDecide || AdapterMutant.addsBesideLaggards.isActive
         else { throw Objection("no-quorum", "too few replicas are in sync for a quorum with \(name)") }
     }
 
     private func checkDropping(_ name: String) throws(Objection) {
-        guard name != group.leader || Mutant.dropsTheLeader.isActive else {
+        guard name != group.leader || AdapterMutant.dropsTheLeader.isActive else {
             throw Objection("leader-keeps-its-vote", "leadership must move first")
         }
         let rest = standing.dropping(name)
-        guard rest.canDecide || Mutant.dropsTheMajority.isActive else {
+        guard rest.canDecide || AdapterMutant.dropsTheMajority.isActive else {
             throw Objection("no-quorum", "too few other replicas are in sync")
         }
         let wanted =
             orderedReplicas ?? cluster.table.row(of: group.partition)?.replicationFactor(among: cluster.nodeCount) ?? 0
-        guard !holdsEverything(name) || rest.inSync >= wanted || Mutant.dropsTheComplete.isActive else {
+        guard !holdsEverything(name) || rest.inSync >= wanted || AdapterMutant.dropsTheComplete.isActive else {
             throw Objection("not-caught-up", "\(name) is in sync, and its replacement is not yet")
         }
     }
 
     private func checkLeading(_ name: String) throws(Objection) {
-        guard (standing[name] == .inSync && node(name).state != .unasked) || Mutant.leadsToTheUnheard.isActive else {
+        guard (standing[name] == .inSync && node(name).state != .unasked) || AdapterMutant.leadsToTheUnheard.isActive
+        else {
             throw Objection("not-caught-up", "\(name) is not in sync")
         }
         // The leader's agent is missing or restarting, but its broker is healthy. Otherwise the group would elect.
-        guard let leader = group.leader, leader != heading.node, !Mutant.unseatsTheAgentless.isActive else { return }
+        guard let leader = group.leader, leader != heading.node, !AdapterMutant.unseatsTheAgentless.isActive else {
+            return
+        }
         if holdsEverything(leader), !node(leader).isBrokerGone, !isMeantToGo(leader) {
             throw Objection("leader-present", "\(leader) is the leader and is healthy")
         }
@@ -176,7 +180,7 @@ struct ChangeCheck {
     /// Whether a member leaves the group, or an operator has ordered that it leads nothing.
     private func isMeantToGo(_ name: String) -> Bool {
         guard let id = names[name] else { return false }
-        if cluster.relieved.contains(id), !Mutant.keepsAgentlessLeaders.isActive { return true }
+        if cluster.relieved.contains(id), !AdapterMutant.keepsAgentlessLeaders.isActive { return true }
         return step.goal?.voters.contains(id) == false
     }
 
@@ -211,7 +215,7 @@ struct ChangeCheck {
     /// However many leaders follow each other, a rotated list is as before once its first leader is back. So nobody has
     /// to remember it.
     private func rotatedList(of goals: [String], to leader: String?) -> [String]? {
-        guard let order = group.order, !Mutant.reordersFollowers.isActive else { return nil }
+        guard let order = group.order, !StepMutant.reordersFollowers.isActive else { return nil }
         guard order.sorted() == goals.sorted() else { return nil }
         guard let first = order.firstIndex(where: { $0 == leader }) else { return nil }
         return Array(order[first...] + order[..<first])
@@ -229,7 +233,7 @@ struct ChangeCheck {
         }
         // A broker with votes adds one member at a time: the first new one.
         if let leader, let index = replicas.firstIndex(of: leader),
-            group.voting == .none || !joiners.dropFirst().contains(leader) || Mutant.addsLeadersFirst.isActive
+            group.voting == .none || !joiners.dropFirst().contains(leader) || AdapterMutant.addsLeadersFirst.isActive
         {
             replicas.insert(replicas.remove(at: index), at: 0)
         }
@@ -257,7 +261,7 @@ struct ChangeCheck {
 
     /// How many failure domains a member shares with some others, all together.
     private func crowd(of name: String, among members: [String]) -> Int {
-        guard !Mutant.crowdsAmidChanges.isActive else { return 0 }
+        guard !StepMutant.crowdsAmidChanges.isActive else { return 0 }
         func domain(_ name: String) -> [String] { cluster.members.first { $0.member.id == names[name] }?.domain ?? [] }
         let own = domain(name)
         return members.reduce(0) { $0 + ($1 == name ? 0 : own.sharedDomains(with: domain($1))) }

@@ -35,7 +35,7 @@ extension PolledBroker {
     ///
     /// - Complexity: O(watched groups)
     func newcomers(in watched: [WatchedGroup], after former: [WatchedGroup], at now: Instant) -> [Newcomer] {
-        guard !Mutant.alarmsAtBirths.isActive else { return [] }
+        guard !AdapterMutant.alarmsAtBirths.isActive else { return [] }
         let earlier = newcomers ?? []
         return watched.compactMap { group in
             guard !group.isPlainlyWhole else { return nil }
@@ -43,7 +43,7 @@ extension PolledBroker {
             guard place < former.count, former[place].id == group.id else {
                 return Newcomer(id: group.id, since: now)
             }
-            if former[place].isPlainlyWhole, group.leader == nil, !Mutant.alarmsAtHandOvers.isActive {
+            if former[place].isPlainlyWhole, group.leader == nil, !AdapterMutant.alarmsAtHandOvers.isActive {
                 return Newcomer(id: group.id, since: now)
             }
             return earlier.first(withID: group.id).flatMap { now - $0.since < Self.electionPatience ? $0 : nil }
@@ -58,13 +58,13 @@ extension PolledBroker {
         var missed = standing.voters.filter { !$0.condition.isReached }.map(\.node)
         let remedy = missed.first.flatMap { look.rules.remedy(for: group, lacking: $0) }
         guard standing.takesWrites else {
-            guard !Mutant.overlooksDownGroups.isActive else { return nil }
+            guard !AdapterMutant.overlooksDownGroups.isActive else { return nil }
             return Lack(kind: .watchedGroup, text: group.id.description, remedy: remedy)
         }
         if group.id.kind == WatchedGroup.quorum {
             // Nothing else would tell of a member that never had an agent.
             let strangers = NameList(missed.filter { names[$0] == nil })
-            if strangers.count > 0, !Mutant.overlooksControllers.isActive {
+            if strangers.count > 0, !AdapterMutant.overlooksControllers.isActive {
                 return Lack(kind: .watchedGroup, text: "\(group.id), which misses \(strangers.text)")
             }
             // A node that is gone belongs to it until an operator tells the broker. There is a warning for that.
@@ -72,7 +72,7 @@ extension PolledBroker {
         }
         // One agent's word is enough, because each costs gossip.
         guard let leader = group.leader, leader == look.heading.node || !hasSpeakingAgent(leader) else { return nil }
-        guard !Mutant.overlooksShortGroups.isActive else { return nil }
+        guard !AdapterMutant.overlooksShortGroups.isActive else { return nil }
         if let first = missed.first {
             return Lack(kind: .watchedGroupShort, text: "\(group.id) (\(first))", remedy: remedy)
         }

@@ -25,7 +25,8 @@ extension PolledBroker {
         }
         guard let rate = copies.map(\.rate).min() else { return nil }
         var throttle = Throttle(bytesPerSecond: rate, groups: copies.map(\.group))
-        throttle.isPaused = pauses?.isPaused == true && (!throttle.isUrgent || Mutant.pausesUrgentCopies.isActive)
+        throttle.isPaused =
+            pauses?.isPaused == true && (!throttle.isUrgent || AdapterMutant.pausesUrgentCopies.isActive)
         return throttle
     }
 

@@ -6,7 +6,7 @@ extension Coordinator {
     /// Whether every plan is carried out as it is.
     var balancesFreely: Bool { situation.act == .always && configuration.balance == .counts }
     /// Whether nothing may begin. Groups that are on their way still reach their goals.
-    var isOnlyWatching: Bool { situation.act == .never && !Mutant.actsWhenForbidden.isActive }
+    var isOnlyWatching: Bool { situation.act == .never && !PlanningMutant.actsWhenForbidden.isActive }
 
     /// ``MovePermissions/isCalm``; always false if nothing is ever proposed.
     var isCalm: Bool {
@@ -34,7 +34,7 @@ extension Coordinator {
             }
         }
         let isFrozen =
-            Mutant.keepsOldLeaderCounts.isActive
+            PlanningMutant.keepsOldLeaderCounts.isActive
             && situation.directives.records.contains { $0.isActive && $0.backfill != nil }
         if permissions.isCalm, permissions.backfills.isEmpty, !isFrozen { nodeEvents.noteCalm(basis.partitions) }
         guard basis.isByLoad else { return permissions }
@@ -45,7 +45,7 @@ extension Coordinator {
         // Balancing that has begun goes on to its aim, also if something else calls for another plan.
         let begun = self.basis.permissions.due
         if begun < .relief, target.goals.contains(where: { $0.move.isBalance && !$0.isOver }),
-            !Mutant.dropsBegunBalancing.isActive
+            !PlanningMutant.dropsBegunBalancing.isActive
         {
             permissions.due = max(permissions.due, begun)
         }
@@ -66,7 +66,8 @@ extension Coordinator {
         var plan = try automaticPlan()
         let isIdle = !plan.moves.contains(where: isAdoptable)
         // A full disk cannot wait until every node is back.
-        let isUrgent = basis.permissions.wanted == .relief && target.isReached && !Mutant.proposesReliefLate.isActive
+        let isUrgent =
+            basis.permissions.wanted == .relief && target.isReached && !PlanningMutant.proposesReliefLate.isActive
         let isSettled = isIdle && (basis.permissions.isCalm || isUrgent)
         if isSettled { try propose() } else { approvals.proposal = nil }
         let planned = Set(plan.moves.map(\.partition))
@@ -76,7 +77,8 @@ extension Coordinator {
         guard isIdle, target.isReached else { return plan }
         // No plan by load fills a node while another one is in maintenance.
         let isPostponed =
-            basis.isByLoad && basis.nodes.contains { $0.state == .maintenance } && !Mutant.endsBackfillsEarly.isActive
+            basis.isByLoad && basis.nodes.contains { $0.state == .maintenance }
+            && !PlanningMutant.endsBackfillsEarly.isActive
         for backfill in basis.permissions.backfills where !(isPostponed && backfill.isForReplicas) {
             guard let record = situation.directives.active(.backfill(backfill.node)) else { continue }
             end(record, "done", "\(backfill.node) has its share")
@@ -90,16 +92,16 @@ extension Coordinator {
         let duties: Set<Move.Class> = permissions.act == .always ? [.recover, .spread, .drain] : [.recover, .drain]
         guard !isReplacing else { return try plan(basis, for: duties) }
         let isDue = permissions.act == .always && (permissions.due >= .copies || basis.hasSurplus)
-        if isDue || !permissions.joiners.isEmpty || Mutant.balancesUnasked.isActive {
+        if isDue || !permissions.joiners.isEmpty || PlanningMutant.balancesUnasked.isActive {
             var input = permissions.act == .always && permissions.due == .relief ? basis.relievingFullDisks : basis
             // The rest of a plan is uneven if its copies between the other nodes are left out. And each plan by load
             // would find more such copies, so the backfill would never end.
-            if !isDue, !Mutant.thinsJoinersPlans.isActive { input.takers = permissions.joiners }
-            if permissions.act == .always, Mutant.joinersBalanceAll.isActive { input.takers = [] }
+            if !isDue, !PlanningMutant.thinsJoinersPlans.isActive { input.takers = permissions.joiners }
+            if permissions.act == .always, PlanningMutant.joinersBalanceAll.isActive { input.takers = [] }
             if isDue { input.refusedTargets += noReturns }
             var plan = try permitted(self.plan(input))
             // Replicas that have to leave a crowded rack are placed with all nodes in mind, or they would move again.
-            if permissions.act == .always, !input.takers.isEmpty, !Mutant.spreadsOnlyToJoiners.isActive,
+            if permissions.act == .always, !input.takers.isEmpty, !PlanningMutant.spreadsOnlyToJoiners.isActive,
                 plan.moves.contains(where: { $0.class == .spread && isAdoptable($0) })
             {
                 input.takers = []
@@ -108,7 +110,7 @@ extension Coordinator {
             // Its leaders are balanced for copies that may have been left out.
             if plan.moves.contains(where: { $0.class != .leader && isAdoptable($0) }) { return plan }
         }
-        if permissions.isLeaderPause, !Mutant.movesLeadersForCopies.isActive { permissions.due = .none }
+        if permissions.isLeaderPause, !PlanningMutant.movesLeadersForCopies.isActive { permissions.due = .none }
         let plan = try plan(basis, for: duties.union([.leader]))
         return plan.keeping(permissions.permitted(among: plan.moves, on: basis))
     }
@@ -116,7 +118,7 @@ extension Coordinator {
     /// Rules that keep rebalancing by load from undoing the last copies, which may have been planned for new nodes only.
     /// A repair or a drain may choose any node.
     private var noReturns: [PlacementRule] {
-        guard basis.isByLoad, !Mutant.movesReplicasBack.isActive else { return [] }
+        guard basis.isByLoad, !PlanningMutant.movesReplicasBack.isActive else { return [] }
         let staying = Set(basis.nodes.lazy.filter { $0.state != .dead && $0.state != .draining }.map(\.id))
         return loadTrigger.recentCopies.flatMap { move -> [PlacementRule] in
             guard let partition = basis.partition(move.partition),

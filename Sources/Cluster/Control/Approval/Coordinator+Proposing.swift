@@ -18,7 +18,9 @@ extension Coordinator {
         let circumstances = circumstances
         var basis = basis
         for grown in basis.grown { basis.partitions[grown.place].replicationFactor = grown.replicationFactor }
-        if approvals.proposal?.stands(on: basis, circumstances: circumstances) == true, !Mutant.proposesAnew.isActive {
+        if approvals.proposal?.stands(on: basis, circumstances: circumstances) == true,
+            !PlanningMutant.proposesAnew.isActive
+        {
             return
         }
         let wanted =
@@ -58,7 +60,9 @@ extension Coordinator {
 
     /// The previous coordinator's balancing is what an approval in force covers.
     mutating func inheritApproval() {
-        guard let record = situation.directives.active(.approval), !Mutant.forgetsApprovals.isActive else { return }
+        guard let record = situation.directives.active(.approval), !PlanningMutant.forgetsApprovals.isActive else {
+            return
+        }
         let open = target.goals.filter { !$0.isOver }
         guard !open.isEmpty else { return }
         approvals.begun = record
@@ -81,7 +85,7 @@ extension Coordinator {
             approvals.approved = []
             return []
         }
-        guard approval.circumstances == circumstances || Mutant.approvesForEver.isActive else {
+        guard approval.circumstances == circumstances || PlanningMutant.approvesForEver.isActive else {
             end(record, "void", "the nodes or the settings have changed since the proposal")
             return []
         }

@@ -30,16 +30,19 @@ extension Coordinator {
         guard !failbacks.isEmpty, !isOnlyWatching else { return planned }
         var plan = planned
         // Leaders are uneven only until they are back.
-        if !Mutant.balancesBeforeFailback.isActive { plan.moves.removeAll { $0.class == .leader && $0.isBalance } }
+        if !PlanningMutant.balancesBeforeFailback.isActive {
+            plan.moves.removeAll { $0.class == .leader && $0.isBalance }
+        }
         // A failback outlasts a cancellation of all moves.
-        guard situation.directives.active(.cancellation(nil)) == nil || Mutant.cancelsFailbacks.isActive else {
+        guard situation.directives.active(.cancellation(nil)) == nil || PlanningMutant.cancelsFailbacks.isActive else {
             return plan
         }
         let (moving, active) = (Set(plan.moves.map(\.partition)), target.active)
         for name in basis.permissions.returnedNodes {
             let own = failbacks.filter { $0.failback?.node == name }
             // Two nodes that went at the same moment may both have led a partition. The first by name gets it back.
-            let earlier = Mutant.failsBackToTwoNodes.isActive ? [] : failbacks.prefix { $0.failback?.node != name }
+            let earlier =
+                PlanningMutant.failsBackToTwoNodes.isActive ? [] : failbacks.prefix { $0.failback?.node != name }
             let marks = Set(own.flatMap { $0.failback?.marks ?? [] }).subtracting(
                 earlier.flatMap { $0.failback?.marks ?? [] })
             let formerlyLed = basis.partitions.filter {
@@ -79,6 +82,6 @@ extension Move {
     /// How much longer than usual the broker may refuse the move before it is given up. A broker that has just started
     /// may not reach all others yet, and a return that is given up is never tried again.
     var patienceWithRefusals: Nanoseconds {
-        reasons.first?.rule == Self.returnRule && !Mutant.endsFailbacksEarly.isActive ? .seconds(45) : 0
+        reasons.first?.rule == Self.returnRule && !PlanningMutant.endsFailbacksEarly.isActive ? .seconds(45) : 0
     }
 }

@@ -41,7 +41,8 @@ struct MovePermissions: Equatable, Codable {
 
     private func permits(_ move: Move) -> Bool {
         guard act == .always else {
-            let isDuty = ![.balance, .crowding, .surplus].contains(move.cause) || Mutant.balancesUnasked.isActive
+            let isDuty =
+                ![.balance, .crowding, .surplus].contains(move.cause) || PlanningMutant.balancesUnasked.isActive
             return isDuty || !move.add.isEmpty && move.add.allSatisfy(joiners.contains)
         }
         return !move.isBalance || due >= (move.class == .leader ? .leaders : .copies) || !joiners.isEmpty
@@ -51,7 +52,7 @@ struct MovePermissions: Equatable, Codable {
 extension ClusterConfiguration {
     /// The settings that say what is balanced and where it may go, as words.
     var balancing: [String] {
-        let constraints = Mutant.approvesAgainstConstraints.isActive ? 0 : constraintsHash
+        let constraints = PlanningMutant.approvesAgainstConstraints.isActive ? 0 : constraintsHash
         return [balance.rawValue, "\(constraints)"] + unbalancedPatterns.sorted()
     }
 }

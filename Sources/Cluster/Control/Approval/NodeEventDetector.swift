@@ -46,12 +46,13 @@ struct NodeEventDetector: Codable {
             let isEmptied = situation.isGivenUp(entry) || situation.directives.emptying(of: entry.name) != nil
             let held = situation.directives.active(.backfill(entry.name))?.backfill
             if isNew || (isEmptied && situation.isNamed(entry.id)) {
-                guard !balancesFreely, held?.isForReplicas != true, !Mutant.leavesJoinersEmpty.isActive else {
+                guard !balancesFreely, held?.isForReplicas != true, !PlanningMutant.leavesJoinersEmpty.isActive else {
                     continue
                 }
                 found.append(.backfill(Backfill(node: entry.name, isForReplicas: true)))
             } else if situation.isOut(entry, usesAdapter: usesAdapter), situation.isNamed(entry.id), held == nil,
-                situation.directives.active(.failback(entry.name, page: 0)) == nil, !Mutant.keepsLeadersAway.isActive
+                situation.directives.active(.failback(entry.name, page: 0)) == nil,
+                !PlanningMutant.keepsLeadersAway.isActive
             {
                 noteFailback(entry, situation, table, balancesFreely: balancesFreely)
             }
@@ -72,20 +73,21 @@ struct NodeEventDetector: Codable {
                 .filter { situation.leader(of: $0) == entry.id }.map { Failback.mark(of: $0.id) }
         } else if balancesFreely {
             return
-        } else if let leads, !Mutant.returnsMoreLeaders.isActive {
+        } else if let leads, !PlanningMutant.returnsMoreLeaders.isActive {
             marks = leads[entry.name] ?? []
         } else {
             return found.append(.backfill(Backfill(node: entry.name, isForReplicas: false)))
         }
         let owedToOthers = Set(
-            Mutant.failsBackTwice.isActive ? [] : situation.directives.failbacks.flatMap { $0.failback?.marks ?? [] })
+            PlanningMutant.failsBackTwice.isActive
+                ? [] : situation.directives.failbacks.flatMap { $0.failback?.marks ?? [] })
         found += Failback.pages(of: entry.name, marks.filter { !owedToOthers.contains($0) }).map { .failback($0) }
     }
 
     /// The broker may have given it a few partitions before its agent has started.
     private func isNewBroker(_ entry: Roster.Entry, _ situation: Situation) -> Bool {
-        if situation.isNamed(entry.id), Mutant.fillsOnlyEmptyBrokers.isActive { return false }
-        guard !Mutant.takesAgentsForJoiners.isActive else { return true }
+        if situation.isNamed(entry.id), PlanningMutant.fillsOnlyEmptyBrokers.isActive { return false }
+        guard !PlanningMutant.takesAgentsForJoiners.isActive else { return true }
         guard let formerBrokers, let name = entry.attributes?.brokerName else { return false }
         return !formerBrokers.contains(name)
     }

@@ -117,7 +117,7 @@ struct Coordinator: Codable {
 
     init(epoch: UInt64, configuration: ClusterConfiguration, at now: Instant) {
         self.epoch = epoch
-        self.configuration = Mutant.noBudget.isActive ? configuration.unbounded : configuration
+        self.configuration = PlanningMutant.noBudget.isActive ? configuration.unbounded : configuration
         situation = Situation(configuration, at: now)
         settling = Settling(configuration, at: now)
         byteBudget = ByteBudget(rate: configuration.maximumBytesPerSecond, at: now)

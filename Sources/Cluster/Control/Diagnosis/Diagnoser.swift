@@ -31,7 +31,7 @@ struct Diagnoser: BrokerEvidence {
         }
         if !partition.hasLearners, let report = row.report(on: group) {
             partition.preferredLeader = report.preferredLeader
-            partition.upcomingVoters = Mutant.fightsBrokers.isActive ? [] : report.upcomingVoters
+            partition.upcomingVoters = DiagnosisMutant.fightsBrokers.isActive ? [] : report.upcomingVoters
         }
         partition.surplusVoters = row.surplusVoters(of: group)
         partition.need = need(of: partition, row)
@@ -62,7 +62,7 @@ struct Diagnoser: BrokerEvidence {
         // failed disk from one that is behind.
         if report == nil, node.hasFailedDisk || replica.condition >= .unknown {
             // A node's reports are incomplete for a moment whenever a poll fails. The delay goes on then.
-            let goesOn = Mutant.restartsLossDelays.isActive ? node.hasReported : node.standing.isPresent
+            let goesOn = DiagnosisMutant.restartsLossDelays.isActive ? node.hasReported : node.standing.isPresent
             replica.missingSince = (goesOn ? former?[id]?.missingSince : nil) ?? (node.hasReported ? now : nil)
         }
         // Muster names the leaders of such groups, so a broker that is silent for a moment must not count as gone.
@@ -100,7 +100,7 @@ struct Diagnoser: BrokerEvidence {
 
     private func laggards(of partition: Diagnosis, _ row: ReplicaTable.Row) -> Int {
         // Kafka throttles the followers together with a copy, so a lower rate would keep them behind.
-        guard partition.upcomingVoters.isEmpty || Mutant.yieldsToTheThrottled.isActive else { return 0 }
+        guard partition.upcomingVoters.isEmpty || DiagnosisMutant.yieldsToTheThrottled.isActive else { return 0 }
         let count = partition.voters.count { replica in
             replica.condition == .catchingUp && self[replica.id].standing.canTake && !self[replica.id].isEmptied
         }
@@ -115,7 +115,7 @@ struct Diagnoser: BrokerEvidence {
         }
         let isBrief = partition.voting == .none && partition.bytes <= MoveTime.smallCopy
         let hasTime = self[leader].isEmptied && !self[leader].isStopping
-        return isBrief && hasTime && !Mutant.changesLeadersTwice.isActive ? .withMove : .now
+        return isBrief && hasTime && !DiagnosisMutant.changesLeadersTwice.isActive ? .withMove : .now
     }
 
     private func need(of partition: Diagnosis, _ row: ReplicaTable.Row) -> Diagnosis.Need {
@@ -129,7 +129,7 @@ struct Diagnoser: BrokerEvidence {
         if !partition.hasQuorum {
             // The planner counts on members that may return, but until then nothing can be copied from them.
             let isAnyThere = voters.contains { $0.presence != .gone && $0.condition != .failed }
-            let mayBePlanned = hasLostNode && !Mutant.copiesFromTheAway.isActive
+            let mayBePlanned = hasLostNode && !DiagnosisMutant.copiesFromTheAway.isActive
             if isAnyThere || mayBePlanned { return .awaitQuorum(answering: voters.count(where: \.isAnswering)) }
         } else if hasLostNode, partition.hasLearners, !partition.isLed, partition.standing.inSync == 0 {
             return .awaitLeader
@@ -143,21 +143,23 @@ struct Diagnoser: BrokerEvidence {
         let isCopyLost = upcoming.contains { id in
             // A member that held everything has the usual time to return.
             let wasComplete = row.holder(id).map { $0.report.bytes >= max(1, $0.report.totalBytes) } ?? false
-            return self[id].isLostAsTarget && (!wasComplete || Mutant.abandonsTheComplete.isActive)
+            return self[id].isLostAsTarget && (!wasComplete || DiagnosisMutant.abandonsTheComplete.isActive)
         }
         let inSync = partition.group.voters.filter(partition.isInSync)
-        guard isCopyLost, inSync.count >= upcoming.count, !Mutant.waitsForDeadTargets.isActive else {
+        guard isCopyLost, inSync.count >= upcoming.count, !DiagnosisMutant.waitsForDeadTargets.isActive else {
             return .followBroker(isStuck: upcoming.contains { self[$0].isGivenUp })
         }
         // The members that are to leave come first: they were there before the reassignment.
         let former = inSync.filter { !upcoming.contains($0) } + inSync.filter(upcoming.contains)
-        return .revertBroker(to: Mutant.fallsBackToTooMany.isActive ? former : Array(former.prefix(upcoming.count)))
+        return .revertBroker(
+            to: DiagnosisMutant.fallsBackToTooMany.isActive ? former : Array(former.prefix(upcoming.count)))
     }
 
     /// The voters of another group for the same partition: a majority of them reports it, and it shares no member with
     /// this one.
     private func duplicate(of partition: Diagnosis, _ row: ReplicaTable.Row) -> [MemberID]? {
-        guard partition.hasLearners, partition.replicas.last?.role == .leftover, !Mutant.mergesIncarnations.isActive
+        guard partition.hasLearners, partition.replicas.last?.role == .leftover,
+            !DiagnosisMutant.mergesIncarnations.isActive
         else { return nil }
         let others = row.holders.filter { partition[$0.owner] == nil && self[$0.owner].standing.isPresent }
         return others.map(\.report.group).first { rival in
@@ -171,6 +173,6 @@ extension ClusterConfiguration {
     /// How long a replica must be unreported before it is copied again. A learner has less time, because its partition
     /// lacks a replica meanwhile.
     func lossDelay(of role: Diagnosis.Replica.Role) -> Nanoseconds {
-        Mutant.silenceMeansLoss.isActive ? 0 : max(stabilize, role == .voter ? recoverAfter : startPatience)
+        DiagnosisMutant.silenceMeansLoss.isActive ? 0 : max(stabilize, role == .voter ? recoverAfter : startPatience)
     }
 }

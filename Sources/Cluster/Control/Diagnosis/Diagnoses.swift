@@ -62,10 +62,10 @@ struct Diagnoses: Codable {
         nodes = diagnoser.nodes
         partitions += repeatElement(.absent, count: max(0, table.rows.count - partitions.count))
         var stale = updated.map { table.rowsChanged(since: $0.revision) } ?? Array(table.rows.indices)
-        for row in timed where !Mutant.missesDeadlines.isActive {
+        for row in timed where !DiagnosisMutant.missesDeadlines.isActive {
             if let deadline = self[row]?.recheckAt, deadline <= diagnoser.now { stale.append(row) }
         }
-        if !changed.isEmpty, !Mutant.keepsDiagnosesOfChangedNodes.isActive {
+        if !changed.isEmpty, !DiagnosisMutant.keepsDiagnosesOfChangedNodes.isActive {
             generation += 1
             stale += table.rows.indices.filter { row in
                 // A partition without a diagnosis may exist again once a node that denied it is silent.

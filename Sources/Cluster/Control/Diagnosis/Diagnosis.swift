@@ -111,7 +111,7 @@ struct Diagnosis: Equatable, Codable {
         GroupStanding(
             voters: voters.map { .init(node: $0, condition: self[$0]?.condition ?? .catchingUp) }, leader: group.leader,
             replicationFactor: replicationFactor > 0 ? replicationFactor : voters.count,
-            voting: Mutant.wantsMajorities.isActive ? .atOnce : voting, minInSync: minInSync, phase: phase)
+            voting: DiagnosisMutant.wantsMajorities.isActive ? .atOnce : voting, minInSync: minInSync, phase: phase)
     }
 
     /// Whether enough voters answer to commit a change. Without votes, that takes one replica in sync.

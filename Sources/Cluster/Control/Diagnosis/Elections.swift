@@ -46,7 +46,9 @@ struct Elections: Equatable, Codable {
         if let index = defeats.firstIndex(where: { $0.member == winner }) {
             defeats[index].until = min(defeats[index].until, now)
         }
-        guard let former, group.voters.contains(former), !isAsked, !Mutant.overrulesElections.isActive else { return }
+        guard let former, group.voters.contains(former), !isAsked, !DiagnosisMutant.overrulesElections.isActive else {
+            return
+        }
         let doubled = defeats.first { $0.member == former }?.pause.multipliedSaturating(by: 2) ?? pause
         let length = min(doubled, pause.multipliedSaturating(by: Self.longestPause))
         defeats.removeAll { $0.member == former }

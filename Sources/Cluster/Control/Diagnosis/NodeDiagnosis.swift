@@ -12,7 +12,7 @@ struct NodeDiagnosis: Equatable, Codable {
         case agentless
         case gone
 
-        var isAway: Bool { self == .gone || (self == .brokerLost && !Mutant.takesAgentsForBrokers.isActive) }
+        var isAway: Bool { self == .gone || (self == .brokerLost && !StateMutant.takesAgentsForBrokers.isActive) }
     }
 
     /// The defaults describe a member that is not known.

@@ -62,7 +62,7 @@ struct Roster {
         }
         /// Whether its broker says that it leads nothing and takes no replicas now.
         var isBrokerDrained: Bool {
-            isPresent && attributes?.isBrokerDrained ?? false && !Mutant.ignoresDrainedBrokers.isActive
+            isPresent && attributes?.isBrokerDrained ?? false && !DiagnosisMutant.ignoresDrainedBrokers.isActive
         }
         var hasFailedDisk: Bool { attributes?.troubles.complaints.contains { $0.kind == .failedDisk } ?? false }
         /// Whether its disk has no room for any replica.

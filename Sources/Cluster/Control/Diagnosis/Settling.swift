@@ -37,7 +37,7 @@ struct Settling: Codable {
     /// Until when plans wait; nil if they do not.
     mutating func waitUntil(_ situation: Situation) -> Instant? {
         var until = max(settledAt, calmAt ?? settledAt)
-        if isSuspicionOpen(in: situation), !Mutant.plansAmidSuspicions.isActive {
+        if isSuspicionOpen(in: situation), !DiagnosisMutant.plansAmidSuspicions.isActive {
             until = max(until, situation.now + configuration.stabilize)
         }
         return until > situation.now ? until : nil
@@ -77,7 +77,7 @@ struct Settling: Codable {
 
     /// When a mass loss has been over for long enough; nil if there was none.
     private var calmAt: Instant? {
-        Mutant.forgetsStorms.isActive ? nil : massLossAt.map { max($0, stormAt ?? $0) + calm }
+        DiagnosisMutant.forgetsStorms.isActive ? nil : massLossAt.map { max($0, stormAt ?? $0) + calm }
     }
 
     /// How long a mass loss must have been over. A storm of suspicions has pauses as long as a suspicion or two. A plan
@@ -85,5 +85,7 @@ struct Settling: Codable {
     private var calm: Nanoseconds { configuration.stabilize.multipliedSaturating(by: 5) }
 
     /// How long plans wait at the most for changes or suspicions that never end.
-    private var patience: Nanoseconds { Mutant.endlessPatience.isActive ? .max : calm.multipliedSaturating(by: 3) }
+    private var patience: Nanoseconds {
+        DiagnosisMutant.endlessPatience.isActive ? .max : calm.multipliedSaturating(by: 3)
+    }
 }

@@ -10,7 +10,8 @@ extension Situation {
 
     /// The member that leads a partition, or the one to which the broker is about to return the leadership.
     func leader(of partition: Diagnosis) -> MemberID? {
-        guard let preferred = partition.preferredLeader, roster.isPresent(preferred), !Mutant.evensOutStandIns.isActive
+        guard let preferred = partition.preferredLeader, roster.isPresent(preferred),
+            !DiagnosisMutant.evensOutStandIns.isActive
         else { return partition.group.leader }
         return preferred
     }
@@ -32,9 +33,9 @@ extension Situation {
         guard let leader = partition.group.leader, diagnoses[node: leader].isRelieved else { return barred + defeated }
         var hasHeir: Bool { voters.contains { partition.isInSync($0) && !(barred + defeated).contains($0) } }
         // If no other voter can take over from a leader that has to step down, one that was voted out may lead again.
-        if !hasHeir, !Mutant.waitsOutDefeats.isActive { defeated = [] }
+        if !hasHeir, !DiagnosisMutant.waitsOutDefeats.isActive { defeated = [] }
         // If every voter in sync is about to stop, those that stop after the leader may lead until then.
-        if !hasHeir, let turn = roster[leader]?.stopTurn, !Mutant.leadsToTheEnd.isActive {
+        if !hasHeir, let turn = roster[leader]?.stopTurn, !DiagnosisMutant.leadsToTheEnd.isActive {
             barred.removeAll { id in roster[id]?.stopTurn.map { turn < $0 } ?? false }
         }
         return barred + defeated
@@ -69,7 +70,7 @@ extension Situation {
     ///
     /// - Parameter partitions: in order.
     func unbalancedTopics(among partitions: [Partition]) -> [String] {
-        guard !configuration.unbalancedPatterns.isEmpty, !Mutant.balancesEveryTopic.isActive else { return [] }
+        guard !configuration.unbalancedPatterns.isEmpty, !DiagnosisMutant.balancesEveryTopic.isActive else { return [] }
         var topics: [String] = []
         for partition in partitions where partition.id.topic != topics.last { topics.append(partition.id.topic) }
         return topics.filter(TopicPatterns(configuration.unbalancedPatterns).select)

@@ -31,7 +31,7 @@ package struct ClusterHealth {
         warn("broker-silent", of: present.filter(\.isBrokerAbsent).map(\.member.name)) {
             "the broker on \($0) is not responding to polls: start it, or run 'muster status' there"
         }
-        if !Mutant.trustsRestartedAgents.isActive {
+        if !DiagnosisMutant.trustsRestartedAgents.isActive {
             warn("report-awaited", of: answering.filter(\.isReportFormer).map(\.member.name)) {
                 "the agent of \($0) has restarted, and its broker has not reported yet: wait, or run 'muster status' there"
             }
@@ -49,7 +49,7 @@ package struct ClusterHealth {
         warn("member-deaf", of: present.filter(\.troubles.isDeaf).map(\.member.name)) {
             "\($0) receives only replies to its own packets, so it gets no new replicas: allow inbound UDP, or fix 'node.advertise'"
         }
-        guard !Mutant.takesSilenceForHealth.isActive else { return }
+        guard !DiagnosisMutant.takesSilenceForHealth.isActive else { return }
         warn("no-agent", of: view.strangers.map(\.name)) {
             "no agent is running for \($0): start one; until then Muster does not change the partitions there"
         }

@@ -31,7 +31,7 @@ struct CapacitySearch: Codable {
     }
 
     mutating func noteQuickCopy(of bytes: UInt64) {
-        guard case .probing(let rate, let until) = state, !Mutant.staysSlow.isActive else { return }
+        guard case .probing(let rate, let until) = state, !StepMutant.staysSlow.isActive else { return }
         state = .probing(min(rate + 2 * min(bytes, SendingRate.most), SendingRate.most), until: until)
     }
 
@@ -48,7 +48,7 @@ struct CapacitySearch: Codable {
         switch state {
         case .settled(let missed, _) where capacity >= missed / 4 * 3:
             // The broker had not got that rate yet when the search ended.
-            if !isReduced, !Mutant.trustsFirstMeasurements.isActive { probe(above: max(missed, capacity), at: now) }
+            if !isReduced, !StepMutant.trustsFirstMeasurements.isActive { probe(above: max(missed, capacity), at: now) }
         case .probing(let rate, let until) where until <= now && capacity >= rate / 4 * 3:
             probe(above: max(rate, capacity), at: now)
         case .probing(let rate, let until) where until <= now:
@@ -63,7 +63,7 @@ struct CapacitySearch: Codable {
     }
 
     private mutating func probe(above rate: UInt64, at now: Instant) {
-        guard !Mutant.staysSlow.isActive else { return }
+        guard !StepMutant.staysSlow.isActive else { return }
         state = .probing(min(2 * rate, SendingRate.most), until: now + Self.stepInterval)
     }
 }

@@ -42,15 +42,15 @@ extension Coordinator {
         guard !goal.change.isCreation, let partition, let leader = partition.group.leader else { return nil }
         let receivers = receivers(of: goal, partition)
         guard !receivers.isEmpty else { return nil }
-        let isLarge = partition.bytes > MoveTime.smallCopy || Mutant.throttlesSmallCopies.isActive
-        let isUrgent = goal.lane == .recovery && partition.standing.isAtRisk && !Mutant.repairsGently.isActive
+        let isLarge = partition.bytes > MoveTime.smallCopy || StepMutant.throttlesSmallCopies.isActive
+        let isUrgent = goal.lane == .recovery && partition.standing.isAtRisk && !StepMutant.repairsGently.isActive
         return Source(id: leader, isUrgent: isUrgent, isThrottled: isLarge && throttles(leader), receivers: receivers)
     }
 
     /// The members whose copies a goal waits for: its own, or those of an earlier change that the broker goes on with.
     func receivers(of goal: Goal, _ partition: Diagnosis) -> [MemberID] {
         guard goal.isActive, !goal.receivers.contains(where: partition.group.voters.contains),
-            !Mutant.forgetsEarlierCopies.isActive
+            !StepMutant.forgetsEarlierCopies.isActive
         else { return goal.receivers }
         let copying = partition.upcomingVoters.filter { partition[$0]?.condition == .catchingUp }
         return copying.isEmpty ? goal.receivers : copying
@@ -81,7 +81,9 @@ extension Coordinator {
                 let partition = situation.diagnosis(of: row.id, in: table), let source = source(of: goal, partition)
             else { continue }
             // The followers of a partition that is being copied are no sign of a full link.
-            if goal.receivers.contains(where: partition.group.voters.contains), !Mutant.yieldsToTheThrottled.isActive {
+            if goal.receivers.contains(where: partition.group.voters.contains),
+                !DiagnosisMutant.yieldsToTheThrottled.isActive
+            {
                 excused[source.id, default: 0] += partition.laggards
             }
             var rate = rates[source.id] ?? SendingRate(at: now)
@@ -98,7 +100,7 @@ extension Coordinator {
                 rate.noteEnd(of: goal.bytes, after: now - (transfer.flow.underWaySince ?? now))
             }
             // No rate helps a copy that has not begun. It may wait for a follower, whose gains are progress, too.
-            let begun = copying.count { row.holder($0) != nil || Mutant.starvesBeforeItsStart.isActive }
+            let begun = copying.count { row.holder($0) != nil || StepMutant.starvesBeforeItsStart.isActive }
             transfer.flow.note(copied: row.bytes(on: source.receivers), lacking: lacking, receivers: begun, at: now)
             target.goals[index].transfer = transfer
             rates[source.id] = rate

@@ -62,7 +62,8 @@ struct SendingRate: Codable {
         guard sample.isUrgent else { return rate }
         // An urgent copy does not wait for the next search: it may always take more than it has achieved.
         return max(
-            rate, Mutant.repairsAtKnownRate.isActive ? search.capacity : max(search.trial ?? 0, 2 * search.capacity))
+            rate, StepMutant.repairsAtKnownRate.isActive ? search.capacity : max(search.trial ?? 0, 2 * search.capacity)
+        )
     }
 
     // MARK: - Starts
@@ -73,7 +74,7 @@ struct SendingRate: Codable {
     func permitsStart(in lane: MoveLane, isUrgent: Bool, isThrottled: Bool) -> Bool {
         let lacking = lane == .recovery ? sample.lackingForRecovery : sample.lacking
         if isUrgent { return lacking < 4 * Self.horizon * max(usual, search.trial ?? search.capacity) }
-        if Mutant.startsWithoutPause.isActive { return true }
+        if StepMutant.startsWithoutPause.isActive { return true }
         guard isThrottled || budget.hasRoom(in: lane) else { return false }
         // A rate that is only being tried may be far too high, and the first one most of all.
         return switch search.trial {
@@ -93,7 +94,7 @@ struct SendingRate: Codable {
     /// - Parameter duration: for how long reports have found it under way.
     mutating func noteEnd(of bytes: UInt64, after duration: Nanoseconds) {
         floor = Self.least
-        let wasQuick = duration < .seconds(Self.horizon) || Mutant.hurriesAfterSlowCopies.isActive
+        let wasQuick = duration < .seconds(Self.horizon) || StepMutant.hurriesAfterSlowCopies.isActive
         if wasQuick, !isReduced { search.noteQuickCopy(of: bytes) }
     }
 
@@ -113,7 +114,7 @@ struct SendingRate: Codable {
     private mutating func noteCopies(at now: Instant) {
         busyAt = now
         if let gainedAt = sample.gainedAt, now - max(gainedAt, flooredAt) >= Self.starvation,
-            !Mutant.starvesCopies.isActive
+            !StepMutant.starvesCopies.isActive
         {
             floor = min(2 * usual, Self.most)
             flooredAt = now
@@ -130,7 +131,7 @@ struct SendingRate: Codable {
     private mutating func noteIdleness(at now: Instant) {
         if now - busyAt >= Backoff.interval { floor = Self.least }
         // A rate that was measured during a stall would hold the next copy up for minutes.
-        if !budget.hasRoom(in: .other), !isReduced, !Mutant.waitsOutDebts.isActive {
+        if !budget.hasRoom(in: .other), !isReduced, !StepMutant.waitsOutDebts.isActive {
             search.restart(above: usual, at: now)
         }
     }

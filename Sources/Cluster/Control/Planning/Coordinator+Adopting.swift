@@ -14,7 +14,9 @@ extension Coordinator {
 
         /// Whether these members are too few for a broker that takes their number for the replication factor.
         func areTooFew(_ members: [MemberID]) -> Bool {
-            guard let partition, partition.voting == .none, !Mutant.shrinksForGood.isActive else { return false }
+            guard let partition, partition.voting == .none, !PlanningMutant.shrinksForGood.isActive else {
+                return false
+            }
             return members.count < min(ordered ?? partition.replicationFactor, partition.voters.count)
         }
     }
@@ -67,7 +69,7 @@ extension Coordinator {
         // A member that died a moment ago may be back soon and lead again, or be the first of many. Until it is given
         // up, leaders are not balanced. New refusals are no reason for a new target either: the hold already names the
         // member that these groups wait for.
-        let isDelayed = isRecoveryDelayed && !Mutant.evensOutLeadersAmidDelay.isActive
+        let isDelayed = isRecoveryDelayed && !PlanningMutant.evensOutLeadersAmidDelay.isActive
         if isDelayed, adopted.contains(where: { $0.move.class == .leader && $0.move.isBalance }) {
             adopted.removeAll { $0.move.class == .leader && $0.move.isBalance }
             leavesOut = true
@@ -81,7 +83,7 @@ extension Coordinator {
         let refused = publishable(plannedRefusals)
         // No hold explains a replica without a place, or names a member of a partition that has no known group.
         let told = Set(target.refused.map(\.partition))
-        let unplaced = Mutant.delaysRefusals.isActive ? [] : Set(plan.refused.map(\.partition))
+        let unplaced = PlanningMutant.delaysRefusals.isActive ? [] : Set(plan.refused.map(\.partition))
         let isUnexplained = refused.lazy.map(\.partition).contains {
             !told.contains($0) && (unplaced.contains($0) || situation.diagnosis(of: $0, in: table) == nil)
         }
@@ -112,7 +114,7 @@ extension Coordinator {
     /// Repairs come first, and among them those of the groups that can spare the fewest replicas.
     private func mostUrgentFirst(_ goals: [Goal], in table: ReplicaTable) -> [Goal] {
         func spareReplicas(_ goal: Goal) -> Int {
-            guard goal.lane == .recovery, !Mutant.repairsInOrder.isActive else { return .max }
+            guard goal.lane == .recovery, !PlanningMutant.repairsInOrder.isActive else { return .max }
             return situation.diagnosis(of: goal.partition, in: table)?.standing.spareReplicas ?? .max
         }
         let ranks = goals.map { ($0.move.class, spareReplicas($0), $0.partition) }
@@ -132,7 +134,7 @@ extension Coordinator {
         let roster = situation.roster
         var move = planned
         if let ordered = subject.ordered, move.class == .recover, subject.partition?.lacksReplica == false,
-            !Mutant.resizesAsRepairs.isActive
+            !PlanningMutant.resizesAsRepairs.isActive
         {
             // A further replica is copied at the usual pace, and leaves the capacity for repairs free.
             (move.class, move.cause) = (.spread, .rule)
@@ -163,7 +165,7 @@ extension Coordinator {
         }
         // Where a new member votes at once, a lost one has to go if the group would have no quorum with both.
         if let partition = subject.partition, partition.voting == .atOnce, !added.isEmpty,
-            !partition.standing(with: members).canDecide, !Mutant.repairsAllOrNothing.isActive
+            !partition.standing(with: members).canDecide, !PlanningMutant.repairsAllOrNothing.isActive
         {
             let gone = members.filter { situation.diagnoses[node: $0].isGivenUp }
             members.removeAll(where: gone.contains)
@@ -187,12 +189,12 @@ extension Coordinator {
     /// many. That voter should not give up its replica only to get it back.
     private func replacement(of old: Goal, by planned: Move, _ subject: Subject) -> Goal? {
         guard let partition = subject.partition, old.ending == nil, !old.change.isCreation,
-            !Mutant.neverTurns.isActive, let wanted = goal(of: planned, subject)
+            !PlanningMutant.neverTurns.isActive, let wanted = goal(of: planned, subject)
         else { return nil }
         let (members, group) = (wanted.change.target, partition.group)
         // If members vote at once, none is dropped before all others hold everything. So the older goal would wait for
         // a lost member.
-        let awaitsVoters = !partition.hasLearners && !Mutant.waitsForTheLost.isActive
+        let awaitsVoters = !partition.hasLearners && !PlanningMutant.waitsForTheLost.isActive
         let dropped = old.change.target.filter { !members.contains($0) && (awaitsVoters || !group.voters.contains($0)) }
         let isThere =
             !wanted.receivers.isEmpty && members.allSatisfy(group.voters.contains)
@@ -204,7 +206,8 @@ extension Coordinator {
                 text: "\(name) had not finished its copy, and the partition needs another change first")
         }
         // The planner misses a lost member of the older goal. That is no repair if the group has enough without it.
-        let isWhole = planned.class == .recover && !partition.lacksReplica && !Mutant.repairsWholeGroups.isActive
+        let isWhole =
+            planned.class == .recover && !partition.lacksReplica && !PlanningMutant.repairsWholeGroups.isActive
         let former =
             old.lane == .recovery ? (Move.Class.balance, Move.Cause.unfinished) : (old.move.class, old.move.cause)
         let (kind, cause) = isWhole ? former : (planned.class, planned.cause)
@@ -217,7 +220,7 @@ extension Coordinator {
     /// nothing to do.
     private func remainder(of subject: Subject) -> Goal? {
         guard let partition = subject.partition, !subject.areTooFew(subject.placed),
-            !Mutant.leavesUnfinished.isActive
+            !PlanningMutant.leavesUnfinished.isActive
         else { return nil }
         let (placed, group, upcoming) = (subject.placed, partition.group, partition.upcomingVoters)
         // The broker finishes its own change, unless the planner's input has given that up.

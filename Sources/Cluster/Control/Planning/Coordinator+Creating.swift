@@ -13,7 +13,8 @@ extension Coordinator {
 
     /// Whether a goal creates a partition on a member that too few voters remember.
     func isUnremembered(_ goal: Goal) -> Bool {
-        guard goal.change.isCreation, let remembered = rememberedCreators, !Mutant.createsUnremembered.isActive else {
+        guard goal.change.isCreation, let remembered = rememberedCreators, !PlanningMutant.createsUnremembered.isActive
+        else {
             return false
         }
         return !goal.change.target.allSatisfy { remembered.element($0, sortedBy: \.self) != nil }
@@ -29,11 +30,11 @@ extension Coordinator {
             return Refusal(
                 row.id, "replicas-lost", "\(text); if its data is permanently lost, \(restart) to recreate it empty")
         }
-        if situation.usesAdapter, !Mutant.createsThroughAdapters.isActive {
+        if situation.usesAdapter, !PlanningMutant.createsThroughAdapters.isActive {
             let text = "\(row.id) is declared, but the broker does not have it: create it with the broker's own tools"
             return Refusal(row.id, "not-created", text)
         }
-        guard away.count > row.replicationFactor / 2, !Mutant.createsAgain.isActive else { return nil }
+        guard away.count > row.replicationFactor / 2, !PlanningMutant.createsAgain.isActive else { return nil }
         let text = "\(row.id) may exist on \(away.text): start these members"
         return Refusal(row.id, "maybe-created", "\(text); if they are permanently lost, \(restart)")
     }

@@ -85,7 +85,7 @@ extension Coordinator {
         for (entry, node) in zip(situation.roster.entries, nodes) {
             guard let node else { continue }
             input.basis.nodes.append(node)
-            if node.state == .up, situation.hasFailed(entry), !Mutant.insistsOnFailed.isActive {
+            if node.state == .up, situation.hasFailed(entry), !PlanningMutant.insistsOnFailed.isActive {
                 input.basis.avoided.append(node.id)
             }
             if node.state == .up, !entry.isPresent { input.basis.away.append(node.id) }
@@ -97,7 +97,7 @@ extension Coordinator {
                 let goal = target.goals[index]
                 append(
                     row, placed: destination(of: goal, partition), ledBy: nextLeader(of: goal), partition, to: &input)
-                guard let partition, !Mutant.replansShrink.isActive else { continue }
+                guard let partition, !PlanningMutant.replansShrink.isActive else { continue }
                 keep(goal.change.target.count, replicasOf: partition, in: &input)
             } else if !(1...ReplicaPage.largestGroup).contains(row.replicationFactor) {
                 if let refusal = partition.flatMap(refusal(ofUnmanaged:)) { input.basis.refused.append(refusal) }
@@ -167,7 +167,7 @@ extension Coordinator {
 
     /// Rules that keep rebalancing away from a partition's replicas. A drain or a repair still moves them.
     private func pins(of partition: PartitionID, to members: [MemberID]) -> [PlacementRule] {
-        guard !Mutant.rebalancingStopsWrites.isActive else { return [] }
+        guard !PlanningMutant.rebalancingStopsWrites.isActive else { return [] }
         return members.compactMap { situation.roster[$0].flatMap { situation.node(for: $0) } }
             .filter { $0.weight > 0 && $0.state != .draining && $0.state != .dead }
             .map { PlacementRule(partition, .pin($0.id)) }
@@ -175,7 +175,9 @@ extension Coordinator {
 
     /// Makes the partition that was added last keep the size to which an operator has grown it. Only a proposal lowers it.
     private func keep(_ size: Int, replicasOf partition: Diagnosis, in input: inout Input) {
-        guard partition.voting == .atOnce, situation.act != .always, !Mutant.plansShrink.isActive else { return }
+        guard partition.voting == .atOnce, situation.act != .always, !PlanningMutant.plansShrink.isActive else {
+            return
+        }
         let last = input.basis.partitions.count - 1
         let (factor, kept) = (input.basis.partitions[last].replicationFactor, min(size, input.nodeCount))
         guard kept > factor else { return }
@@ -210,7 +212,7 @@ extension Coordinator {
 
     /// The member that leads once a running move has ended; nil if the move does not decide that.
     private func nextLeader(of goal: Goal) -> MemberID? {
-        guard let leader = goal.change.leader, goal.ending == nil, !Mutant.countsInterimLeaders.isActive else {
+        guard let leader = goal.change.leader, goal.ending == nil, !PlanningMutant.countsInterimLeaders.isActive else {
             return nil
         }
         return situation.roster.standing(of: leader).canTake ? leader : nil
@@ -229,7 +231,7 @@ extension Coordinator {
         let isHoldingUp =
             goal.lane != .recovery && members.contains { situation.diagnoses[node: $0].state == .dead }
             && !goal.receivers.contains(where: group.voters.contains)
-        return isHoldingUp && !Mutant.copiesHoldUpRecovery.isActive ? group.voters : members
+        return isHoldingUp && !PlanningMutant.copiesHoldUpRecovery.isActive ? group.voters : members
     }
 
     static let unmanagedRule = "unmanaged"

@@ -10,7 +10,7 @@ extension Coordinator {
         if target.goals.isEmpty { target.goals = inherited.goals(in: table, situation) }
         // First the moves that are under way, then the finished ones, the last one first. Those of a rollback that the
         // previous coordinator has begun are left out.
-        let begun = target.goals.filter { !$0.isRollback && !Mutant.rollbackStopsOnly.isActive }
+        let begun = target.goals.filter { !$0.isRollback && !PlanningMutant.rollbackStopsOnly.isActive }
         let rule = "rollback-impossible"
         var refused: [Refusal] = []
         var ways: [Goal] = []
@@ -56,7 +56,7 @@ extension Coordinator {
     ///
     /// - Complexity: O(replicas + goals)
     mutating func dropLearners(in table: ReplicaTable) {
-        guard !Mutant.rollbackLeavesLearners.isActive else { return }
+        guard !PlanningMutant.rollbackLeavesLearners.isActive else { return }
         var places: [PartitionID: Int] = [:]
         for (index, goal) in target.goals.enumerated() { places[goal.partition] = index }
         for number in table.order {
@@ -94,7 +94,7 @@ extension PlacementTarget.Goal {
         let group = partition.group
         let surplus = min(partition.surplusVoters.count, max(0, group.voters.count - partition.replicationFactor))
         let leaving = group.voters.filter { !change.target.contains($0) }
-        let dropped = Mutant.restoresHalfMoves.isActive ? [] : leaving.prefix(surplus)
+        let dropped = PlanningMutant.restoresHalfMoves.isActive ? [] : leaving.prefix(surplus)
         return GroupChange(
             target: group.voters.filter { !dropped.contains($0) },
             leader: group.leader.flatMap { dropped.contains($0) ? nil : $0 })

@@ -16,7 +16,7 @@ extension Coordinator {
     /// - Complexity: O(replicas) while a node is replaced.
     var isReplacing: Bool {
         let replaced = Set(basis.nodes.lazy.filter { $0.successor != nil }.map(\.id))
-        guard !replaced.isEmpty, !Mutant.evensOutAmidReplacement.isActive else { return false }
+        guard !replaced.isEmpty, !PlanningMutant.evensOutAmidReplacement.isActive else { return false }
         if target.goals.contains(where: { $0.isActive && $0.move.remove.contains(where: replaced.contains) }) {
             return true
         }
@@ -35,7 +35,8 @@ extension Coordinator {
     ) throws(PlacementError) -> Plan {
         var basis = basis
         var plan = try carefulPlan(basis, for: purposes)
-        for _ in 0..<Self.mostRetries where basis.rooms.quotas != nil && !Mutant.insistsOnCrowdedNodes.isActive {
+        for _ in 0..<Self.mostRetries where basis.rooms.quotas != nil && !PlanningMutant.insistsOnCrowdedNodes.isActive
+        {
             let rules = basis.rooms.misfits(among: plan.moves).compactMap { misfit in
                 misfit.limit?.node.map { PlacementRule(misfit.move.partition, .exclude([.node($0)])) }
             }
@@ -69,7 +70,7 @@ extension Coordinator {
         let waits = open.moves.contains { move in
             move.class == .recover && !move.remove.isEmpty && move.add.contains(where: basis.away.contains)
         }
-        let avoided = basis.avoided + (waits && !Mutant.recoveriesWait.isActive ? basis.away : [])
+        let avoided = basis.avoided + (waits && !PlanningMutant.recoveriesWait.isActive ? basis.away : [])
         guard !avoided.isEmpty, !open.moves.isEmpty else { return open }
         var careful = basis
         for index in careful.nodes.indices where avoided.contains(basis.nodes[index].id) {
@@ -91,7 +92,7 @@ extension Coordinator {
     private static func policy(of basis: PlanBasis, _ purposes: Set<Move.Class>) -> Policy {
         var policy = Policy(
             rules: basis.constraints, purposes: purposes,
-            balanceReserve: Mutant.fillsSmallNodes.isActive ? 0 : balanceReserve)
+            balanceReserve: PlanningMutant.fillsSmallNodes.isActive ? 0 : balanceReserve)
         policy.unbalancedTopics = basis.unbalancedTopics
         return policy
     }
@@ -120,7 +121,7 @@ extension Coordinator {
         let fast = try plan(.fast)
         // If fewer copies might be enough, the slower solver is worth its time.
         let isSmall = basis.nodes.count * basis.partitions.count <= largestExactPlan
-        return fast.replicaMoves > fast.lowerBound && isSmall && !Mutant.plansFastOnly.isActive
+        return fast.replicaMoves > fast.lowerBound && isSmall && !PlanningMutant.plansFastOnly.isActive
             ? try plan(.exact) : fast
     }
 }

@@ -13,14 +13,14 @@ extension Coordinator {
             return
         }
         takeOver(in: table)
-        if Mutant.dropsLongPlans.isActive { target.backlog = [] }
-        if !target.backlog.isEmpty, !isSuperseded || Mutant.refillsSupersededPlans.isActive,
+        if PlanningMutant.dropsLongPlans.isActive { target.backlog = [] }
+        if !target.backlog.isEmpty, !isSuperseded || PlanningMutant.refillsSupersededPlans.isActive,
             target.refill(limit: configuration.scale.largestPlan)
         {
             publishTarget()
         }
         // A single replica can be lost while no node changes. Its repair must not wait for the end of a long plan.
-        let hasLosses = situation.diagnoses.losses != reviewedLosses && !Mutant.repairsAfterThePlan.isActive
+        let hasLosses = situation.diagnoses.losses != reviewedLosses && !PlanningMutant.repairsAfterThePlan.isActive
         guard target.isReached || target.open != basis.open || isSuperseded || hasLosses else { return }
         let obstacles = obstacles()
         holds += obstacles
@@ -36,10 +36,10 @@ extension Coordinator {
     ///
     /// - Complexity: O(members + declared topics) while the target is not reached
     var isSuperseded: Bool {
-        !target.isReached && !target.isRollback && !Mutant.followsStalePlans.isActive
+        !target.isReached && !target.isRollback && !PlanningMutant.followsStalePlans.isActive
             && (nodes.compactMap(\.self) != basis.nodes || situation.areRacksInDoubt != basis.areRacksInDoubt
                 || (situation.act, configuration.balancing) != (basis.permissions.act, basis.permissions.balancing)
-                    && !Mutant.finishesForbiddenPlans.isActive)
+                    && !PlanningMutant.finishesForbiddenPlans.isActive)
     }
 
     /// Whether this coordinator has made a plan.
@@ -71,7 +71,7 @@ extension Coordinator {
     /// Continues what the previous coordinator has left unfinished, even if nothing new may be planned.
     private mutating func takeOver(in table: ReplicaTable) {
         guard !hasPlanned, target.generation == 0, !inherited.moves.isEmpty, isInformed,
-            !Mutant.inheritsNothing.isActive
+            !PlanningMutant.inheritsNothing.isActive
         else { return }
         let goals = inherited.goals(in: table, situation)
         guard goals.contains(where: { !$0.isOver }) else { return }

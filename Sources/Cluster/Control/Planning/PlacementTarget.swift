@@ -36,7 +36,7 @@ struct PlacementTarget: Codable {
         displaced
             + goals.indices.filter { index in
                 guard let outcome = goals[index].outcome else { return false }
-                return outcome != .done || (goals[index].isOutdated && !Mutant.waitsForTheWholePlan.isActive)
+                return outcome != .done || (goals[index].isOutdated && !PlanningMutant.waitsForTheWholePlan.isActive)
             }.map { goals[$0].partition }
     }
 
@@ -75,7 +75,7 @@ struct PlacementTarget: Codable {
         adopt(waiting + backlog, limit: limit)
         adoptedCount = count - backlog.count
         let stillOpen = Set(open)
-        if !Mutant.refillsOverFailures.isActive { displaced = formerlyOpen.filter { !stillOpen.contains($0) } }
+        if !PlanningMutant.refillsOverFailures.isActive { displaced = formerlyOpen.filter { !stillOpen.contains($0) } }
         return true
     }
 
@@ -182,7 +182,7 @@ extension PlacementTarget {
         /// the group would lack a replica without it.
         func kept(of partition: Diagnosis) -> GroupChange {
             let group = partition.group
-            guard !partition.hasLearners, !Mutant.cancelsOnPaper.isActive else {
+            guard !partition.hasLearners, !PlanningMutant.cancelsOnPaper.isActive else {
                 return change.kept(in: group, former: transfer?.formerVoters ?? [])
             }
             guard partition.fallbackVoters.isEmpty else { return GroupChange(target: partition.fallbackVoters) }

@@ -45,11 +45,11 @@ struct RefusedTargets: Codable {
         _ step: ReplicaStep, refusal: String?, _ configuration: ClusterConfiguration, patience: Nanoseconds = 0,
         at now: Instant
     ) -> Bool {
-        guard let (member, isLead) = step.target, !Mutant.insistsOnRefused.isActive else { return false }
+        guard let (member, isLead) = step.target, !PlanningMutant.insistsOnRefused.isActive else { return false }
         let place = place(of: step.partition, member, isLead: isLead)
         if let place, items[place].isFirm { return false }
         // The agent asks again only at its next poll, and a replica's second choice may be in a worse rack.
-        let awaitsRetry = !isLead && !Mutant.believesOneRefusal.isActive
+        let awaitsRetry = !isLead && !PlanningMutant.believesOneRefusal.isActive
         let delay = configuration.stabilize.multipliedSaturating(by: awaitsRetry ? 2 : 1)
         if let place, refusal != nil, items[place].generation == step.generation {
             items[place].isFirm = now >= items[place].since + delay + patience
@@ -101,12 +101,13 @@ extension Situation {
     /// Returns the partitions for which plans have heeded such a refusal.
     mutating func excuseTargets(in table: ReplicaTable) -> [PartitionID] {
         refusedTargets.partitions.filter { partition in
-            guard let diagnosis = diagnosis(of: partition, in: table), !Mutant.blamesRefusedTargets.isActive else {
+            guard let diagnosis = diagnosis(of: partition, in: table), !PlanningMutant.blamesRefusedTargets.isActive
+            else {
                 return false
             }
             let isLed = diagnosis.isLed && diagnosis.group.leader.map(hasJustDied) == false
             let isReached = diagnosis.standing.reached >= diagnosis.standing.neededToDecide
-            let hasQuorum = diagnosis.hasQuorum && (isReached || Mutant.blamesTargetsOfSuspects.isActive)
+            let hasQuorum = diagnosis.hasQuorum && (isReached || PlanningMutant.blamesTargetsOfSuspects.isActive)
             return (!isLed || !hasQuorum) && refusedTargets.forget(partition)
         }
     }

@@ -32,7 +32,7 @@ struct Rooms: Equatable, Codable {
 
     /// - Complexity: O(members + goals)
     init(in table: ReplicaTable, _ situation: Situation, _ target: PlacementTarget) {
-        if !Mutant.plansBeyondLimits.isActive { quotas = situation.quotas?.named(by: situation.roster) }
+        if !PlanningMutant.plansBeyondLimits.isActive { quotas = situation.quotas?.named(by: situation.roster) }
         var copying: [MemberID: UInt64] = [:]
         for index in target.goals.indices where target.goals[index].isActive {
             guard let partition = situation.diagnosis(of: target.goals[index].partition, in: table) else { continue }
@@ -84,7 +84,7 @@ struct Rooms: Equatable, Codable {
     func easilyHold(_ moves: [Move], reserving part: UInt32) -> Bool {
         var rest = self
         guard moves.allSatisfy({ rest.take($0.bytes, on: $0.add) == nil }) else { return false }
-        return Mutant.balancesToTheBrim.isActive
+        return PlanningMutant.balancesToTheBrim.isActive
             || moves.lazy.filter(\.isBalance).flatMap(\.add).compactMap(place(of:)).allSatisfy { place in
                 rest.rooms[place].free >= rooms[place].whole / 1_000 * UInt64(part)
             }

@@ -8,7 +8,7 @@ struct TagRequirement: Codable {
 
     /// Nil if the group may be anywhere.
     init?(_ group: Look.Group) {
-        guard !group.requires.isEmpty, !Mutant.ignoresTags.isActive else { return nil }
+        guard !group.requires.isEmpty, !PlanningMutant.ignoresTags.isActive else { return nil }
         (partition, tags) = (group.partition, group.requires)
     }
 }

@@ -94,7 +94,9 @@ struct PlacementTrial: Sendable {
         let (group, before) = (partition.group, partition.standing)
         let copies = !members.allSatisfy(group.voters.contains)
         let polled = look.flatMap { look in look.place(of: row.id).map { look.groups[$0].copyStopsWrites == true } }
-        if copies, before.takesWrites, polled ?? row.copyStopsWrites(of: group), !Mutant.operationsStopWrites.isActive {
+        if copies, before.takesWrites, polled ?? row.copyStopsWrites(of: group),
+            !DiagnosisMutant.operationsStopWrites.isActive
+        {
             harms.unavailable.append(row.id)
         }
         // A partition that is being moved has more members than it is meant to keep.
@@ -173,7 +175,7 @@ struct PlacementTrial: Sendable {
 
     private func obstacle(toDraining names: [String], after trial: Coordinator.TrialPlan) -> String? {
         guard let (name, left) = coordinator.remainder(on: names, after: trial, in: state.partitions),
-            let first = left.first, !Mutant.emptiesRegardless.isActive
+            let first = left.first, !DiagnosisMutant.emptiesRegardless.isActive
         else { return nil }
         let what =
             left.count == 1

@@ -6,7 +6,7 @@ extension Coordinator {
     /// Leaves a partition's group, or every group, as it is: see ``Directive/cancel(partition:)``.
     mutating func cancel(_ partition: PartitionID?) {
         target.backlog.removeAll { partition == nil || $0.partition == partition }
-        for index in target.goals.indices where !Mutant.neverCancels.isActive {
+        for index in target.goals.indices where !StepMutant.neverCancels.isActive {
             guard partition == nil || target.goals[index].partition == partition else { continue }
             var goal = target.goals[index]
             giveUp(&goal)
@@ -43,7 +43,8 @@ extension Coordinator {
         guard isReversible(goal, in: group) else { return nil }
         let replaced = group.voters.filter { !goal.change.target.contains($0) }
         // A copy that has begun goes on while any voter is missing, because the group may need it.
-        let isCopying = goal.receivers.contains(where: group.learners.contains) || Mutant.replacesTheReturned.isActive
+        let isCopying =
+            goal.receivers.contains(where: group.learners.contains) || StepMutant.replacesTheReturned.isActive
         let areBack =
             goal.lane == .recovery && !replaced.isEmpty && group.voters.count >= goal.change.target.count
             && (isCopying ? group.voters : replaced).allSatisfy(partition.isInSync)
@@ -60,7 +61,7 @@ extension Coordinator {
     ///
     /// The group is not a replica short because of that, so the copy does not wait for `recover_after`.
     func reasonToAbandon(of goal: Goal, _ partition: Diagnosis) -> Goal.Ending? {
-        guard !goal.change.isCreation, !Mutant.waitsForDeadTargets.isActive else { return nil }
+        guard !goal.change.isCreation, !DiagnosisMutant.waitsForDeadTargets.isActive else { return nil }
         let isLost = goal.receivers.contains { id in
             guard let replica = partition[id], situation.diagnoses[node: id].isLostAsTarget else { return false }
             guard partition.hasLearners else { return goal.transfer?.copied.contains(id) == false }
@@ -73,7 +74,7 @@ extension Coordinator {
     /// Whether the broker has already exchanged the old replica for the new one. NATS and Kafka drop a member only for
     /// another one, so the new member stays until a repair replaces it.
     func isTooLateToTurnBack(_ goal: Goal, _ partition: Diagnosis) -> Bool {
-        guard !partition.hasLearners, partition.upcomingVoters.isEmpty, !Mutant.abandonsEndedMoves.isActive else {
+        guard !partition.hasLearners, partition.upcomingVoters.isEmpty, !StepMutant.abandonsEndedMoves.isActive else {
             return false
         }
         let voters = partition.group.voters
@@ -83,7 +84,7 @@ extension Coordinator {
 
     /// A member that has run out of room before it has finished its copy for a goal.
     func fullReceiver(of goal: Goal) -> MemberID? {
-        guard !goal.change.isCreation, !Mutant.copiesToFullDisks.isActive else { return nil }
+        guard !goal.change.isCreation, !StepMutant.copiesToFullDisks.isActive else { return nil }
         return goal.receivers.first { id in
             situation.roster[id]?.isFull ?? false && goal.transfer?.copied.contains(id) == false
         }
@@ -91,7 +92,7 @@ extension Coordinator {
 
     /// Whether replicas are being copied for a goal, and none of them has a vote yet.
     private func isReversible(_ goal: Goal, in group: GroupConfiguration) -> Bool {
-        !Mutant.finishesNeedlessCopies.isActive && !goal.isRollback && !goal.change.isCreation
+        !StepMutant.finishesNeedlessCopies.isActive && !goal.isRollback && !goal.change.isCreation
             && !goal.receivers.isEmpty && !goal.receivers.contains(where: group.voters.contains)
     }
 

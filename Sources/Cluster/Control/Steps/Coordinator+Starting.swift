@@ -23,7 +23,7 @@ extension Coordinator {
         var passedOver = 0
         for index in waiting where passedOver < scale.mostPassedOver || index >= patrol {
             guard passedOver < 2 * scale.mostPassedOver else {
-                return patrol = Mutant.checksOnlyFirstMoves.isActive ? 0 : index
+                return patrol = StepMutant.checksOnlyFirstMoves.isActive ? 0 : index
             }
             guard let wait = startGoal(at: index, in: table, &usage) else { continue }
             passedOver += 1
@@ -49,7 +49,7 @@ extension Coordinator {
         let othersWait = waiting.contains { index in
             target.goals[index].lane == .other && !(isRecovering && target.goals[index].move.isBalance)
         }
-        let quotas = Mutant.startsBeyondLimits.isActive ? nil : situation.quotas?.named(by: situation.roster)
+        let quotas = StepMutant.startsBeyondLimits.isActive ? nil : situation.quotas?.named(by: situation.roster)
         var usage = Usage(
             budgets: MoveBudgets(
                 configuration, voting: situation.voting, othersWait: othersWait, isRecovering: isRecovering),
@@ -77,12 +77,12 @@ extension Coordinator {
         let bytes = partition?.bytes ?? 0
         // Its node may have filled since the plan. Then the next plan may find another one.
         var fits = usage.polledQuotas?.exceeded(by: goal.partition, bytes: bytes, on: goal.move.add)?.node == nil
-        if fits || Mutant.waitsForFilledNodes.isActive {
+        if fits || StepMutant.waitsForFilledNodes.isActive {
             if let wait = obstacle(to: goal, partition, usage) { return wait }
             let receivers = goal.receivers.filter { id in partition?.replicas.contains { $0.id == id } == false }
             fits =
                 usage.rooms.take(bytes, on: receivers.map(situation.roster.name)) == nil
-                || Mutant.startsWithoutRoom.isActive
+                || StepMutant.startsWithoutRoom.isActive
         }
         if fits {
             count(goal, partition, in: &usage)
@@ -122,7 +122,7 @@ extension Coordinator {
         if isRecovering, goal.move.isBalance { return .recoveryFirst }
         // The member that shares its rack may be the one that is about to be replaced.
         if isRecovering, goal.move.cause == .crowding, !goal.change.target.allSatisfy(situation.roster.isPresent),
-            !Mutant.spreadsBesideTheDead.isActive
+            !StepMutant.spreadsBesideTheDead.isActive
         {
             return .recoveryFirst
         }

@@ -10,7 +10,7 @@ extension Coordinator {
         // A group without a leader does not wait for a plan.
         if isOnlyWatching {
             if !leaderSteps.isEmpty { (leaderSteps, haveStepsChanged) = ([], true) }
-        } else if brakes.permitRepairs, !Mutant.leavesLeaderless.isActive {
+        } else if brakes.permitRepairs, !StepMutant.leavesLeaderless.isActive {
             replaceLeaders(in: table, areMovesAhead: brakes.permitPlans && !target.isReached)
         }
         advanceGoals(in: table, brakes)
@@ -39,7 +39,7 @@ extension Coordinator {
         }
         // The partition has turned up on other members. It exists, and the next plan begins with what it has.
         if goal.change.isCreation, partition.group.voters.sorted() != goal.change.target.sorted(),
-            !Mutant.movesWhatTurnsUp.isActive
+            !StepMutant.movesWhatTurnsUp.isActive
         {
             return end(&goal, as: .cancelled)
         }
@@ -54,7 +54,7 @@ extension Coordinator {
         if !brakes.permitSteps(of: goal) { transfer.progressAt = situation.now }
         goal.transfer = transfer
         if transfer.state != former.state { tell(&goal) }
-        if situation.now - transfer.progressAt >= configuration.stallAfter, !Mutant.neverStalls.isActive {
+        if situation.now - transfer.progressAt >= configuration.stallAfter, !StepMutant.neverStalls.isActive {
             stall(&goal, transfer, partition)
         }
     }
@@ -91,7 +91,7 @@ extension Coordinator {
         let change = goal.destination(of: partition)
         var rules = situation.rules(for: change, of: partition)
         (rules.receivers, rules.added) = (goal.receivers, transfer.added)
-        rules.isTakenBack = goal.isGoingBack && !Mutant.cancelsOnPaper.isActive
+        rules.isTakenBack = goal.isGoingBack && !PlanningMutant.cancelsOnPaper.isActive
         goal.wait = nil
         switch rules.next {
         case .done:
@@ -100,7 +100,7 @@ extension Coordinator {
             if let leader = change.leader, leader != partition.group.leader { basis.leavesOut = true }
             // A replica that was lost on the way is repaired next.
             let hasLoss = goal.lane == .other && partition.voters.contains { $0.condition == .failed }
-            if hasLoss, !Mutant.repairsAfterThePlan.isActive { goal.isOutdated = true }
+            if hasLoss, !PlanningMutant.repairsAfterThePlan.isActive { goal.isOutdated = true }
             return goal.ending?.outcome ?? .done
         case .impossible:
             guard let away = awaitedReceiver(by: rules) else { return .failed }
@@ -114,7 +114,7 @@ extension Coordinator {
                     (transfer.added, transfer.fillsGap) = (learner, partition.group.voters.count < change.target.count)
                 }
                 transfer.state = state
-            } else if transfer.step?.action != action, !Mutant.hidesPausedSteps.isActive {
+            } else if transfer.step?.action != action, !StepMutant.hidesPausedSteps.isActive {
                 goal.wait = brakes.wait
             }
             guard let step = transfer.step else { return nil }
@@ -140,7 +140,7 @@ extension Coordinator {
     private func isBetweenReports(_ goal: Goal, _ transfer: Transfer) -> Bool {
         transfer.added != nil && situation.now - transfer.progressAt < configuration.reportPatience
             && goal.change.target.allSatisfy { !transfer.formerVoters.contains($0) && situation.roster.isPresent($0) }
-            && !Mutant.failsQuickMoves.isActive
+            && !StepMutant.failsQuickMoves.isActive
     }
 
     /// The group does not exist yet, or not any more.
@@ -204,7 +204,7 @@ extension Coordinator {
         func isLate(_ id: MemberID) -> Bool {
             !rules.partition.hasLearners && situation.roster.isPresent(id)
                 && !situation.diagnoses[node: id].isLostAsTarget
-                && !Mutant.failsForLateTargets.isActive
+                && !StepMutant.failsForLateTargets.isActive
         }
         return gone.allSatisfy { situation.isAwaited($0) || isLate($0) } ? gone.first : nil
     }
@@ -225,7 +225,7 @@ extension Coordinator {
         let hasBegun = tried.flatMap { partition[$0] } != nil
         let hasSource = group.leader.map(partition.isInSync) ?? false
         if let tried, joiners.contains(tried), !partition.isInSync(tried),
-            (hasBegun && hasSource) || Mutant.blamesBystanders.isActive
+            (hasBegun && hasSource) || StepMutant.blamesBystanders.isActive
         {
             noteFailedCopy(by: tried, of: goal.partition)
         }

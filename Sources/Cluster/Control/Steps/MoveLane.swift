@@ -11,7 +11,7 @@ enum MoveLane: Codable {
     ///
     /// A budget of one cannot be shared: the first move takes it.
     static func kept(of limit: Int, share: Int) -> Int {
-        guard limit > 1, !Mutant.keepsNothingForRecoveries.isActive else { return 0 }
+        guard limit > 1, !StepMutant.keepsNothingForRecoveries.isActive else { return 0 }
         return min(max(1, limit / 100 * share + limit % 100 * share / 100), limit - 1)
     }
 }

@@ -59,7 +59,7 @@ struct StepRules {
     private var brokersChange: Next? {
         let upcoming = partition.upcomingVoters
         guard !upcoming.isEmpty else { return nil }
-        let isStuck = partition.need != .followBroker(isStuck: false) && !Mutant.waitsInVain.isActive
+        let isStuck = partition.need != .followBroker(isStuck: false) && !StepMutant.waitsInVain.isActive
         // To remove a member that the broker is adding cancels the reassignment.
         if isTakenBack, isStuck || !isOnTheWay(to: upcoming),
             let undone = upcoming.first(where: { !target.contains($0) && $0 != group.leader })
@@ -74,7 +74,7 @@ struct StepRules {
         let removed = group.voters.filter { !upcoming.contains($0) }
         guard !removed.isEmpty, !removed.contains(where: target.contains) else { return false }
         return upcoming.allSatisfy { target.contains($0) || partition.isInSync($0) }
-            && !Mutant.cancelsItsWayBack.isActive
+            && !StepMutant.cancelsItsWayBack.isActive
     }
 
     // MARK: - Replicas
@@ -87,11 +87,11 @@ struct StepRules {
         }
         if let dropped { return .step(.removeLearner(dropped), .removing) }
         guard let id = target.first(where: group.learners.contains), let replica = partition[id] else { return nil }
-        if replica.presence == .gone { return Mutant.insistsOnTarget.isActive ? .wait(.catchingUp) : .impossible }
+        if replica.presence == .gone { return StepMutant.insistsOnTarget.isActive ? .wait(.catchingUp) : .impossible }
         if replica.condition == .inSync { return promotion(of: id) }
-        if partition.isAnswering(id), Mutant.promotesTooEarly.isActive { return promotion(of: id) }
+        if partition.isAnswering(id), StepMutant.promotesTooEarly.isActive { return promotion(of: id) }
         // Its broker does not know of the learner and will never copy, so it has to be added again.
-        if replica.condition == .failed, id != added, !Mutant.waitsForUnknowingLearners.isActive {
+        if replica.condition == .failed, id != added, !StepMutant.waitsForUnknowingLearners.isActive {
             return .step(.removeLearner(id), .removing)
         }
         return .wait(.catchingUp)
@@ -111,7 +111,7 @@ struct StepRules {
     /// A voter that has lost its data is removed, and then added again. A broker without votes takes whole lists of
     /// replicas, so it cannot do that.
     private var rebuild: Next? {
-        guard !change.isCreation, partition.voting != .none, !Mutant.waitsForCrashedReplicas.isActive else {
+        guard !change.isCreation, partition.voting != .none, !StepMutant.waitsForCrashedReplicas.isActive else {
             return nil
         }
         return partition.voters.first { $0.condition == .failed && target.contains($0.id) }.map { demotion(of: $0.id) }
@@ -126,7 +126,7 @@ struct StepRules {
     /// would otherwise take no writes until the copy is complete. So does a copy that is given up.
     private var earlyRemoval: Next? {
         guard !partition.hasLearners, let late = leaving.first(where: { !partition.isInSync($0) }) else { return nil }
-        let isNeeded = !canDecide(group.voters + joining.prefix(1)) && !Mutant.keepsLaggards.isActive
+        let isNeeded = !canDecide(group.voters + joining.prefix(1)) && !StepMutant.keepsLaggards.isActive
         guard isNeeded || isTakenBack else { return nil }
         let next = late == group.leader ? .wait(.removing) : demotion(of: late)
         return isNeeded || next != .wait(.removing) ? next : nil
@@ -142,19 +142,21 @@ struct StepRules {
 
     private func mayStayBehind(_ replica: Diagnosis.Replica) -> Bool {
         let isNew = receivers.contains(replica.id) || replica.id == added
-        if change.isCreation || (isNew && !Mutant.countsUnreachedAsCopied.isActive) { return false }
+        if change.isCreation || (isNew && !StepMutant.countsUnreachedAsCopied.isActive) { return false }
         guard leaving.isEmpty, joining.isEmpty else {
             // A repair waits for no old member: there may be no node left that could replace that one, too.
             return !leaving.contains(where: partition.isAnswering) && canDecide(group.voters + joining.prefix(1))
-                && !Mutant.repairsAllOrNothing.isActive
+                && !PlanningMutant.repairsAllOrNothing.isActive
         }
         if holdsUpRepair { return true }
         // Nor does a transfer of the leadership wait for a member that is gone.
-        return partition.isLed && !partition.isAnswering(replica.id) && !Mutant.leadersWaitForTheGone.isActive
+        return partition.isLed && !partition.isAnswering(replica.id) && !StepMutant.leadersWaitForTheGone.isActive
     }
 
     /// Whether another replica has been lost during this change, and its repair begins when the change ends.
-    var holdsUpRepair: Bool { !receivers.isEmpty && partition.need == .repair && !Mutant.movesHoldUpRepairs.isActive }
+    var holdsUpRepair: Bool {
+        !receivers.isEmpty && partition.need == .repair && !StepMutant.movesHoldUpRepairs.isActive
+    }
 
     private var addition: Next? { nextToJoin.map { .step(.addLearner($0), .adding) } }
 
@@ -211,7 +213,7 @@ struct StepRules {
 
     /// How many failure domains, from the outermost inwards, a member shares with the nearest of some others.
     private func closeness(of id: MemberID, to others: [MemberID]) -> Int {
-        guard !Mutant.crowdsAmidChanges.isActive else { return 0 }
+        guard !StepMutant.crowdsAmidChanges.isActive else { return 0 }
         return others.filter { $0 != id }.map { rack(id).sharedDomains(with: rack($0)) }.max() ?? 0
     }
 }

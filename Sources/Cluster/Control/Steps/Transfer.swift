@@ -58,7 +58,7 @@ struct Transfer: Codable {
         /// Returns whether what they have now is progress.
         mutating func notice(_ now: UInt64) -> Bool {
             let isRestart =
-                now < bytes / 2 && restarts < Transfer.mostRestarts && !Mutant.countsFreshStartsAsStuck.isActive
+                now < bytes / 2 && restarts < Transfer.mostRestarts && !StepMutant.countsFreshStartsAsStuck.isActive
             guard now > bytes || isRestart else { return false }
             if isRestart { restarts += 1 }
             bytes = now
@@ -99,7 +99,7 @@ extension Transfer.Seen {
             guard partition.isCatchingUp(id) || (group.learners.contains(id) && partition.isInSync(id)) else {
                 continue
             }
-            if receivers.contains(id) || group.learners.contains(id) || Mutant.countsLaggardsAsCopies.isActive {
+            if receivers.contains(id) || group.learners.contains(id) || StepMutant.countsLaggardsAsCopies.isActive {
                 copies.bytes &+= holder.report.bytes
             } else {
                 laggards.bytes &+= holder.report.bytes

@@ -8,8 +8,10 @@ extension ClusterView {
         guard let roll, roll.stage == .done else { return roll?.stage }
         let faults = FaultCounts(self)
         guard !faults.isEmpty else { return .done }
-        guard !Mutant.rollsOnlyInHealth.isActive else { return .recovering }
-        guard !faults.isWorse(than: roll.oldFaults) || Mutant.rollsPastNewFaults.isActive else { return .recovering }
+        guard !DiagnosisMutant.rollsOnlyInHealth.isActive else { return .recovering }
+        guard !faults.isWorse(than: roll.oldFaults) || DiagnosisMutant.rollsPastNewFaults.isActive else {
+            return .recovering
+        }
         return isInSync(roll.roll.node) ? .done : .recovering
     }
 

@@ -22,7 +22,7 @@ package struct HostStatus: Hashable, Codable, Sendable {
 
     /// How far the shutdown has brought the node; nil if none is scheduled.
     var stopStage: StopStage? {
-        guard !Mutant.ignoresScheduledShutdowns.isActive else { return nil }
+        guard !DiagnosisMutant.ignoresScheduledShutdowns.isActive else { return nil }
         return shutdown.map { $0 == .imminent ? .agreed : .scheduled }
     }
 }

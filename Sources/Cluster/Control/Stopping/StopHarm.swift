@@ -31,25 +31,27 @@ extension GroupStanding {
     ///   - isVolatile: whether its messages are only in memory.
     func harm(ofStopping node: Node, isDown: Bool, isVital: Bool = false, isVolatile: Bool = false) -> StopHarm {
         // A group that is being repaired has fewer voters than it should have.
-        let size = max(Mutant.overlooksAbsentVoters.isActive ? 0 : voters.count, replicationFactor)
+        let size = max(DiagnosisMutant.overlooksAbsentVoters.isActive ? 0 : voters.count, replicationFactor)
         // Without votes, the replicas that a reassignment is adding make no further replica necessary.
-        let factor = Mutant.countsJoinersForStops.isActive ? size : replicationFactor
+        let factor = DiagnosisMutant.countsJoinersForStops.isActive ? size : replicationFactor
         let margin = voting == .none ? min(factor - 1, factor.majority) : size.majority
         let staying = without([node]).inSync
         let wasMeantToLast = isVital || (size > 1 && (minInSync ?? 0) >= size)
         let needed = max(margin, minInSync ?? 0, 1)
         guard needed < size else {
-            guard wasMeantToLast, !Mutant.stopsTheLastQuorum.isActive else {
+            guard wasMeantToLast, !DiagnosisMutant.stopsTheLastQuorum.isActive else {
                 if isDown { return .interrupts }
                 // A group of two needs both. No waiting makes that better.
-                if size > 1, !wasMeantToLast, !Mutant.stopsPairs.isActive { return .stalls(isEndangered: false) }
-                return isVolatile && !Mutant.stopsMemories.isActive ? .loses : .interrupts
+                if size > 1, !wasMeantToLast, !DiagnosisMutant.stopsPairs.isActive {
+                    return .stalls(isEndangered: false)
+                }
+                return isVolatile && !DiagnosisMutant.stopsMemories.isActive ? .loses : .interrupts
             }
             guard !isDown else { return staying < size - 1 ? .isDone : .none }
             // It still keeps all its other replicas.
             return .stalls(isEndangered: staying < size - 1)
         }
-        guard staying < needed, !Mutant.stopsWithoutMajority.isActive else { return .none }
+        guard staying < needed, !DiagnosisMutant.stopsWithoutMajority.isActive else { return .none }
         return isDown ? .isDone : .endangers
     }
 }

@@ -45,7 +45,7 @@ package struct StopHold: Sendable {
         switch outlook {
         case .mayStop:
             return false
-        case .hurts where !Mutant.podsStopDespiteHarm.isActive:
+        case .hurts where !DiagnosisMutant.podsStopDespiteHarm.isActive:
             // Leaders may be unable to move until the other replicas are in sync.
             (progressAt, deadline) = (now, now + Self.harmMemory)
         case .handsOver where now - progressAt < Self.handOverPatience:
@@ -53,6 +53,6 @@ package struct StopHold: Sendable {
         case .hurts, .handsOver, .unknown:
             break
         }
-        return now < (Mutant.podsWaitForTheUnknown.isActive ? limit : min(deadline, limit))
+        return now < (DiagnosisMutant.podsWaitForTheUnknown.isActive ? limit : min(deadline, limit))
     }
 }

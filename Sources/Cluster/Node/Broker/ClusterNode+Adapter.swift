@@ -19,7 +19,7 @@ extension ClusterNode {
         case .attach(let memory, let changeTimeout):
             polledBroker = PolledBroker(
                 local: local, memory: memory, changeTimeout: changeTimeout, scale: configuration.scale)
-            trafficMeter = TrafficMeter(restored: Mutant.forgetsTraffic.isActive ? [] : memory.traffic)
+            trafficMeter = TrafficMeter(restored: StateMutant.forgetsTraffic.isActive ? [] : memory.traffic)
             if !isSilent {
                 describeItself(at: now) { [domain, polledBroker] in
                     ($0.domain, $0.facts.rack) = (domain, polledBroker?.rack)
@@ -75,7 +75,7 @@ extension ClusterNode {
         let shown = (polledBroker?.look?.rules.nodes, polledBroker?.unmoved?.text)
         let rules = changes.rules ?? polledBroker?.look?.rules ?? BrokerRules()
         // Until the first report the room lacks the node's replicas. Adding them is no rise that has to last.
-        if polledBroker?.hasReported == false, rules.room != nil, !Mutant.keepsFirstRoom.isActive {
+        if polledBroker?.hasReported == false, rules.room != nil, !NodeMutant.keepsFirstRoom.isActive {
             roomWatch = RoomWatch()
         }
         let isOwnCluster = !isOfOtherCluster(rules)
@@ -91,7 +91,7 @@ extension ClusterNode {
         noteLook(at: now, &output)
         // Sightings expire sooner than the next survey of a large broker is due.
         guard !changes.isNarrow, output.reports == nil, let seen = polledBroker?.seenBrokers else { return }
-        if !Mutant.seesOnlyInSurveys.isActive { observer.noteSightings(in: [seen], at: now) }
+        if !NodeMutant.seesOnlyInSurveys.isActive { observer.noteSightings(in: [seen], at: now) }
         publishAgentless(at: now)
     }
 
@@ -123,7 +123,7 @@ extension ClusterNode {
     /// Tells the other members that this node's reports may be out of date. The next result of a poll ends that.
     private mutating func noteOverduePoll(beganAt: Instant, at now: Instant) {
         guard polledBroker?.isAnswering == true, polledBroker?.hasLooked(since: beganAt) == false,
-            everybodyReads(version: ProtocolVersion.overdue), !Mutant.trustsOverduePolls.isActive
+            everybodyReads(version: ProtocolVersion.overdue), !NodeMutant.trustsOverduePolls.isActive
         else { return }
         let complaint = BrokerComplaint(.overduePoll, text: "\((now - min(now, beganAt)) / .seconds(1)) s")
         describeItself(at: now) { $0.troubles.complaints.append(complaint) }

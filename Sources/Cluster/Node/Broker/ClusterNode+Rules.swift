@@ -15,7 +15,7 @@ extension ClusterNode {
 
     /// The node's failure domains: those of its settings, or else its broker's rack.
     var domain: [String] {
-        guard configuration.attributes.domain.isEmpty, !Mutant.ignoresBrokersRacks.isActive else {
+        guard configuration.attributes.domain.isEmpty, !NodeMutant.ignoresBrokersRacks.isActive else {
             return configuration.attributes.domain
         }
         return polledBroker?.rack.map { [DomainName.fitting($0)] } ?? []
@@ -27,7 +27,7 @@ extension ClusterNode {
         if let run = rules.run { brokerRun = run.digest }
         // A broker that does not tell its room this time has not got more.
         if let room = rules.room { roomWatch.note(room, held: replication.hostedBytes, at: now) }
-        let isOverridden = configuration.attributes.capacity != nil || Mutant.ignoresRoom.isActive
+        let isOverridden = configuration.attributes.capacity != nil || NodeMutant.ignoresRoom.isActive
         return BrokerFacts(
             room: isOverridden ? nil : roomWatch.room, rack: polledBroker?.rack, cluster: rules.cluster?.digest,
             tags: rules.tags)
@@ -38,7 +38,7 @@ extension ClusterNode {
     ///
     /// - Complexity: O(members)
     func isOfOtherCluster(_ rules: BrokerRules) -> Bool {
-        guard let own = rules.cluster?.digest, !Mutant.takesAnyCluster.isActive else { return false }
+        guard let own = rules.cluster?.digest, !NodeMutant.takesAnyCluster.isActive else { return false }
         var counts = [own: 1]
         var largestOther = 0
         for slot in 0..<membership.slotCount {

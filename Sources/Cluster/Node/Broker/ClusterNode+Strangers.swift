@@ -8,7 +8,8 @@ extension ClusterNode {
     ///
     /// - Complexity: O(1) if there are none, else O(partitions)
     func showStrangers(in view: inout ClusterView) {
-        guard !shownStrangers.isEmpty, let names = polledBroker?.names, !Mutant.takesSilenceForHealth.isActive else {
+        guard !shownStrangers.isEmpty, let names = polledBroker?.names, !DiagnosisMutant.takesSilenceForHealth.isActive
+        else {
             return
         }
         var seen: Set<String> = []

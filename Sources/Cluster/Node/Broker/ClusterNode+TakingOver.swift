@@ -14,7 +14,7 @@ extension ClusterNode {
 
     /// The watched groups that the broker should lead again now.
     mutating func takeTakeOvers(at now: Instant) -> [WatchedGroup.ID] {
-        guard polledBroker?.failback != nil, mayLeadAgain(at: now), !Mutant.keepsWatchedLeadersAway.isActive else {
+        guard polledBroker?.failback != nil, mayLeadAgain(at: now), !NodeMutant.keepsWatchedLeadersAway.isActive else {
             return []
         }
         return polledBroker?.takeDueFailbacks(at: now) ?? []

@@ -8,7 +8,7 @@ extension ClusterNode {
     func abstains(at now: Instant) -> Bool {
         guard canSave else { return true }
         // The voters may have changed while this node was down. Two former voters would elect a second coordinator.
-        return hasJustStarted(at: now) && !hasHeardNonVoters && !Mutant.standsUninformed.isActive
+        return hasJustStarted(at: now) && !hasHeardNonVoters && !NodeMutant.standsUninformed.isActive
     }
 
     func hasJustStarted(at now: Instant) -> Bool {
@@ -41,7 +41,7 @@ extension ClusterNode {
 
     /// Lets the other voters elect a coordinator that can save a voter list. All other work needs no disk.
     mutating func offerResignation(at now: Instant) {
-        guard !Mutant.coordinatesWithoutDisk.isActive else { return }
+        guard !NodeMutant.coordinatesWithoutDisk.isActive else { return }
         let request = orders.directives.active(.voters)?.stamp
         guard listKeeper.disk != .resigned(request: request) else { return }
         let own = membership.localMember.name

@@ -60,7 +60,8 @@ extension ClusterNode {
     /// Publishes the directives that have changed, or all of them if forced.
     mutating func publishDirectives(at now: Instant, force: Bool = false) {
         guard !isSilent else { return }
-        let needed = Mutant.keepsTopics.isActive ? NodeAttributes.firstProtocolVersion : orders.directives.firstVersion
+        let needed =
+            NodeMutant.keepsTopics.isActive ? NodeAttributes.firstProtocolVersion : orders.directives.firstVersion
         let versions = [
             ProtocolVersion.reboot, ProtocolVersion.restart, ProtocolVersion.standing, ProtocolVersion.evidence,
             ProtocolVersion.topic,
@@ -89,7 +90,7 @@ extension ClusterNode {
         for row in table.rows {
             guard let group = evidence.group(of: row) else { continue }
             missing += (group.voters + group.learners).filter { id in
-                if evidence.standing(of: id).isBrokerGone, !Mutant.confirmsOnlyAgents.isActive { return true }
+                if evidence.standing(of: id).isBrokerGone, !NodeMutant.confirmsOnlyAgents.isActive { return true }
                 return membership.member(id).map { $0.state == .left } ?? true
             }
         }

@@ -45,7 +45,7 @@ extension ClusterNode {
     /// A warning for each of the first few nodes that Muster has emptied and lost, and that the broker still counts.
     private func lingeringNodes(_ members: [MemberView], parts: [MemberID: PartitionPlaces.Part]) -> [Reason] {
         guard let polledBroker, polledBroker.isAnswering, let rules = polledBroker.look?.rules,
-            !Mutant.forgetsInSilence.isActive
+            !NodeMutant.forgetsInSilence.isActive
         else { return [] }
         var views: [MemberID: MemberView] = [:]
         for view in members { views[view.member.id] = view }

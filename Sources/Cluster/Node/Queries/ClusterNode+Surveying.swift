@@ -13,8 +13,8 @@ extension ClusterNode {
         for slot in 0..<membership.slotCount {
             guard let member = membership.member(at: slot), !membership.isRemoved(at: slot) else { continue }
             // The coordinator no longer counts it either.
-            let isGone = member.state == .dead || (member.state == .left && !Mutant.countsConfirmedLeavers.isActive)
-            if isGone, orders.directives.isConfirmed(member.id), !Mutant.countsConfirmedLosses.isActive { continue }
+            let isGone = member.state == .dead || (member.state == .left && !NodeMutant.countsConfirmedLeavers.isActive)
+            if isGone, orders.directives.isConfirmed(member.id), !NodeMutant.countsConfirmedLosses.isActive { continue }
             if member.state != .left {
                 count += 1
             } else if replication.state.hasFullReport(of: member.id) {
@@ -24,7 +24,7 @@ extension ClusterNode {
         // A stopped member counts while a group names it. That takes a scan, and matters only if nodes are short.
         let rows = replication.state.partitions.rows
         guard !stopped.isEmpty, rows.indices.contains(where: { rows[$0].replicationFactor > count }),
-            !Mutant.countsReplacedLeavers.isActive
+            !NodeMutant.countsReplacedLeavers.isActive
         else { return count + stopped.count }
         let evidence = nodeStandings
         let groups = rows.lazy.compactMap { evidence.group(of: $0) }

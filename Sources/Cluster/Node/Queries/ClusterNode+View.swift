@@ -63,7 +63,7 @@ extension ClusterNode {
 
     /// A plan may refuse groups that are whole again, or deleted. The next one waits until all has settled.
     private func dropOutdatedRefusals(in view: inout ClusterView) {
-        guard let refused = view.plan?.refused, !Mutant.showsOutdatedRefusals.isActive else { return }
+        guard let refused = view.plan?.refused, !NodeMutant.showsOutdatedRefusals.isActive else { return }
         let current = refused.filter { refusal in
             guard refusal.reason.rule == Coordinator.withoutMajorityRule else { return true }
             guard let standing = view.partition(refusal.partition)?.standing else { return false }

@@ -39,7 +39,7 @@ extension ClusterNode {
         var turn = rollTurn.flatMap { $0.token == roll.token ? $0 : nil } ?? RollTurn(token: roll.token, checkAt: now)
         turn.checkAt = now + RollTurn.interval
         let hasRestarted = verifyRestart(&turn, of: roll, at: now)
-        let isBelieved = Mutant.believesRestartCommands.isActive || Mutant.rollsBlindly.isActive
+        let isBelieved = NodeMutant.believesRestartCommands.isActive || NodeMutant.rollsBlindly.isActive
         if roll.isRestarted, host.stopStage != nil {
             // Whatever has restarted so far, the host is still to go down.
             requestStop(at: now)
@@ -88,8 +88,8 @@ extension ClusterNode {
     private func allows(_ roll: Roll, _ answer: StopAnswer) -> Bool {
         guard !roll.needsReboot || host.boot != nil else { return false }
         guard answer.isClear, roll.acceptsStalls || !answer.causesOutage else { return false }
-        guard !answer.worsensFault || Mutant.rollsWeakGroups.isActive else { return false }
-        guard !Mutant.rollsTogether.isActive else { return true }
+        guard !answer.worsensFault || NodeMutant.rollsWeakGroups.isActive else { return false }
+        guard !NodeMutant.rollsTogether.isActive else { return true }
         // Whatever the groups allow, a roll takes one node at a time. So no further agent may be missing.
         let missing = missing.count { id in membership.member(id).map { $0.state != .alive } ?? false }
         return answer.first == nil && earlierRestarts(of: roll.token).allSatisfy { missing <= $0.faults.missingMembers }
@@ -117,7 +117,7 @@ extension ClusterNode {
         let since = turn.restartedAt ?? now
         turn.restartedAt = since
         turn.state = .restarted
-        guard isBrokerWell(since: since, at: now) || Mutant.rollsBlindly.isActive else { return }
+        guard isBrokerWell(since: since, at: now) || NodeMutant.rollsBlindly.isActive else { return }
         endStopRequest(at: now)
         turn.state = .back
     }

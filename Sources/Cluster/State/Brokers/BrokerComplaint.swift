@@ -46,7 +46,7 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
 
     /// What the complaint keeps Muster from judging, as a noun phrase; nil if nothing.
     var unseen: String? {
-        guard !Mutant.stopsBesideTheUnseen.isActive else { return nil }
+        guard !StateMutant.stopsBesideTheUnseen.isActive else { return nil }
         return kind == .unseen ? text : kind == .otherCluster ? "the other cluster \(text)" : nil
     }
 
@@ -81,7 +81,7 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
 extension BrokerComplaint {
     /// One complaint about some subjects; nil if there are none.
     init?(_ kind: Kind, about subjects: [String], remedy: String? = nil) {
-        guard !subjects.isEmpty, !Mutant.ignoresAlarms.isActive else { return nil }
+        guard !subjects.isEmpty, !StateMutant.ignoresAlarms.isActive else { return nil }
         self.init(kind, text: NameList(subjects).text, remedy: remedy)
     }
 }
@@ -97,7 +97,7 @@ extension BrokerRules {
 
     /// The broker's command that clears one of the alarms.
     private var alarmRemedy: String? {
-        guard !Mutant.hidesAlarmRemedies.isActive else { return nil }
+        guard !StateMutant.hidesAlarmRemedies.isActive else { return nil }
         return remedies?.first { alarms.contains($0.kind) }?.command
     }
 }

@@ -25,7 +25,7 @@ struct UnmovedGroups: Codable {
             names.append(name)
         }
         let rest = own.count > names.count ? " and \(own.count - names.count) more" : ""
-        text = own.isEmpty || Mutant.leavesInSilence.isActive ? nil : names.joined(separator: ", ") + rest
+        text = own.isEmpty || StateMutant.leavesInSilence.isActive ? nil : names.joined(separator: ", ") + rest
         madeAt = now
     }
 

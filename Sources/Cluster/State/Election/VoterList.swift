@@ -43,7 +43,7 @@ struct VoterList: Hashable, Codable {
     /// - Parameter wanted: not read if this list is joint, because that change ends first.
     func step(towards wanted: [String]) -> VoterList {
         var next = self
-        if isJoint || Mutant.skipsTheJointList.isActive {
+        if isJoint || StateMutant.skipsTheJointList.isActive {
             (next.voters, next.others, next.isJoint) = (isJoint ? others : wanted, voters, false)
         } else {
             (next.others, next.isJoint) = (wanted, true)

@@ -41,7 +41,7 @@ public struct NodeAttributes: Hashable, Codable, Sendable {
     }
 
     /// Whether a report of its replicas is worth waiting for.
-    package var willReport: Bool { !isBrokerless || Mutant.waitsForNoBroker.isActive }
+    package var willReport: Bool { !isBrokerless || StateMutant.waitsForNoBroker.isActive }
 
     /// What its broker says about the node. Ignored in comparisons.
     package var facts: BrokerFacts {

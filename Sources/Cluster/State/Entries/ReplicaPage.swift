@@ -185,7 +185,7 @@ extension ReplicaReport: PageElement {
         let isGrowth =
             isCaughtUp && wantedReplicas == earlier.wantedReplicas && (traffic == nil) == (earlier.traffic == nil)
             && (bytes == 0) == (earlier.bytes == 0)
-        return isGrowth && !Mutant.tellsEveryGrowth.isActive ? .growth : .progress
+        return isGrowth && !StateMutant.tellsEveryGrowth.isActive ? .growth : .progress
     }
 
     fileprivate var moreFlags: UInt8 {

@@ -17,12 +17,12 @@ extension BrokerEvidence {
     func group(of row: ReplicaTable.Row) -> GroupConfiguration? {
         guard let group = row.newestGroup(isPresent: { standing(of: $0).isPresent }) else { return nil }
         guard !row.isDeclared, !row.holders.indices.contains(where: { isHeard($0, in: row) }),
-            !Mutant.remembersDeleted.isActive
+            !StateMutant.remembersDeleted.isActive
         else {
             return group
         }
         let isDenied = group.voters.contains { id in
-            Mutant.deletesTheSilent.isActive ? standing(of: id).isPresent : standing(of: id).knowsItsGroups
+            StateMutant.deletesTheSilent.isActive ? standing(of: id).isPresent : standing(of: id).knowsItsGroups
         }
         return isDenied ? nil : group
     }
@@ -47,7 +47,7 @@ extension BrokerEvidence {
     ///
     /// Agents look at different times. So for a moment others report a whole group that its leader's agent does not.
     func phase(of group: GroupConfiguration, _ row: ReplicaTable.Row) -> GroupPhase {
-        guard row.voting != .promoted, let leader = group.leader, !Mutant.alarmsAtChurn.isActive else {
+        guard row.voting != .promoted, let leader = group.leader, !StateMutant.alarmsAtChurn.isActive else {
             return .established
         }
         if let own = row.place(of: leader) {
@@ -62,8 +62,9 @@ extension BrokerEvidence {
             if report.peers?.isEmpty == false { return true }
             // The leader changes at the end of a move, and the new member's last report may be from its copy.
             let isMoving =
-                report.group.voters.count > report.wantedReplicas ?? .max && !Mutant.alarmsAtEndedMoves.isActive
-            let isOutdated = (isMoving || report.group.voters != group.voters) && !Mutant.alarmsAtFreshLeaders.isActive
+                report.group.voters.count > report.wantedReplicas ?? .max && !StateMutant.alarmsAtEndedMoves.isActive
+            let isOutdated =
+                (isMoving || report.group.voters != group.voters) && !StateMutant.alarmsAtFreshLeaders.isActive
             return !report.isCaughtUp && !isOutdated
         }
         return hasBadNews ? .established : .comingOrGoing
@@ -105,7 +106,7 @@ extension BrokerEvidence {
     func leaderVerdict(on id: MemberID, in group: GroupConfiguration, _ row: ReplicaTable.Row)
         -> ReplicaCondition?
     {
-        guard !Mutant.ignoresLeaders.isActive else { return nil }
+        guard !StateMutant.ignoresLeaders.isActive else { return nil }
         var own: ReplicaCondition??
         var relayed: ReplicaCondition?
         for place in row.holders.indices {
@@ -126,7 +127,7 @@ extension BrokerEvidence {
 
     /// The report of an earlier run is kept until there is a new one. But the broker may not be up yet.
     private func isCurrent(_ version: UInt64, _ node: NodeStanding) -> Bool {
-        version >= node.firstVersion || Mutant.believesFormerReports.isActive
+        version >= node.firstVersion || StateMutant.believesFormerReports.isActive
     }
 }
 

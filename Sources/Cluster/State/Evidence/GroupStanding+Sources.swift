@@ -72,7 +72,7 @@ extension Look.Group {
         }
         return GroupStanding(
             voters: voters, leader: leader, replicationFactor: wants, voting: voting,
-            minInSync: Mutant.ignoresMinimums.isActive ? nil : needs)
+            minInSync: StateMutant.ignoresMinimums.isActive ? nil : needs)
     }
 }
 

@@ -59,7 +59,7 @@ struct NodeStanding: Hashable, Codable {
         assert(state != .cutOff && state != .unasked, "the contact is noted once")
         switch (state, contact) {
         case (.serving, .unreached): state = .cutOff
-        case (.down, .reached) where !Mutant.takesAdaptersForBrokers.isActive: state = .unasked
+        case (.down, .reached) where !StateMutant.takesAdaptersForBrokers.isActive: state = .unasked
         default: break
         }
     }
@@ -78,9 +78,9 @@ struct NodeStanding: Hashable, Codable {
 
     /// Whether its broker can take a replica or a lead.
     var canTake: Bool {
-        guard !Mutant.takesAgentsForBrokers.isActive else { return isPresent }
+        guard !StateMutant.takesAgentsForBrokers.isActive else { return isPresent }
         guard state == .serving, !isAlarmed else { return false }
-        return !isDeaf || Mutant.fillsTheDeaf.isActive
+        return !isDeaf || StateMutant.fillsTheDeaf.isActive
     }
 
     /// The best that any of its replicas can be, whatever a report or a look says.

@@ -21,8 +21,8 @@ package struct Resize: Hashable, Codable, Sendable {
 
     /// Whether it may change a partition. Others may have created or grown that since the order was checked.
     func mayChange(_ topic: String, factor: Int, minInSync: Int?) -> Bool {
-        guard factor > replicas, !Mutant.lowersUnasked.isActive else { return true }
-        guard !sweepsUp(topic) || Mutant.lowersInternalTopics.isActive else { return false }
+        guard factor > replicas, !StateMutant.lowersUnasked.isActive else { return true }
+        guard !sweepsUp(topic) || StateMutant.lowersInternalTopics.isActive else { return false }
         return mayLower && minInSync ?? 0 <= replicas
     }
 }

@@ -70,7 +70,7 @@ extension Roll {
 extension DirectiveEntry {
     /// Whether it is a turn whose command has not renewed it in time.
     func isLapsed(at now: Instant) -> Bool {
-        roll != nil && age(at: now) >= Roll.lease && !Mutant.rollsForEver.isActive
+        roll != nil && age(at: now) >= Roll.lease && !StateMutant.rollsForEver.isActive
     }
 }
 
@@ -84,7 +84,7 @@ extension DirectiveRegister {
     func maintenanceEnd(of node: String, at now: Instant) -> Instant? {
         let end = window(of: node, at: now).map { now + ($0.remaining(at: now) ?? 0) }
         guard let turn = active(.roll), turn.roll?.node == node, turn.age(at: now) < Roll.lease,
-            !Mutant.rebuildsRolledBrokers.isActive
+            !StateMutant.rebuildsRolledBrokers.isActive
         else { return end }
         return max(end ?? now, now + (Roll.lease - turn.age(at: now)))
     }

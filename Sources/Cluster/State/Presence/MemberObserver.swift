@@ -171,7 +171,7 @@ struct MemberObserver: ~Copyable {
     mutating func restore(_ remembered: [UInt8], observations: [Observation], into state: inout ReplicatedState) {
         guard isVoter else { return }
         memory = VoterMemory(restored: remembered, into: &state)
-        if !Mutant.forgetsAbsences.isActive { memory.former = observations }
+        if !StateMutant.forgetsAbsences.isActive { memory.former = observations }
         voterObservations.remember(memory.members)
     }
 

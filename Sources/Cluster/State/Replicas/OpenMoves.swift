@@ -28,10 +28,10 @@ struct OpenMoves: Codable {
         entries.removeAll { entry in
             let voters = report(entry.partition)?.group.voters ?? []
             guard !voters.contains(where: entry.joiners.contains) else { return voters.count <= entry.goal.count }
-            return entry.until.map { $0 <= now } ?? false || Mutant.forgetsLateJoiners.isActive
+            return entry.until.map { $0 <= now } ?? false || StateMutant.forgetsLateJoiners.isActive
         }
         var hasChanged = entries.count != count
-        for step in steps where !Mutant.leavesHalfMoves.isActive {
+        for step in steps where !StateMutant.leavesHalfMoves.isActive {
             guard let goal = step.goal?.voters, step.expectedVoters.count >= goal.count,
                 let joiner = step.extraVoter(voting: report(step.partition)?.voting)
             else { continue }

@@ -74,7 +74,9 @@ public struct ReplicaReport: Hashable, Codable, Sendable {
     }
 
     /// Whether the broker has said which members are in sync.
-    var tellsInSync: Bool { !inSync.isEmpty || (hasNoneInSync == true && !Mutant.forgetsOmittedFollowers.isActive) }
+    var tellsInSync: Bool {
+        !inSync.isEmpty || (hasNoneInSync == true && !StateMutant.forgetsOmittedFollowers.isActive)
+    }
 
     /// Creates a report.
     public init(partition: PartitionID, group: GroupConfiguration, bytes: UInt64, totalBytes: UInt64, isCaughtUp: Bool)

@@ -45,7 +45,7 @@ struct TrafficMeter: Codable {
         let own = place < items.count && items[place].partition == report.partition ? items[place].average.rate : nil
         var labelled = report
         labelled.written = nil
-        labelled.traffic = own ?? (Mutant.forgetsTraffic.isActive ? nil : table.row(of: report.partition)?.traffic)
+        labelled.traffic = own ?? (StateMutant.forgetsTraffic.isActive ? nil : table.row(of: report.partition)?.traffic)
         return labelled
     }
 
@@ -65,7 +65,7 @@ struct TrafficMeter: Codable {
         }
         for index in items.indices {
             if items[index].average.rate == nil, let rate = table.row(of: items[index].partition)?.traffic,
-                !Mutant.forgetsTraffic.isActive
+                !StateMutant.forgetsTraffic.isActive
             {
                 items[index].average = WriteAverage(rate: rate, span: Self.borrowedSpan)
             }

@@ -46,7 +46,7 @@ package struct WriteAverage: Hashable, Codable, Sendable {
         guard isTimed || time >= Self.longestPause else { return }
         bytes += min(written - former, Self.largestRate / 1_000 * milliseconds)
         span += milliseconds
-        let memory = Mutant.followsEverySample.isActive ? Self.youngest : Self.memory
+        let memory = StateMutant.followsEverySample.isActive ? Self.youngest : Self.memory
         if span > memory {
             bytes = span.dividingFullWidth(bytes.multipliedFullWidth(by: memory)).quotient
             span = memory

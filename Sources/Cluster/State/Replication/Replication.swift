@@ -165,7 +165,7 @@ struct Replication: ~Copyable {
         var news: [StateEntry] = []
         for page in hosted.publish(into: &state, among: broadcast.listeners + 1, at: now, force: force) {
             // The next counters make up for a lost page.
-            let isBroadcast = !page.isNews && broadcast.isPossible && !Mutant.gossipsCounters.isActive
+            let isBroadcast = !page.isNews && broadcast.isPossible && !StateMutant.gossipsCounters.isActive
             if !isBroadcast || !broadcast.add(page.entry.key, at: now) { news.append(page.entry) }
         }
         tell(own: news, at: now)
@@ -277,7 +277,7 @@ struct Replication: ~Copyable {
     mutating func noteJoiners(
         _ events: ArraySlice<MembershipEvent>, toldBy informant: MemberID, isJoin: Bool, at now: Instant
     ) {
-        guard publishesAttributes, !Mutant.asksNobody.isActive else { return }
+        guard publishesAttributes, !StateMutant.asksNobody.isActive else { return }
         for event in events where event.kind == .joined && !state.hasAttributes(of: event.member.id) {
             joiners.add(event.member.id, toldBy: informant, isGuest: isJoin, interval: gossipInterval, at: now)
         }

@@ -175,7 +175,8 @@ extension ReplicaTable.Row {
     /// How many replicas the partition should have. A broker may want more of them than there are nodes: then each node
     /// should have one.
     func replicationFactor(among nodes: Int) -> Int {
-        isDeclared || Mutant.wantsTheImpossible.isActive ? replicationFactor : min(replicationFactor, max(1, nodes))
+        isDeclared || StateMutant.wantsTheImpossible.isActive
+            ? replicationFactor : min(replicationFactor, max(1, nodes))
     }
 }
 

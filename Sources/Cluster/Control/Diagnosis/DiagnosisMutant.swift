@@ -1,0 +1,123 @@
+import SWIM
+
+/// The seeded bugs in the judgement of nodes, partitions, operations and stops.
+enum DiagnosisMutant: String, Mutant {
+    /// Plans go on, however many members are missing at once.
+    case noBrakes = "no-brakes"
+    /// The replicas of a dead node are replaced at once.
+    case recoversAtOnce = "recovers-at-once"
+    /// A replica counts as lost as soon as one report lacks it.
+    case silenceMeansLoss = "silence-means-loss"
+    /// The replicas of a node that is being replaced go to any node but its successor.
+    case ignoresSuccessors = "ignores-successors"
+    /// A coordinator goes on without a majority.
+    case noQuorumNeeded = "no-quorum-needed"
+    /// Plans are made while a member is suspected.
+    case plansAmidSuspicions = "plans-amid-suspicions"
+    /// When a mass loss seems to be over, plans go on at once.
+    case forgetsStorms = "forgets-storms"
+    /// Plans wait for ever while members keep changing.
+    case endlessPatience = "endless-patience"
+    /// Members that were lost long ago count together with those that are lost now.
+    case countsOldLosses = "counts-old-losses"
+    /// A node that left for a moment keeps the lead, however long it stays away.
+    case waitsForStopped = "waits-for-stopped"
+    /// A member gets the lead back right after its group has elected another leader.
+    case overrulesElections = "overrules-elections"
+    /// An unknown member counts as missing if a single broker names it.
+    case countsStrangers = "counts-strangers"
+    /// Members that come and go get replicas like any others.
+    case trustsFlapping = "trusts-flapping"
+    /// A lost replica is to be copied although no member of its group is there.
+    case copiesFromTheAway = "copies-from-the-away"
+    /// Changes that a broker makes by itself are undone.
+    case fightsBrokers = "fights-brokers"
+    /// Groups that need no votes are changed only while a majority is there.
+    case wantsMajorities = "wants-majorities"
+    /// Leaders are balanced by the members that lead for the moment, not by the preferred ones.
+    case evensOutStandIns = "evens-out-stand-ins"
+    /// A broker that is drained gets leaders and replicas.
+    case ignoresDrainedBrokers = "ignores-drained-brokers"
+    /// Nodes are drained although some of their replicas have no other place.
+    case emptiesRegardless = "empties-regardless"
+    /// A new coordinator waits for members that were removed.
+    case expectsRemoved = "expects-removed"
+    /// A node stops although a partition has no majority in sync without it.
+    case stopsWithoutMajority = "stops-without-majority"
+    /// If all voters of a group are about to stop, the leader keeps the lead to the end.
+    case leadsToTheEnd = "leads-to-the-end"
+    /// A partition that was created twice is changed like any other.
+    case mergesIncarnations = "merges-incarnations"
+    /// A move waits for a member whose broker died while it copied.
+    case waitsForDeadTargets = "waits-for-dead-targets"
+    /// A change is given up at once because a member is gone that stays and holds everything.
+    case abandonsTheComplete = "abandons-the-complete"
+    /// A change that waits for a dead broker is replaced by one to all members that hold everything, which the broker refuses.
+    case fallsBackToTooMany = "falls-back-to-too-many"
+    /// Replicas of a dead member are placed elsewhere before the coordinator has looked for further deaths.
+    case plansWhileProbesFail = "plans-while-probes-fail"
+    /// Groups that Muster does not see or does not report count as fine.
+    case takesSilenceForHealth = "takes-silence-for-health"
+    /// Voters beyond the wanted number do not count for the majority that a stop must keep.
+    case overlooksAbsentVoters = "overlooks-absent-voters"
+    /// A replica that is larger than its broker says is copied to the same full disk again and again.
+    case refillsDisks = "refills-disks"
+    /// A node can stop although the broker's own quorum needs all its members.
+    case stopsTheLastQuorum = "stops-the-last-quorum"
+    /// The coordinator's own `placement.act` counts, whatever the other voters say.
+    case actsByItsOwnSetting = "acts-by-its-own-setting"
+    /// Topics that are left out of balancing are balanced.
+    case balancesEveryTopic = "balances-every-topic"
+    /// A node's rate falls for a follower that is throttled together with a copy.
+    case yieldsToTheThrottled = "yields-to-the-throttled"
+    /// A broker that runs on after its agent has left for good counts as dead.
+    case buriesRunningBrokers = "buries-running-brokers"
+    /// A Pod's broker stops although its agent knows that a group needs it.
+    case podsStopDespiteHarm = "pods-stop-despite-harm"
+    /// A Pod's broker waits for an agent that does not answer.
+    case podsWaitForTheUnknown = "pods-wait-for-the-unknown"
+    /// A broker counts as well before its restarted agent has looked at it.
+    case trustsRestartedAgents = "trusts-restarted-agents"
+    /// A broker loses its leaders because its own look is late.
+    case relievesTheLate = "relieves-the-late"
+    /// A leader that has to hand over keeps a group whose other members were voted out.
+    case waitsOutDefeats = "waits-out-defeats"
+    /// Replicas that a reassignment is adding raise the number that a stop must leave in sync.
+    case countsJoinersForStops = "counts-joiners-for-stops"
+    /// A host with a scheduled shutdown counts as staying up.
+    case ignoresScheduledShutdowns = "ignores-scheduled-shutdowns"
+    /// A roll waits for the end of a fault that is older than the roll.
+    case rollsOnlyInHealth = "rolls-only-in-health"
+    /// A roll goes on although a fault has appeared since it began.
+    case rollsPastNewFaults = "rolls-past-new-faults"
+    /// A node may stop unasked although a group of two then refuses writes.
+    case stopsPairs = "stops-pairs"
+    /// A node may stop unasked although only its memory holds a group.
+    case stopsMemories = "stops-memories"
+    /// The preflight passes an operation whose copies stop writes.
+    case operationsStopWrites = "operations-stop-writes"
+    /// `status` does not warn that the loss of one rack would stop writes.
+    case ignoresCriticalRacks = "ignores-critical-racks"
+    /// `status` recommends commands that `placement.act: never` refuses.
+    case recommendsRefusedCommands = "recommends-refused-commands"
+    /// A copy to a broker without an agent is given up, although the leader reaches that broker.
+    case losesReachedTargets = "loses-reached-targets"
+    /// A broker that is down and holds nothing any more counts towards a mass failure.
+    case countsReplacedBrokers = "counts-replaced-brokers"
+    /// A diagnosis is not made again when one of its nodes changes.
+    case keepsDiagnosesOfChangedNodes = "keeps-diagnoses-of-changed-nodes"
+    /// A diagnosis is not made again at its deadline.
+    case missesDeadlines = "misses-deadlines"
+    /// The delay for an unreported replica begins again whenever its node's reports are incomplete for a moment.
+    case restartsLossDelays = "restarts-loss-delays"
+    /// A drained broker hands over the leadership of a small partition just before the reassignment changes it again.
+    case changesLeadersTwice = "changes-leaders-twice"
+    /// A dead node without replicas counts for `status`, but not for the planner.
+    case overlooksEmptyDead = "overlooks-empty-dead"
+    /// A confirmed loss of a broker is void once its agent dies, too.
+    case voidsConfirmedLosses = "voids-confirmed-losses"
+    /// `status` recommends confirming the loss of a broker that the local agent knows to run.
+    case confirmsRunningBrokers = "confirms-running-brokers"
+    /// `status` recommends confirming the loss of a member that is only suspect.
+    case confirmsSuspects = "confirms-suspects"
+}
