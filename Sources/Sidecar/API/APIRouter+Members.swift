@@ -19,7 +19,7 @@ extension APIRouter {
             let isForced = overrides.contains(.force)
             try await check(.remove(node: name, isForced: isForced), despite: overrides)
             if let objection = await queries.source.remove(name, isForced: isForced) {
-                guard objection.rule == "unknown-node" else {
+                guard ObjectionCode(of: objection) == .unknownNode else {
                     throw Problem(type: objection.rule, title: "not removed", status: 409, detail: objection.text)
                 }
                 // This throws an error that suggests a similar name, if there is no such member.

@@ -60,7 +60,7 @@ extension APIRouter {
                 "operation refused",
                 metadata: ["event": "directive-refused", "directive": "\(order.summary)", "rule": "\(objection.rule)"])
             throw Problem(
-                type: objection.rule, title: "refused", status: objection.rule == "not-serving" ? 503 : 409,
+                type: objection.rule, title: "refused", status: ObjectionCode(of: objection) == .notServing ? 503 : 409,
                 detail: objection.text)
         }
         if !isRenewal {

@@ -42,7 +42,7 @@ extension APIRouter {
 
     private static func problem(_ objection: Reason) -> Problem {
         Problem(
-            type: objection.rule, title: "refused", status: objection.rule == "unknown-topic" ? 404 : 409,
+            type: objection.rule, title: "refused", status: ObjectionCode(of: objection) == .unknownTopic ? 404 : 409,
             detail: objection.text)
     }
 }

@@ -52,11 +52,11 @@ extension AgentQueries {
     func ownFaults(_ view: ClusterView, _ statistics: NodeStatistics) -> [ClusterFault] {
         var faults: [ClusterFault] = []
         let readiness = readiness(view, statistics)
-        if !readiness.ready { faults.append(ClusterFault(.agent, "not-ready", readiness.reason ?? "")) }
+        if !readiness.ready { faults.append(.notReady(readiness.reason ?? "")) }
         if let record = broker?.record(isDetailed: false), record.state != .reporting {
-            faults.append(ClusterFault(.agent, "broker-not-reporting", record.trouble ?? ""))
+            faults.append(.brokerNotReporting(record.trouble ?? ""))
         }
-        return faults + (broker?.unmanaged ?? []).map { ClusterFault(.plan, "cannot-place", RefusalText.line($0)) }
+        return faults + (broker?.unmanaged ?? []).map { ClusterFault.cannotPlace(RefusalText.line($0)) }
     }
 
     /// All conditions of readiness. An unknown condition counts as not met.

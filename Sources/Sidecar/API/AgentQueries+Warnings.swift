@@ -84,7 +84,7 @@ extension AgentQueries {
             view, remedies: view.remedies(for: health), name: AgentQueries.names(view))
         coordination.voters = voters
         if !view.voters.isEmpty { coordination.spareVoters = VoterStanding(view).spare }
-        if let index = coordination.holds.firstIndex(where: { $0.rule == "no-quorum" }),
+        if let index = coordination.holds.firstIndex(where: { $0.rule == HoldCode.noQuorum.rawValue }),
             let strangers = AgentQueries.strangers(in: view)
         {
             coordination.holds[index].text += "; " + strangers
@@ -94,7 +94,8 @@ extension AgentQueries {
 
     /// A warning about voters that may be misspelt, if there is a majority nevertheless.
     static func warnings(ofVotersIn view: ClusterView, holds: [HoldRecord]) -> [ReasonRecord] {
-        guard !holds.contains(where: { $0.rule == "no-quorum" }), let strangers = strangers(in: view) else {
+        guard !holds.contains(where: { $0.rule == HoldCode.noQuorum.rawValue }), let strangers = strangers(in: view)
+        else {
             return []
         }
         return [ReasonRecord(rule: "unknown-voter", text: strangers)]

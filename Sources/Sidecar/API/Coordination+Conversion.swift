@@ -94,16 +94,18 @@ extension Status.Moves {
 }
 
 extension PlanRecord.Move {
-    fileprivate var isRefused: Bool { wait?.rule == PlanView.MoveView.refusedRule }
+    private var waitCode: WaitCode? { wait.flatMap { WaitCode(rawValue: $0.rule) } }
+
+    fileprivate var isRefused: Bool { waitCode == .brokerRefuses }
 
     /// Whether it waits for something that takes an unknown time, unless other moves bring it about.
     fileprivate var isDeferred: Bool {
-        ["recovery-first", "broker-limit", "leader-first", "superseded"].contains(wait?.rule)
+        [.recoveryFirst, .brokerLimit, .leaderFirst, .superseded].contains(waitCode)
     }
 
     /// Why it copies nothing, and is not about to; nil if it only waits for its turn.
     fileprivate var obstacle: ReasonRecord? {
-        if let wait, PlanView.MoveView.blockingRules.contains(wait.rule) { return wait }
+        if let wait, waitCode?.isBlocking == true { return wait }
         guard idleSeconds > 0 else { return nil }
         return ReasonRecord(rule: "no-progress", text: "it is making no progress; see 'muster plan show'")
     }

@@ -132,7 +132,7 @@ extension ClusterView {
     /// Whether something waits for the return of a member. Nothing waits for a member that an operator has removed.
     fileprivate func awaits(_ member: SWIM.Member) -> Bool {
         coordination.holds.contains { hold in
-            hold.subject == .node(member.name) || hold.subject == .cluster && hold.rule != "stabilizing"
+            hold.subject == .node(member.name) || hold.subject == .cluster && hold.code != .stabilizing
         }
     }
 }

@@ -18,7 +18,7 @@ struct NamedCauses {
             case .partition(let partition): partitions.insert(partition)
             }
         }
-        for fault in ClusterHealth(view).faults { nodes.formUnion(fault.nodes) }
+        for fault in ClusterHealth(view).faults { nodes.formUnion(fault.nodeNames) }
         partitions.formUnion(view.plan?.refused.map(\.partition) ?? [])
         for move in view.plan?.moves ?? [] {
             let isUnderWay = !isLasting && move.state != .done && move.state != .waiting

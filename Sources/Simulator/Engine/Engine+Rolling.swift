@@ -61,7 +61,7 @@ extension Engine {
                 roll.conductor.noteGiven(at: elapsed)
                 return true
             }
-            guard refusal.rule != "not-serving" else { return true }
+            guard ObjectionCode(of: refusal) != .notServing else { return true }
             observer.evidence.add(.objections)
         case .restart:
             startCommand(of: &roll)

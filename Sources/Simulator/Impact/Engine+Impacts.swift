@@ -47,7 +47,7 @@ extension Engine {
         case .brokerCrash, .brokerFault:
             guard now.isMultiple(of: Engine.second), now - record.at < Engine.askingTime, let agent = operatorsAgent
             else { return false }
-            let named = ClusterHealth(view(of: agent)).faults.flatMap(\.nodes)
+            let named = ClusterHealth(view(of: agent)).faults.flatMap(\.nodeNames)
             return record.nodes.allSatisfy { named.contains(hosts[$0].name) }
         default:
             // A node that is cut off declares the others dead, which is no detection.

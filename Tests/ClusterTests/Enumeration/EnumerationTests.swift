@@ -42,7 +42,7 @@ import Testing
         guard !end.replicas.contains(where: { $0.state == .behind }) else { return nil }
         let open = coordinator.target.goals.filter { !$0.isOver }
         let waits = open.compactMap { $0.wait?.reason(coordinator.situation.roster).rule }
-        if waits.count(where: PlanView.MoveView.blockingRules.contains) < open.count {
+        if waits.count(where: { WaitCode(rawValue: $0)?.isBlocking == true }) < open.count {
             return "it says repairing: \(end)"
         }
         guard end.inSync < start.factor else { return nil }

@@ -10,8 +10,8 @@ struct ChangeCheck {
         /// Whether gossip that is on its way will end it. The step's target is not to blame then.
         var isPassing: Bool
 
-        init(_ rule: String, _ text: String, isPassing: Bool = false) {
-            (reason, self.isPassing) = (Reason(rule: rule, text: text), isPassing)
+        init(_ code: StepObjectionCode, _ text: String, isPassing: Bool = false) {
+            (reason, self.isPassing) = (code.reason(text), isPassing)
         }
     }
 
@@ -28,7 +28,7 @@ struct ChangeCheck {
         var next = try next()
         if next.isDone(in: group) { return nil }
         guard let goal = step.goal else {
-            throw Objection("goal-unknown", "the planned replicas are not known yet")
+            throw Objection(.goalUnknown, "the planned replicas are not known yet")
         }
         try checkConfiguration(for: next)
         try checkOrder(of: goal)
@@ -57,14 +57,14 @@ struct ChangeCheck {
         case .addLearner(let member): return .add(try name(of: member))
         case .demote(let member), .removeLearner(let member): return .drop(try name(of: member))
         case .transferLeader(let member): return .lead(try name(of: member))
-        case .create: throw Objection("exists", "with this broker, only applications create partitions")
-        case .promote: throw Objection("wrong-role", "with this broker, new replicas vote immediately")
+        case .create: throw Objection(.exists, "with this broker, only applications create partitions")
+        case .promote: throw Objection(.wrongRole, "with this broker, new replicas vote immediately")
         }
     }
 
     private func name(of id: MemberID) throws(Objection) -> String {
         guard let name = names.name(of: id) else {
-            throw Objection("unknown-broker", "the broker name of \(id) is not known yet")
+            throw Objection(.unknownBroker, "the broker name of \(id) is not known yet")
         }
         return name
     }
@@ -100,14 +100,14 @@ struct ChangeCheck {
         else {
             // The leader's own report corrects a step that was made from an old one.
             throw Objection(
-                "other-configuration", "the partition has changed since this step was planned", isPassing: index != nil)
+                .otherConfiguration, "the partition has changed since this step was planned", isPassing: index != nil)
         }
         guard group.leader != heading.node, !AdapterMutant.actsForOtherLeaders.isActive else { return }
         // If the leader's agent is missing, the coordinator chooses another agent for the group.
         let isUnspoken = group.leader.map { !node($0).isPresent } ?? false
         guard next == .lead(heading.node) || isUnspoken else {
             throw Objection(
-                "not-leader", "the local broker is not the leader", isPassing: group.leader != nil)
+                .notLeader, "the local broker is not the leader", isPassing: group.leader != nil)
         }
     }
 
@@ -116,7 +116,7 @@ struct ChangeCheck {
         guard cluster.table.followsBrokers, group.voting == .none, group.becomes == nil, orderedReplicas == nil,
             goal.voters.count != group.wants, !AdapterMutant.outrunsResizes.isActive
         else { return }
-        throw Objection("order-unknown", "no request for \(goal.voters.count) replicas has arrived", isPassing: true)
+        throw Objection(.orderUnknown, "no request for \(goal.voters.count) replicas has arrived", isPassing: true)
     }
 
     /// Whether the broker's own change has to be stopped first. It stands unless the coordinator takes it back, or
@@ -128,52 +128,52 @@ struct ChangeCheck {
         }
         let members = becomes.joined(separator: ", ")
         guard isTakenBack || isStuck || AdapterMutant.overridesBrokersChanges.isActive else {
-            throw Objection("change-in-flight", "the broker is already reassigning it to \(members)")
+            throw Objection(.changeInFlight, "the broker is already reassigning it to \(members)")
         }
         // Other adapters replace a change that cannot end by the next one.
         guard heading.cancels || isStuck || AdapterMutant.hidesLackOfCancel.isActive else {
             throw Objection(
-                "cannot-cancel", "its adapter cannot cancel the reassignment to \(members), so the copy continues")
+                .cannotCancel, "its adapter cannot cancel the reassignment to \(members), so the copy continues")
         }
         return heading.cancels
     }
 
     private func checkAdding(_ name: String) throws(Objection) {
         guard node(name).canTake || AdapterMutant.addsTheUnfit.isActive else {
-            throw Objection("target-unfit", "\(name) cannot take a replica now")
+            throw Objection(.targetUnfit, "\(name) cannot take a replica now")
         }
         // A new member counts for the majority before it has any data.
         let isWhole = standing.inSync == group.members.count
         guard isWhole || standing.adding(name).canDecide || AdapterMutant.addsBesideLaggards.isActive
-        else { throw Objection("no-quorum", "too few replicas are in sync for a quorum with \(name)") }
+        else { throw Objection(.noQuorum, "too few replicas are in sync for a quorum with \(name)") }
     }
 
     private func checkDropping(_ name: String) throws(Objection) {
         guard name != group.leader || AdapterMutant.dropsTheLeader.isActive else {
-            throw Objection("leader-keeps-its-vote", "leadership must move first")
+            throw Objection(.leaderKeepsItsVote, "leadership must move first")
         }
         let rest = standing.dropping(name)
         guard rest.canDecide || AdapterMutant.dropsTheMajority.isActive else {
-            throw Objection("no-quorum", "too few other replicas are in sync")
+            throw Objection(.noQuorum, "too few other replicas are in sync")
         }
         let wanted =
             orderedReplicas ?? cluster.table.row(of: group.partition)?.replicationFactor(among: cluster.nodeCount) ?? 0
         guard !holdsEverything(name) || rest.inSync >= wanted || AdapterMutant.dropsTheComplete.isActive else {
-            throw Objection("not-caught-up", "\(name) is in sync, and its replacement is not yet")
+            throw Objection(.notCaughtUp, "\(name) is in sync, and its replacement is not yet")
         }
     }
 
     private func checkLeading(_ name: String) throws(Objection) {
         guard (standing[name] == .inSync && node(name).state != .unasked) || AdapterMutant.leadsToTheUnheard.isActive
         else {
-            throw Objection("not-caught-up", "\(name) is not in sync")
+            throw Objection(.notCaughtUp, "\(name) is not in sync")
         }
         // The leader's agent is missing or restarting, but its broker is healthy. Otherwise the group would elect.
         guard let leader = group.leader, leader != heading.node, !AdapterMutant.unseatsTheAgentless.isActive else {
             return
         }
         if holdsEverything(leader), !node(leader).isBrokerGone, !isMeantToGo(leader) {
-            throw Objection("leader-present", "\(leader) is the leader and is healthy")
+            throw Objection(.leaderPresent, "\(leader) is the leader and is healthy")
         }
     }
 

@@ -40,14 +40,14 @@ extension PolledBroker {
     ) -> Turn.Outcome {
         guard let place else {
             return .refused(
-                Reason(rule: "no-group", text: "the broker has no such partition, and only applications create them"))
+                StepObjectionCode.noGroup.reason("the broker has no such partition, and only applications create them"))
         }
         unsettled.include(place)
         do throws(ChangeCheck.Objection) {
             guard step.epoch >= epoch || AdapterMutant.obeysFormerCoordinators.isActive else {
                 // The next report tells the coordinator the higher epoch.
                 noteEpoch(at: place)
-                throw ChangeCheck.Objection("lower-epoch", "epoch \(step.epoch) is below \(epoch)")
+                throw ChangeCheck.Objection(.lowerEpoch, "epoch \(step.epoch) is below \(epoch)")
             }
             let check = ChangeCheck(
                 step: step, group: look.groups[place], heading: look.heading,

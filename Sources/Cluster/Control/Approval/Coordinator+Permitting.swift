@@ -26,7 +26,7 @@ extension Coordinator {
             guard let entry = situation.roster.id(named: backfill.node).flatMap({ situation.roster[$0] }),
                 !balancesFreely
             else {
-                if hasPlanned { end(record, "void", "the node is gone, or is rebalanced like any other") }
+                if hasPlanned { end(record, .void, "the node is gone, or is rebalanced like any other") }
                 continue
             }
             if entry.isPresent, situation.node(for: entry)?.state == .up, !situation.isContested {
@@ -81,7 +81,7 @@ extension Coordinator {
             && !PlanningMutant.endsBackfillsEarly.isActive
         for backfill in basis.permissions.backfills where !(isPostponed && backfill.isForReplicas) {
             guard let record = situation.directives.active(.backfill(backfill.node)) else { continue }
-            end(record, "done", "\(backfill.node) has its share")
+            end(record, .done, "\(backfill.node) has its share")
         }
         return plan
     }
@@ -136,11 +136,11 @@ extension Coordinator {
 
     /// No moves, and a refusal for each that a repair or an order needs.
     private mutating func watchedPlan() throws(PlacementError) -> Plan {
-        if let record = situation.directives.active(.approval) { end(record, "void", "placement.act is never") }
+        if let record = situation.directives.active(.approval) { end(record, .void, "placement.act is never") }
         try propose()
         var plan = try plan(basis, for: [.recover, .drain])
         plan.refused += plan.moves.map {
-            Refusal($0.partition, "act-never", "placement.act is never, so nothing moves")
+            Refusal($0.partition, .actNever, "placement.act is never, so nothing moves")
         }
         return plan.keeping([])
     }

@@ -55,7 +55,7 @@ extension Coordinator {
         let later = [situation.directives.active(.cancellation(nil)), situation.directives.active(.flow)].compactMap(
             \.self)
         guard later.contains(where: { $0.directive != .pause && $0.isNewer(than: record) }) else { return }
-        end(record, "void", "the moves were cancelled or rolled back")
+        end(record, .void, "the moves were cancelled or rolled back")
     }
 
     /// The previous coordinator's balancing is what an approval in force covers.
@@ -74,7 +74,7 @@ extension Coordinator {
 
     mutating func withdrawApproval(because text: String) {
         approvals = ApprovalState()
-        if let record = situation.directives.active(.approval) { end(record, "void", text) }
+        if let record = situation.directives.active(.approval) { end(record, .void, text) }
     }
 
     /// The approved moves that can be made now. Ends an approval that is void or used up.
@@ -86,12 +86,12 @@ extension Coordinator {
             return []
         }
         guard approval.circumstances == circumstances || PlanningMutant.approvesForEver.isActive else {
-            end(record, "void", "the nodes or the settings have changed since the proposal")
+            end(record, .void, "the nodes or the settings have changed since the proposal")
             return []
         }
         if approvals.begun?.isCopy(of: record) != true {
             guard let proposal = approvals.proposal, proposal.summary.id == approval.proposal else {
-                if isSettled { end(record, "void", "the cluster has changed, so the proposal is out of date") }
+                if isSettled { end(record, .void, "the cluster has changed, so the proposal is out of date") }
                 return []
             }
             (approvals.begun, approvals.approved) = (record, proposal.changes)
@@ -105,7 +105,7 @@ extension Coordinator {
             return isAdoptable(move) && takers.allSatisfy(present.contains)
         }
         let fitting = moves.count - basis.rooms.misfits(among: moves).count
-        if fitting > 0 { approvals.proposal = nil } else if isSettled { end(record, "done", "its moves have finished") }
+        if fitting > 0 { approvals.proposal = nil } else if isSettled { end(record, .done, "its moves have finished") }
         return moves
     }
 }

@@ -11,7 +11,7 @@ extension Coordinator {
             guard let entry = situation.roster.id(named: name).flatMap({ situation.roster[$0] }),
                 !situation.isGivenUp(entry), situation.directives.emptying(of: name) == nil
             else {
-                if hasPlanned { end(record, "void", "the node is gone, or is being drained") }
+                if hasPlanned { end(record, .void, "the node is gone, or is being drained") }
                 continue
             }
             let isBack =
@@ -52,7 +52,7 @@ extension Coordinator {
             let possible = returns.filter { !moving.contains($0.partition) && active[$0.partition] == nil }
             plan.moves += possible
             if returns.isEmpty, !formerlyLed.contains(where: { active[$0.id] != nil }) {
-                for record in own { end(record, "done", "\(name) has its leaders back") }
+                for record in own { end(record, .done, "\(name) has its leaders back") }
             } else {
                 basis.leavesOut = true
             }
@@ -70,18 +70,17 @@ extension Coordinator {
         var move = Move(
             partition: partition.id, class: .leader, add: [], remove: [], leaderBefore: partition.replicas.first,
             leaderAfter: name, bytes: partition.bytes,
-            reasons: [Reason(rule: Move.returnRule, text: "\(name) is back, and was its leader")])
+            reasons: [MoveReasonCode.leaderReturns.reason("\(name) is back, and was its leader")])
         move.cause = .leadership
         return isAdoptable(move) ? move : nil
     }
 }
 
 extension Move {
-    fileprivate static let returnRule = "leader-returns"
-
     /// How much longer than usual the broker may refuse the move before it is given up. A broker that has just started
     /// may not reach all others yet, and a return that is given up is never tried again.
     var patienceWithRefusals: Nanoseconds {
-        reasons.first?.rule == Self.returnRule && !PlanningMutant.endsFailbacksEarly.isActive ? .seconds(45) : 0
+        reasons.first.flatMap(MoveReasonCode.init(of:)) == .leaderReturns && !PlanningMutant.endsFailbacksEarly.isActive
+            ? .seconds(45) : 0
     }
 }

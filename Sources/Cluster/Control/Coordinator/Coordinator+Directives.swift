@@ -42,8 +42,8 @@ extension Coordinator {
             case .loss(let id): followConfirmation(record, of: id)
             case .approval, .resize: endIfTakenBack(record)
             case .roll:
-                if record.isLapsed(at: situation.now) { end(record, "void", "its command is no longer running") }
-            case .rivalry: if isResumed(since: record) { end(record, "resumed", "plans were resumed") }
+                if record.isLapsed(at: situation.now) { end(record, .void, "its command is no longer running") }
+            case .rivalry: if isResumed(since: record) { end(record, .resumed, "plans were resumed") }
             case .topic, .backfill, .voters, .failback, .restart: break
             }
         }
@@ -67,8 +67,8 @@ extension Coordinator {
         return directiveProgress.endings
     }
 
-    mutating func end(_ record: DirectiveEntry, _ rule: String, _ text: String) {
-        let reason = Reason(rule: rule, text: text)
+    mutating func end(_ record: DirectiveEntry, _ code: EndingCode, _ text: String) {
+        let reason = code.reason(text)
         directiveProgress.endings.append(DirectiveProgress.Ending(record: record, reason: reason))
         // A plan that is made in this tick must not follow the directive any more.
         _ = situation.directives.end(record, because: reason)
@@ -78,7 +78,7 @@ extension Coordinator {
 
     private mutating func followOrder(_ record: DirectiveEntry, for name: String) {
         if case .maintenance = record.directive, record.remaining(at: situation.now) == 0 {
-            return end(record, "window-over", "the maintenance window has ended")
+            return end(record, .windowOver, "the maintenance window has ended")
         }
         let bearers = situation.roster.entries.filter { $0.name == name }
         if !bearers.isEmpty { directiveProgress.seen.insert(name) }
@@ -89,11 +89,11 @@ extension Coordinator {
             guard !bearers.contains(where: { $0.isPresent || $0.state == .dead || situation.isNamed($0.id) }) else {
                 return
             }
-            return end(record, "done", "\(successor) has replaced \(name), which is gone")
+            return end(record, .done, "\(successor) has replaced \(name), which is gone")
         }
         // Keep the directive while the node may return. Once it is gone for good, end the directive: a later node of
         // that name must not inherit it.
-        if bearers.isEmpty { end(record, "node-gone", "\(name) is gone, and no partition needs it") }
+        if bearers.isEmpty { end(record, .nodeGone, "\(name) is gone, and no partition needs it") }
     }
 
     // MARK: - The plan
@@ -122,14 +122,14 @@ extension Coordinator {
     }
 
     private mutating func followCancellation(_ record: DirectiveEntry, of partition: PartitionID?) {
-        if isResumed(since: record) { return end(record, "resumed", "plans were resumed") }
+        if isResumed(since: record) { return end(record, .resumed, "plans were resumed") }
         guard let index = directiveProgress.cancelled.firstIndex(where: { $0.record.isCopy(of: record) }) else {
             directiveProgress.cancelled.append(
                 DirectiveProgress.Cancellation(record: record, members: membersThere))
             return cancel(partition)
         }
         if let lost = situation.roster.entries.first(where: { isLost($0, since: record) }) {
-            return end(record, "superseded", "\(lost.name) was lost afterwards")
+            return end(record, .superseded, "\(lost.name) was lost afterwards")
         }
         // A new coordinator does not know all members yet.
         guard hasPlanned else {
@@ -138,7 +138,7 @@ extension Coordinator {
         }
         let members = directiveProgress.cancelled[index].members
         if let joiner = situation.roster.entries.first(where: { $0.isPresent && !members.contains($0.id) }) {
-            end(record, "superseded", "\(joiner.name) joined afterwards")
+            end(record, .superseded, "\(joiner.name) joined afterwards")
         }
     }
 
@@ -180,15 +180,15 @@ extension Coordinator {
             settling.massLossAt = nil
         }
         guard let entry = situation.roster[id] else {
-            return end(record, "node-gone", "no partition needs it any more")
+            return end(record, .nodeGone, "no partition needs it any more")
         }
         // A node that leaves for good confirms its own loss while it is still alive.
         let isLeaving = record.author == id && record.age(at: situation.now) < Coordinator.farewell
         if entry.state == .alive, !entry.standing.isBrokerGone, !isLeaving {
-            end(record, "node-back", "\(entry.name) is alive")
+            end(record, .nodeBack, "\(entry.name) is alive")
         }
         if entry.state == .left, !situation.isNamed(id) {
-            end(record, "node-gone", "no partition needs \(entry.name) any more")
+            end(record, .nodeGone, "no partition needs \(entry.name) any more")
         }
     }
 }

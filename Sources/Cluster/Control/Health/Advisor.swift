@@ -43,13 +43,13 @@ private struct Advisor {
     private let missingBrokers: [String]
 
     init(_ view: ClusterView, _ health: ClusterHealth) {
-        func nodes(heldBy rule: String) -> [String] {
+        func nodes(heldBy code: HoldCode) -> [String] {
             view.coordination.holds.compactMap {
-                if case .node(let name) = $0.subject, $0.rule == rule { name } else { nil }
+                if case .node(let name) = $0.subject, $0.code == code { name } else { nil }
             }
         }
-        let agentless = nodes(heldBy: "agent-missing")
-        let missing = health.missing.map(\.name) + nodes(heldBy: "recover-delay") + nodes(heldBy: "broker-silent")
+        let agentless = nodes(heldBy: .agentMissing)
+        let missing = health.missing.map(\.name) + nodes(heldBy: .recoverDelay) + nodes(heldBy: .brokerSilent)
         self.view = view
         self.agentless = agentless
         voters = VoterStanding(view)
@@ -86,26 +86,27 @@ private struct Advisor {
 
     func remedies(for hold: HoldView) -> [Remedy] {
         func manual(_ text: String) -> [Remedy] { [Remedy(hold.rule, .manual(text))] }
-        switch (hold.rule, hold.subject) {
-        case ("paused", _), ("rolled-back", _), ("rolling-back", _), ("cancelled", _):
+        switch hold.code {
+        case .paused, .rolledBack, .rollingBack, .cancelled:
             return [Remedy(hold.rule, .resume)]
-        case ("mass-failure", _) where !agentless.isEmpty:
+        case .massFailure where !agentless.isEmpty:
             // No confirmation covers a broker that runs.
             return manual("start the agent on \(NameList(agentless).text)")
-        case ("mass-failure", _), ("unconfirmed-death", _), ("recover-delay", _):
+        case .massFailure, .unconfirmedDeath, .recoverDelay:
             return [Remedy(hold.rule, .confirm, if: .lost(missingBrokers))]
-        case ("no-quorum", _) where isForming:
+        case .noQuorum where isForming:
             return manual("start the other voters: \(NameList(voters.absent).text)")
-        case ("no-quorum", _):
+        case .noQuorum:
             guard voters.spare < 0, let remedy = voters.remedy(hold.rule) else {
                 return manual("check the voters' network and state directories")
             }
             return [remedy]
-        case ("waiting-for-members", _) where hold.remaining == nil:
+        case .waitingForMembers where hold.remaining == nil:
             return manual("start the missing members, or lower 'cluster.expected_members'")
-        case ("invalid-input", _):
+        case .invalidInput:
             return manual("fix the constraint or node setting that the planner reports")
-        case ("successor-missing", .node(let node)):
+        case .successorMissing:
+            guard case .node(let node) = hold.subject else { return [] }
             let successors = view.members.compactMap { member -> String? in
                 if member.member.name == node, case .replaced(let successor) = member.scheduling {
                     successor
@@ -114,59 +115,74 @@ private struct Advisor {
                 }
             }
             return [Remedy(hold.rule, .uncordon(node), if: .lost(successors))]
-        case ("target-refused", _): return manual("fix the cause that the broker reports")
-        default: return []
+        case .targetRefused: return manual("fix the cause that the broker reports")
+        // These end by themselves, or a fault has their remedy.
+        case .noCoordinator, .waitingForMembers, .stabilizing, .maintenance, .flapping, .drainLate, .brokerSilent,
+            .replicasUnreported, .targetAvoided, .agentMissing, nil:
+            return []
         }
     }
 
     func remedies(for fault: ClusterFault) -> [Remedy] {
         let rule = fault.reason.rule
-        switch rule {
-        case "member-missing":
+        switch fault {
+        case .membersMissing:
             let present = Set(view.members.lazy.filter(\.member.state.isPresent).map(\.member.name))
             let stopped = absent.map(\.name).filter { !present.contains($0) }
             let start = stopped.isEmpty ? [] : [Remedy(rule, .manual("start \(NameList(stopped).text)"))]
             return start + absent.filter { $0.state == .dead && !holders.contains($0.id) }.compactMap(retirement)
-        case "unknown-voter" where isForming: return []
-        case "unknown-voter": return voters.change().map { [Remedy(rule, $0, if: .lost(voters.absent))] } ?? []
-        case "cannot-place":
+        case .unknownVoters where isForming: return []
+        case .unknownVoters: return voters.change().map { [Remedy(rule, $0, if: .lost(voters.absent))] } ?? []
+        case .cannotPlace:
             return Set(view.plan?.refused.map(\.reason.rule) ?? []).sorted().map {
-                Remedy($0, .manual(Self.advice(forUnplaced: $0)))
+                Remedy($0, .manual(Self.advice(forUnplaced: RefusalCode(rawValue: $0))))
             }
-        case "under-replicated" where view.act == .never:
+        case .groups(.underReplicated, _, _, _) where view.act == .never:
             return [Remedy(rule, .manual("set placement.act to on-events on the voters, so that Muster repairs"))]
-        case "below-minimum": return [Remedy(rule, .manual("start the missing brokers, or lower min.insync.replicas"))]
+        case .groups(.belowMinimum, _, _, _):
+            return [Remedy(rule, .manual("start the missing brokers, or lower min.insync.replicas"))]
         // The warnings about a broker end with what to do.
-        default: return fault.nodes.isEmpty ? [] : [Remedy(rule, .manual(fault.reason.text))]
+        case .nodes, .complaint: return [Remedy(rule, .manual(fault.reason.text))]
+        // These follow from another fault, or from a hold.
+        case .groups(.underReplicated, _, _, _), .groups(.noLeader, _, _, _), .groups(.noMajority, _, _, _),
+            .groups(.leaderUnknown, _, _, _), .held, .uncoordinated, .notReady, .brokerNotReporting:
+            return []
+        // These end by themselves.
+        case .memberReturned, .catchingUp, .leaving: return []
         }
     }
 
     func remedy(for warning: Reason) -> Remedy? {
-        switch warning.rule {
-        case "another-balancer": Remedy(warning.rule, .resume, if: .otherBalancerOff)
-        case "voters-share-a-rack": voters.remedy(warning.rule)
-        default: nil
+        switch ClusterWarning.Code(of: warning) {
+        case .anotherBalancer: Remedy(warning.rule, .resume, if: .otherBalancerOff)
+        case .votersShareARack: voters.remedy(warning.rule)
+        // Their texts say what to do.
+        case .copiesUnthrottled, .diskFull, .shutdownScheduled, .nodeStillCounted, .racksDiffer, .rackLossStopsWrites,
+            .votersDiffer, .topicsDiffer, .placementDiffers, nil:
+            nil
         }
     }
 
     /// The next step to forget a dead member without replicas. A voter is replaced first, or it would still be missed.
     private func retirement(of member: Member) -> Remedy? {
+        let rule = ClusterFault.Code.memberMissing.rawValue
         guard voters.voters.contains(member.name) else {
-            return Remedy("member-missing", .remove(member.name), if: .lost([member.name]))
+            return Remedy(rule, .remove(member.name), if: .lost([member.name]))
         }
-        return voters.change().map { Remedy("member-missing", $0, if: .lost(voters.absent)) }
+        return voters.change().map { Remedy(rule, $0, if: .lost(voters.absent)) }
     }
 
-    private static func advice(forUnplaced rule: String) -> String {
-        switch rule {
-        case "no-live-replica", "replicas-lost", "maybe-created", "no-complete-replica",
-            Coordinator.withoutMajorityRule:
+    private static func advice(forUnplaced code: RefusalCode?) -> String {
+        switch code {
+        case .noLiveReplica, .replicasLost, .maybeCreated, .noCompleteReplica,
+            .groupWithoutMajority:
             "start the nodes that hold the missing replicas; if they are lost, recover or recreate the topic"
-        case "created-twice": "delete one of the two sets of replicas with the broker's tools"
-        case Coordinator.unmanagedRule: "add the topic to placement.manage, or move it with the broker's tools"
-        case "exclusion-blocked", "pin-unmet": "relax the topic's constraints, or add a node that meets them"
-        case "rollback-impossible": "resume plans, and make the remaining changes by command"
-        default: "add a node, free some capacity, or uncordon a node"
+        case .createdTwice: "delete one of the two sets of replicas with the broker's tools"
+        case .unmanaged: "add the topic to placement.manage, or move it with the broker's tools"
+        case .exclusionBlocked, .pinUnmet: "relax the topic's constraints, or add a node that meets them"
+        case .rollbackImpossible: "resume plans, and make the remaining changes by command"
+        case .notEnoughCapacity, .drainBlocked, .notCreated, .actNever, nil:
+            "add a node, free some capacity, or uncordon a node"
         }
     }
 }

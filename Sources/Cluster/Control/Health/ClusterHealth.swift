@@ -28,36 +28,22 @@ package struct ClusterHealth {
     private mutating func noteBrokers(of view: ClusterView) {
         let present = view.members.filter { $0.member.state.isPresent }
         let answering = present.filter { !$0.isBrokerAbsent }
-        warn("broker-silent", of: present.filter(\.isBrokerAbsent).map(\.member.name)) {
-            "the broker on \($0) is not responding to polls: start it, or run 'muster status' there"
-        }
+        note(.brokerSilent, of: present.filter(\.isBrokerAbsent).map(\.member.name))
         if !DiagnosisMutant.trustsRestartedAgents.isActive {
-            warn("report-awaited", of: answering.filter(\.isReportFormer).map(\.member.name)) {
-                "the agent of \($0) has restarted, and its broker has not reported yet: wait, or run 'muster status' there"
-            }
+            note(.reportAwaited, of: answering.filter(\.isReportFormer).map(\.member.name))
         }
         let unreached = partitions.unreached
-        warn("broker-unreached", of: answering.filter { unreached.contains($0.member.id) }.map(\.member.name)) {
-            "leaders cannot reach their replicas on \($0): check that broker and its network"
-        }
+        note(.brokerUnreached, of: answering.filter { unreached.contains($0.member.id) }.map(\.member.name))
         for kind in BrokerComplaint.Kind.allCases { noteComplaints(kind, of: answering) }
         if partitions.leaderless == 0 {
-            warn("leaders-missed", of: answering.filter(\.troubles.missesLeaders).map(\.member.name)) {
-                "the broker on \($0) reports leaderless partitions: look for a hung or isolated broker"
-            }
+            note(.leadersMissed, of: answering.filter(\.troubles.missesLeaders).map(\.member.name))
         }
-        warn("member-deaf", of: present.filter(\.troubles.isDeaf).map(\.member.name)) {
-            "\($0) receives only replies to its own packets, so it gets no new replicas: allow inbound UDP, or fix 'node.advertise'"
-        }
+        note(.memberDeaf, of: present.filter(\.troubles.isDeaf).map(\.member.name))
         guard !DiagnosisMutant.takesSilenceForHealth.isActive else { return }
-        warn("no-agent", of: view.strangers.map(\.name)) {
-            "no agent is running for \($0): start one; until then Muster does not change the partitions there"
-        }
+        note(.noAgent, of: view.strangers.map(\.name))
         // Usually the brokers without an agent are the reason, and they are named.
         guard view.strangers.isEmpty else { return }
-        warn("groups-unreported", of: present.filter { $0.troubles.unreported > 0 }.map(\.member.name)) {
-            "the broker on \($0) has partitions that its agent cannot see or report: run 'muster status' there"
-        }
+        note(.groupsUnreported, of: present.filter { $0.troubles.unreported > 0 }.map(\.member.name))
     }
 
     /// Many nodes may say the same, so one stands for the others.
@@ -66,17 +52,11 @@ package struct ClusterHealth {
             member.troubles.complaints.first { $0.kind == kind }.map { (node: member.member.name, complaint: $0) }
         }
         guard let first = complaints.first else { return }
-        let text = first.complaint.sentence(about: first.node, others: complaints.count - 1)
-        var fault = ClusterFault(kind.isAboutGroup ? .group : .broker, kind.rawValue, text)
-        (fault.needsOperator, fault.nodes, fault.isWarning) = (kind.needsOperator, complaints.map(\.node), true)
-        faults.append(fault)
+        faults.append(.complaint(first.complaint, nodes: complaints.map(\.node)))
     }
 
-    private mutating func warn(_ rule: String, of nodes: [String], _ text: (String) -> String) {
-        guard !nodes.isEmpty else { return }
-        var fault = ClusterFault(.broker, rule, text(NameList(nodes).text))
-        (fault.nodes, fault.isWarning) = (nodes, true)
-        faults.append(fault)
+    private mutating func note(_ kind: ClusterFault.OfNodes, of nodes: [String]) {
+        if !nodes.isEmpty { faults.append(.nodes(kind, nodes)) }
     }
 
     // MARK: - Members
@@ -92,58 +72,41 @@ package struct ClusterHealth {
             case .left: partitions.away.contains(member.id)
             }
         }
-        if !missing.isEmpty {
-            faults.append(
-                ClusterFault(.member, "member-missing", "no response from \(NameList(missing.map(\.name)).text)"))
-        } else if !partitions.away.isEmpty {
-            faults.append(ClusterFault(.member, "member-missing", "some replicas are on an unknown member"))
+        if !missing.isEmpty || !partitions.away.isEmpty {
+            faults.append(.membersMissing(missing.map(\.name)))
         } else if view.comparingFor > 0 {
-            let text = "an unreachable member has just returned; the agents are resynchronizing"
-            faults.append(ClusterFault(.broker, "member-returned", text))
-            faults[faults.count - 1].isWarning = true
+            faults.append(.memberReturned)
         }
-        // This is as bad as a dead voter: the majority can lose one member less.
         let unseen = view.unseenVoters
-        if !unseen.isEmpty {
-            faults.append(ClusterFault(.member, "unknown-voter", "the voter \(NameList(unseen).text) has never joined"))
-        }
-        if view.isCatchingUp {
-            faults.append(ClusterFault(.agent, "catching-up", "just started, and still syncing the cluster state"))
-        }
-        if view.members.first?.member.state == .left {
-            faults.append(ClusterFault(.agent, "leaving", "the node is leaving"))
-        }
+        if !unseen.isEmpty { faults.append(.unknownVoters(unseen)) }
+        if view.isCatchingUp { faults.append(.catchingUp) }
+        if view.members.first?.member.state == .left { faults.append(.leaving) }
     }
 
     // MARK: - Groups and the plan
 
     private mutating func noteGroups(of view: ClusterView, in words: BrokerWords) {
         let lagging = view.members.lazy.map(\.member).filter { [partitions] in partitions.lagging.contains($0.id) }
-        let names = NameList(lagging.map(\.name))
-        let behind = names.count == 0 ? "" : " (lagging on \(names.text))"
-        let leaderless = partitions.leaderless - partitions.leaderUnknown
-        let counts = [
-            ("no-leader", leaderless, "without a leader"),
-            ("below-minimum", partitions.belowMinimum, "below \(words.minimum), so writes are refused"),
-            ("no-majority", partitions.withoutMajority, "without a quorum, so writes are refused"),
-            ("under-replicated", partitions.underReplicated, "with too few replicas in sync\(behind)"),
-            ("leader-unknown", partitions.leaderUnknown, "with no recent report from the leader"),
+        let counts: [(ClusterFault.OfGroups, Int)] = [
+            (.noLeader, partitions.leaderless - partitions.leaderUnknown), (.belowMinimum, partitions.belowMinimum),
+            (.noMajority, partitions.withoutMajority), (.underReplicated, partitions.underReplicated),
+            (.leaderUnknown, partitions.leaderUnknown),
         ]
-        for (rule, count, lack) in counts where count > 0 {
-            faults.append(ClusterFault(.group, rule, "\(words.groups(count)) \(lack)"))
+        for (kind, count) in counts where count > 0 {
+            faults.append(.groups(kind, count: count, lagging: lagging.map(\.name), words))
         }
     }
 
     private mutating func notePlan(of view: ClusterView) {
         for hold in view.coordination.holds where hold.isTrouble {
-            faults.append(ClusterFault(.plan, hold.rule, hold.text))
+            faults.append(.held(hold.reason))
         }
         if view.coordination.coordinator == nil, !view.voters.isEmpty, !view.coordination.isHandingOver {
-            faults.append(ClusterFault(.plan, "uncoordinated", "there is no coordinator"))
+            faults.append(.uncoordinated)
         }
         if let refusal = view.plan?.refused.first {
             faults.append(
-                ClusterFault(.plan, "cannot-place", "cannot place \(refusal.partition): \(refusal.reason.text)"))
+                .cannotPlace("cannot place \(refusal.partition): \(refusal.reason.text)"))
         }
     }
 }
@@ -153,14 +116,6 @@ extension ClusterView {
     package var unseenVoters: [String] {
         guard members.count(where: \.member.state.isPresent) > 1 else { return [] }
         return voters.filter { name in !members.contains { $0.member.name == name } }
-    }
-}
-
-extension HoldView {
-    /// Whether it shows that something is wrong or not known yet. This is so if everything is held, unless an operator
-    /// has ordered it or the members have just changed.
-    package var isTrouble: Bool {
-        subject == .cluster && !["paused", "rolled-back", "rolling-back", "cancelled", "stabilizing"].contains(rule)
     }
 }
 

@@ -7,8 +7,10 @@ extension FaultCounts {
         self.init()
         let missing = view.members.count { $0.member.state != .alive }
         entries = ClusterHealth(view).faults.map { fault in
-            let nodes = fault.reason.rule == Self.missingRule ? missing : fault.nodes.count
+            let nodes = if case .membersMissing = fault { missing } else { fault.nodeNames.count }
             return Entry(rule: fault.reason.rule.digest, nodes: UInt64(nodes))
         }
     }
+
+    var missingMembers: UInt64 { nodes(of: ClusterFault.Code.memberMissing.rawValue.digest) ?? 0 }
 }

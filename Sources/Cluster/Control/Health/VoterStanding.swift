@@ -90,11 +90,7 @@ package struct VoterStanding: Sendable {
         guard let domain = crowdedRack(of: voters),
             best().count == voters.count, crowded(best(), of: voters.count) == nil, let command = command()
         else { return nil }
-        return Reason(
-            rule: "voters-share-a-rack",
-            text:
-                "most voters are in \(domain.joined(separator: "/")), so its loss would stop repairs: run '\(command)'"
-        )
+        return ClusterWarning.votersShareARack(domain, command: command).reason
     }
 
     /// The innermost domain that has a majority of the voters.

@@ -201,9 +201,8 @@ extension Coordinator {
             && wanted.receivers.allSatisfy(partition.isInSync)
         guard (!planned.isBalance && !dropped.isEmpty) || isThere else { return nil }
         let reasons = dropped.filter { !group.voters.contains($0) }.map(situation.roster.name).map { name in
-            Reason(
-                rule: "copy-dropped",
-                text: "\(name) had not finished its copy, and the partition needs another change first")
+            MoveReasonCode.copyDropped.reason(
+                "\(name) had not finished its copy, and the partition needs another change first")
         }
         // The planner misses a lost member of the older goal. That is no repair if the group has enough without it.
         let isWhole =
@@ -241,7 +240,7 @@ extension Coordinator {
         let text = "an earlier reassignment was left unfinished on \(names.joined(separator: ", "))"
         return difference(
             of: partition, to: GroupChange(target: placed), isCopying ? .recover : .balance, for: .unfinished,
-            because: [Reason(rule: "unfinished", text: text)])
+            because: [MoveReasonCode.unfinished.reason(text)])
     }
 }
 

@@ -28,15 +28,15 @@ extension Coordinator {
         if row.hasExisted {
             let text = "\(row.id) exists, but no live member has a replica: start one that does"
             return Refusal(
-                row.id, "replicas-lost", "\(text); if its data is permanently lost, \(restart) to recreate it empty")
+                row.id, .replicasLost, "\(text); if its data is permanently lost, \(restart) to recreate it empty")
         }
         if situation.usesAdapter, !PlanningMutant.createsThroughAdapters.isActive {
             let text = "\(row.id) is declared, but the broker does not have it: create it with the broker's own tools"
-            return Refusal(row.id, "not-created", text)
+            return Refusal(row.id, .notCreated, text)
         }
         guard away.count > row.replicationFactor / 2, !PlanningMutant.createsAgain.isActive else { return nil }
         let text = "\(row.id) may exist on \(away.text): start these members"
-        return Refusal(row.id, "maybe-created", "\(text); if they are permanently lost, \(restart)")
+        return Refusal(row.id, .maybeCreated, "\(text); if they are permanently lost, \(restart)")
     }
 }
 

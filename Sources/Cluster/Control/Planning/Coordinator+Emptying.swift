@@ -51,8 +51,8 @@ extension Coordinator {
         for refusal in stuck + limited + plan.refused where reasons[refusal.partition] == nil {
             reasons[refusal.partition] = refusal.reason
         }
-        let unmanaged = stuck.filter { $0.reason.rule == Coordinator.unmanagedRule }
-        let stays = Reason(rule: "drain-blocked", text: "\(name) keeps its replica: no other node can take it")
+        let unmanaged = stuck.filter { $0.code == .unmanaged }
+        let stays = RefusalCode.drainBlocked.reason("\(name) keeps its replica: no other node can take it")
         return Coordinator.merged(
             unmanaged, with: kept.map { Refusal(partition: $0.id, reason: reasons[$0.id] ?? stays) })
     }

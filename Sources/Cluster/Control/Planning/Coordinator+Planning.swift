@@ -234,8 +234,6 @@ extension Coordinator {
         return isHoldingUp && !PlanningMutant.copiesHoldUpRecovery.isActive ? group.voters : members
     }
 
-    static let unmanagedRule = "unmanaged"
-
     /// Why a node that is to be emptied keeps a replica of a group that Muster does not manage.
     private func refusal(ofUnmanaged partition: Diagnosis) -> Refusal? {
         guard let replica = partition.voters.first(where: { situation.diagnoses[node: $0.id].isEmptied }) else {
@@ -243,7 +241,7 @@ extension Coordinator {
         }
         let name = situation.roster.name(of: replica.id)
         return Refusal(
-            partition.id, Coordinator.unmanagedRule,
+            partition.id, .unmanaged,
             "\(name) keeps \(partition.id): its topic is not declared, and placement.manage does not include it")
     }
 }

@@ -25,18 +25,18 @@ extension Coordinator {
             // A group that does not vote needs a replica in sync instead.
             let lack = 2 * count > voters.count ? "an in-sync replica" : "a quorum"
             return Refusal(
-                id, Coordinator.withoutMajorityRule,
+                id, .groupWithoutMajority,
                 "\(count) of \(voters.count) voting replicas of \(id) are live: without \(lack), the group cannot change"
             )
         case .awaitLeader:
             let gone = voters.filter(\.isNodeLost).map { situation.roster.name(of: $0.id) }
             return Refusal(
-                id, "no-complete-replica",
+                id, .noCompleteReplica,
                 "no live replica of \(id) has all the data: waiting for \(gone.joined(separator: " or "))")
         case .resolveDuplicate(let rivals):
             let sides = [partition.group.voters, rivals].map { NameList($0.map(situation.roster.name)).text }
             return Refusal(
-                id, "created-twice",
+                id, .createdTwice,
                 "\(id) exists twice, on \(sides[0]) and on \(sides[1]): delete one set with the broker's tools")
         case .revertBroker, .followBroker, .repair, .none:
             return nil
@@ -50,11 +50,11 @@ extension Coordinator {
 
     /// The planner's refusal, with what an operator can do if the last replicas are lost.
     private func advised(_ refusal: Refusal) -> Refusal {
-        guard refusal.reason.rule == "no-live-replica", let partition = basis.partition(refusal.partition) else {
+        guard refusal.code == .noLiveReplica, let partition = basis.partition(refusal.partition) else {
             return refusal
         }
         return Refusal(
-            refusal.partition, refusal.reason.rule,
+            refusal.partition, .noLiveReplica,
             "no live node has a replica: start one of these nodes, or run 'muster remove' for them, delete the topic "
                 + "everywhere and declare it again empty: "
                 + partition.replicas.joined(separator: ", "))
@@ -66,13 +66,5 @@ extension Coordinator {
         let told = Set(refusals.map(\.partition))
         let all = refusals + others.filter { !told.contains($0.partition) }
         return Array(all.sorted { $0.partition < $1.partition }.prefix(mostRefusals))
-    }
-
-    static let withoutMajorityRule = "group-without-majority"
-}
-
-extension Refusal {
-    init(_ partition: PartitionID, _ rule: String, _ text: String) {
-        self.init(partition: partition, reason: Reason(rule: rule, text: text))
     }
 }

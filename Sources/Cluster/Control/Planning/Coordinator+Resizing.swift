@@ -20,7 +20,7 @@ extension Coordinator {
             open[place] = true
         }
         for (record, isOpen) in zip(resizes.records, open) where !isOpen {
-            end(record, "done", "the replication factor is reached")
+            end(record, .done, "the replication factor is reached")
         }
     }
 
@@ -54,6 +54,6 @@ extension Coordinator {
     }
 
     static func reason(forResizingTo replicas: Int) -> Reason {
-        Reason(rule: "resized", text: "an operator requested \(replicas) replica\(replicas == 1 ? "" : "s")")
+        MoveReasonCode.resized.reason("an operator requested \(replicas) replica\(replicas == 1 ? "" : "s")")
     }
 }

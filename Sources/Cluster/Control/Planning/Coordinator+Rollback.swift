@@ -11,26 +11,27 @@ extension Coordinator {
         // First the moves that are under way, then the finished ones, the last one first. Those of a rollback that the
         // previous coordinator has begun are left out.
         let begun = target.goals.filter { !$0.isRollback && !PlanningMutant.rollbackStopsOnly.isActive }
-        let rule = "rollback-impossible"
         var refused: [Refusal] = []
         var ways: [Goal] = []
         for goal in begun.filter(\.isActive) + begun.reversed().filter({ $0.outcome == .done }) {
             guard !goal.change.isCreation, let former = goal.former else {
                 let text = "\(goal.partition) did not exist before: a rollback deletes nothing"
-                if goal.outcome == .done { refused.append(Refusal(goal.partition, rule, text)) }
+                if goal.outcome == .done { refused.append(Refusal(goal.partition, .rollbackImpossible, text)) }
                 continue
             }
             guard let partition = situation.diagnosis(of: goal.partition, in: table) else { continue }
             if partition.voting == .none, goal.outcome == .done, former.target.count != partition.replicationFactor {
-                refused.append(Refusal(partition.id, rule, "use 'muster topics set' to restore the replication factor"))
+                refused.append(
+                    Refusal(
+                        partition.id, .rollbackImpossible, "use 'muster topics set' to restore the replication factor"))
                 continue
             }
             if let absent = former.target.first(where: { !partition.group.voters.contains($0) && !isExpected($0) }) {
                 let text = "\(situation.roster.name(of: absent)) is down and cannot take its replica back"
-                refused.append(Refusal(partition.id, rule, text))
+                refused.append(Refusal(partition.id, .rollbackImpossible, text))
                 continue
             }
-            let reason = Reason(rule: "rollback", text: "an operator rolled the plan back")
+            let reason = MoveReasonCode.rollback.reason("an operator rolled the plan back")
             if let way = difference(of: partition, to: former, .drain, for: .rollback, because: [reason]) {
                 ways.append(way)
             }
@@ -66,7 +67,7 @@ extension Coordinator {
                 places[partition.id].map({ target.goals[$0].isOver }) ?? true,
                 var way = difference(
                     of: partition, to: GroupChange(target: partition.group.voters), .balance, for: .rollback,
-                    because: [Reason(rule: "rollback", text: "the copy was abandoned")])
+                    because: [MoveReasonCode.rollback.reason("the copy was abandoned")])
             else { continue }
             if let place = places[partition.id] {
                 way.former = target.goals[place].former

@@ -168,7 +168,7 @@ extension PlacementTarget {
         var toldMove: Move {
             guard case .needless(let text)? = ending else { return move }
             var told = move
-            let reason = Reason(rule: PlanView.MoveView.needlessRule, text: "no longer needed: \(text)")
+            let reason = MoveReasonCode.notNeeded.reason("no longer needed: \(text)")
             told.reasons.insert(reason, at: 0)
             return told
         }

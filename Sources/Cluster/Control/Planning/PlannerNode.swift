@@ -63,21 +63,21 @@ extension Situation {
         switch directives.order(for: name, at: now) {
         case .replace(_, let successor)?:
             guard state == .draining else { return held("replaced") }
-            let reason = Reason(rule: "replacement", text: "\(successor) takes over the replicas of \(name)")
+            let reason = MoveReasonCode.replacement.reason("\(successor) takes over the replicas of \(name)")
             return PlannerNode.Remark(state: "replaced", reason: reason)
         case nil:
             if let predecessor = predecessor(of: entry) {
                 let text = "\(name) is replacing \(predecessor), and gets no other replicas until that is done"
-                return PlannerNode.Remark(state: "up", reason: Reason(rule: "replacement", text: text))
+                return PlannerNode.Remark(state: "up", reason: MoveReasonCode.replacement.reason(text))
             }
             guard state != .up else { return nil }
             if entry.isFull, hold == nil {
                 let text = "the disk of \(name) has no capacity for more replicas"
-                return PlannerNode.Remark(state: "up", reason: Reason(rule: "disk-full", text: text))
+                return PlannerNode.Remark(state: "up", reason: ClusterWarning.Code.diskFull.reason(text))
             }
             guard !entry.hasSaidAll, hold == nil else { return held("up") }
             let text = "\(name) has not reported its rack and replicas yet"
-            return PlannerNode.Remark(state: "up", reason: Reason(rule: "waiting-for-members", text: text))
+            return PlannerNode.Remark(state: "up", reason: HoldCode.waitingForMembers.reason(text))
         default:
             return nil
         }

@@ -111,7 +111,7 @@ extension Rooms.Misfit {
     /// - Parameter ending: what follows if a disk is too small.
     func refusal(ending: String = "") -> Refusal {
         Refusal(
-            move.partition, "not-enough-capacity", limit?.shortage ?? "\(node ?? "") has no capacity for it" + ending)
+            move.partition, .notEnoughCapacity, limit?.shortage ?? "\(node ?? "") has no capacity for it" + ending)
     }
 }
 

@@ -3,8 +3,6 @@ import SWIM
 
 /// The partitions whose writes would stop with the loss of a single rack.
 struct CriticalRacks {
-    static let rule = "rack-loss-stops-writes"
-
     private var partitions: [PartitionID] = []
     private var racks: [[String]] = []
 
@@ -56,8 +54,6 @@ extension ClusterView {
             else { continue }
             critical.add(partitions[index].id, in: rack)
         }
-        return critical.text.map {
-            Reason(rule: CriticalRacks.rule, text: "\($0): spread the replicas over more racks")
-        }
+        return critical.text.map { ClusterWarning.rackLossStopsWrites($0).reason }
     }
 }

@@ -123,20 +123,20 @@ struct PlacementTrial: Sendable {
             let text =
                 "\(harms.unavailable.summary) would be unavailable for writes while the new replicas catch up: first lower "
                 + "min.insync.replicas to the current replication factor, and restore it afterwards"
-            findings.append(.init(.refusal(unless: operation.flagToStopWrites), "stops-writes", text))
+            findings.append(.init(.stopsWrites(unless: operation.flagToStopWrites), text))
         }
         if !harms.shrunk.isEmpty {
-            findings.append(.init(.warning, "fewer-replicas", "replicas of \(harms.shrunk.summary) would be deleted"))
+            findings.append(.init(.fewerReplicas, "replicas of \(harms.shrunk.summary) would be deleted"))
         }
         if !harms.fragile.isEmpty {
             let text = "afterwards the loss of one node would stop writes to \(harms.fragile.summary)"
-            findings.append(.init(.warning, "no-spare-replica", text))
+            findings.append(.init(.noSpareReplica, text))
         }
         if let text = harms.critical.text, Set(roster.entries.map { roster.rack(of: $0.id) }).count > 1 {
-            findings.append(.init(.warning, CriticalRacks.rule, "afterwards \(text)"))
+            findings.append(.init(.rackLossStopsWrites, "afterwards \(text)"))
         }
         if !harms.crowded.isEmpty {
-            findings.append(.init(.warning, "fewer-racks", "\(harms.crowded.summary) would span fewer racks"))
+            findings.append(.init(.fewerRacks, "\(harms.crowded.summary) would span fewer racks"))
         }
         return findings
     }
@@ -151,26 +151,25 @@ struct PlacementTrial: Sendable {
         let effect =
             row.replicationFactor < resize.replicas
             ? "gets more replicas, too" : "keeps its replicas unless you specify it by name"
-        return .init(.warning, "internal-topic", "the broker's internal topic \(row.id.topic) \(effect)")
+        return .init(.internalTopic, "the broker's internal topic \(row.id.topic) \(effect)")
     }
 
     // MARK: - What would have no place
 
     /// If the moves began despite a refusal, some replicas would move away, and back again once the operator gives up.
     private func shortfall(after trial: Coordinator.TrialPlan) -> Preflight.Finding? {
-        let rule = DirectiveObjection.Rule.nowhereToGo.rawValue
         if case .drained(let names) = scope, let text = obstacle(toDraining: names, after: trial) {
-            return .init(.refusal(unless: operation.flagToLeaveReplicas), rule, text)
+            return .init(.nowhereToGo(unless: operation.flagToLeaveReplicas), text)
         }
         let left = coordinator.shortfall(after: trial).filter { covers($0.partition) }
         guard let first = left.first else { return nil }
         let partitions = Set(left.map(\.partition)).sorted().summary
         if case .resized(let resize) = scope {
             return .init(
-                .refusal(unless: nil), rule,
+                .nowhereToGo(unless: nil),
                 "\(partitions) cannot have \(resize.replicas) replicas: \(first.reason.text)")
         }
-        return .init(.warning, "under-replicated", "\(partitions) would be under-replicated: \(first.reason.text)")
+        return .init(.underReplicated, "\(partitions) would be under-replicated: \(first.reason.text)")
     }
 
     private func obstacle(toDraining names: [String], after trial: Coordinator.TrialPlan) -> String? {

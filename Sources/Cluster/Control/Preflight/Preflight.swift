@@ -32,14 +32,18 @@ package struct Preflight: Sendable {
         /// What to do first, so that the finding goes away.
         package var remedy: Remedy?
 
-        init(_ severity: Severity, _ rule: String, _ text: String, remedy: Remedy? = nil) {
-            self.severity = severity
-            self.reason = Reason(rule: rule, text: text)
-            self.remedy = remedy
+        init(_ risk: Risk, _ text: String, remedy: Remedy? = nil) {
+            (severity, reason, self.remedy) = (risk.severity, Reason(rule: risk.code, text: text), remedy)
+        }
+
+        /// Of the node's own objections, a flag overrides only that to fewer replicas.
+        init(objection: Reason) {
+            severity = ObjectionCode(of: objection) == .lowersReplicas ? .refusal(unless: .yes) : .invalid
+            reason = objection
         }
 
         static func unchecked(_ subject: String, because reason: String) -> Finding {
-            Finding(.warning, "not-checked", "Muster cannot predict \(subject): \(reason)")
+            Finding(.notChecked, "Muster cannot predict \(subject): \(reason)")
         }
     }
 

@@ -44,47 +44,43 @@ enum MoveWait: Hashable, Codable {
     func reason(_ roster: Roster) -> Reason {
         switch self {
         case .budget(let exhaustion):
-            Reason(rule: "budget", text: MoveWait.text(exhaustion, roster))
+            WaitCode.budget.reason(MoveWait.text(exhaustion, roster))
         case .bytes(let rate):
-            Reason(rule: "bytes-budget", text: "the throttle of \(rate) bytes per second is reached")
+            WaitCode.bytesBudget.reason("the throttle of \(rate) bytes per second is reached")
         case .pace(let id):
-            Reason(rule: "pace", text: "\(roster.name(of: id)) is using all its spare bandwidth")
+            WaitCode.pace.reason("\(roster.name(of: id)) is using all its spare bandwidth")
         case .intake(let id):
-            Reason(rule: "pace", text: "\(roster.name(of: id)) is at its limit for incoming bytes")
+            WaitCode.pace.reason("\(roster.name(of: id)) is at its limit for incoming bytes")
         case .batch:
-            Reason(rule: "pace", text: "the brokers are still working on the previous batch of moves")
+            WaitCode.pace.reason("the brokers are still working on the previous batch of moves")
         case .limit(let shortage):
-            Reason(rule: "broker-limit", text: "for now \(shortage)")
+            WaitCode.brokerLimit.reason("for now \(shortage)")
         case .recoveryFirst:
-            Reason(rule: "recovery-first", text: "repairs run before rebalancing")
+            WaitCode.recoveryFirst.reason("repairs run before rebalancing")
         case .away(let id):
-            Reason(rule: "target-away", text: "\(roster.name(of: id)) has just gone down and may return")
+            WaitCode.targetAway.reason("\(roster.name(of: id)) has just gone down and may return")
         case .refused(let id, let text) where text.hasPrefix(Hold.ownObjection):
-            Reason(rule: PlanView.MoveView.refusedRule, text: "on \(roster.name(of: id)) \(text)")
+            WaitCode.brokerRefuses.reason("on \(roster.name(of: id)) \(text)")
         case .refused(let id, let text):
-            Reason(
-                rule: PlanView.MoveView.refusedRule, text: "the broker on \(roster.name(of: id)) rejected it: \(text)")
+            WaitCode.brokerRefuses.reason("the broker on \(roster.name(of: id)) rejected it: \(text)")
         case .leaderless:
-            Reason(rule: "leader-first", text: "waiting for a leader election")
+            WaitCode.leaderFirst.reason("waiting for a leader election")
         case .noQuorum:
-            Reason(rule: "quorum-first", text: "too few replicas are reachable to commit a change")
+            WaitCode.quorumFirst.reason("too few replicas are reachable to commit a change")
         case .unreached(let id):
-            Reason(
-                rule: "replica-first",
-                text: "its replica on \(roster.name(of: id)) is down, and must be in sync first")
+            WaitCode.replicaFirst.reason("its replica on \(roster.name(of: id)) is down, and must be in sync first")
         case .unremembered:
-            Reason(rule: "voters-first", text: "waiting for Muster's voters to record its creation")
+            WaitCode.votersFirst.reason("waiting for Muster's voters to record its creation")
         case .paused:
-            Reason(rule: "paused", text: "moves are paused")
+            WaitCode.paused.reason("moves are paused")
         case .held(let rule):
-            Reason(rule: "held", text: "blocked by \(rule)")
+            WaitCode.held.reason("blocked by \(rule)")
         case .superseded:
-            Reason(rule: "superseded", text: "membership has changed, so Muster is replanning")
+            WaitCode.superseded.reason("membership has changed, so Muster is replanning")
         case .unsafe:
-            Reason(
-                rule: "cancel-unsafe", text: "it will be cancelled once enough replicas are in sync")
+            WaitCode.cancelUnsafe.reason("it will be cancelled once enough replicas are in sync")
         case .behind:
-            Reason(rule: "behind", text: "queued behind other moves")
+            WaitCode.behind.reason("queued behind other moves")
         }
     }
 

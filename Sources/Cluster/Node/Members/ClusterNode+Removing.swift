@@ -44,16 +44,15 @@ extension ClusterNode {
         let gone = members(removedAs: name, isForced: isForced)
         guard gone.isEmpty else { return counted(among: gone).isEmpty ? nil : refusalToAct }
         guard let bearer = ClusterNode.members(named: name, in: membership).first(where: \.state.isPresent) else {
-            return Reason(rule: "unknown-node", text: "no member is named '\(name)'")
+            return ObjectionCode.unknownNode.reason("no member is named '\(name)'")
         }
         guard bearer.id != local else {
-            return Reason(rule: "node-alive", text: "\(name) is this node: use 'muster leave' to decommission it")
+            return ObjectionCode.nodeAlive.reason("\(name) is this node: use 'muster leave' to decommission it")
         }
         return bearer.state == .suspect
-            ? Reason(
-                rule: "node-suspect",
-                text: "\(name) is not responding, but has not been declared dead yet: try again in a few seconds")
-            : Reason(rule: "node-alive", text: "\(name) is alive: run 'muster leave' there to decommission it")
+            ? ObjectionCode.nodeSuspect.reason(
+                "\(name) is not responding, but has not been declared dead yet: try again in a few seconds")
+            : ObjectionCode.nodeAlive.reason("\(name) is alive: run 'muster leave' there to decommission it")
     }
 
     /// Every member that has or had this name, except those that were removed before.

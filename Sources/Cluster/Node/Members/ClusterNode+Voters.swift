@@ -118,10 +118,10 @@ extension ClusterNode {
 
     /// Why an order for other voters ends that has no next step; nil if it may still get one.
     private func ending(of record: DirectiveEntry, at now: Instant) -> Reason? {
-        guard record.voters != election.list.voters else { return Reason(rule: "done", text: "these are the voters") }
+        guard record.voters != election.list.voters else { return EndingCode.done.reason("these are the voters") }
         // Otherwise the voters would change whenever these members return, maybe months later.
         guard coordinator?.hasPlanned == true, record.age(at: now) >= Self.voterPatience else { return nil }
-        return Reason(rule: "void", text: "most of these members are down, or one runs an earlier release")
+        return EndingCode.void.reason("most of these members are down, or one runs an earlier release")
     }
 
     /// Whether a majority of some voters has saved this coordinator's list, and all its orders.
@@ -143,7 +143,7 @@ extension ClusterNode {
     /// Why these members cannot become the voters now; nil if they can.
     func objection(toVoters names: [String], isForced: Bool, at now: Instant) -> Reason? {
         guard [1, 3, 5].contains(names.count), VoterList(names).voters.count == names.count else {
-            return Reason(rule: "bad-voters", text: "specify 1, 3 or 5 different members")
+            return ObjectionCode.badVoters.reason("specify 1, 3 or 5 different members")
         }
         for name in names {
             if let objection = objection(toVoter: name) { return objection }
@@ -151,26 +151,23 @@ extension ClusterNode {
         guard
             [names, election.list.voters].allSatisfy({ $0.joined(separator: ",").utf8.count <= VoterList.longestText })
         else {
-            return Reason(rule: "bad-voters", text: "the voters' names must not exceed 250 bytes in total")
+            return ObjectionCode.badVoters.reason("the voters' names must not exceed 250 bytes in total")
         }
         guard !isMajorityLost else {
             guard !isLookingForVoters(at: now) else {
-                return Reason(
-                    rule: "voter-joining",
-                    text: "this agent has just started, and has not reached the voters yet: try again")
+                return ObjectionCode.voterJoining.reason(
+                    "this agent has just started, and has not reached the voters yet: try again")
             }
             let text = "most voters are down: start them, or use --force if they are permanently lost"
-            return isForced ? nil : Reason(rule: "no-quorum", text: text)
+            return isForced ? nil : ObjectionCode.noQuorum.reason(text)
         }
         guard isForced || !liftsActNever(names) else {
-            return Reason(
-                rule: "voter-unfit",
-                text:
-                    "placement.act is never on a current voter but on none of the new ones, so Muster would start to "
+            return ObjectionCode.voterUnfit.reason(
+                "placement.act is never on a current voter but on none of the new ones, so Muster would start to "
                     + "move replicas: set it there and run 'muster reload', or use --force")
         }
         guard coordinationView(at: now).coordinator == nil else { return nil }
-        return Reason(rule: "no-coordinator", text: "the voters have not elected a coordinator yet")
+        return ObjectionCode.noCoordinator.reason("the voters have not elected a coordinator yet")
     }
 
     /// Whether Muster only observes now, and would act with these voters.
@@ -183,21 +180,20 @@ extension ClusterNode {
 
     private func objection(toVoter name: String) -> Reason? {
         let bearers = members(named: name)
-        guard !bearers.isEmpty else { return Reason(rule: "unknown-node", text: "no member is named \(name)") }
+        guard !bearers.isEmpty else { return ObjectionCode.unknownNode.reason("no member is named \(name)") }
         guard let member = bearers.first(where: { $0.state == .alive }) else {
-            return Reason(rule: "voter-not-alive", text: "\(name) is not alive")
+            return ObjectionCode.voterNotAlive.reason("\(name) is not alive")
         }
         guard let shared = replication.state.attributes(of: member.id)?.shared else {
-            return Reason(rule: "voter-joining", text: "\(name) has only just joined: try again")
+            return ObjectionCode.voterJoining.reason("\(name) has only just joined: try again")
         }
         guard !shared.voters.isEmpty else {
-            return Reason(rule: "voter-unfit", text: "\(name) has no 'cluster.voters' setting, so it cannot vote")
+            return ObjectionCode.voterUnfit.reason("\(name) has no 'cluster.voters' setting, so it cannot vote")
         }
         let topics = election.ownElectorate.compactMap { $0.flatMap(replication.state.attributes(of:))?.shared.topics }
         guard topics.isEmpty || topics.contains(shared.topics ?? 0) else {
-            return Reason(
-                rule: "voter-unfit",
-                text: "\(name) is configured with different topics than the voters, and would apply them as coordinator"
+            return ObjectionCode.voterUnfit.reason(
+                "\(name) is configured with different topics than the voters, and would apply them as coordinator"
             )
         }
         return nil

@@ -12,9 +12,8 @@ extension ClusterNode {
     /// Why an order that would change something is refused; nil if it is not.
     var refusalToAct: Reason? {
         guard act == .never else { return nil }
-        return Reason(
-            rule: "act-never",
-            text: "placement.act is never, so Muster changes nothing: set it to on-events on every voter, and run "
+        return ObjectionCode.actNever.reason(
+            "placement.act is never, so Muster changes nothing: set it to on-events on every voter, and run "
                 + "'muster reload' there")
     }
 
@@ -45,12 +44,12 @@ extension ClusterNode {
     package mutating func approve(_ id: UInt32, at now: Instant, into effects: inout ClusterEffects) -> Reason? {
         if isRecorded { record(.approve(proposal: id), at: now) }
         defer { if isRecorded { record(effects) } }
-        guard !isSilent else { return Reason(rule: "not-serving", text: "the node is leaving") }
+        guard !isSilent else { return ObjectionCode.notServing.reason("the node is leaving") }
         if let refusalToAct { return refusalToAct }
-        guard let summary = proposal?.summary else { return Reason(rule: "no-proposal", text: "there is no proposal") }
+        guard let summary = proposal?.summary else { return ObjectionCode.noProposal.reason("there is no proposal") }
         guard summary.id == id else {
-            return Reason(
-                rule: "other-proposal", text: "the proposal has changed: review the new one with 'muster plan show'")
+            return ObjectionCode.otherProposal.reason(
+                "the proposal has changed: review the new one with 'muster plan show'")
         }
         beginInput(at: now, effects)
         orders.take([.approval(Approval(of: summary))], isInformed: replication.comparison.hasAgreed, at: now)
@@ -62,10 +61,6 @@ extension ClusterNode {
     /// Why Muster does not balance, and how to go on; nil if no other balancer was found.
     var rivalryWarning: Reason? {
         guard case .rivalry(let partition)? = orders.directives.active(.rivalry)?.content else { return nil }
-        return Reason(
-            rule: "another-balancer",
-            text:
-                "another tool has undone Muster's moves three times, most recently for \(partition), so Muster has "
-                + "stopped rebalancing: switch the other balancer off, and run 'muster plan resume'")
+        return ClusterWarning.anotherBalancer(partition).reason
     }
 }

@@ -25,7 +25,7 @@ extension ClusterNode {
         case .endRoll(let token, let isFinished):
             guard let record = orders.directives[.roll], record.roll?.token == token else { return nil }
             _ = orders.end(
-                record, because: Reason(rule: isFinished ? "done" : "void", text: "its command has ended"), at: now)
+                record, because: (isFinished ? EndingCode.done : .void).reason("its command has ended"), at: now)
         }
         keepDirectives(isOwn: true, at: now, into: &effects)
         followVoters(at: now, into: &effects)
@@ -36,15 +36,15 @@ extension ClusterNode {
 
     func objection(to order: OperatorOrder, at now: Instant) -> Reason? {
         if case .directives(let directives) = order { return objection(toAll: directives)?.reason }
-        guard !isSilent else { return Reason(rule: "not-serving", text: "the node is leaving") }
+        guard !isSilent else { return ObjectionCode.notServing.reason("the node is leaving") }
         guard !election.candidate.voters.isEmpty else {
-            return Reason(rule: "no-voters", text: "no voters are configured in 'cluster.voters'")
+            return ObjectionCode.noVoters.reason("no voters are configured in 'cluster.voters'")
         }
         if let reader = firstReader(below: ProtocolVersion.standing) {
-            return Reason(rule: "older-release", text: "\(reader) runs a release before 0.4.0: upgrade it first")
+            return ObjectionCode.olderRelease.reason("\(reader) runs a release before 0.4.0: upgrade it first")
         }
         guard orders.directives.hasRoom(for: 1) else {
-            return Reason(rule: "too-many-directives", text: "too many operations are active: end some first")
+            return ObjectionCode.tooManyDirectives.reason("too many operations are active: end some first")
         }
         switch order {
         case .voters(let names, let isForced): return objection(toVoters: names, isForced: isForced, at: now)

@@ -24,7 +24,7 @@ extension ClusterNode {
             case .leave(let drainsFirst):
                 drainsFirst && isCountedOn(local) ? objection(to: ownDrain)?.reason : nil
             }
-        return reason.map { .init($0.rule == "lowers-replicas" ? .refusal(unless: .yes) : .invalid, $0.rule, $0.text) }
+        return reason.map(Preflight.Finding.init(objection:))
     }
 
     private var ownDrain: Directive { .drain(node: membership.localMember.name, within: nil) }
@@ -62,7 +62,7 @@ extension ClusterNode {
             let findings = standing.findings(ofChangingTo: names)
             guard isForced, liftsActNever(names) else { return findings }
             let text = "none of these voters has placement.act: never, so Muster would start to move replicas"
-            return findings + [.init(.warning, "starts-acting", text)]
+            return findings + [.init(.startsActing, text)]
         }
         let emptied = nodes(emptiedBy: operation)
         guard emptied.contains(where: configuration.voters.contains) else { return [] }
@@ -81,7 +81,7 @@ extension ClusterNode {
             guard brokers.contains(where: { standing[$0] != nil }) else { return nil }
             let left = standing.without(brokers).voters.count { $0.condition < .unreached }
             return .init(
-                .warning, "broker-quorum",
+                .brokerQuorum,
                 "without \(NameList(nodes).text), the broker's \(quorum.id) has \(left) of \(standing.voters.count) "
                     + "members, and needs \(standing.neededForWrites)")
         }
@@ -96,7 +96,7 @@ extension ClusterNode {
         case .order:
             return nodes(emptiedBy: operation).filter { unreportedGroups(of: $0) > 0 }.map { name in
                 .init(
-                    .refusal(unless: .force), DirectiveObjection.Rule.nowhereToGo.rawValue,
+                    .nowhereToGo(unless: .force),
                     "\(name) cannot be drained: Muster does not manage \(unreportedGroups(of: name)) of its broker's "
                         + "partitions ('muster status' there says why)")
             }
@@ -107,18 +107,18 @@ extension ClusterNode {
         var findings: [Preflight.Finding] = []
         if let unseen = replication.state.attributes(of: local)?.troubles.unseen {
             let text = "Muster cannot see or move \(unseen) there ('muster status' says why)"
-            findings.append(.init(.refusal(unless: .now), "not-seen", text))
+            findings.append(.init(.notSeen, text))
         }
         guard !drainsFirst else { return findings }
         let answer = stopAnswer(for: local, at: now)
         if !answer.onlyCopies.isEmpty {
             findings.append(
-                .init(.refusal(unless: .now), "only-copy", "it has the only copy of \(answer.onlyCopies.summary)"))
+                .init(.onlyCopy, "it has the only copy of \(answer.onlyCopies.summary)"))
         }
         let unavailable = Set(answer.endangered + answer.stalled).sorted()
         if !unavailable.isEmpty {
             let text = "\(unavailable.summary) would be unavailable for writes if its broker stopped now"
-            findings.append(.init(.warning, "replicas-needed", text))
+            findings.append(.init(.replicasNeeded, text))
         }
         return findings
     }

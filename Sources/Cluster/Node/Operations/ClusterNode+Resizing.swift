@@ -24,14 +24,14 @@ extension ClusterNode {
         guard PartitionID(topic: resize.pattern, index: 0).isReplicable,
             (1...ReplicaPage.largestGroup).contains(resize.replicas)
         else {
-            return Reason(rule: "bad-topics", text: "specify a topic and 1 to \(ReplicaPage.largestGroup) replicas")
+            return ObjectionCode.badTopics.reason("specify a topic and 1 to \(ReplicaPage.largestGroup) replicas")
         }
         let table = replication.state.partitions
         let rows = table.order.map { table.rows[Int($0)] }.filter {
             $0.replicationFactor > 0 && resize.covers($0.id.topic)
         }
         guard let first = rows.first else {
-            return Reason(rule: "unknown-topic", text: "no managed topic matches '\(resize.pattern)'")
+            return ObjectionCode.unknownTopic.reason("no managed topic matches '\(resize.pattern)'")
         }
         let declared = declarations(for: resize)
         guard first.voting == .none || !declared.isEmpty else {
@@ -40,12 +40,12 @@ extension ClusterNode {
                 "only the broker can change the replication factor", configuration.brokerTopics?.resize, for: wish)
         }
         guard orders.directives.hasRoom(for: declared.count) else {
-            return Reason(rule: "too-many-topics", text: "too many topics for one operation")
+            return ObjectionCode.tooManyTopics.reason("too many topics for one operation")
         }
         let nodes = membership.members.count { $0.state.isPresent && orders.directives.emptying(of: $0.name) == nil }
         guard resize.replicas <= nodes else {
-            return Reason(
-                rule: "few-nodes", text: "\(resize.replicas) replicas need as many nodes, but there are only \(nodes)")
+            return ObjectionCode.fewNodes.reason(
+                "\(resize.replicas) replicas need as many nodes, but there are only \(nodes)")
         }
         let lowered = rows.filter {
             $0.replicationFactor > resize.replicas && ($0.isDeclared || !resize.sweepsUp($0.id.topic))
@@ -59,15 +59,12 @@ extension ClusterNode {
             guard let minimum = evidence.group(of: row).flatMap(row.minInSync(of:)), minimum > resize.replicas else {
                 continue
             }
-            return Reason(
-                rule: "below-minimum",
-                text:
-                    "\(row.id.topic) needs \(minimum) in-sync replicas for writes: lower its min.insync.replicas first")
+            return ObjectionCode.belowMinimum.reason(
+                "\(row.id.topic) needs \(minimum) in-sync replicas for writes: lower its min.insync.replicas first")
         }
         guard let first = rows.first, !resize.mayLower else { return nil }
-        return Reason(
-            rule: "lowers-replicas",
-            text: "this deletes replicas of \(rows.map(\.id).summary), which has \(first.replicationFactor)")
+        return ObjectionCode.lowersReplicas.reason(
+            "this deletes replicas of \(rows.map(\.id).summary), which has \(first.replicationFactor)")
     }
 
     /// Why a broker that does not know Muster cannot follow a declaration; nil if it can.
@@ -94,7 +91,7 @@ extension ClusterNode {
 
     private func refusal(_ text: String, _ command: String?, for topic: TopicDeclaration) -> Reason {
         let command = command.flatMap(TopicCommand(for: topic, tool: polledBroker?.look?.rules.tool).filling)
-        return Reason(rule: "broker-decides", text: text + (command.map { "; run: \($0)" } ?? ""))
+        return ObjectionCode.brokerDecides.reason(text + (command.map { "; run: \($0)" } ?? ""))
     }
 
     /// The orders that apply, and those that ended within the last minute.

@@ -29,16 +29,14 @@ extension ClusterNode {
         defer { if isRecorded { record(effects) } }
         guard orders.directives.active(.topic(name)) != nil else {
             return orders.declaredTopics.contains { $0.name == name }
-                ? Reason(
-                    rule: "declared-in-file",
-                    text:
-                        "\(name) is declared in this agent's configuration file: remove it from that file on every voter"
+                ? ObjectionCode.declaredInFile.reason(
+                    "\(name) is declared in this agent's configuration file: remove it from that file on every voter"
                 )
-                : Reason(rule: "unknown-topic", text: "topic '\(name)' was not declared with 'muster topics set'")
+                : ObjectionCode.unknownTopic.reason("topic '\(name)' was not declared with 'muster topics set'")
         }
         let topic = TopicDeclaration(name: name, partitions: 0, replicationFactor: 0)
         change(
-            [topic], ending: Reason(rule: "done", text: "the declarations in files apply again"), at: now,
+            [topic], ending: EndingCode.done.reason("the declarations in files apply again"), at: now,
             into: &effects)
         return nil
     }
@@ -53,35 +51,31 @@ extension ClusterNode {
     }
 
     func objection(toAgreeingOn topics: [TopicDeclaration]) -> Reason? {
-        guard !isSilent else { return Reason(rule: "not-serving", text: "the node is leaving") }
+        guard !isSilent else { return ObjectionCode.notServing.reason("the node is leaving") }
         guard !election.candidate.voters.isEmpty else {
-            return Reason(
-                rule: "no-voters", text: "no voters are configured in 'cluster.voters', so no node can place topics")
+            return ObjectionCode.noVoters.reason(
+                "no voters are configured in 'cluster.voters', so no node can place topics")
         }
         if let refusalToAct { return refusalToAct }
         if let reader = firstReader(below: ProtocolVersion.topic) {
-            return Reason(
-                rule: "older-release",
-                text: "\(reader) runs an older release, which does not support 'muster topics set': upgrade it first")
+            return ObjectionCode.olderRelease.reason(
+                "\(reader) runs an older release, which does not support 'muster topics set': upgrade it first")
         }
         for topic in topics {
             guard PartitionID(topic: topic.name, index: 0).isReplicable else {
-                return Reason(rule: "bad-name", text: "invalid topic name")
+                return ObjectionCode.badName.reason("invalid topic name")
             }
             if let objection = objection(ofBrokerTo: topic) { return objection }
             var writer = ValueWriter()
             topic.write(to: &writer)
             guard writer.bytes.count <= ClusterNode.longestTopic else {
-                return Reason(
-                    rule: "too-long",
-                    text: "the constraints of \(topic.name) are too long: list failure domains instead of nodes")
+                return ObjectionCode.tooLong.reason(
+                    "the constraints of \(topic.name) are too long: list failure domains instead of nodes")
             }
         }
         guard orders.directives.hasRoom(for: topics.count) else {
-            return Reason(
-                rule: "too-many-topics",
-                text:
-                    "too many topics: the cluster stores at most \(DirectiveRegister.largestCount) topics and operations; declare the rest in files"
+            return ObjectionCode.tooManyTopics.reason(
+                "too many topics: the cluster stores at most \(DirectiveRegister.largestCount) topics and operations; declare the rest in files"
             )
         }
         return nil

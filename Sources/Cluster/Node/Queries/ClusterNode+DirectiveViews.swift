@@ -101,7 +101,7 @@ extension ClusterNode {
         case .maintenance(let name, _):
             if record.remaining(at: now) == 0 {
                 view.state = .void
-                view.reason = Reason(rule: "window-over", text: "the maintenance window has ended")
+                view.reason = EndingCode.windowOver.reason("the maintenance window has ended")
             } else {
                 let ids = membership.members.filter { $0.name == name }.map(\.id)
                 // A group's only member has nobody to hand over to.

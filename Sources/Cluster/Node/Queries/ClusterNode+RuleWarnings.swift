@@ -8,14 +8,7 @@ extension ClusterNode {
         let names = NameList(view.members.filter { $0.attributes?.facts.throttles == false }.map(\.member.name))
         guard names.count > 0, view.plan?.moves.contains(where: { !$0.state.isOver && !$0.move.add.isEmpty }) == true
         else { return [] }
-        return [
-            Reason(
-                rule: "copies-unthrottled",
-                text:
-                    "Muster cannot throttle replication from \(names.text), so it only spaces the copies out and can "
-                    + "exceed placement.maximum_bytes_per_second: remove other tools' throttles from these "
-                    + "brokers and all topics, or grant Muster permission to set its own")
-        ]
+        return [ClusterWarning.copiesUnthrottled(from: names).reason]
     }
 
     /// - Complexity: O(members + the broker's nodes)
@@ -25,19 +18,13 @@ extension ClusterNode {
         var warnings = RackConflict.first(among: counted.map { ($0.member.name, $0.attributes) }).map { [$0] } ?? []
         let full = NameList(present.filter { $0.attributes?.facts.room == 0 }.map(\.member.name))
         if full.count > 0 {
-            let text =
-                "the disk of \(full.text) is \(RoomWatch.fullestPercent) % full or near the broker's own limit, so it "
-                + "gets no new replicas: free up space or add a node"
-            warnings.append(Reason(rule: "disk-full", text: text))
+            warnings.append(ClusterWarning.diskFull(full, percent: Int(RoomWatch.fullestPercent)).reason)
         }
         let scheduled = present.filter {
             $0.attributes?.stopping == .scheduled || $0.member.id == local && host.stopStage != nil
         }
         if !scheduled.isEmpty {
-            let names = NameList(scheduled.map(\.member.name)).text
-            let text =
-                "a shutdown is scheduled on \(names), which holds up other stops: wait, or run 'shutdown -c' there"
-            warnings.append(Reason(rule: "shutdown-scheduled", text: text))
+            warnings.append(ClusterWarning.shutdownScheduled(on: NameList(scheduled.map(\.member.name))).reason)
         }
         return warnings + lingeringNodes(members, parts: parts)
     }
@@ -61,14 +48,9 @@ extension ClusterNode {
         return lingering.prefix(NameList.mostNames).map { node, id in
             let kept =
                 replication.state.attributes(of: id).map { $0.facts.unmoved } ?? "any data that Muster does not move"
-            let command = rules.command(toForget: node).map { "run: \($0)" } ?? "remove it from the broker's cluster"
-            let agent = views[id].map { "agent \($0.member.name)" } ?? "agent"
-            let part = kept.map { " and its replicas of \($0)" } ?? ""
-            return Reason(
-                rule: "node-still-counted",
-                text:
-                    "the broker's cluster still lists the node \(node), whose \(agent) is gone. If that node is to "
-                    + "stay, start its agent. If you can do without that node\(part), stop it and \(command)")
+            return ClusterWarning.nodeStillCounted(
+                node, agent: views[id]?.member.name, keeping: kept, command: rules.command(toForget: node)
+            ).reason
         }
     }
 }

@@ -52,7 +52,7 @@ extension ClusterNode {
                 ?? observedHolds(in: view, at: now)
         }
         // Only the coordinator knows when there is nothing left to undo.
-        if view.coordination.holds.contains(where: { $0.rule == Hold.rolledBackRule }) {
+        if view.coordination.holds.contains(where: { $0.code == .rolledBack }) {
             for index in view.directives.indices
             where view.directives[index].directive == .rollback && view.directives[index].state == .active {
                 view.directives[index].state = .done
@@ -65,7 +65,7 @@ extension ClusterNode {
     private func dropOutdatedRefusals(in view: inout ClusterView) {
         guard let refused = view.plan?.refused, !NodeMutant.showsOutdatedRefusals.isActive else { return }
         let current = refused.filter { refusal in
-            guard refusal.reason.rule == Coordinator.withoutMajorityRule else { return true }
+            guard refusal.code == .groupWithoutMajority else { return true }
             guard let standing = view.partition(refusal.partition)?.standing else { return false }
             return !standing.takesWrites || standing.isUnderReplicated
         }

@@ -8,25 +8,23 @@ extension ClusterNode {
         guard let objection = knownObjection(to: roll, at: now) else { return nil }
         // The roll itself may have rebooted this agent, which then knows neither the members nor the latest orders.
         let isInformed = !isCatchingUp || coordinator != nil
-        return isInformed ? objection : Reason(rule: "not-serving", text: "the agent has just started")
+        return isInformed ? objection : ObjectionCode.notServing.reason("the agent has just started")
     }
 
     private func knownObjection(to roll: Roll, at now: Instant) -> Reason? {
         let present = orders.directives.presentRoll(at: now)
         if let present, present.token != roll.token, !NodeMutant.rollsTogether.isActive {
-            return Reason(
-                rule: "roll-under-way",
-                text: "another roll is restarting \(present.node); if its command was killed, it ends within 30 s")
+            return ObjectionCode.rollUnderWay.reason(
+                "another roll is restarting \(present.node); if its command was killed, it ends within 30 s")
         }
         if roll.needsReboot, let reader = firstReader(below: ProtocolVersion.reboot) {
-            return Reason(rule: "older-release", text: "\(reader) runs a release before 0.6.0: upgrade it first")
+            return ObjectionCode.olderRelease.reason("\(reader) runs a release before 0.6.0: upgrade it first")
         }
         // A turn is renewed while its node is away, too.
         guard present?.node != roll.node else { return nil }
         guard orders.directives.active(.flow) == nil, orders.directives.active(.cancellation(nil)) == nil else {
-            return Reason(
-                rule: "paused",
-                text: "plans are paused or cancelled, so leaders would not be restored: run 'muster plan resume'")
+            return ObjectionCode.paused.reason(
+                "plans are paused or cancelled, so leaders would not be restored: run 'muster plan resume'")
         }
         return objection(toNaming: roll.node)?.reason
     }
@@ -35,7 +33,7 @@ extension ClusterNode {
     func rollView(plan: PlanView?, at now: Instant) -> RollView? {
         guard let record = orders.directives[.roll], let roll = record.roll else { return nil }
         guard orders.directives.presentRoll(at: now) != nil else {
-            return RollView(roll: roll, stage: record.ending?.rule == "done" ? .finished : .over)
+            return RollView(roll: roll, stage: record.ending.flatMap(EndingCode.init(of:)) == .done ? .finished : .over)
         }
         var view = RollView(roll: roll, stage: stage(of: roll, plan: plan, at: now))
         view.isShutdownScheduled = attributes(inTurn: roll)?.rolling?.state == .shutdownScheduled

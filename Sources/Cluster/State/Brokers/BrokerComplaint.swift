@@ -3,7 +3,7 @@ import SWIM
 /// Something that a broker says is wrong with its node. Its agent tells the other members.
 package struct BrokerComplaint: Hashable, Codable, Sendable {
     /// What is wrong. The raw value is the rule that `muster status` names.
-    package enum Kind: String, CaseIterable, Codable, Sendable {
+    package enum Kind: String, CaseIterable, Codable, RuleCode {
         case alarm = "broker-alarm"
         case failedDisk = "disk-failed"
         /// The adapter knows of something that it cannot see.
@@ -23,7 +23,12 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
         var isAboutGroup: Bool { self == .watchedGroupShort || self == .watchedGroupBehind }
 
         /// Whether no waiting ends it.
-        var needsOperator: Bool { ![.watchedGroup, .watchedGroupBehind, .overduePoll].contains(self) }
+        var needsOperator: Bool {
+            switch self {
+            case .alarm, .failedDisk, .unseen, .watchedGroupShort, .otherCluster: true
+            case .watchedGroup, .watchedGroupBehind, .overduePoll: false
+            }
+        }
     }
 
     /// The most bytes of a text, because all complaints must fit into one packet with the node's attributes.

@@ -64,6 +64,6 @@ enum RackConflict {
     }
 
     private static func reason(_ text: String, remedy: String = "fix or remove 'node.domain'") -> Reason {
-        Reason(rule: "racks-differ", text: text + ", so rebalancing is off: " + remedy)
+        ClusterWarning.racksDiffer(text, remedy: remedy).reason
     }
 }

@@ -37,13 +37,13 @@ struct PublishedPlace: Hashable {
 extension Move.Cause {
     /// The cause of a move that 0.1.0 (protocol 1) has published. That release gave the cause only in the reasons.
     init(firstRelease move: Move) {
-        func tells(_ rule: String) -> Bool { move.reasons.contains { $0.rule == rule } }
+        func tells(_ code: MoveReasonCode) -> Bool { move.reasons.contains { $0.rule == code.rawValue } }
         self =
-            if tells("rollback") {
+            if tells(.rollback) {
                 .rollback
-            } else if tells("unfinished") {
+            } else if tells(.unfinished) {
                 .unfinished
-            } else if tells("replacement") {
+            } else if tells(.replacement) {
                 .succession
             } else {
                 move.cause

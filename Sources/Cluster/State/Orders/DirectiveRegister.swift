@@ -169,7 +169,7 @@ struct DirectiveRegister: Codable {
         guard let order = self[.node(node)], let window = self[.window(node)], order.isNewer(than: window) else {
             return
         }
-        _ = end(window, because: Reason(rule: "superseded", text: "a later operation on \(node) replaced it"))
+        _ = end(window, because: EndingCode.superseded.reason("a later operation on \(node) replaced it"))
     }
 
     /// Drops the oldest record that is over, if there is no room left. Returns whether there is room.

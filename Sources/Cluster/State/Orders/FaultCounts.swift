@@ -11,7 +11,6 @@ struct FaultCounts: Hashable, Codable {
 
     /// So many fit into a packet. Further kinds count as new.
     private static let mostEntries = 24
-    static let missingRule = "member-missing"
 
     var entries: [Entry] = []
 
@@ -19,7 +18,6 @@ struct FaultCounts: Hashable, Codable {
     init() {}
 
     var isEmpty: Bool { entries.isEmpty }
-    var missingMembers: UInt64 { nodes(of: Self.missingRule.digest) ?? 0 }
 
     /// Whether there is another kind of fault than before, or one is about more nodes.
     func isWorse(than former: FaultCounts) -> Bool { common(with: former) != self }
@@ -33,7 +31,7 @@ struct FaultCounts: Hashable, Codable {
         return common
     }
 
-    private func nodes(of rule: UInt64) -> UInt64? { entries.filter { $0.rule == rule }.map(\.nodes).max() }
+    func nodes(of rule: UInt64) -> UInt64? { entries.filter { $0.rule == rule }.map(\.nodes).max() }
 
     init(from reader: inout PacketReader) throws(WireError) {
         for _ in 0..<(try reader.readNumber(upTo: Self.mostEntries)) {

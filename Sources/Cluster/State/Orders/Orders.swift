@@ -73,7 +73,7 @@ struct Orders: ~Copyable {
     mutating func take(_ directive: Directive, isInformed: Bool, at now: Instant) {
         var ending: Reason?
         switch directive {
-        case .uncordon, .resume: ending = Reason(rule: "done", text: "it took effect immediately")
+        case .uncordon, .resume: ending = EndingCode.done.reason("it took effect immediately")
         case .drain, .cordon, .maintenance, .replace, .pause, .cancel, .rollback, .confirm: break
         }
         take([.directive(directive.rounded)], ending: ending, isInformed: isInformed, at: now)
@@ -98,7 +98,7 @@ struct Orders: ~Copyable {
     /// Records this node's restart, and has it saved at once.
     mutating func keep(_ record: RestartRecord, at now: Instant) {
         // No other node writes about this subject, so the stamp need not leap.
-        take([.restart(record)], ending: Reason(rule: "done", text: ""), isInformed: true, at: now)
+        take([.restart(record)], ending: EndingCode.done.reason(""), isInformed: true, at: now)
         saveAt = now
     }
 

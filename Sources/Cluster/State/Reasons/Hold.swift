@@ -82,109 +82,87 @@ enum Hold: Hashable, Codable {
     var reason: Reason {
         switch self {
         case .noQuorum(let missing, let voters):
-            return Reason(rule: "no-quorum", text: Hold.noQuorumText(missing, voters: voters))
+            return HoldCode.noQuorum.reason(Hold.noQuorumText(missing, voters: voters))
         case .uncoordinated(let voters):
-            return Reason(
-                rule: "no-coordinator",
-                text: "a majority of the \(voters) voters is up, but no coordinator has been elected")
+            return HoldCode.noCoordinator.reason(
+                "a majority of the \(voters) voters is up, but no coordinator has been elected")
         case .waitingForMembers(let present, let expected, let silent, _):
             let text =
                 present < expected
                 ? "\(present) of \(expected) expected members have joined"
                 : "no complete report yet from \(silent.text)"
-            return Reason(rule: "waiting-for-members", text: text)
+            return HoldCode.waitingForMembers.reason(text)
         case .uncertain(let partitions, let expected):
-            return Reason(
-                rule: "waiting-for-members",
-                text: "\(partitions) unreported partitions will not be created until all \(expected) expected "
+            return HoldCode.waitingForMembers.reason(
+                "\(partitions) unreported partitions will not be created until all \(expected) expected "
                     + "members have been seen")
         case .invalidInput(let error):
-            return Reason(rule: "invalid-input", text: "the planner rejected its input: \(error)")
+            return HoldCode.invalidInput.reason("the planner rejected its input: \(error)")
         case .paused:
-            return Reason(rule: "paused", text: "plans are paused until an operator resumes them")
+            return HoldCode.paused.reason("plans are paused until an operator resumes them")
         case .rolledBack:
-            return Reason(
-                rule: Hold.rolledBackRule,
-                text: "the plan was rolled back; plans are paused until an operator resumes them")
+            return HoldCode.rolledBack.reason(
+                "the plan was rolled back; plans are paused until an operator resumes them")
         case .rollingBack:
-            return Reason(
-                rule: "rolling-back",
-                text: "the plan is being rolled back; no new plan is made until an operator resumes plans")
+            return HoldCode.rollingBack.reason(
+                "the plan is being rolled back; no new plan is made until an operator resumes plans")
         case .stabilizing:
-            return Reason(
-                rule: "stabilizing", text: "members or replicas have just changed; waiting for them to stabilize")
+            return HoldCode.stabilizing.reason("members or replicas have just changed; waiting for them to stabilize")
         case .recoverDelay(let name, _):
-            return Reason(
-                rule: "recover-delay", text: "\(name) is down; its replicas will be rebuilt after the recovery delay")
+            return HoldCode.recoverDelay.reason(
+                "\(name) is down; its replicas will be rebuilt after the recovery delay")
         case .massFailure(let missing, let known, let limit):
-            return Reason(
-                rule: "mass-failure",
-                text: "no response from \(missing.text): \(missing.count) of \(known) members at once, "
+            return HoldCode.massFailure.reason(
+                "no response from \(missing.text): \(missing.count) of \(known) members at once, "
                     + "more than the limit of \(limit)" + Hold.advice)
         case .minority(let missing, let known, let percent):
             let lack = percent == 50 ? "no majority is" : "no more than \(percent) % are"
-            return Reason(
-                rule: "mass-failure",
-                text: "no response from \(missing.text): \(missing.count) of \(known) members, \(lack) left"
+            return HoldCode.massFailure.reason(
+                "no response from \(missing.text): \(missing.count) of \(known) members, \(lack) left"
                     + Hold.advice)
         case .unconfirmed(let name, let deathVotes, let needed):
-            return Reason(
-                rule: "unconfirmed-death",
-                text: "\(name) seems dead, but only \(deathVotes) of \(needed) required voters agree" + Hold.advice)
+            return HoldCode.unconfirmedDeath.reason(
+                "\(name) seems dead, but only \(deathVotes) of \(needed) required voters agree" + Hold.advice)
         case .maintenance(let name, _):
-            return Reason(
-                rule: "maintenance", text: "\(name) is down for maintenance; its replicas stay in place")
+            return HoldCode.maintenance.reason("\(name) is down for maintenance; its replicas stay in place")
         case .flapping(let name, _):
-            return Reason(
-                rule: "flapping", text: "\(name) is flapping, so it gets no new replicas for a while")
+            return HoldCode.flapping.reason("\(name) is flapping, so it gets no new replicas for a while")
         case .drainLate(let name, let left):
             let replicas = left == 1 ? "1 replica is" : "\(left) replicas are"
-            return Reason(rule: "drain-late", text: "\(replicas) still on \(name) after the drain's deadline")
+            return HoldCode.drainLate.reason("\(replicas) still on \(name) after the drain's deadline")
         case .successorMissing(let name, let successor):
-            return Reason(
-                rule: "successor-missing",
-                text: "\(successor), the replacement for \(name), is down or has not reported yet")
+            return HoldCode.successorMissing.reason(
+                "\(successor), the replacement for \(name), is down or has not reported yet")
         case .cancelled(let partition):
             let moves = partition.map { "the move of \($0) was" } ?? "all moves were"
-            return Reason(
-                rule: "cancelled",
-                text: "\(moves) cancelled; nothing is replanned until a member joins or is lost, or plans are resumed")
+            return HoldCode.cancelled.reason(
+                "\(moves) cancelled; nothing is replanned until a member joins or is lost, or plans are resumed")
         case .brokerSilent(let name):
-            return Reason(
-                rule: "broker-silent",
-                text:
-                    "the broker on \(name) is not responding; it keeps its replicas, but gets no leaders or new replicas"
+            return HoldCode.brokerSilent.reason(
+                "the broker on \(name) is not responding; it keeps its replicas, but gets no leaders or new replicas"
             )
         case .unreported(let name, let replicas, _):
             let count = replicas == 1 ? "1 replica" : "\(replicas) replicas"
-            return Reason(
-                rule: "replicas-unreported",
-                text:
-                    "the broker on \(name) does not report \(count) that it should have; Muster rebuilds what stays missing"
+            return HoldCode.replicasUnreported.reason(
+                "the broker on \(name) does not report \(count) that it should have; Muster rebuilds what stays missing"
             )
         case .avoided(let name, let partition, _):
-            return Reason(
-                rule: "target-avoided",
-                text: "\(name) failed to copy \(partition); it gets no new replicas for a while")
+            return HoldCode.targetAvoided.reason(
+                "\(name) failed to copy \(partition); it gets no new replicas for a while")
         case .agentMissing(let name):
-            return Reason(
-                rule: "agent-missing",
-                text: "the agent on \(name) is down, but its broker is healthy, so its replicas stay: "
+            return HoldCode.agentMissing.reason(
+                "the agent on \(name) is down, but its broker is healthy, so its replicas stay: "
                     + "start the agent")
         case .refused(let name, let partition, let text, _):
             let isOwn = text.hasPrefix(Hold.ownObjection)
             let (who, why) = isOwn ? ("Muster", text.dropFirst(Hold.ownObjection.count)) : ("the broker", text[...])
-            return Reason(
-                rule: "target-refused",
-                text: "\(who) rejected \(name) as a target for \(partition), so other nodes are preferred: \(why)")
+            return HoldCode.targetRefused.reason(
+                "\(who) rejected \(name) as a target for \(partition), so other nodes are preferred: \(why)")
         }
     }
 
     /// The start of a refusal that is Muster's own, and not the broker's.
     static let ownObjection = "Muster objects: "
-
-    /// By this rule other nodes recognise that a rollback is complete.
-    static let rolledBackRule = "rolled-back"
 
     /// What an operator can do about missing members.
     private static let advice = "; repairs are blocked until that changes or an operator confirms the loss"

@@ -68,30 +68,9 @@ struct DifferingSettings: Codable {
                 lists.append((entry.settings.voters, [name]))
             }
         }
-        var warnings = lists.map { list in
-            Reason(
-                rule: "voters-differ",
-                text: "\(NameList(list.names).text) \(list.names.count == 1 ? "has" : "have") the voters "
-                    + "\(list.voters.joined(separator: ", ")); this agent has \(own.voters.joined(separator: ", ")); "
-                    + "use the same list on all agents")
-        }
-        if !others.isEmpty {
-            warnings.append(
-                Reason(
-                    rule: "topics-differ",
-                    text:
-                        "\(NameList(others).text) \(others.count == 1 ? "has" : "have") different topics from this "
-                        + "agent; the coordinator's topics apply; use the same file on all agents"))
-        }
-        if !unlike.isEmpty {
-            warnings.append(
-                Reason(
-                    rule: "placement-differs",
-                    text:
-                        "placement.act or placement.balance differs between this agent and \(NameList(unlike).text); "
-                        + "the voters' most conservative act and the coordinator's balance apply; use the same "
-                        + "values on all agents"))
-        }
-        return warnings
+        var warnings = lists.map { ClusterWarning.votersDiffer(NameList($0.names), voters: $0.voters, own: own.voters) }
+        if !others.isEmpty { warnings.append(.topicsDiffer(NameList(others))) }
+        if !unlike.isEmpty { warnings.append(.placementDiffers(NameList(unlike))) }
+        return warnings.map(\.reason)
     }
 }

@@ -224,13 +224,7 @@ public struct PlanView: Hashable, Sendable {
         public var step: ReplicaStep?
 
         /// The rule of a move's first reason if it was given up because it is not needed any more: nothing has failed.
-        public static let needlessRule = "not-needed"
-        /// The rule if a broker refuses to make the move's next step.
-        package static let refusedRule = "broker-refuses"
-        /// The rules with which a move waits for something else than its turn.
-        package static let blockingRules = [
-            refusedRule, "quorum-first", "replica-first", "target-away", "paused", "held",
-        ]
+        public static let needlessRule = MoveReasonCode.notNeeded.rawValue
 
         /// How long the rest of the copy takes at its present speed; nil if it copies nothing or the speed is not
         /// known.

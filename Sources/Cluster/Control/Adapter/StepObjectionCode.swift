@@ -1,0 +1,19 @@
+/// Why an agent does not pass a step on to its adapter.
+enum StepObjectionCode: String, RuleCode {
+    case goalUnknown = "goal-unknown"
+    case wrongRole = "wrong-role"
+    case unknownBroker = "unknown-broker"
+    case otherConfiguration = "other-configuration"
+    case notLeader = "not-leader"
+    case orderUnknown = "order-unknown"
+    case changeInFlight = "change-in-flight"
+    case cannotCancel = "cannot-cancel"
+    case targetUnfit = "target-unfit"
+    case noQuorum = "no-quorum"
+    case leaderKeepsItsVote = "leader-keeps-its-vote"
+    case notCaughtUp = "not-caught-up"
+    case leaderPresent = "leader-present"
+    case exists
+    case noGroup = "no-group"
+    case lowerEpoch = "lower-epoch"
+}

@@ -1,0 +1,84 @@
+import Placement
+
+/// Something that an operator should know, although the cluster may be healthy.
+enum ClusterWarning {
+    /// The kinds of warning.
+    enum Code: String, RuleCode {
+        case anotherBalancer = "another-balancer"
+        case copiesUnthrottled = "copies-unthrottled"
+        case diskFull = "disk-full"
+        case shutdownScheduled = "shutdown-scheduled"
+        case nodeStillCounted = "node-still-counted"
+        case racksDiffer = "racks-differ"
+        case rackLossStopsWrites = "rack-loss-stops-writes"
+        case votersShareARack = "voters-share-a-rack"
+        case votersDiffer = "voters-differ"
+        case topicsDiffer = "topics-differ"
+        case placementDiffers = "placement-differs"
+    }
+
+    /// Another tool has undone Muster's moves, last that of this partition.
+    case anotherBalancer(PartitionID)
+    case copiesUnthrottled(from: NameList)
+    case diskFull(NameList, percent: Int)
+    case shutdownScheduled(on: NameList)
+    /// The broker's cluster lists a node whose agent is gone.
+    case nodeStillCounted(String, agent: String?, keeping: String?, command: String?)
+    case racksDiffer(String, remedy: String)
+    /// The text says which rack and which partitions.
+    case rackLossStopsWrites(String)
+    case votersShareARack([String], command: String)
+    /// Some members have other voters than this one.
+    case votersDiffer(NameList, voters: [String], own: [String])
+    case topicsDiffer(NameList)
+    case placementDiffers(NameList)
+
+    /// The warning for programs and people. It ends with what to do.
+    var reason: Reason {
+        switch self {
+        case .anotherBalancer(let partition):
+            return Code.anotherBalancer.reason(
+                "another tool has undone Muster's moves three times, most recently for \(partition), so Muster has "
+                    + "stopped rebalancing: switch the other balancer off, and run 'muster plan resume'")
+        case .copiesUnthrottled(let nodes):
+            return Code.copiesUnthrottled.reason(
+                "Muster cannot throttle replication from \(nodes.text), so it only spaces the copies out and can "
+                    + "exceed placement.maximum_bytes_per_second: remove other tools' throttles from these "
+                    + "brokers and all topics, or grant Muster permission to set its own")
+        case .diskFull(let nodes, let percent):
+            return Code.diskFull.reason(
+                "the disk of \(nodes.text) is \(percent) % full or near the broker's own limit, so it "
+                    + "gets no new replicas: free up space or add a node")
+        case .shutdownScheduled(let nodes):
+            return Code.shutdownScheduled.reason(
+                "a shutdown is scheduled on \(nodes.text), which holds up other stops: wait, or run 'shutdown -c' there"
+            )
+        case .nodeStillCounted(let node, let agent, let kept, let command):
+            let agent = agent.map { "agent \($0)" } ?? "agent"
+            let replicas = kept.map { " and its replicas of \($0)" } ?? ""
+            let removal = command.map { "run: \($0)" } ?? "remove it from the broker's cluster"
+            return Code.nodeStillCounted.reason(
+                "the broker's cluster still lists the node \(node), whose \(agent) is gone. If that node is to "
+                    + "stay, start its agent. If you can do without that node\(replicas), stop it and \(removal)")
+        case .racksDiffer(let text, let remedy):
+            return Code.racksDiffer.reason("\(text), so rebalancing is off: \(remedy)")
+        case .rackLossStopsWrites(let text):
+            return Code.rackLossStopsWrites.reason("\(text): spread the replicas over more racks")
+        case .votersShareARack(let rack, let command):
+            return Code.votersShareARack.reason(
+                "most voters are in \(rack.joined(separator: "/")), so its loss would stop repairs: run '\(command)'")
+        case .votersDiffer(let nodes, let voters, let own):
+            return Code.votersDiffer.reason(
+                "\(nodes.text) \(nodes.count == 1 ? "has" : "have") the voters \(voters.joined(separator: ", ")); "
+                    + "this agent has \(own.joined(separator: ", ")); use the same list on all agents")
+        case .topicsDiffer(let nodes):
+            return Code.topicsDiffer.reason(
+                "\(nodes.text) \(nodes.count == 1 ? "has" : "have") different topics from this agent; "
+                    + "the coordinator's topics apply; use the same file on all agents")
+        case .placementDiffers(let nodes):
+            return Code.placementDiffers.reason(
+                "placement.act or placement.balance differs between this agent and \(nodes.text); the voters' most "
+                    + "conservative act and the coordinator's balance apply; use the same values on all agents")
+        }
+    }
+}
