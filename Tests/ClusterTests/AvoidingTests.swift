@@ -52,7 +52,7 @@ import Testing
         bench.look()
         bench.look(after: .seconds(60))
         #expect(bench.state(0) == .stalled)
-        let failures = bench.coordinator.takeFailures()
+        let failures = bench.coordinator.outbox.takeFailures()
         #expect(failures.map(\.member) == (copied < 1_000 ? [.fixture(4)] : []))
         guard let failure = failures.first?.failure else { return }
         #expect(failure.partition.index == 0 && failure.until == bench.now + .seconds(180))

@@ -43,7 +43,8 @@ import Testing
         #expect(bench.action(0) == .promote(.fixture(4), demoting: .fixture(3)))
         bench.setStates([4: state])
         bench.look(after: .seconds(1))
-        #expect(bench.state(0)?.isOver == false && bench.action(0) == nil && bench.coordinator.haveStepsChanged)
+        #expect(
+            bench.state(0)?.isOver == false && bench.action(0) == nil && bench.coordinator.publisher.haveStepsChanged)
         bench.setStates([:])
         bench.look()
         #expect(bench.action(0) == .promote(.fixture(4), demoting: .fixture(3)))

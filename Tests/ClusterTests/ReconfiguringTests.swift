@@ -78,11 +78,13 @@ import Testing
         var wanted = bench.coordinator.configuration
         wanted.recoverAfter = .seconds(5)
         bench.plan()
-        #expect(bench.coordinator.reviewAt > bench.now)
+        #expect(!bench.coordinator.reviews.isDue(at: bench.now))
         bench.coordinator.reconfigure(wanted, at: bench.now)
         #expect(bench.coordinator.situation.configuration.recoverAfter == .seconds(5))
         #expect(bench.coordinator.situation.diagnoses.updated == nil)
         // It checks again, although nothing else has changed.
-        #expect(!bench.coordinator.pending.isDisjoint(with: .surveyed) && bench.coordinator.reviewAt <= bench.now)
+        #expect(
+            !bench.coordinator.ticks.pending.isDisjoint(with: .surveyed)
+                && bench.coordinator.reviews.isDue(at: bench.now))
     }
 }

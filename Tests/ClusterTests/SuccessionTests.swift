@@ -29,7 +29,7 @@ import Testing
         for index in 1..<8 { bench.setGroup(index, voters: [1, 2]) }
         bench.plan()
         #expect(bench.move(0) == nil)
-        #expect(bench.coordinator.plannedRefusals.map(\.reason.rule) == ["group-without-majority"])
+        #expect(bench.coordinator.unplaced.planned.map(\.reason.rule) == ["group-without-majority"])
         #expect(bench.goals.contains { $0.move.class == .balance })
     }
 
@@ -38,7 +38,7 @@ import Testing
         bench.setStates([3: .dead])
         bench.setGroup(0, voters: [3])
         bench.plan()
-        #expect(bench.move(0) == nil && bench.coordinator.plannedRefusals.count == 1)
+        #expect(bench.move(0) == nil && bench.coordinator.unplaced.planned.count == 1)
     }
 
     /// The replica of a cancelled move stays on the old node, and other replicas are balanced nevertheless.
@@ -125,7 +125,7 @@ import Testing
         for index in 0..<2 { bench.setGroup(index, voters: [1, 2, 3]) }
         bench.direct(directive, stamp: 2)
         bench.plan()
-        #expect(bench.coordinator.refusal == nil)
+        #expect(bench.coordinator.unplaced.inputError == nil)
         #expect(bench.move(0)?.move.add == ["n9"])
     }
 

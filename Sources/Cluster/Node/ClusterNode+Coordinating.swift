@@ -14,8 +14,7 @@ extension ClusterNode {
                 voterObservations: observer.voterObservations, flapHistory: observer.flapHistory,
                 hasQuorum: election.candidate.hasQuorum(at: now), at: now)
             if defersTicks, configuration.scale.isLarge(partitions: input.state.partitions.rows.count) {
-                coordinator!.awaitedTick = Coordinator.AwaitedTick(
-                    beganAt: now, changes: input.changes, hadQuorum: input.hasQuorum)
+                coordinator!.ticks.detach(reading: input.changes, hasQuorum: input.hasQuorum, at: now)
                 openTick = CoordinatorTick(coordinator!, input, for: audience)
                 effects.tick = openTick
                 return
@@ -31,17 +30,18 @@ extension ClusterNode {
     package mutating func endTick(
         _ result: CoordinatorTick.Result? = nil, at now: Instant, into effects: inout ClusterEffects
     ) {
-        guard let awaited = coordinator?.awaitedTick else { return openTick = nil }
-        guard let result = result ?? openTick?.run(), result.coordinator.awaitedTick == awaited else { return }
+        guard let awaited = coordinator?.ticks.awaited else { return openTick = nil }
+        guard let result = result ?? openTick?.run(), result.coordinator.ticks.awaited == awaited else { return }
         if isRecorded { record(.tickEnded, at: now) }
         defer { if isRecorded { record(effects) } }
         firstEvent = effects.network.events.count
         openTick = nil
         // An order that was accepted meanwhile, such as a pause, holds for every step that is not published yet.
         let isOverruled =
-            coordinator!.pending.contains(.directives) || awaited.hadQuorum && !election.candidate.hasQuorum(at: now)
+            coordinator!.ticks.pending.contains(.directives)
+            || awaited.hadQuorum && !election.candidate.hasQuorum(at: now)
         if isSilent || isOverruled {
-            coordinator?.abandonTick()
+            coordinator?.ticks.abandon()
         } else {
             coordinator?.resume(as: result.coordinator, at: now)
             follow(result.outcome, at: now, into: &effects)
@@ -52,7 +52,7 @@ extension ClusterNode {
     /// Tells the coordinator what other parts of the node know.
     private mutating func informCoordinator() {
         // A node that has just started receives the last plan, perhaps its own, only after its tenure has begun.
-        if coordinator!.target.generation == 0, coordinator!.pending.contains(.plan) {
+        if coordinator!.target.generation == 0, coordinator!.ticks.pending.contains(.plan) {
             coordinator!.inherited.update(to: newestPlan())
         }
         let (voters, majority) = (election.electorate.compactMap { $0 }, election.candidate.majority)
@@ -64,7 +64,7 @@ extension ClusterNode {
         coordinator!.situation.quotas = polledBroker?.quotas
         coordinator!.situation.usesAdapter = polledBroker != nil
         if let look = polledBroker?.look { coordinator!.nodeEvents.note(look) }
-        coordinator!.rememberedCreators =
+        coordinator!.situation.rememberedCreators =
             isCurrent ? replication.state.creators(rememberedBy: majority, of: voters) : nil
     }
 
@@ -72,8 +72,8 @@ extension ClusterNode {
     private mutating func follow(
         _ outcome: CoordinatorTick.Outcome, at now: Instant, into effects: inout ClusterEffects
     ) {
-        effects.report(coordinator!.takeEndedMoves())
-        for item in coordinator!.takeFailures() {
+        effects.report(coordinator!.outbox.takeEndedMoves())
+        for item in coordinator!.outbox.takeFailures() {
             observer.noteFailure(of: item.member, item.failure, at: now)
             coordinator!.note(.observations, at: now)
         }
@@ -96,7 +96,7 @@ extension ClusterNode {
     /// Publishes all pages of the plan and of the steps, and makes the earlier ones void.
     mutating func publishWholePlan(at now: Instant) {
         guard coordinator != nil else { return }
-        coordinator!.abandonTick()
+        coordinator!.ticks.abandon()
         let audience = audience(force: true)
         let pages = coordinator!.takePages(force: true, for: audience, at: now)
         replication.publish(pages, at: now)

@@ -32,7 +32,7 @@ extension ClusterNode {
                 dropFormerPlan(at: now)
             }
             if !changes.isDisjoint(with: [.plan, .groups]) {
-                let hasMadeSteps = coordinator.map { $0.lastStep > 0 } ?? false
+                let hasMadeSteps = coordinator.map { $0.publisher.lastStep > 0 } ?? false
                 let outcome = election.listen(
                     to: replication.state, hasMadeSteps: hasMadeSteps, membership, at: now)
                 follow(outcome, at: now, into: &effects)

@@ -50,9 +50,9 @@ struct ModelCluster {
     mutating func run() -> Bool {
         var idle = 0
         for _ in 0..<60 where idle < 3 {
-            let before = (model, coordinator.target.generation, coordinator.lastStep)
+            let before = (model, coordinator.target.generation, coordinator.publisher.lastStep)
             round()
-            idle = before == (model, coordinator.target.generation, coordinator.lastStep) ? idle + 1 : 0
+            idle = before == (model, coordinator.target.generation, coordinator.publisher.lastStep) ? idle + 1 : 0
         }
         return idle == 3
     }
@@ -62,7 +62,7 @@ struct ModelCluster {
         now = now + .seconds(13)
         if reported != model || !coordinator.steps.isEmpty { report() }
         coordinator.situation.now = now
-        coordinator.reviewAt = now
+        coordinator.reviews.request(by: now)
         let input = CoordinatorTick.Input(
             state: state, members: entries, directives: DirectiveRegister(),
             voterObservations: VoterObservations(quorum: 1), hasQuorum: true, changes: .surveyed)

@@ -151,7 +151,7 @@ struct Workbench {
 
     /// Makes the coordinator check which members the groups name, and which of them it waits for.
     mutating func survey() {
-        coordinator.pending = []
+        _ = coordinator.ticks.begin(at: now)
         diagnose()
         _ = coordinator.situation.advance(to: now)
         coordinator.holds = coordinator.situation.delays

@@ -13,28 +13,6 @@ import SWIM
 ///
 /// Nothing here outlives the tenure: a successor reads the published target and the brokers' reports.
 struct Coordinator: Codable {
-    /// A node failed to copy a replica.
-    struct CopyFailure: Codable {
-        var member: MemberID
-        var failure: FlapHistory.Failure
-    }
-
-    /// When the moves' progress was last published.
-    struct ShownProgress: Codable {
-        var at: Instant
-        /// The plan that it was about.
-        var generation: UInt64
-        /// What held up all moves then.
-        var brake: MoveWait?
-    }
-
-    /// A tick that runs apart, on a copy of the coordinator.
-    struct AwaitedTick: Equatable, Codable {
-        var beganAt: Instant
-        var changes: StateChanges
-        var hadQuorum: Bool
-    }
-
     var configuration: ClusterConfiguration
     /// The promised epoch.
     let epoch: UInt64
@@ -55,73 +33,37 @@ struct Coordinator: Codable {
     var inherited = InheritedPlan()
     /// What the newest plan was made from. Another plan is made only when this changes.
     var basis = PlanBasis()
-    /// When this is checked next: at once after a change, else when time alone may change it.
-    var reviewAt = Instant(nanoseconds: 0)
-    /// ``Diagnoses/losses`` at the last check.
-    var reviewedLosses: UInt64 = 0
-    /// What the newest plan refused.
-    var plannedRefusals: [Refusal] = []
-    /// How many partitions are not created, because members that have not been seen yet may hold them.
-    var uncertain = 0
-    /// Why the planner refused its input; nil if it did not.
-    var refusal: String?
-    /// The partitions that have lost their quorum permanently.
-    var stranded: [Refusal] = []
+    var reviews = ReviewSchedule()
+    var unplaced = Unplaced()
     var directiveProgress = DirectiveProgress()
     /// What waits for an operator, and what one has approved.
     var approvals = ApprovalState()
     var nodeEvents = NodeEventDetector()
     var rivalWatch = RivalWatch()
     var loadTrigger = LoadTrigger()
-    /// The members that a majority of the voters remembers as creators of partitions, sorted; nil if some members
-    /// cannot tell that yet.
-    var rememberedCreators: [MemberID]?
 
     // MARK: Reconciling
 
-    /// Counts the steps.
-    var lastStep: UInt64 = 0
-    /// How many bytes all nodes together may copy, and how many each may send.
-    var byteBudget: ByteBudget
-    var rates = SendingRates()
+    var bandwidth: Bandwidth
     var batches = MoveBatches()
-    /// Moves that were started and are over, for the metrics.
-    var endedMoves: [EndedMove] = []
-    /// Failed copies, for ``FlapHistory``.
-    var failures: [CopyFailure] = []
-    var shown = ShownProgress(at: Instant(nanoseconds: 0), generation: 0)
     /// The goal at which the next tick continues to look for goals that can start.
     var patrol = 0
     /// Whether any group is on its way to its goal.
     private var areGroupsChanging = false
 
-    // MARK: Looking
+    // MARK: Exchanges with the node
 
-    /// What changed since the last tick.
-    var pending: StateChanges = [.presence, .attributes, .groups]
-    private var lastTick: Instant?
-    /// Nil if none is under way.
-    var awaitedTick: AwaitedTick?
-
-    // MARK: Publishing
-
-    var stepPages = Pager<StepPage>(empty: StepPage())
-    /// Whether the published steps include their goals.
-    var haveToldGoals = true
-    var movePages: Pager<MovePage>
-    var holdPages = HoldPages()
-    var toldProposal = ToldProposal()
-    var arePlanPagesNew = false
-    var haveStepsChanged = false
-    var haveMovesChanged = false
+    var ticks = TickSchedule()
+    var publisher: PlanPublisher
+    var outbox = Outbox()
 
     init(epoch: UInt64, configuration: ClusterConfiguration, at now: Instant) {
         self.epoch = epoch
         self.configuration = PlanningMutant.noBudget.isActive ? configuration.unbounded : configuration
         situation = Situation(configuration, at: now)
         settling = Settling(configuration, at: now)
-        byteBudget = ByteBudget(rate: configuration.maximumBytesPerSecond, at: now)
-        movePages = Pager(empty: MovePage(epoch: epoch, generation: 0))
+        bandwidth = Bandwidth(limit: configuration.maximumBytesPerSecond, at: now)
+        publisher = PlanPublisher(epoch: epoch)
     }
 
     /// How often the coordinator looks while nothing happens.
@@ -139,21 +81,21 @@ struct Coordinator: Codable {
     /// When the next tick is due.
     @inline(__always)
     var deadline: Instant {
-        guard awaitedTick == nil else { return Instant(nanoseconds: .max) }
-        guard let lastTick else { return situation.beganAt }
-        return lastTick + (pending.isEmpty ? idleInterval : busyInterval)
+        guard ticks.awaited == nil else { return Instant(nanoseconds: .max) }
+        guard let lastTick = ticks.lastAt else { return situation.beganAt }
+        return lastTick + (ticks.pending.isEmpty ? idleInterval : busyInterval)
     }
 
     /// The replicated state or the member list changed.
     mutating func note(_ changes: StateChanges, at now: Instant) {
-        pending.formUnion(changes)
+        ticks.note(changes)
         // Groups that are on their way to their goals change because of that, which is no disturbance.
         let disturbances: StateChanges =
             areGroupsChanging ? [.presence, .attributes] : [.presence, .attributes, .groups]
         if !changes.isDisjoint(with: disturbances) { settling.noteDisturbance(at: now) }
         // Directives and the voters' observations are no disturbance either: plans need not wait for them to settle.
         if !changes.isDisjoint(with: [.presence, .attributes, .groups, .directives, .observations]) {
-            reviewAt = min(reviewAt, now)
+            reviews.request(by: now)
         }
     }
 
@@ -164,8 +106,8 @@ struct Coordinator: Codable {
         state: ReplicatedState, membership: borrowing Membership, directives: DirectiveRegister,
         voterObservations: VoterObservations, flapHistory: FlapHistory, hasQuorum: Bool, at now: Instant
     ) -> CoordinatorTick.Input {
-        let changes = pending
-        (lastTick, pending, situation.now) = (now, [], now)
+        let changes = ticks.begin(at: now)
+        situation.now = now
         situation.search.note(membership)
         let readsMembers = !changes.isDisjoint(with: .surveyed)
         return CoordinatorTick.Input(
@@ -188,28 +130,33 @@ struct Coordinator: Codable {
         areGroupsChanging = target.goals.indices.contains { target.goals[$0].isActive }
 
         let (now, proposal) = (situation.now, approvals.proposal?.summary)
-        let hasChanged =
-            holds != oldHolds || haveStepsChanged || haveMovesChanged || holdPages.isStale(at: now)
-            || proposal != proposed
-        let isReadOtherwise =
-            haveToldGoals != audience.readsGoals || toldProposal.summary != (audience.readsRefusals ? proposal : nil)
-        guard hasChanged || isReadOtherwise else { return CoordinatorTick.Outcome(hasChanged: false, pages: []) }
+        assert(checkInvariants())
+        let hasChanged = holds != oldHolds || proposal != proposed || publisher.hasChanges(at: now)
+        guard hasChanged || publisher.isOutdated(for: audience, proposal: proposal) else {
+            return CoordinatorTick.Outcome(hasChanged: false, pages: [])
+        }
         let pages = takePages(force: false, for: audience, at: now)
         return CoordinatorTick.Outcome(hasChanged: hasChanged, pages: pages)
     }
 
     /// Continues as the copy on which the awaited tick has run.
     mutating func resume(as copy: Coordinator, at now: Instant) {
-        let missed = pending
+        let missed = ticks.pending
         self = copy
-        (awaitedTick, lastTick) = (nil, now)
+        ticks.finish(at: now)
         note(missed, at: now)
     }
 
-    /// Gives up the awaited tick, if there is one, because this coordinator changes otherwise.
-    mutating func abandonTick() {
-        pending.formUnion(awaitedTick?.changes ?? [])
-        awaitedTick = nil
+    /// Checks what holds between its parts after each tick. Always true, so that it can be the condition of an assertion.
+    private func checkInvariants() -> Bool {
+        assert(
+            zip(leaderSteps, leaderSteps.dropFirst()).allSatisfy { $0.partition < $1.partition },
+            "one step per partition")
+        assert(
+            !target.goals.indices.contains { target.goals[$0].isActive && target.goals[$0].isOver },
+            "an ended goal runs")
+        assert(target.refused.count <= Self.mostRefusals, "more refusals than are published")
+        return true
     }
 
     /// Updates the situation. Returns whether it may have changed.
@@ -228,7 +175,7 @@ struct Coordinator: Codable {
         if input.hasQuorum { followDirectives(input.directives, in: table) }
         if !directiveProgress.endings.isEmpty { situation.diagnose(table, changing: changing) }
         let isNews = situation.advance(to: now) || situation.diagnoses.generation != generation
-        if isNews { reviewAt = min(reviewAt, now) }
+        if isNews { reviews.request(by: now) }
         guard isNews || !input.changes.isDisjoint(with: [.surveyed, .directives]) else { return false }
         if input.hasQuorum {
             nodeEvents.look(at: situation, table, hasPlanned: hasPlanned, balancesFreely: balancesFreely)
@@ -264,12 +211,10 @@ struct Coordinator: Codable {
         _ action: ReplicaStep.Action, of partition: PartitionID, group: GroupConfiguration?, leader: MemberID,
         to change: GroupChange? = nil
     ) -> ReplicaStep {
-        lastStep += 1
-        haveStepsChanged = true
         var step = ReplicaStep(
-            partition: partition, epoch: epoch, generation: lastStep, action: action,
+            partition: partition, epoch: epoch, generation: publisher.noteNewStep(), action: action,
             expectedIndex: group?.index ?? 0, expectedVoters: group?.voters ?? [], leader: leader,
-            bytesPerSecond: byteBudget.limit(of: action))
+            bytesPerSecond: bandwidth.total.limit(of: action))
         step.goal = change?.goal(of: group?.voters ?? [])
         return step
     }

@@ -31,6 +31,8 @@ struct Situation: Codable {
     var refusedTargets = RefusedTargets()
     /// The members that any voter remembers as creators of partitions.
     var creators: [MemberID] = []
+    /// Those that a majority of the voters remembers, sorted; nil if some members cannot tell that yet.
+    var rememberedCreators: [MemberID]?
     /// The members that ran out of room during a copy, although they had failed to copy shortly before.
     var overfilled: [MemberID] = []
     /// The groups that require tags, in order.

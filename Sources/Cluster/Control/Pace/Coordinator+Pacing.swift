@@ -1,27 +1,6 @@
 import Placement
 import SWIM
 
-/// The rates of the nodes that send copies, or did so lately.
-struct SendingRates: Codable {
-    fileprivate struct Sender: Codable {
-        var id: MemberID
-        var rate: SendingRate
-    }
-
-    /// In the order of their identities.
-    fileprivate var senders: [Sender] = []
-
-    subscript(id: MemberID) -> SendingRate? {
-        get { senders.element(id, sortedBy: \.id)?.rate }
-        set {
-            let place = senders.partitioningIndex { $0.id >= id }
-            let isKnown = place < senders.count && senders[place].id == id
-            senders.replaceSubrange(
-                place..<place + (isKnown ? 1 : 0), with: newValue.map { [Sender(id: id, rate: $0)] } ?? [])
-        }
-    }
-}
-
 /// Copies take the bandwidth that is spare. A replica is copied from its group's leader, so each leader has one rate.
 extension Coordinator {
     /// How long the rate of a node is kept after its last copy.
@@ -58,7 +37,7 @@ extension Coordinator {
 
     /// Why a copy has to wait for its sender; nil if it need not.
     func paceWait(of goal: Goal, from source: Source) -> MoveWait? {
-        let permits = rates[source.id]?.permitsStart(
+        let permits = bandwidth.rates[source.id]?.permitsStart(
             in: goal.lane, isUrgent: source.isUrgent, isThrottled: source.isThrottled)
         return permits ?? true ? nil : .pace(source.id)
     }
@@ -86,7 +65,7 @@ extension Coordinator {
             {
                 excused[source.id, default: 0] += partition.laggards
             }
-            var rate = rates[source.id] ?? SendingRate(at: now)
+            var rate = bandwidth.rates[source.id] ?? SendingRate(at: now)
             // A copy that cannot go on takes no bandwidth.
             let isHeld = goal.ending != nil || goal.wait != nil || now - transfer.progressAt >= .seconds(60)
             let copying = source.receivers.filter { id in
@@ -103,7 +82,7 @@ extension Coordinator {
             let begun = copying.count { row.holder($0) != nil || StepMutant.starvesBeforeItsStart.isActive }
             transfer.flow.note(copied: row.bytes(on: source.receivers), lacking: lacking, receivers: begun, at: now)
             target.goals[index].transfer = transfer
-            rates[source.id] = rate
+            bandwidth.rates[source.id] = rate
 
             var sample = samples[source.id] ?? SendingRate.Sample()
             sample.add(lacking, lane: goal.lane, isUrgent: source.isUrgent)
@@ -117,16 +96,16 @@ extension Coordinator {
             }
             samples[source.id] = sample
         }
-        let isIdle = samples.isEmpty && !rates.senders.contains(where: \.rate.isReduced)
-        rates.senders.removeAll { now - $0.rate.busyAt >= Self.rateMemory && samples[$0.id] == nil }
-        for place in rates.senders.indices {
-            let id = rates.senders[place].id
+        let isIdle = samples.isEmpty && !bandwidth.rates.senders.contains(where: \.rate.isReduced)
+        bandwidth.rates.senders.removeAll { now - $0.rate.busyAt >= Self.rateMemory && samples[$0.id] == nil }
+        for place in bandwidth.rates.senders.indices {
+            let id = bandwidth.rates.senders[place].id
             var sample = samples[id] ?? SendingRate.Sample()
             if unmeasured.contains(id) { sample.achieved = nil }
-            rates.senders[place].rate.note(sample, at: now)
+            bandwidth.rates.senders[place].rate.note(sample, at: now)
             // Copies that all wait for their start are not why followers lag.
             guard !isIdle, samples[id] == nil || sending.contains(id) else { continue }
-            rates.senders[place].rate.note(
+            bandwidth.rates.senders[place].rate.note(
                 laggards: situation.diagnoses[share: id].laggards - (excused[id] ?? 0), at: now)
         }
     }
@@ -142,10 +121,12 @@ extension Coordinator {
             return (index, source)
         }
         let senders = Set(copies.map(\.source.id)).count
-        let limit = byteBudget.rate == 0 ? .max : max(1, byteBudget.rate / UInt64(max(1, senders)))
+        let limit = bandwidth.total.rate == 0 ? .max : max(1, bandwidth.total.rate / UInt64(max(1, senders)))
         for (index, source) in copies {
             let (goal, sender) = (target.goals[index], source.id)
-            guard let group = situation.diagnosis(of: goal.partition, in: table)?.group, let rate = rates[sender] else {
+            guard let group = situation.diagnosis(of: goal.partition, in: table)?.group,
+                let rate = bandwidth.rates[sender]
+            else {
                 continue
             }
             var step = goal.transfer?.step
@@ -162,7 +143,7 @@ extension Coordinator {
                 target.goals[index].transfer?.step = step
                 let (former, next) = (goal.transfer?.step?.bytesPerSecond ?? 0, step?.bytesPerSecond ?? 0)
                 if next / 3 > former / 2 { target.goals[index].transfer?.flow.noteNewRate() }
-                haveStepsChanged = true
+                publisher.noteSteps()
             }
         }
     }
@@ -174,10 +155,10 @@ extension Coordinator {
         for move in moves where !move.add.isEmpty {
             let (name, bytes) = (move.leaderBefore ?? "", move.bytes * UInt64(move.add.count))
             (sent[name], total) = (min(sent[name, default: 0] + bytes, 1 << 62), min(total + bytes, 1 << 62))
-            let rate = situation.roster.id(named: name).flatMap { rates[$0]?.usual } ?? SendingRate.first
+            let rate = situation.roster.id(named: name).flatMap { bandwidth.rates[$0]?.usual } ?? SendingRate.first
             seconds = max(seconds, sent[name, default: 0] / rate)
         }
-        if byteBudget.rate > 0 { seconds = max(seconds, total / byteBudget.rate) }
+        if bandwidth.total.rate > 0 { seconds = max(seconds, total / bandwidth.total.rate) }
         let overhead = MoveTime.overhead(of: moves, voting: situation.voting, configuration)
         return (seconds + overhead / .seconds(1)).multipliedSaturating(by: .seconds(1))
     }

@@ -79,13 +79,13 @@ extension Coordinator {
         let cramped = misfits.filter { !$0.move.isBalance }.map {
             $0.refusal(ending: " until other replicas move away")
         }
-        plannedRefusals = Coordinator.merged(plan.refused + cramped, with: input.basis.refused)
-        let refused = publishable(plannedRefusals)
+        unplaced.noteTarget(refusing: plan.refused + cramped, and: input.basis.refused)
+        let refused = publishedRefusals
         // No hold explains a replica without a place, or names a member of a partition that has no known group.
         let told = Set(target.refused.map(\.partition))
-        let unplaced = PlanningMutant.delaysRefusals.isActive ? [] : Set(plan.refused.map(\.partition))
+        let placeless = PlanningMutant.delaysRefusals.isActive ? [] : Set(plan.refused.map(\.partition))
         let isUnexplained = refused.lazy.map(\.partition).contains {
-            !told.contains($0) && (unplaced.contains($0) || situation.diagnosis(of: $0, in: table) == nil)
+            !told.contains($0) && (placeless.contains($0) || situation.diagnosis(of: $0, in: table) == nil)
         }
         let areRefusalsNew = !refused.isSame(as: target.refused)
         let haveRefusalsChanged = areRefusalsNew && (!isDelayed || isUnexplained)

@@ -13,7 +13,8 @@ extension Coordinator {
 
     /// Whether a goal creates a partition on a member that too few voters remember.
     func isUnremembered(_ goal: Goal) -> Bool {
-        guard goal.change.isCreation, let remembered = rememberedCreators, !PlanningMutant.createsUnremembered.isActive
+        guard goal.change.isCreation, let remembered = situation.rememberedCreators,
+            !PlanningMutant.createsUnremembered.isActive
         else {
             return false
         }

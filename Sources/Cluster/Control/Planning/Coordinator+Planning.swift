@@ -31,18 +31,17 @@ extension Coordinator {
         endResizes(in: table)
         var input = input(from: table)
         let hasCapacities = input.basis.nodes.contains { $0.capacity != nil }
-        reviewAt = Instant(nanoseconds: .max)
-        reviewedLosses = situation.diagnoses.losses
+        reviews.begin(losses: situation.diagnoses.losses)
         defer {
             // A replica without a place may fit later.
             let mayLackRoom =
-                !plannedRefusals.isEmpty || basis.rooms.quotas != nil && !target.goals.allSatisfy(\.isOver)
+                !unplaced.planned.isEmpty || basis.rooms.quotas != nil && !target.goals.allSatisfy(\.isOver)
             if hasCapacities || !basis.rooms.isEmpty && mayLackRoom {
-                reviewAt = min(reviewAt, now + Coordinator.capacityInterval)
+                reviews.request(by: now + Coordinator.capacityInterval)
             }
-            if basis.isByLoad { reviewAt = min(reviewAt, now + loadInterval) }
+            if basis.isByLoad { reviews.request(by: now + loadInterval) }
         }
-        uncertain = input.uncertain
+        unplaced.noteInput(uncertain: input.uncertain)
         input.basis.permissions = permissions(for: input.basis)
         guard input.basis != basis else { return }
         if !hasPlanned { inheritApproval() }
@@ -51,10 +50,10 @@ extension Coordinator {
         do {
             let isPartial = isReplacing
             let plan = returningLeaders(try permittedPlan(), in: table)
-            refusal = nil
+            unplaced.notePlanner(error: nil)
             adopt(plan, input: input, in: table, isPartial: isPartial)
         } catch {
-            refusal = "\(error)"
+            unplaced.notePlanner(error: error)
         }
         // The plan has dealt with the goals that were given up. It may also have changed which nodes matter to the
         // planner.

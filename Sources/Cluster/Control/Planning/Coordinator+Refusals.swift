@@ -7,14 +7,12 @@ extension Coordinator {
     /// them.
     mutating func showStranded() {
         let found = situation.diagnoses.stranded(atMost: Coordinator.mostRefusals).compactMap(refusal(of:))
-        guard found != stranded else { return }
-        stranded = found
-        let refused = publishable(plannedRefusals)
+        guard unplaced.noteStranded(found) else { return }
+        let refused = publishedRefusals
         guard refused != target.refused else { return }
         target.refused = refused
         target.generation = max(1, target.generation)
-        arePlanPagesNew = true
-        haveMovesChanged = true
+        publisher.notePlan(.all)
     }
 
     /// Why a partition cannot be changed; nil if it can.
@@ -44,8 +42,8 @@ extension Coordinator {
     }
 
     /// The refusals of a plan and those of stranded groups, in the order of their partitions, one for each.
-    func publishable(_ planned: [Refusal]) -> [Refusal] {
-        Coordinator.merged(planned.map(advised), with: stranded)
+    var publishedRefusals: [Refusal] {
+        Coordinator.merged(unplaced.planned.map(advised), with: unplaced.stranded)
     }
 
     /// The planner's refusal, with what an operator can do if the last replicas are lost.

@@ -42,8 +42,8 @@ extension Coordinator {
             target.goals[index] = goal
         }
         target.goBack(by: ways)
-        plannedRefusals = Coordinator.merged(refused)
-        target.refused = publishable(plannedRefusals)
+        unplaced.noteTarget(refusing: refused)
+        target.refused = publishedRefusals
         publishTarget()
     }
 
@@ -75,7 +75,7 @@ extension Coordinator {
             } else {
                 target.goals.append(way)
             }
-            haveMovesChanged = true
+            publisher.notePlan(.moves)
         }
     }
 
@@ -85,7 +85,7 @@ extension Coordinator {
         cancel(nil)
         target.endRollback()
         basis.leavesOut = true
-        reviewAt = situation.now
+        reviews.request(by: situation.now)
     }
 }
 

@@ -20,15 +20,15 @@ extension Coordinator {
             publishTarget()
         }
         // A single replica can be lost while no node changes. Its repair must not wait for the end of a long plan.
-        let hasLosses = situation.diagnoses.losses != reviewedLosses && !PlanningMutant.repairsAfterThePlan.isActive
+        let hasLosses = situation.diagnoses.losses != reviews.losses && !PlanningMutant.repairsAfterThePlan.isActive
         guard target.isReached || target.open != basis.open || isSuperseded || hasLosses else { return }
         let obstacles = obstacles()
         holds += obstacles
-        if brakes.permitPlans, obstacles.isEmpty, reviewAt <= situation.now { review(in: table) }
-        if uncertain > 0, !situation.isComplete {
-            holds.append(.uncertain(partitions: uncertain, expected: situation.expectedMembers))
+        if brakes.permitPlans, obstacles.isEmpty, reviews.isDue(at: situation.now) { review(in: table) }
+        if unplaced.uncertain > 0, !situation.isComplete {
+            holds.append(.uncertain(partitions: unplaced.uncertain, expected: situation.expectedMembers))
         }
-        if let refusal { holds.append(.invalidInput(refusal)) }
+        if let error = unplaced.inputError { holds.append(.invalidInput(error)) }
     }
 
     /// Whether the members or the settings of balancing have changed since the target was made. Then another one is
@@ -88,8 +88,7 @@ extension Coordinator {
     mutating func publishTarget() {
         target.generation += 1
         inherited = InheritedPlan()
-        arePlanPagesNew = true
-        haveMovesChanged = true
+        publisher.notePlan(.all)
     }
 
     // MARK: - Differences

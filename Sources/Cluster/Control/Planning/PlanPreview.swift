@@ -110,7 +110,7 @@ extension Coordinator {
             plan.moves[place].remove = before.filter { !after.contains($0) }.map(situation.roster.name)
             plan.moves[place].add = after.filter { !before.contains($0) }.map(situation.roster.name)
         }
-        (plan.refused, plan.lowerBound) = (publishable(plannedRefusals), target.lowerBound)
+        (plan.refused, plan.lowerBound) = (publishedRefusals, target.lowerBound)
         return plan
     }
 }

@@ -29,7 +29,7 @@ extension Coordinator {
             let change = GroupChange(target: partition.group.voters, leader: heir)
             steps.append(step(.transferLeader(to: heir), keeping: former, of: partition, to: change))
         }
-        if steps != leaderSteps { haveStepsChanged = true }
+        if steps != leaderSteps { publisher.noteSteps() }
         leaderSteps = steps
     }
 

@@ -6,7 +6,7 @@ extension Coordinator {
     ///
     /// Of a long plan, each tick checks the first goals that wait, and the next stretch of the others.
     mutating func startGoals(in table: ReplicaTable, _ brakes: Brakes) {
-        byteBudget.advance(to: situation.now)
+        bandwidth.advance(to: situation.now)
         let waiting = target.goals.indices.filter { target.goals[$0].isWaiting }
         // The next plan may have other moves, and meet brokers under another load.
         guard !waiting.isEmpty else { return batches = MoveBatches() }
@@ -102,13 +102,10 @@ extension Coordinator {
         if !goal.change.isCreation {
             let copied = table.row(of: goal.partition)?.bytes(on: goal.receivers) ?? 0
             transfer.owed = goal.bytes - min(goal.bytes, copied)
-            if !goal.receivers.isEmpty { byteBudget.take(transfer.owed, lane: goal.lane) }
         }
-        if let source = source(of: goal, partition) {
-            var rate = rates[source.id] ?? SendingRate(at: now)
-            rate.noteStart(of: transfer.owed, in: goal.lane, isUrgent: source.isUrgent)
-            (rates[source.id], transfer.sender) = (rate, source.id)
-        }
+        let addsReplicas = !goal.change.isCreation && !goal.receivers.isEmpty
+        bandwidth.start(
+            &transfer, in: goal.lane, addsReplicas: addsReplicas, from: source(of: goal, partition), at: now)
         if goal.isBrief { batches.noteStart(configuration.scale, at: now) }
         if let partition, goal.former == nil { goal.former = goal.origin(in: partition) }
         goal.transfer = transfer
@@ -140,8 +137,8 @@ extension Coordinator {
         {
             return .intake(busy)
         }
-        if !goal.receivers.isEmpty, !goal.change.isCreation, !byteBudget.hasRoom(in: goal.lane) {
-            return .bytes(byteBudget.rate)
+        if !goal.receivers.isEmpty, !goal.change.isCreation, !bandwidth.total.hasRoom(in: goal.lane) {
+            return .bytes(bandwidth.total.rate)
         }
         if let source = source(of: goal, partition), let wait = paceWait(of: goal, from: source) { return wait }
         let limit = usage.quotas?.exceeded(by: goal.partition, bytes: partition?.bytes ?? 0, on: goal.move.add)
@@ -167,17 +164,10 @@ extension Coordinator {
 
     // MARK: - Published progress
 
-    /// How often the copies' speed and the reasons to wait are published, if nothing else changes.
-    static let showInterval: Nanoseconds = .seconds(5)
-
-    /// Updates what is published of the goals: every few seconds, for a new target, and when all moves are held up or
-    /// go on.
+    /// Updates what is published of the goals, if that is due.
     mutating func showProgress(_ brakes: Brakes) {
-        let (now, brake) = (situation.now, brakes.wait)
-        guard
-            now - shown.at >= Coordinator.showInterval || shown.generation != target.generation || shown.brake != brake
-        else { return }
-        shown = ShownProgress(at: now, generation: target.generation, brake: brake)
+        let now = situation.now
+        guard publisher.takeProgressTurn(generation: target.generation, brake: brakes.wait, at: now) else { return }
         for index in target.goals.indices where !target.goals[index].isOver {
             var told = told(of: target.goals[index])
             if let transfer = target.goals[index].transfer {
@@ -188,7 +178,7 @@ extension Coordinator {
             guard told != target.goals[index].told else { continue }
             target.goals[index].told = told
             target.goals[index].isUntold = true
-            haveMovesChanged = true
+            publisher.notePlan(.moves)
         }
     }
 
@@ -196,7 +186,7 @@ extension Coordinator {
     mutating func tell(_ goal: inout Goal) {
         goal.told = told(of: goal)
         goal.isUntold = true
-        haveMovesChanged = true
+        publisher.notePlan(.moves)
     }
 
     /// What is published of a goal now.

@@ -9,7 +9,8 @@ extension Coordinator {
     mutating func takeSteps(in table: ReplicaTable, _ brakes: Brakes) {
         // A group without a leader does not wait for a plan.
         if isOnlyWatching {
-            if !leaderSteps.isEmpty { (leaderSteps, haveStepsChanged) = ([], true) }
+            if !leaderSteps.isEmpty { publisher.noteSteps() }
+            leaderSteps = []
         } else if brakes.permitRepairs, !StepMutant.leavesLeaderless.isActive {
             replaceLeaders(in: table, areMovesAhead: brakes.permitPlans && !target.isReached)
         }
@@ -192,7 +193,7 @@ extension Coordinator {
         case nil, .create, .addLearner: return
         case .promote, .demote, .removeLearner, .transferLeader:
             transfer.step = nil
-            haveStepsChanged = true
+            publisher.noteSteps()
         }
     }
 
@@ -238,8 +239,7 @@ extension Coordinator {
     /// Notes a failed copy, so that other members get the next ones for a while.
     private mutating func noteFailedCopy(by member: MemberID, of partition: PartitionID) {
         let until = situation.now + configuration.stallAfter.multipliedSaturating(by: 3)
-        failures.append(
-            CopyFailure(member: member, failure: FlapHistory.Failure(partition: partition, until: until)))
+        outbox.add(FlapHistory.Failure(partition: partition, until: until), of: member)
     }
 
     /// Ends a goal. If it was given up or is not enough, the planner is asked for another one.
@@ -249,9 +249,9 @@ extension Coordinator {
         (goal.transfer, goal.wait, goal.outcome) = (nil, nil, outcome)
         tell(&goal)
         guard outcome != .done || goal.isOutdated else { return }
-        reviewAt = min(reviewAt, situation.now)
+        reviews.request(by: situation.now)
         // The next tick is soon: a replica may be missing now.
-        pending.insert(.progress)
+        ticks.note(.progress)
     }
 
     /// If the goal's group was on its way: returns the bytes that are not copied yet to the budget, and records how the
@@ -259,24 +259,11 @@ extension Coordinator {
     mutating func settle(_ goal: Goal, as outcome: PlanView.MoveState) {
         guard let transfer = goal.transfer else { return }
         let duration = transfer.startedAt.map { situation.now - $0 }
-        endedMoves.append(EndedMove(move: goal.move, state: outcome, duration: duration))
-        byteBudget.refund(transfer.owed)
-        if let sender = transfer.sender { rates[sender]?.refund(transfer.owed) }
-        if transfer.step != nil { haveStepsChanged = true }
+        outbox.add(EndedMove(move: goal.move, state: outcome, duration: duration))
+        bandwidth.end(transfer)
+        if transfer.step != nil { publisher.noteSteps() }
     }
 
-    /// Returns the failed copies, each once.
-    mutating func takeFailures() -> [CopyFailure] {
-        defer { failures = [] }
-        return failures
-    }
-
-    /// Returns the moves that were started and are over, each once.
-    mutating func takeEndedMoves() -> [EndedMove] {
-        guard !endedMoves.isEmpty else { return [] }
-        defer { endedMoves = [] }
-        return endedMoves
-    }
 }
 
 extension PlacementTarget.Goal {

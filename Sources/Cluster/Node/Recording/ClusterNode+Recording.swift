@@ -46,7 +46,7 @@ extension ClusterNode {
 
     private mutating func makeRoom(at now: Instant) {
         // A checkpoint does not have what a tick under way has read.
-        guard recorder?.isFull(at: now) == true, coordinator?.awaitedTick == nil else { return }
+        guard recorder?.isFull(at: now) == true, coordinator?.ticks.awaited == nil else { return }
         // To find out that a checkpoint is too large would take seconds, and as much memory again.
         let least = replication.state.partitions.rows.count * Recorder.leastPartitionSize
         guard recorder?.makesRoom(for: least, at: now) == true else { return }
