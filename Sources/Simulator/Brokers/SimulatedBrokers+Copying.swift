@@ -22,6 +22,7 @@ extension SimulatedBrokers {
         var sent = [UInt64](repeating: 0, count: copies.isEmpty && model.spare == nil ? 0 : names.count)
         defer { noteSent(sent, for: elapsed) }
         guard !copies.isEmpty else { return }
+        // By node: how many copies it receives, sends, and sends under its throttle. By copy: its source, or -1.
         var (incoming, outgoing) = (
             [UInt64](repeating: 0, count: names.count), [Int](repeating: -1, count: copies.count)
         )
@@ -42,14 +43,26 @@ extension SimulatedBrokers {
             let shares = (bandwidth(of: copy.node) / incoming[copy.node], bandwidth(of: source) / serving[source])
             let rate = min(shares.0, shares.1, limit(of: copy, from: source, among: throttled[source]))
             sent[source] += rate
-            let (high, low) = rate.multipliedFullWidth(by: min(elapsed, .max / speedup) * speedup)
-            let (sum, carry) = low.addingReportingOverflow(copies[place].rest)
-            let paid = UInt64(1_000_000_000).dividingFullWidth((min(high + (carry ? 1 : 0), 999_999_999), sum))
+            let paid = Self.bytes(at: rate, in: min(elapsed, .max / speedup) * speedup, after: copies[place].rest)
             copies[place].rest = paid.remainder
             processes[source].sent &+= paid.quotient
             if receive(paid.quotient, copy, from: source) { isWhole = true }
         }
         if isWhole { areCopiesStale = true }
+    }
+
+    /// The whole bytes that a rate moves in some nanoseconds, and the billionths of a byte that are left over.
+    ///
+    /// The rest is carried into the next call, so the total does not depend on how often this is called.
+    private static func bytes(at rate: UInt64, in time: UInt64, after rest: UInt64) -> (
+        quotient: UInt64, remainder: UInt64
+    ) {
+        let billion: UInt64 = 1_000_000_000
+        // rate × time + rest needs 128 bits: 64 overflow after 19 s at 1 GB/s.
+        let product = rate.multipliedFullWidth(by: time)
+        let (low, carry) = product.low.addingReportingOverflow(rest)
+        // The quotient fits 64 bits only while the upper half is below the divisor. No replica is that large.
+        return billion.dividingFullWidth((min(product.high + (carry ? 1 : 0), billion - 1), low))
     }
 
     /// The rate of a copy by its step or by its sender's throttle.
@@ -141,8 +154,9 @@ extension SimulatedBrokers {
         return true
     }
 
+    /// The bytes per second of a node: those of the model, divided by its slowness, which is in thousandths.
     func bandwidth(of node: Int) -> UInt64 {
-        // The slowness is at least 1,000, so the quotient fits.
+        // The product may need 128 bits. The slowness is at least 1,000, so the quotient fits 64.
         processes[node].slowness.dividingFullWidth(model.bandwidth.multipliedFullWidth(by: 1_000)).quotient
     }
 

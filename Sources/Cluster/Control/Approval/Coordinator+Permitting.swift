@@ -21,6 +21,18 @@ extension Coordinator {
         var permissions = MovePermissions(act: situation.act, balancing: configuration.balancing, isCalm: isCalm)
         (permissions.failbacks, permissions.returnedNodes) = (situation.directives.failbacks.count, returnedNodes)
         permissions.approval = situation.directives.active(.approval)?.approval
+        permissions.backfills = dueBackfills()
+        let isFrozen =
+            PlanningMutant.keepsOldLeaderCounts.isActive
+            && situation.directives.records.contains { $0.isActive && $0.backfill != nil }
+        if permissions.isCalm, permissions.backfills.isEmpty, !isFrozen { nodeEvents.noteCalm(basis.partitions) }
+        if basis.isByLoad { permitBalancing(byLoadOf: basis, in: &permissions) }
+        return permissions
+    }
+
+    /// The backfills of nodes that can take replicas now. Ends those that are void.
+    private mutating func dueBackfills() -> [Backfill] {
+        var due: [Backfill] = []
         for record in situation.directives.records where record.isActive {
             guard let backfill = record.backfill else { continue }
             guard let entry = situation.roster.id(named: backfill.node).flatMap({ situation.roster[$0] }),
@@ -30,15 +42,20 @@ extension Coordinator {
                 continue
             }
             if entry.isPresent, situation.node(for: entry)?.state == .up, !situation.isContested {
-                permissions.backfills.append(backfill)
+                due.append(backfill)
             }
         }
-        let isFrozen =
-            PlanningMutant.keepsOldLeaderCounts.isActive
-            && situation.directives.records.contains { $0.isActive && $0.backfill != nil }
-        if permissions.isCalm, permissions.backfills.isEmpty, !isFrozen { nodeEvents.noteCalm(basis.partitions) }
-        guard basis.isByLoad else { return permissions }
-        permissions.wanted = canRelieve(basis) ? .relief : permissions.isCalm || isOnlyWatching ? basis.need : .none
+        return due
+    }
+
+    /// Notes which balancing the load calls for, and for which it has called long enough.
+    private mutating func permitBalancing(byLoadOf basis: PlanBasis, in permissions: inout MovePermissions) {
+        if canRelieve(basis) {
+            permissions.wanted = .relief
+        } else if permissions.isCalm || isOnlyWatching {
+            // While replicas move or a node is away, the load says little about the next hours.
+            permissions.wanted = basis.need
+        }
         if basis.nodes != self.basis.nodes || !permissions.backfills.isEmpty { loadTrigger.noteEvent() }
         permissions.due = loadTrigger.note(permissions.wanted, patience: configuration.balanceAfter, at: situation.now)
         permissions.isLeaderPause = permissions.due == .copies && loadTrigger.isPausing(at: situation.now)
@@ -49,7 +66,6 @@ extension Coordinator {
         {
             permissions.due = max(permissions.due, begun)
         }
-        return permissions
     }
 
     /// The plan to carry out. What the planner wants beyond it becomes the proposal.

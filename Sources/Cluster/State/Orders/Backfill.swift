@@ -1,16 +1,19 @@
 import SWIM
 
-/// What a node is to get without an operator's approval, because something has happened to it.
+/// A node's share of the leaders, and perhaps of the replicas, which it gets without an operator's approval.
 ///
-/// A backfill is kept like a directive, so the next coordinator honours it, too.
+/// A node gets replicas if it has joined empty, or returns after it was drained or given up. It gets only leaders if it
+/// has lost them, and no ``Failback`` says which they were. A backfill is kept like a directive, so the next coordinator
+/// continues it. It ends once a plan has nothing more for the node.
 struct Backfill: Hashable, Codable {
-    var node: String
-    /// Whether it gets its share of the replicas. In any case it gets leaders.
-    var isForReplicas: Bool
-    /// It gets no more leaders than this, and no more than its share. Only 0.3.0 sets a limit here.
-    var leaders = Backfill.anyLeaders
-
+    /// The value of ``leaders`` that sets no limit.
     static let anyLeaders = Int(Int32.max)
+
+    var node: String
+    /// Whether it gets replicas, too.
+    var isForReplicas: Bool
+    /// The most leaders that it gets, even if its share is larger. Only a coordinator of 0.3.0 sets a limit.
+    var leaders = Backfill.anyLeaders
 }
 
 extension Backfill {
