@@ -294,7 +294,7 @@ public final class MusterNode: Service {
     private func order(
         _ body: @escaping @Sendable (inout ClusterNode, Instant, inout ClusterEffects) -> Reason?
     ) async -> Reason? {
-        let objection = await gateway.ask(or: Reason(rule: "not-serving", text: "the node is not running")) {
+        let objection = await gateway.ask(or: ObjectionCode.notServing.reason("the node is not running")) {
             $0.order(body)
         }
         if objection == nil { await waitUntilKept() }

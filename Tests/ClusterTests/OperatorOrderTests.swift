@@ -84,7 +84,7 @@ import Testing
         #expect(harness.view(of: 3).directives.count == 2)
     }
 
-    @Test(.long) func fewerReplicasNeedConsent() throws {
+    @Test(.long) func fewerReplicasNeedTheFlag() throws {
         let harness = try ReplacementTests.settled(seed: 304)
         #expect(give(.resize(Resize(pattern: "*", replicas: 2, mayLower: false)), harness) == "lowers-replicas")
         #expect(give(.resize(Resize(pattern: "*", replicas: 6, mayLower: false)), harness) == "few-nodes")

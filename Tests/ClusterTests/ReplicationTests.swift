@@ -108,7 +108,7 @@ import Testing
         content.entries = [former]
         let reception = first.replication.receive(
             content, from: second.member, areUpdates: true, first.membership, at: at(1), counting: &first.statistics)
-        let claim = try #require(reception.claim)
+        let claim = try #require(reception.ownVersion)
         #expect(reception.accepted.isEmpty && claim.version == former.version)
         first.replication.outrank(claim, at: at(1))
         let isOfTenure = first.replication.republish(at: at(1))

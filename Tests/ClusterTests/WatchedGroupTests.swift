@@ -89,7 +89,7 @@ import Testing
         #expect(answer.endangeredWatched.count == 1)
     }
 
-    @Test func theOnlyControllerStopsOnlyWithConsent() {
+    @Test func theOnlyControllerStopsOnlyIfForced() {
         var bench = LedgerBench()
         bench.watched = [Self.watched("controllers", ["r1": 0], leader: "r1")]
         bench.watched[0].id.kind = WatchedGroup.quorum
@@ -101,7 +101,7 @@ import Testing
         #expect(!answer.isYesIfStallsAreAccepted)
     }
 
-    @Test func aConsumerThatNeedsAllItsMembersStopsOnlyWithConsent() {
+    @Test func aConsumerThatNeedsAllItsMembersStopsOnlyIfForced() {
         var bench = LedgerBench()
         bench.watched = [Self.watched("billing", ["r1": 0, "r2": 0, "r3": 0])]
         bench.watched[0].needs = 3
@@ -111,7 +111,7 @@ import Testing
         #expect(!answer.isYes && answer.isYesIfStallsAreAccepted)
     }
 
-    @Test func aStallNeedsTheOperatorsConsent() {
+    @Test func aStallMustBeAccepted() {
         var answer = StopAnswer()
         answer.stalled = [LedgerBench.orders]
         #expect(!answer.isYes && answer.isYesIfStallsAreAccepted)

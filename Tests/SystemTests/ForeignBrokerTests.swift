@@ -6,31 +6,31 @@ import Testing
 /// The demonstration with real brokers. There are five nodes: one comes late, one is killed, one is emptied. In the end the
 /// broker has every message that it confirmed.
 extension SystemTests {
-    @Test(.long, .needs("`make setup BROKER=rabbitmq`", isMet: PolledBroker.rabbitmq.isInstalled))
+    @Test(.long, .needs("`make setup BROKER=rabbitmq`", isMet: ForeignBroker.rabbitmq.isInstalled))
     func noMessageIsLostInRabbitMQ() async throws { try await demonstrate(.rabbitmq) }
 
-    @Test(.needs("`make setup BROKER=nats`", isMet: PolledBroker.nats.isInstalled))
+    @Test(.needs("`make setup BROKER=nats`", isMet: ForeignBroker.nats.isInstalled))
     func noMessageIsLostInNATS() async throws { try await demonstrate(.nats) }
 
-    private func demonstrate(_ broker: PolledBroker) async throws {
+    private func demonstrate(_ broker: ForeignBroker) async throws {
         let directory = try LocalDirectory(prefix: "muster-run")
         let (output, story) = (directory.path + "/out", directory.path + "/story")
         let demo = try ChildProcess(
             "/usr/bin/python3",
-            arguments: ["-B", PolledBroker.demo, broker.rawValue, "--muster", Program.path, "--json", "--short"],
+            arguments: ["-B", ForeignBroker.demo, broker.rawValue, "--muster", Program.path, "--json", "--short"],
             output: output, errors: story)
         let ended = await eventually(within: .seconds(300)) { !demo.isRunning }
         let told = try [story, output].map { try String(contentsOfFile: $0, encoding: .utf8) }.joined()
         try #require(ended && demo.status == 0, "\(told)")
         let figures = try JSONDecoder().decode(
-            PolledBroker.Figures.self, from: Data(contentsOf: URL(fileURLWithPath: output)))
+            ForeignBroker.Figures.self, from: Data(contentsOf: URL(fileURLWithPath: output)))
         #expect(figures.lost == 0 && figures.duplicated == 0 && figures.under_replicated == 0, "\(told)")
         #expect(figures.confirmed > 1000 && figures.moves >= figures.lower_bound, "\(told)")
     }
 }
 
 /// A broker that `Sources/Adapters/demo` supports.
-private enum PolledBroker: String {
+private enum ForeignBroker: String {
     case rabbitmq
     case nats
 

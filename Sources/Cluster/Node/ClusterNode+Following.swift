@@ -10,28 +10,6 @@ extension ClusterNode {
     /// ``Election/mayCoordinate(_:_:)``
     func mayCoordinate(_ id: MemberID) -> Bool { election.mayCoordinate(id, membership) }
 
-    /// Notes a member's settings, and counts tenures and epochs in an accepted entry that this node does not follow.
-    /// Such an entry is kept, because its owner may still get a voter's name.
-    mutating func noteAccepted(_ entry: StateEntry) {
-        switch entry.payload {
-        case .attributes(let attributes):
-            election.note(attributes.shared, of: entry.owner)
-            if let list = attributes.shared.statement?.list { listKeeper.hear(list, beside: election.list) }
-        case .tenure(let tenure):
-            if !mayCoordinate(entry.owner) {
-                statistics.foreignTenures &+= 1
-            } else if tenure.epoch > election.candidate.epochLimit {
-                statistics.implausibleEpochs &+= 1
-            }
-        case .replicas(let reports):
-            let excessive = reports.count { $0.group.epoch > election.candidate.epochLimit }
-            statistics.implausibleEpochs &+= UInt64(excessive)
-        case .inventory, .steps, .moves, .refusals, .directives, .directivePages, .observations,
-            .observationPages, .holds, .existence, .existencePages, .agentless, .agentlessPages:
-            break
-        }
-    }
-
     /// The pages with the steps of the highest epoch, and that epoch.
     var stepPages: (pages: [[ReplicaStep]], epoch: UInt64) {
         guard let (id, tenure) = highestTenure(), tenure.epoch >= election.promise.promisedEpoch || !election.isVoter,

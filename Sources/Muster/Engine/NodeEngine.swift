@@ -348,7 +348,7 @@ final class NodeEngine {
 
     /// Passes an operator's order to the logic. Returns why not, if it was not accepted.
     func order(_ body: (inout ClusterNode, Instant, inout ClusterEffects) -> Reason?) -> Reason? {
-        guard !isFinished, !isLeaving else { return Reason(rule: "not-serving", text: "the node is leaving") }
+        guard !isFinished, !isLeaving else { return ObjectionCode.notServing.reason("the node is leaving") }
         let now = Instant.now()
         if let objection = body(&node, now, &effects) { return objection }
         perform(at: now)

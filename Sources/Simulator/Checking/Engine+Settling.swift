@@ -49,7 +49,7 @@ extension Engine {
 extension ClusterView {
     /// Whether the coordinator may act once some delay is over. Without a quorum it renews its delay for ever.
     var awaitsDelay: Bool {
-        guard !coordination.holds.contains(where: { $0.rule == "no-quorum" }) else { return false }
+        guard !coordination.holds.contains(where: { $0.code == .noQuorum }) else { return false }
         return coordination.holds.contains { $0.remaining != nil }
     }
 }

@@ -13,7 +13,7 @@ struct NamedCauses {
     init(_ view: ClusterView, isLasting: Bool) {
         for hold in view.coordination.holds {
             switch hold.subject {
-            case .cluster: isAllHeld = isAllHeld || !isLasting || hold.rule != "stabilizing"
+            case .cluster: isAllHeld = isAllHeld || !isLasting || hold.code != .stabilizing
             case .node(let name): nodes.insert(name)
             case .partition(let partition): partitions.insert(partition)
             }

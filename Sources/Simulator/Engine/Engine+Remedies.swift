@@ -49,7 +49,9 @@ extension Engine {
         let isUnderWay =
             view.coordination.holds.contains { $0.remaining != nil }
             || view.plan?.moves.contains { !$0.state.isOver } == true
-        let fault = health.faults.first { $0.reason.rule != "under-replicated" || !areAllCatchingUp(in: view) }
+        let fault = health.faults.first {
+            ClusterFault.OfGroups(of: $0.reason) != .underReplicated || !areAllCatchingUp(in: view)
+        }
         guard let fault, !hasRemedy, !isUnderWay else { return promises.helplessSince = nil }
         let since = max(promises.helplessSince ?? now, disturbedAt)
         promises.helplessSince = since

@@ -261,7 +261,7 @@ extension DirectiveEntry {
         fixture(.cancel(partition: PartitionID(topic: "orders", index: 300)), stamp: 11),
         fixture(.confirm, stamp: 12, lost: 7),
         DirectiveEntry(
-            .claim(Claim(node: "h", isForReplicas: true)), stamp: 13, author: .fixture(1), elapsed: 0, asOf: nil),
+            .backfill(Backfill(node: "h", isForReplicas: true)), stamp: 13, author: .fixture(1), elapsed: 0, asOf: nil),
         DirectiveEntry(.approval(Approval(of: .fixture)), stamp: 14, author: .fixture(1), elapsed: 0, asOf: nil),
     ]
 }

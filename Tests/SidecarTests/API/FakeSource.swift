@@ -90,7 +90,7 @@ final class FakeSource: AgentSource {
     func preflight(_ operation: ClusterOperation) async -> Preflight {
         var preflight = Preflight()
         if case .order(.directives(let directives)) = operation, directives.contains(.drain(node: "n8", within: nil)) {
-            preflight.findings = [.init(.refusal(unless: .force), "nowhere-to-go", "n8 cannot be emptied")]
+            preflight.findings = [.init(.nowhereToGo(unless: .force), "n8 cannot be emptied")]
         }
         return preflight
     }

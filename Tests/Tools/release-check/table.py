@@ -17,7 +17,6 @@ SCENARIOS = f"Simulations {NO_PAGES}"
 DEMO = "Sources/Adapters/demo"
 
 
-
 def scripts(*names: str) -> str:
     return " ".join(f"Tests/Integration/{name}" for name in names)
 

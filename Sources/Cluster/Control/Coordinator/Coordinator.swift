@@ -25,7 +25,7 @@ struct Coordinator: Codable {
     var holds: [Hold] = []
     var target = PlacementTarget()
     /// Steps that only change the leader, for groups that no move is changing.
-    var leaderSteps: [ReplicaStep] = []
+    private(set) var leaderSteps: [ReplicaStep] = []
 
     // MARK: Planning
 
@@ -202,6 +202,12 @@ struct Coordinator: Codable {
         (leaderSteps + target.goals.indices.compactMap { target.goals[$0].transfer?.step }).sorted {
             $0.partition < $1.partition
         }
+    }
+
+    /// Replaces the steps that only change leaders.
+    mutating func setLeaderSteps(_ steps: [ReplicaStep]) {
+        if steps != leaderSteps { publisher.noteSteps() }
+        leaderSteps = steps
     }
 
     /// Makes a step with the next number.

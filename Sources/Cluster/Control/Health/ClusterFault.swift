@@ -116,7 +116,12 @@ package enum ClusterFault: Hashable, Sendable {
 
     /// Whether a broker says that no waiting ends it.
     package var needsOperator: Bool {
-        if case .complaint(let complaint, _) = self { complaint.kind.needsOperator } else { false }
+        switch self {
+        case .complaint(let complaint, _): complaint.kind.needsOperator
+        case .nodes, .groups, .membersMissing, .memberReturned, .unknownVoters, .catchingUp, .leaving, .notReady,
+            .brokerNotReporting, .held, .uncoordinated, .cannotPlace:
+            false
+        }
     }
 
     /// The names of the nodes whose brokers or agents it is about.

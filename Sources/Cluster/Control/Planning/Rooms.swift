@@ -118,8 +118,10 @@ extension Rooms.Misfit {
 extension Quotas {
     /// The same with the members' names in the place of their brokers'.
     func named(by roster: Roster) -> Quotas {
-        var names: [String: String] = [:]
-        for entry in roster.entries where entry.isPresent { names[entry.attributes?.brokerName ?? ""] = entry.name }
-        return renamingNodes(names)
+        var memberNames: [String: String] = [:]
+        for entry in roster.entries where entry.isPresent {
+            memberNames[entry.attributes?.brokerName ?? ""] = entry.name
+        }
+        return renamingNodes(memberNames)
     }
 }

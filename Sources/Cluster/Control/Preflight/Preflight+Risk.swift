@@ -40,12 +40,9 @@ extension Preflight {
             case .stopsWrites(let flag), .nowhereToGo(let flag): .refusal(unless: flag)
             case .onlyCopy, .notSeen: .refusal(unless: .now)
             case .voterNeeded: .refusal(unless: .force)
-            case .replicasNeeded, .underReplicated, .fewerReplicas, .noSpareReplica, .internalTopic,
-                .rackLossStopsWrites,
-                .fewerRacks, .brokerQuorum, .voterRetired, .votersDrained, .fewerVoters, .votersShareARack,
-                .startsActing,
-                .notChecked:
-                .warning
+            case .replicasNeeded, .underReplicated, .fewerReplicas, .noSpareReplica, .internalTopic: .warning
+            case .rackLossStopsWrites, .fewerRacks, .notChecked: .warning
+            case .brokerQuorum, .voterRetired, .votersDrained, .fewerVoters, .votersShareARack, .startsActing: .warning
             }
         }
     }

@@ -29,8 +29,7 @@ extension Coordinator {
             let change = GroupChange(target: partition.group.voters, leader: heir)
             steps.append(step(.transferLeader(to: heir), keeping: former, of: partition, to: change))
         }
-        if steps != leaderSteps { publisher.noteSteps() }
-        leaderSteps = steps
+        setLeaderSteps(steps)
     }
 
     private func heir(of partition: Diagnosis, preferring wanted: MemberID?) -> MemberID? {

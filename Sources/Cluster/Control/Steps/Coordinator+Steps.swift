@@ -9,8 +9,7 @@ extension Coordinator {
     mutating func takeSteps(in table: ReplicaTable, _ brakes: Brakes) {
         // A group without a leader does not wait for a plan.
         if isOnlyWatching {
-            if !leaderSteps.isEmpty { publisher.noteSteps() }
-            leaderSteps = []
+            setLeaderSteps([])
         } else if brakes.permitRepairs, !StepMutant.leavesLeaderless.isActive {
             replaceLeaders(in: table, areMovesAhead: brakes.permitPlans && !target.isReached)
         }
@@ -263,7 +262,6 @@ extension Coordinator {
         bandwidth.end(transfer)
         if transfer.step != nil { publisher.noteSteps() }
     }
-
 }
 
 extension PlacementTarget.Goal {

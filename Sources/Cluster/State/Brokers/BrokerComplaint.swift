@@ -20,7 +20,12 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
         case overduePoll = "poll-overdue"
 
         /// Whether it is about a group that still works, instead of the broker.
-        var isAboutGroup: Bool { self == .watchedGroupShort || self == .watchedGroupBehind }
+        var isAboutGroup: Bool {
+            switch self {
+            case .watchedGroupShort, .watchedGroupBehind: true
+            case .alarm, .failedDisk, .unseen, .watchedGroup, .otherCluster, .overduePoll: false
+            }
+        }
 
         /// Whether no waiting ends it.
         var needsOperator: Bool {

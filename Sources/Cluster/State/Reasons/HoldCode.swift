@@ -35,7 +35,7 @@ package enum HoldCode: String, RuleCode {
 }
 
 extension HoldView {
-    /// Nil if it does not come from the coordinator.
+    /// Nil if this release does not know the word.
     package var code: HoldCode? { HoldCode(rawValue: rule) }
 
     /// Whether it shows that something is wrong or not known yet.
