@@ -160,8 +160,11 @@ extension SystemTests {
             #expect(impossible.status == 7 && impossible.errors.contains("cannot be drained"), "\(impossible)")
             let drained = try await muster("drain --rack a --wait --json")
             #expect(drained.status == 0 && drained.output.split(separator: "\n").count == 2, "\(drained)")
-            let members = try await cluster.agent("n4").client.members()
-            #expect(members.filter { $0.replicas == 0 }.map(\.name).sorted() == ["n1", "n2"])
+            // If a drained node's report arrives before the new leader's, the view can name that node once more.
+            try await cluster.wait(for: "n1 and n2 to be empty", within: .seconds(2)) {
+                let members = try await cluster.agent("n4").client.members()
+                return members.filter { $0.replicas == 0 }.map(\.name).sorted() == ["n1", "n2"]
+            }
 
             #expect(try await muster("topics set t --replicas 2").errors.contains("--yes confirms that"))
             let raised = try await muster("topics set al* --replicas 3 --wait")
