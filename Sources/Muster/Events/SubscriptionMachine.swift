@@ -24,6 +24,9 @@ struct SubscriptionMachine<State: Subscribed, Waiter> {
     private(set) var state: State?
     /// Whether subscribers get nothing yet.
     private var isWithheld = true
+    /// Whether it has ended before the state was complete. Subscribers of a stream that reconnects then get nothing, and
+    /// keep what they knew.
+    private var hasEndedEarly = false
     private var isEnded = false
     private var revision: UInt64 = 0
     // There are few subscribers, and they rarely change. Every change goes to all of them.
@@ -78,6 +81,7 @@ struct SubscriptionMachine<State: Subscribed, Waiter> {
 
     /// Ends all subscriptions. Buffered elements can still be read.
     mutating func end(into deliveries: inout [Delivery]) {
+        if isWithheld { hasEndedEarly = true }
         release(into: &deliveries)
         isEnded = true
         for index in subscribers.indices {
@@ -89,6 +93,7 @@ struct SubscriptionMachine<State: Subscribed, Waiter> {
     private var snapshot: Element? { isWithheld ? nil : state?.snapshot(revision: revision) }
 
     private mutating func hand(_ element: Element, to index: Int, into deliveries: inout [Delivery]) {
+        guard !hasEndedEarly || !subscribers[index].state.wantsRepeats else { return }
         if !subscribers[index].state.waiters.isEmpty {
             // A subscriber that waits has an empty buffer.
             deliveries.append((subscribers[index].state.waiters.removeFirst(), element))
@@ -108,7 +113,7 @@ struct SubscriptionMachine<State: Subscribed, Waiter> {
     mutating func subscribe(bufferLimit: Int, wantsRepeats: Bool = false) -> Int {
         precondition(bufferLimit > 0, "a subscriber needs room for one element")
         var subscriber = Subscriber(limit: bufferLimit, wantsRepeats: wantsRepeats)
-        if let snapshot { subscriber.buffer.append(snapshot) }
+        if let snapshot, !hasEndedEarly || !wantsRepeats { subscriber.buffer.append(snapshot) }
         nextSubscriber += 1
         subscribers.append((nextSubscriber, subscriber))
         return nextSubscriber

@@ -75,6 +75,8 @@ struct UpdateFeed {
     ///   - edition: the newest view, read after the elements.
     mutating func take(_ elements: [MembershipEvents.Element], areLast: Bool, _ edition: Edition, at now: Instant) {
         isEnded = areLast
+        // A node that stops before it has caught up would only replace what the subscriber knows by less.
+        guard !areLast || reportsDueAt != nil || edition.staleness == nil else { return }
         var elements = elements
         if subjects.contains(.partitions) {
             elements = elements.filter { !postpone($0, edition.view, at: now) }
