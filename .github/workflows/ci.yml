@@ -16,7 +16,7 @@ concurrency:
 jobs:
   ci:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 45
     container:
       image: swift:6.3.1-bookworm
       # The system tests create network namespaces and mounts, and the tests' orphans need a parent that reaps them.
