@@ -44,13 +44,13 @@ WITH_NATS = $(if $(filter system,$(VERSION)),,nats=$$(python3 -B Tests/Integrati
 
 .PHONY: setup setup-lint setup-image setup-release build dist image demo test build-tests build-previous bench release-check \
 	release-table search check-agent-faults check-kubernetes check-rabbitmq check-nats check-pace check-rehearsal check-lint check-tools \
-	torture soak mutants fuzz fuzz-corpus lint format docs clean
+	check-remedies torture soak mutants fuzz fuzz-corpus lint format docs clean
 
 # The long tests, and the checks that simulate much or time real brokers, need the core modules optimised.
 ifneq ($(filter-out 0 false,$(LONG)),)
 export MUSTER_EXTRAS ?= optimised
 endif
-search torture check-pace check-rehearsal: export MUSTER_EXTRAS ?= optimised
+search torture check-pace check-rehearsal check-remedies: export MUSTER_EXTRAS ?= optimised
 
 # Installs those of the given system packages that are missing.
 define install
@@ -192,6 +192,14 @@ torture: setup
 	@$(if $(filter nats,$(BROKER)),$(WITH_NATS)) \
 		/usr/bin/python3 -B Tests/Integration/Torture $(BROKER) --seed $(SEED) $(if $(ROUNDS),--rounds $(ROUNDS)) \
 		$(if $(GROUPS),--groups $(GROUPS)) $(if $(DAY),--day $(DAY)) $(if $(SET_UP),--set-up $(SET_UP)) $(TASKS:%=--task %)
+
+# Causes faults in a real broker, follows `muster status` until the cluster is healthy, and then asks the broker. BROKER is nats, rabbitmq,
+# or kafka with KAFKA_HOME. FAULTS="lost-host full-disk" selects rows. Needs root.
+check-remedies: setup
+	$(if $(BROKER),,$(error name a broker: make check-remedies BROKER=nats))
+	$(TESTED) --product muster
+	$(if $(filter nats,$(BROKER)),$(TESTED) --product muster-nats)
+	@$(if $(filter nats,$(BROKER)),$(WITH_NATS)) /usr/bin/python3 -B Tests/Integration/Remedies $(BROKER) $(FAULTS:%=--fault %)
 
 # Checks that `make lint` rejects bad Python, shell and Java, and additions to its exemptions.
 check-lint: setup-lint

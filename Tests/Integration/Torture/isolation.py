@@ -6,12 +6,12 @@ import sys
 from collections.abc import Callable
 
 
-def isolate(seconds: float) -> int:
+def isolate(seconds: float, *options: str) -> int:
     """Runs this command again as the first process of new namespaces. When it ends, the kernel ends all that it has started."""
     user = ["--map-root-user"] if os.geteuid() else []
     inner = subprocess.Popen(
         ["setpriv", "--pdeathsig", "KILL", "unshare", *user, "--net", "--mount", "--pid", "--mount-proc", "--kill-child",
-            sys.executable, "-B", *sys.argv, "--isolated"],
+            sys.executable, "-B", *sys.argv, *options, "--isolated"],
         env=os.environ | {"PATH": f"{os.environ['PATH']}:/usr/sbin:/sbin"}, stdin=subprocess.DEVNULL, start_new_session=True)
     for number in (signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, signal.default_int_handler)

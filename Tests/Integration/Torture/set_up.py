@@ -35,14 +35,14 @@ class SetUp(Broker):
     reason_to_forget: str | None = None
     """Words in `muster status` at which the operator takes a lost node out of the broker's cluster before its replicas are replaced."""
 
-    def __init__(self, features: list[str], logs: Path, muster: Path, adapters: Path | None) -> None:
+    def __init__(self, features: list[str], logs: Path, muster: Path, adapters: Path | None, nodes: list[str] = NODES) -> None:
         self.features = features
         self.outsiders = [name for feature in features for name in OUTSIDERS.get(feature, [])]
         self.outside: dict[str, Child] = {}
         self.racks = RACKS
         self.spread: dict[str, set[str]] = {}
-        network = Network(logs, NODES + self.outsiders, self.domain())
-        super().__init__(network.directory, NODES, muster, network, adapters)
+        network = Network(logs, nodes + self.outsiders, self.domain())
+        super().__init__(network.directory, nodes, muster, network, adapters)
 
     def domain(self) -> str:
         """What follows the name of a host."""

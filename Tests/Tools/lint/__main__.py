@@ -32,7 +32,8 @@ def install_tools() -> None:
 
 
 def needs_types(path: str) -> bool:
-    return not path.startswith("Tests/") or path.startswith(("Tests/Tools/", "Tests/Integration/Torture/")) and "/test_" not in path
+    harnesses = ("Tests/Tools/", "Tests/Integration/Torture/", "Tests/Integration/Remedies/")
+    return not path.startswith("Tests/") or path.startswith(harnesses) and "/test_" not in path
 
 
 def has_types(files: list[str]) -> bool:

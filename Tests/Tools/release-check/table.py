@@ -53,7 +53,7 @@ def packaged(name: str, inputs: tuple[str, ...], command: str, *requires: Requir
 
 
 def with_broker(broker: str, name: str, inputs: str, command: str, uses_previous: bool = False) -> Check:
-    others = " ".join(f":!*/{other}*.py :!*/set_up_{other}.py" for other in WITH_BROKER if other != broker)
+    others = " ".join(f":!*/{other}*.py :!*/set_up_{other}.py :!*/rows_{other}.py" for other in WITH_BROKER if other != broker)
     return Check(
         f"{broker}-{name}", (PROGRAM, f"{DEMO} {scripts('foreign_brokers.py', f'{broker}_*')} {inputs} {others} :!*/test_judge.py"),
         f"{WITH_BROKER[broker]}; {command}" + f" # from {PREVIOUS_COMMIT}" * uses_previous,
@@ -72,6 +72,12 @@ def day(broker: str, name: str, seed: int) -> Check:
     return with_broker(
         broker, name, scripts("Torture"),
         f'{PYTHON} Tests/Integration/Torture {broker} --seed {seed} --day {kind} --muster {MUSTER} --adapters {ADAPTERS} --output "$OUT"')
+
+
+def remedies(broker: str) -> Check:
+    return with_broker(
+        broker, "remedies", scripts("Remedies", "Torture"),
+        f'{PYTHON} Tests/Integration/Remedies {broker} --muster {MUSTER} --adapters {ADAPTERS} --output "$OUT"')
 
 
 def upgrade(broker: str) -> Check:
@@ -133,6 +139,7 @@ CHECKS = [
     upgrade("kafka"),
     day("nats", "faults", seed=7),
     day("nats", "ordinary", seed=7),
+    remedies("nats"),
     adapter("kafka"),
     adapter("rabbitmq", "4.2"),
     Check(
@@ -142,8 +149,10 @@ CHECKS = [
         uses=("package", "image"), requires=(NAMESPACES, MICROMAMBA, CGROUPS)),
     day("kafka", "faults", seed=7),
     day("kafka", "ordinary", seed=7),
+    remedies("kafka"),
     day("rabbitmq", "faults", seed=7),
     day("rabbitmq", "ordinary", seed=7),
+    remedies("rabbitmq"),
 
     # These need builds of their own.
     Check(
