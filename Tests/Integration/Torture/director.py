@@ -17,8 +17,8 @@ from agents import Agents, Settings
 from broker import Key
 from children import Failure
 from cluster import Cluster, parts, title
-from features import LATE
-from history import Damage, History, Messages
+from features import DEAD_REPLICA, LATE
+from history import Damage, Fault, History, Messages
 from plan import JOINER, NODES, VOTERS, Blow, Round
 from tasks import Operator
 from traffic import Application, Traffic
@@ -81,6 +81,9 @@ class Director:
             operator.allow(acting(round))
             operator.take_advice(self.chance)
             cluster.wait(operator.pay, 5)
+            for fault in cluster.faults_under_way():
+                if fault.group:
+                    self.await_rebuild(fault)
             # The next faults may meet Muster's moves, but no group that is still short of replicas.
             cluster.wait(self.is_whole, 60)
             self.forget()
@@ -130,7 +133,7 @@ class Director:
             self.history.messages[title(queue)] = Messages([])
         if not cluster.wait(lambda: all(each.confirmed and not each.ballast for each in self.traffic.applications), 180):
             raise Failure(f"{self.broker.title} takes no messages, although nothing has happened to it")
-        self.broker.confirm([feature for feature in self.broker.features if feature not in LATE])
+        self.broker.confirm([feature for feature in self.broker.features if feature not in (*LATE, DEAD_REPLICA)])
         if self.broker.features and (check := cluster.agents.check(nodes[0])).returncode:
             raise Failure(f"muster agent --check refuses the set-up: {check.stderr.strip()}")
         witness = Witness(cluster)
@@ -167,6 +170,8 @@ class Director:
 
     def strike(self, blows: tuple[Blow, ...]) -> None:
         cluster, network = self.cluster, self.network
+        if any(blow.part == "replica" for blow in blows):
+            return self.kill_replica()
         for blow in blows:
             if blow.kind == "join":
                 fault = cluster.fault("join", "broker", JOINER)
@@ -207,13 +212,37 @@ class Director:
         if {blow.kind for blow in blows if blow.nodes == (JOINER,)} & {"join", "no-agent"} == {"join"}:
             cluster.start("agent", JOINER)
 
+    def kill_replica(self) -> None:
+        """Stops a follower that another node in its rack can replace."""
+        cluster, racks = self.cluster, self.broker.racks
+        cluster.ask("plan wait --timeout 60s", VOTERS[0], 70)
+        views, nodes = self.history.looks[-1].groups, cluster.working("broker")
+        followers = [
+            (node, queue) for queue in self.broker.queues if (view := views.get(title(queue)))
+            if len(view.members) == len(view.in_sync) == view.wants > view.needs for node in view.members
+            if node != view.leader and any(racks[other] == racks[node] and other not in view.members for other in nodes)]
+        if not followers:
+            raise Failure("no fully replicated group has a follower that could be replaced")
+        node, queue = self.chance.choice(followers)
+        cluster.fault("kill", "replica", node).group = name = title(queue)
+        self.broker.stop_replica(node, queue)
+        if not cluster.wait(lambda: (name, f"{node} is not in sync") in judge.troubles(self.history.looks[-1], self.history), 60):
+            raise Failure(f"the replica of {name} on {node} has not stopped")
+
+    def await_rebuild(self, fault: Fault) -> None:
+        """Only Muster ends this fault."""
+        cluster = self.cluster
+        cluster.wait(self.is_whole, judge.REBUILD + 2)
+        fault.end = cluster.now()
+        self.broker.release_replica(fault.nodes[0], next(queue for queue in self.broker.queues if title(queue) == fault.group))
+
     def heal(self) -> None:
-        """Ends all faults but the loss of a node."""
+        """Ends all faults but the loss of a node or a replica."""
         cluster, history = self.cluster, self.history
         cluster.tell("healing")
         self.network.mend()
         cluster.resume()
-        faults = [fault for fault in cluster.faults_under_way() if fault.kind != "lose"]
+        faults = [fault for fault in cluster.faults_under_way() if fault.kind != "lose" and not fault.group]
         for fault in faults:
             if fault.part == "disk":
                 node = fault.nodes[0]

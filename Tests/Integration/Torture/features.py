@@ -4,14 +4,14 @@ from dataclasses import replace
 
 from plan import NODES, VOTERS, Blow, Round
 
-PLAIN = "plain"
+PLAIN, DEAD_REPLICA = "plain", "dead-replica"
 # Tests/Torture.md explains each.
 FEATURES = {
     "nats": [
         "limits", "operator", "tls", "supercluster", "leaf", "unique-tag", "memory", "max-bytes", "max-age", "few-rights", "domain",
-        "lame-duck"],
-    "rabbitmq": ["long-names", "vhosts", "grown", "streams", "classic", "reset", "forgotten", "disk-limit", "tls"],
-    "kafka": ["id-gaps", "controllers", "acls", "two-disks", "compacted", "racks", "dynamic-quorum"]}
+        "lame-duck", DEAD_REPLICA],
+    "rabbitmq": ["long-names", "vhosts", "grown", "streams", "classic", "reset", "forgotten", "disk-limit", "tls", DEAD_REPLICA],
+    "kafka": ["id-gaps", "controllers", "acls", "two-disks", "compacted", "racks", "dynamic-quorum", DEAD_REPLICA]}
 CHANCE = 0.4
 # The further hosts of a feature. They have no agents, and no fault hits them.
 OUTSIDERS = {"supercluster": ["w1", "w2", "w3"], "leaf": ["leaf"], "controllers": ["c1", "c2", "c3"]}
@@ -36,7 +36,7 @@ def named(text: str, broker: str, has_faults: bool) -> list[str]:
         raise ValueError(f"{broker} has no set-up '{min(unknown)}'; name {PLAIN}, or some of: {', '.join(known)}")
     if set(RETIREMENTS) <= names:
         raise ValueError(f"name only one of {' and '.join(RETIREMENTS)}")
-    if not has_faults and (late := names & set(LATE)):
+    if not has_faults and (late := names & {*LATE, DEAD_REPLICA}):
         raise ValueError(f"{min(late)} needs a day with faults")
     return [name for name in known if name in names]
 
@@ -53,4 +53,7 @@ def adapt(rounds: list[Round], features: list[str]) -> list[Round]:
     node = next(node for node in NODES if node in last.order and node not in VOTERS)
     blows = [Blow("lose", "both", (node,), name) for name in features if name in RETIREMENTS]
     blows += [Blow("stop", "broker", (node,))] * ("lame-duck" in features)
+    if DEAD_REPLICA in features:
+        task = "stop" if rounds[-1].task == "stop" else "watch"
+        rounds = [*rounds, replace(last, blows=(Blow("kill", "replica", ()),), delay=1, task=task)]
     return rounds + [replace(last, blows=(blow,)) for blow in blows]

@@ -27,12 +27,14 @@ class Fault:
 
     kind: str
     part: str
-    """broker, agent, both, link or disk."""
+    """broker, agent, both, link, disk or replica."""
     nodes: list[str]
     begin: float
     end: float = NEVER
     is_drawn: bool = True
     """False for what the operator or the machine did."""
+    group: str | None = None
+    """The group of a replica."""
 
     @property
     def hits_broker(self) -> bool:

@@ -20,6 +20,8 @@ HICCUP = 12
 WINDOW, ELECTIONS = 30, 3
 # The seconds for which nothing must have changed at the end.
 QUIET = 10
+# The seconds in which a dead replica must be rebuilt, once no other fault lasts.
+REBUILD = 120
 # From the adapter's last check of a disk until the witness sees the new replica.
 ADD_SECONDS = 5
 # A run in which the machine starved nodes for a larger share of the time proves too little to pass.
@@ -40,7 +42,8 @@ class Breach:
 def breaches(history: History) -> list[Breach]:
     judge = Judge(history)
     found = [*judge.losses(), *judge.false_greens(), *judge.false_stops(), *judge.outages(), *judge.elections(), *judge.filled_disks(),
-        *judge.exits(), *judge.damages(), *judge.ending(), *judge.false_alarms(), *judge.traces(), *judge.false_routes()]
+        *judge.exits(), *judge.damages(), *judge.ending(), *judge.false_alarms(), *judge.traces(), *judge.false_routes(),
+        *judge.dead_replicas()]
     return sorted(found, key=lambda breach: breach.second)
 
 
@@ -104,8 +107,8 @@ class Judge:
         self.habits = history.habits
         self.times = [look.time for look in history.looks]
         self.route_seconds = self.habits.failover + self.habits.two_looks
-        # A small disk is a fault from when it is full. What has filled it is judged by itself.
-        self.faults = [fault for fault in history.faults if fault.kind != "small"] + [
+        # A small disk is a fault from when it is full. What has filled it is judged by itself. A dead follower excuses nothing.
+        self.faults = [fault for fault in history.faults if fault.kind != "small" and not fault.group] + [
             replace(fault, kind="fill", begin=full.time - 1)
             for fault in history.faults if fault.kind == "small" and (full := self.first_full(fault))]
 
@@ -349,6 +352,20 @@ class Judge:
         if not groups and (failed := next((answer for answer in (status, wait) if answer.status), None)):
             said = failed.text.splitlines()[0 if failed is status else -1] if failed.text else ""
             yield Breach(ENDS, history.end, None, f"{late} all groups are whole, and `{failed.command}` ends with {failed.status}: {said}")
+
+    def dead_replicas(self) -> Iterator[Breach]:
+        """`health` has to name the node of each, and it has to be rebuilt. To name the cause is not enough."""
+        for fault, name in [(fault, fault.group) for fault in self.history.faults if fault.group]:
+            node = fault.nodes[0]
+            others = [each.end for each in self.faults if each.kind != "starve" and fault.begin < each.end < fault.end]
+            since = max([fault.begin, *others])
+            is_short = all(len(view.in_sync) < view.wants for view in self.views(name, since + REBUILD, fault.end))
+            if is_short and fault.end - since > REBUILD and starved_seconds(self.history, since, fault.end) <= MOST_STARVED * REBUILD:
+                yield Breach(ENDS, fault.end, name, f"its dead replica on {node} is not rebuilt after {REBUILD} s")
+            alarms = [each.text for each in self.history.answers
+                if each.command == "health" and each.status and fault.begin <= each.end <= fault.end]
+            if not others and not any(re.search(rf"\b{node}\b", text) for text in alarms):
+                yield Breach(ENDS, fault.begin, name, f"`health` has never named {node}, whose replica was dead")
 
     # Routes follow leaders
 

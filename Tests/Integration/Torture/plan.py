@@ -22,11 +22,12 @@ class Blow:
     kind: str
     part: str
     nodes: tuple[str, ...]
+    """Empty for a replica, because a seed does not fix where replicas are."""
     manner: str = ""
     """How a node leaves the broker's cluster before it is lost."""
 
     def __str__(self) -> str:
-        return f"{self.kind} {self.part} {' '.join(self.nodes)}" + f" ({self.manner})" * bool(self.manner)
+        return " ".join([self.kind, self.part, *self.nodes]) + f" ({self.manner})" * bool(self.manner)
 
 
 @dataclass(frozen=True)

@@ -73,6 +73,13 @@ class SetUp(Broker):
         """Takes a running node out of the broker's cluster, without a word to Muster."""
         raise NotImplementedError
 
+    def stop_replica(self, node: str, queue: Key) -> None:
+        """Stops a follower while its broker keeps running. The broker does not start it again by itself."""
+        raise NotImplementedError
+
+    def release_replica(self, node: str, queue: Key) -> None:
+        """Removes the cause, so that a restart of the broker brings the replica back."""
+
     def due(self, application: Application) -> set[int]:
         """The acknowledged messages that the group's own settings have not removed by now."""
         return application.confirmed

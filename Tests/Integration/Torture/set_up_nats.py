@@ -9,6 +9,7 @@ from functools import partial
 
 import certificates
 from broker import TIMEOUT, Key
+from children import wait_until
 from features import OUTSIDERS
 from history import Damage, Look, Messages
 from nats import NATS
@@ -37,6 +38,9 @@ LEAF_STREAMS, LEAF_NOTE = 12, "x" * 100_000
 
 
 class Featured(SetUp, NATS):
+    founders = NODES[:-1]
+    """The servers that all routes name. JetStream starts only with all of them."""
+
     def set_up(self) -> None:
         super().set_up()
         has, hosts = self.features.__contains__, self.hosts
@@ -80,7 +84,7 @@ class Featured(SetUp, NATS):
         return {"tls": {"ca_file": str(files.authority), "cert_file": str(files.certificate), "key_file": str(files.key), "verify": True}}
 
     def server_settings(self, name: str) -> Message:
-        has, clusters = self.features.__contains__, {"demo": NODES[:-1], "west": WEST}
+        has, clusters = self.features.__contains__, {"demo": self.founders, "west": WEST}
         cluster = "west" if name in WEST else "demo"
         routes = self.urls(clusters[cluster], ROUTE_PORT)
         settings: Message = self.users.settings() | {
@@ -173,6 +177,21 @@ class Featured(SetUp, NATS):
         answer = self.ask("LOGS", "INFO")
         tier, replicas = (answer["tiers"]["R3"], 3) if "tiers" in answer else (answer, 1)
         return float(tier["storage"] / (replicas * tier["limits"]["max_storage"])) if "error" not in answer else 0
+
+    def stop_replica(self, node: str, queue: Key) -> None:
+        self.stop_member(node, queue[0], "STREAM", queue[1])
+
+    def stop_member(self, node: str, account: str, kind: str, name: str) -> None:
+        """Causes one write error in a follower of a STREAM or a CONSUMER: it cannot save its vote in an election."""
+        cluster = self.ask(account, f"{kind}.INFO.{name}")["cluster"]
+        group, others = cluster["raft_group"], [peer["name"] for peer in cluster["replicas"] if peer["name"] != node]
+        obstacle = next(self.hosts.disk(node).glob(f"jetstream/*/_js_/{group}")) / "tav.idx"
+        obstacle.unlink()
+        obstacle.mkdir()
+        wish = {"placement": {"preferred": others[0]}} if others and self.names_leaders else {}
+        self.request_at(node, account, f"{kind}.LEADER.STEPDOWN.{name}", wish)
+        wait_until(f"a write error on {node}", lambda: f"{group}] Critical write error" in self.log(node), 30)
+        obstacle.rmdir()
 
     # What is in effect, and what is damaged
 

@@ -141,6 +141,14 @@ class Featured(SetUp, RabbitMQ):
                 channel.basic_ack(method.delivery_tag)
         channel.connection.close()
 
+    def stop_replica(self, node: str, queue: Key) -> None:
+        """Kills the member's process until its supervisor gives up."""
+        host, name = (f"list_to_binary({list(part.encode())})" for part in queue)
+        crashes = (
+            f"{{ok, Queue}} = rabbit_amqqueue:lookup(rabbit_misc:r({host}, queue, {name})), {{Name, _}} = amqqueue:get_pid(Queue), "
+            "[begin catch exit(whereis(Name), kill), timer:sleep(200) end || _ <- lists:seq(1, 10)], whereis(Name)")
+        wait_until(f"the member on {node} to stay down", lambda: self.evaluate(crashes, node) == "undefined", 60)
+
     # Nodes that go
 
     def retire(self, name: str, manner: str, at: str) -> None:

@@ -419,6 +419,34 @@ class ItEnds(Day):
         self.expect((ENDS, 200, None))
 
 
+class DeadReplicas(Day):
+    def kill(self, until, alarm="a replica is down on n3"):
+        self.history.faults.append(Fault("kill", "replica", ["n3"], 20, min(until, 145), group="orders"))
+        self.history.answers.append(Answer("health", "n1", 30, 31, 5, alarm))
+        self.group(20, until, in_sync=["n1", "n2"])
+
+    def test_health_has_to_name_the_node(self):
+        self.kill(60, "check the network")
+        self.expect((ENDS, 20, "orders"))
+
+    def test_it_has_to_be_rebuilt_in_time_after_the_last_other_fault(self):
+        self.kill(170)
+        self.expect((ENDS, 145, "orders"))
+        self.fault("stop", "broker", "n4", 25, 50)
+        self.expect()
+
+    def test_it_excuses_no_outage(self):
+        self.kill(139)
+        self.expect()
+        self.outage(25, 45)
+        self.expect((HARM, 25, "orders"))
+
+    def test_its_round_follows_the_drawn_ones(self):
+        rounds = plan.draw(7, 5)
+        *same, last = features.adapt(rounds, [features.DEAD_REPLICA])
+        self.assertEqual((same, [str(blow) for blow in last.blows]), (rounds, ["kill replica"]))
+
+
 class Records(Day):
     def test_a_saved_history_is_the_same(self):
         self.stop("n1", 50)
