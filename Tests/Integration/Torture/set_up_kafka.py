@@ -1,11 +1,12 @@
 """Kafka with its features."""
+import os
 import re
 import struct
 from collections.abc import Callable, Iterator
 
 from confluent_kafka.admin import AdminClient, ConfigResource
 
-from broker import TIMEOUT
+from broker import TIMEOUT, Key
 from children import Child, Failure, output, wait_for_port
 from history import Damage, Look
 from kafka import JAVA, Kafka, ask
@@ -102,6 +103,11 @@ sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule require
     def empty(self, name: str, at: str) -> None:
         if "two-disks" in self.features:
             run(f"find {self.second_disk(name)} -mindepth 1 -delete")
+
+    def stop_replica(self, node: str, queue: Key) -> None:
+        """The broker has the index mapped, so its next entry fails, within 4 KiB of records. The follower then stops fetching."""
+        for index in self.hosts.disk(node).parent.glob(f"{self.hosts.disk(node).name}*/{'-'.join(queue)}/*.index"):
+            os.truncate(index, 0)
 
     # Topics
 
