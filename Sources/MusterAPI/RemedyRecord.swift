@@ -10,6 +10,12 @@ public struct RemedyRecord: Hashable, Codable, Sendable {
     public var condition: String
     /// The nodes that must be lost permanently.
     public var nodes: [String]
+    /// A command line of the broker's own tools, for a shell. Muster never runs it.
+    public var shell: String?
+    /// The node on whose host to act; nil if any will do.
+    public var host: String?
+    /// What the remedy may lose; nil if the broker's adapter names no risk.
+    public var risk: String?
 
     /// Creates a record.
     public init(rule: String, text: String, command: [String]? = nil, condition: String = "none", nodes: [String] = [])

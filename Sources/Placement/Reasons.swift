@@ -292,7 +292,7 @@ struct Reasons {
             case .dead: return Reason(rule: "leader-lost", text: "the leader \(id) is dead")
             case .draining: return Reason(rule: "leader-lost", text: "the leader \(id) is draining")
             case .maintenance:
-                return Reason(rule: "leader-moved", text: "the leader \(id) is in maintenance")
+                return Reason(rule: "leader-moved", text: "the leader \(id) is unavailable or about to stop")
             case .up, .cordoned: return Reason(rule: "leader-moved", text: "the replica on the leader \(id) is moving")
             }
         case .succeeds:

@@ -122,6 +122,8 @@ import Testing
         let objection = harness.nodes[4].brain.obstacle(to: .drain(node: "e", within: nil), at: harness.now)
         #expect(objection?.text.contains("the other nodes have no capacity") == true, "\(objection?.text ?? "")")
         #expect(harness.view(of: 4).warnings.map(\.rule) == ["disk-full"])
+        #expect(
+            harness.view(of: 4).remedies(for: ClusterHealth(harness.view(of: 4))).map(\.host) == ["a", "b", "c", "d"])
         #expect(ClusterHealth(harness.view(of: 4)).isGreen)
         for index in 0..<4 {
             harness.nodes[index].brain.configuration.attributes.capacity = 1 << 40

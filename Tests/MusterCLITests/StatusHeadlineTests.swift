@@ -272,6 +272,41 @@ import Testing
                 "  leader unknown: the agent on n3 is down"))
     }
 
+    @Test func aHeadlineAloneDoesNotPointBelow() {
+        let line = StatusTable.headlineAlone(status { $0.problems = ["one", "two", "three"] }).text
+        #expect(line.hasSuffix("one (2 more in 'muster status')"))
+    }
+
+    @Test func aCommandIsNotWrapped() {
+        #expect(
+            Table.broken("it is lost; on n1, run: drop 'my  queue' now", to: 12)
+                == ["it is lost;", "on n1, run:", "drop 'my  queue' now"])
+    }
+
+    @Test func noRepairIsPromisedWithoutAQuorum() {
+        let stranded = status {
+            Self.dead(&$0)
+            $0.partitions.withoutMajority = 2
+            $0.coordination.holds = [.init(rule: "recover-delay", text: "", subject: "n3", remainingSeconds: 56)]
+        }
+        #expect(RepairText.outlook(stranded).hasPrefix("Muster cannot repair 2 partitions"))
+        #expect(StatusTable.headline(stranded).text.contains("except for 2 stranded partitions"))
+    }
+
+    @Test func aLeaderThatCannotStopIsToldTheNextStep() {
+        let record = StopRecord(node: "n2", safe: false, leaders: 3, endangered: 0, unprotected: 0)
+        #expect(StopText.lineWithNextStep(record).hasSuffix("on n2, run: muster ok-to-stop --self --hand-over --wait"))
+    }
+
+    @Test func aWaitForTopicsShowsNoEarlierPlan() {
+        let earlier = status {
+            $0.moves = .init(
+                waiting: 0, running: 0, done: 24, failed: 0, bytesDone: 0, bytesTotal: 0, bytesPerSecond: 0)
+            $0.coordination.holds = [.init(rule: "stabilizing", text: "", subject: nil, remainingSeconds: 1)]
+        }
+        #expect(TopicWait.progress(earlier).map(\.text) == ["waiting for the replicas"])
+    }
+
     @Test func aLineEndsWithItsCommand() {
         let line = StatusHeadline.line(status(), problems: ["it is split; run: stop; start", "another"])
         #expect(line.hasSuffix("it is split (1 more below); run: stop; start"))

@@ -260,9 +260,10 @@ look(Node, Look, Turn, Earlier) ->
         Contract when Contract < 2 -> {Answer, Memory};
         2 -> {Answer#{relays => true}, Memory};
         Contract ->
-            {Rules, #{split_off := SplitOff} = Next} = rules(Survey, Others, Memory),
-            Later = [Key || Contract >= 5, Key <- [{showsAll, true}, {remedies, remedies(Node, SplitOff)}, {batch, ?BATCH}]]
-                ++ [Key || Contract >= 6, Key <- [{takesOver, true}, {tool, tool("rabbitmqctl", Node)} | Run]],
+            {Rules, #{split_off := SplitOff, settings := Settings} = Next} = rules(Survey#{contract => Contract}, Others, Memory),
+            Later = [Key || Contract >= 5, Key <- [{showsAll, true}, {remedies, remedies(Node, SplitOff, Contract)}, {batch, ?BATCH}]]
+                ++ [Key || Contract >= 6, Key <- [{takesOver, true}, {tool, tool("rabbitmqctl", Node)} | Run]]
+                ++ [Key || Contract >= 7, Key <- [{recovery, recovery(Survey, Next)} | resize(Settings)]],
             {maps:merge(Answer#{relays => true}, maps:merge(Rules, maps:from_list(Later))), Next}
     end.
 
@@ -271,10 +272,76 @@ run(Node) ->
     [{run, binary:encode_hex(erlang:md5(term_to_binary(Pid, [{minor_version, 2}])))}
         || Pid <- [call(Node, erlang, whereis, [rabbit_sup])], is_pid(Pid)].
 
-%% What an operator runs for a watched group whose member is gone for good, and for a split Mnesia.
-remedies(Node, SplitOff) ->
-    maps:from_list([{?SPLIT, rejoin(SplitOff)} || SplitOff =/= []] ++ [
-        {stream, text("~ts delete_replica --vhost {1} {2} {node}", [tool("rabbitmq-streams", Node)])}, {'classic queue', forget(Node)}]).
+%% Commands for operators
+
+%% What an operator runs for a split Mnesia. Before contract 7 also for a watched group whose member is lost.
+remedies(Node, SplitOff, Contract) ->
+    maps:from_list([{?SPLIT, rejoin(SplitOff)} || SplitOff =/= []]
+        ++ [Remedy || Contract < 7, Remedy <- [{stream, delete_replica(Node)}, {'classic queue', forget(Node)}]]).
+
+%% Before RabbitMQ 3.13 no policy sets the size of a queue.
+resize(#{size_policy := {error, _}}) -> [{resize, <<"muster topics set {name} --partitions 1 --replicas {replicas}">>}];
+resize(_) -> [].
+
+%% Erlang for `rabbitmqctl eval`: `Q` is the queue that the first two arguments name, and `R` the name of its replicas.
+-define(QUEUE, "{ok, Q} = rabbit_amqqueue:lookup(rabbit_misc:r(_1, queue, _2)), ").
+-define(REPLICAS, ?QUEUE "{R, _} = amqqueue:get_pid(Q), ").
+%% The same: `Best` is the running member of the Raft group `R` with the newest log, and `Rest` has the others.
+-define(SURVIVORS, "[{_, Best} | Rest] = lists:reverse(lists:sort([{{T, I}, N} || N <- rabbit_nodes:list_running(), "
+    "{ok, #{log := #{last_written_index_term := {I, T}}}, _} <- [ra:member_overview({R, N})]])), ").
+
+%% The procedures for what Muster does not repair. Those that keep the data come first.
+recovery(#{node := Node} = Survey, #{settings := Settings, quorums := Quorums}) ->
+    Shrinks = maps:get(shrinks, Settings, true),
+    Deletion = #{action => <<"delete it, and declare it again">>, risk => <<"all its messages are lost">>,
+        command => text("~ts delete_queue -p {1} -- {2}", [tool("rabbitmqctl", Node)])},
+    %% No stream can be changed without the coordinator.
+    ChangesStreams = case Quorums of #{<<"stream coordinator">> := #{leader := null}} -> false; _ -> true end,
+    [force_quorum(Node, Key, running(Survey, rabbit)) || Shrinks, Key <- maps:keys(Quorums)]
+    ++ [#{'when' => 'member-stopped', kind => quorum, name => Key, action => <<"restart its member on {node}">>,
+        command => eval(Node, ["ok = ra:restart_server(coordination, {", atom_to_list(Ra), ", binary_to_atom(_1)})"], "{node}")}
+        || {Key, Ra} <- maps:to_list(?QUORUMS)]
+    ++ [#{'when' => 'no-leader', action => <<"restart its stopped replicas">>, command => eval(Node,
+        ?REPLICAS "[ra:restart_server(quorum_queues, {R, N}) || {_, Ns} <- rabbit_amqqueue:info(Q, [members]), N <- Ns]", "{1} {2}")}]
+    ++ [#{'when' => 'quorum-lost', action => <<"shrink it to its newest surviving replica, from which Muster rebuilds the others">>,
+        risk => <<"messages that only the lost nodes had are lost, and these nodes must not return with their data">>,
+        command => eval(Node, ?REPLICAS ?SURVIVORS
+            "ok = erpc:call(Best, rabbit_quorum_queue, force_shrink_member_to_current_member, [_1, _2])", "{1} {2}")} || Shrinks]
+    ++ [Procedure#{kind => stream}
+        || ChangesStreams, Procedure <- stream_recovery(Node, Settings) ++ [Deletion#{'when' => 'all-lost'}]]
+    ++ [Deletion#{'when' => 'quorum-lost', action => <<"delete it and declare it again, because this RabbitMQ cannot force a quorum">>}
+        || not Shrinks]
+    ++ [Deletion#{'when' => 'all-lost'}, Deletion#{'when' => 'all-lost', kind => 'classic queue'}].
+
+%% RabbitMQ's own command keeps only one node. Any other would have to be reset, and would lose its replicas.
+force_quorum(Node, Key, Running) ->
+    #{'when' => 'quorum-lost', kind => quorum, name => Key, action => <<"shrink it to its surviving members">>,
+        risk => <<"changes that only the lost nodes had are lost, and these nodes must not return with their data">>,
+        command => case {Key, Running} of
+            {<<"Khepri">>, [Node]} -> text("~ts force_standalone_khepri_boot", [tool("rabbitmqctl", Node)]);
+            _ -> eval(Node, ["R = ", atom_to_list(maps:get(Key, ?QUORUMS)), ", " ?SURVIVORS
+                "ok = ra_server_proc:force_shrink_members_to_current_member({R, Best}), "
+                "[begin timer:sleep(3000), {ok, _, _} = ra:add_member({R, Best}, {R, N}) end || {_, N} <- Rest]"], "")
+        end}.
+
+stream_recovery(Node, Settings) ->
+    Removal = #{action => <<"remove its replica on {node}">>, command => delete_replica(Node)},
+    [Removal#{'when' => 'quorum-lost', risk => <<"messages that only the lost nodes had are lost">>},
+        Removal#{'when' => 'member-lost'},
+        #{'when' => 'too-few', action => <<"add a replica on {spare}">>,
+            command => eval(Node, "ok = rabbit_stream_queue:add_replica(_1, _2, binary_to_atom(_3))", "{1} {2} {spare}")}
+        | [#{'when' => 'member-stopped', action => <<"restart it">>,
+            command => eval(Node, ?QUEUE "{ok, _} = rabbit_stream_coordinator:restart_stream(Q)", "{1} {2}")}
+            || maps:get(restarts, Settings, false)]].
+
+%% Some packages leave `rabbitmq-streams` out of PATH, and that of RabbitMQ 3.10 refuses a node that is down.
+delete_replica(Node) ->
+    eval(Node, ?QUEUE "#{name := S} = amqqueue:get_type_state(Q), "
+        "{ok, ok, _} = rabbit_stream_coordinator:delete_replica(S, binary_to_atom(_3))", "{1} {2} {node}").
+
+%% Names are arguments, so they never become code.
+eval(Node, Code, Arguments) ->
+    iolist_to_binary([tool("rabbitmqctl", Node), " eval '", Code, ".'", [[" -- ", Arguments] || Arguments =/= ""]]).
 
 forget(Node) -> text("~ts forget_cluster_node {node}", [tool("rabbitmqctl", Node)]).
 
@@ -290,6 +357,8 @@ rejoin(Nodes) ->
 tool(Program, Node) -> text("~ts~ts -n ~ts", [Program, name_option(Node), Node]).
 
 name_option(Node) -> [" --longnames" || lists:member($., atom_to_list(Node))].
+
+%% Overviews
 
 %% A look with the facts of all nodes that run RabbitMQ. They are asked through this node: the adapter may not reach them.
 overview(Node, Contract) ->
@@ -700,6 +769,8 @@ settings(#{node := Node, time := Time} = Survey, Kept) ->
                 {khepri, rabbit_feature_flags, is_enabled, [khepri_db, non_blocking]},
                 {limit, rabbit_disk_monitor, get_disk_free_limit, []},
                 {directory, ra_env, data_dir, []},
+                {shrinks, erlang, function_exported, [rabbit_quorum_queue, force_shrink_member_to_current_member, 2]},
+                {size_policy, rabbit_registry, lookup_module, [operator_policy_validator, 'target-group-size']},
                 {restarts, erlang, function_exported, [rabbit_stream_coordinator, restart_stream, 2]}]],
             Deadline = deadline(1500),
             Answers = [{Key, Value} || {Key, Request} <- Asked, Value <- [answer(Request, Deadline)], Value =/= none],
@@ -841,7 +912,7 @@ ask_members(#{node := Node, fresh := IsFresh, time := Time} = Survey, Restarts, 
                 when length(Answered) < length(Nodes), Time - At < ?PROCESSES_GRACE, not IsFresh -> {Name, Before};
             _ ->
                 Led = writer([{N, View} || {N, [View]} <- Answered]),
-                {Name, (watched(Survey, heading(Q, Restarts), Members, Led, Before, Attempt))#{now => Now, asked => Time}}
+                {Name, (watched(Survey, heading(Survey, Q, Restarts), Members, Led, Before, Attempt))#{now => Now, asked => Time}}
         end
     end || {Name, #{now := {Q, _} = Now} = Before, Attempt, Questions} <- Due]).
 
@@ -854,13 +925,19 @@ writer(Views) ->
         [{Epoch, Writer} | _] -> {Writer, [{N, Index} || {N, {_, Its, Index}} <- Views, Its =:= Epoch]}
     end.
 
-heading(Q, Restarts) ->
+heading(Survey, Q, Restarts) ->
     {resource, Host, queue, Name} = amqqueue:get_name(Q),
-    case kind(Q) of
-        stream when Restarts -> #{key => [Host, Name], kind => stream, handsOver => true};
-        stream -> #{key => [Host, Name], kind => stream};
-        Kind -> #{key => [Host, Name], kind => Kind, needs => 1}
-    end.
+    maps:from_list([{key, [Host, Name]}, {kind, kind(Q)} | case kind(Q) of
+        stream -> [{handsOver, true} || Restarts] ++ [{wants, stream_size(Q)} || maps:get(contract, Survey, 1) >= 7];
+        _ -> [{needs, 1}]
+    end]).
+
+%% By default a stream gets a member on each node that the cluster has then. That number is not recorded, so three are enough.
+stream_size(Q) ->
+    ByPolicy = [Size || Policy <- [amqqueue:get_policy(Q)], is_list(Policy),
+        {<<"initial-cluster-size">>, Size} <- proplists:get_value(definition, Policy, [])],
+    ByArgument = [Size || {<<"x-initial-cluster-size">>, _, Size} <- amqqueue:get_arguments(Q)],
+    min(max(1, number(hd(ByPolicy ++ ByArgument ++ [3]))), 64).
 
 %% The nodes of a queue's members, each with what the record says of it, and the function and argument that show whether it runs.
 questions(_, stream, Q) ->

@@ -32,7 +32,7 @@ extension KeyedDecodingContainer {
     }
 
     /// Decodes one of a few words. The error for another word lists them.
-    func decodeWord<Word: RawRepresentable<String> & CaseIterable>(forKey key: Key) throws -> Word {
+    package func decodeWord<Word: RawRepresentable<String> & CaseIterable>(forKey key: Key) throws -> Word {
         guard let word = Word(rawValue: try decode(String.self, forKey: key)) else {
             throw DecodingError.dataCorruptedError(
                 forKey: key, in: self,

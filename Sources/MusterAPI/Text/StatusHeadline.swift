@@ -1,9 +1,11 @@
 /// The first line of `muster status` and of the status page: that the cluster is healthy, or what is wrong and what to do about it.
 package enum StatusHeadline {
-    /// The line, with the worst problem. The others are shown below it.
-    package static func line(_ status: Status, problems: [String]) -> String {
+    /// The line, with the worst problem.
+    ///
+    /// - Parameter others: where the other problems are shown.
+    package static func line(_ status: Status, problems: [String], others: String = "below") -> String {
         guard let first = problems.first else { return "healthy: \(summary(status))" }
-        let text = problems.count > 1 ? first.noting("\(problems.count - 1) more below") : first
+        let text = problems.count > 1 ? first.noting("\(problems.count - 1) more \(others)") : first
         return "\(status.isHealthy ? "healthy, but" : "not healthy:") \(text)"
     }
 
@@ -54,6 +56,12 @@ package enum StatusHeadline {
         }
         status.warnings.forEach { add($0.text) }
         if problems.isEmpty { status.knownFaults.forEach { add($0.text) } }
+        // The status page shows only problems, so the broker's next command is one.
+        if let remedy = status.remedies?.first(where: { $0.shell != nil }), let shell = remedy.shell,
+            !problems.contains(where: { $0.hasSuffix(shell) })
+        {
+            add(remedy.text)
+        }
         return problems
     }
 
@@ -90,9 +98,12 @@ package enum StatusHeadline {
                 } ?? progress(status))
         }
         if let delay {
+            let stranded = status.partitions.withoutMajority + status.partitions.withoutReplica
+            let exception =
+                stranded == 0 ? "" : ", except for \(Units.count(stranded, "stranded \(status.noun ?? "partition")"))"
             return
                 "\(who) \(verb) down: start \(count == 1 ? "it" : "them") within \(Units.duration(delay)), or Muster "
-                + "rebuilds \(count == 1 ? "its" : "their") replicas on nodes with capacity\(shortcut)"
+                + "rebuilds \(count == 1 ? "its" : "their") replicas on nodes with capacity\(exception)\(shortcut)"
         }
         if let hold = waits.first { return HoldText.plain(hold) }
         if status.members.dead == 0, let moves = status.moves, moves.waiting + moves.running > 0 {

@@ -58,7 +58,7 @@ struct HealthCommand: AsyncParsableCommand, WaitingCommand {
                 try await Task.sleep(for: .milliseconds(250))
             }
         }
-        let line = StatusTable.headline(status)
+        let line = StatusTable.headlineAlone(status)
         let text =
             output.isJSON
             ? try OutputFormat.json(Record(healthy: status.isHealthy, headline: line.text), isPretty: false)

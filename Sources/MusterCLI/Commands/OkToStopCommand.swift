@@ -81,7 +81,8 @@ struct OkToStopCommand: AsyncParsableCommand, WaitingCommand {
             ).ask()
         }
         for record in records where !quiet {
-            Terminal.print(output.isJSON ? try OutputFormat.json(record, isPretty: false) : StopText.line(record))
+            let line = handOver ? StopText.line : StopText.lineWithNextStep
+            Terminal.print(output.isJSON ? try OutputFormat.json(record, isPretty: false) : line(record))
         }
         guard !records.allSatisfy(\.safe) else { return }
         throw ExitCode(wait == nil || records.contains(where: \.isFinalNo) ? Exit.unhealthy : Exit.timedOut)

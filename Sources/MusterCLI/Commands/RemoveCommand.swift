@@ -8,7 +8,8 @@ struct RemoveCommand: AsyncParsableCommand {
         commandName: "remove",
         abstract: "Remove dead nodes that will not return.",
         discussion: """
-            The node's replicas are rebuilt on other nodes immediately. To remove a live node, run 'muster leave' on it instead. \
+            Muster rebuilds the node's replicas without the recovery delay, if their partitions have a quorum and another node has \
+            capacity. To remove a live node, run 'muster leave' on it instead. \
             --force removes a live node too, but its agent rejoins automatically.
 
             Several nodes are all checked first, then removed one by one. --dry-run shows each removal separately.
@@ -54,8 +55,9 @@ struct RemoveCommand: AsyncParsableCommand {
             // The agent rejects an invalid name with its exit status, before any other node is removed.
             for name in invalid + names.filter({ !invalid.contains($0) }) {
                 try await MusterClient.ordering { try await client.remove(name, force: force) }
-                Terminal.say("\(name) was removed; its replicas are being rebuilt on other nodes")
+                Terminal.say("\(name) was removed")
             }
+            Terminal.say(RepairText.outlook(try? await client.status()))
         }
     }
 

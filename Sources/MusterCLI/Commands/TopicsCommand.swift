@@ -135,7 +135,8 @@ struct TopicsCommand: AsyncParsableCommand {
                 guard waiting.wait || output.isJSON else { return }
                 let topics = try await client.topics().filter { names.contains($0.name) }
                 if waiting.wait { try await TopicWait(client: client, limit: limit).untilReplicated(topics) }
-                if output.isJSON { Terminal.print(try OutputFormat.json(topics, isPretty: false)) }
+                guard output.isJSON else { return Terminal.say("done: all replicas are in sync") }
+                Terminal.print(try OutputFormat.json(topics, isPretty: false))
             }
         }
 

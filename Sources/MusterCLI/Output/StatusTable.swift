@@ -17,6 +17,16 @@ enum StatusTable {
         return .init(text, !status.isHealthy ? .red : problems.isEmpty ? .green : .yellow)
     }
 
+    /// The first line, for output that has no other.
+    static func headlineAlone(_ status: Status) -> Table.Cell {
+        var line = headline(status)
+        let problems = status.problems ?? StatusHeadline.problems(status)
+        if problems.count > 1 {
+            line.text = StatusHeadline.line(status, problems: problems, others: "in 'muster status'")
+        }
+        return line
+    }
+
     private static func table(_ status: Status, isColoured: Bool) -> String {
         var table = Table(["WHAT", "VALUE"])
         let members = status.members

@@ -82,10 +82,12 @@ struct Table {
         return text.joined(separator: "\n")
     }
 
-    /// Breaks a text into lines of at most `width` characters, unless a word is longer.
+    /// Breaks a text into lines of at most `width` characters, unless a word is longer. A command at its end stays on
+    /// one line, so that it can be pasted.
     static func broken(_ text: String, to width: Int) -> [String] {
+        let command = text.firstRange(of: " run: ")?.upperBound ?? text.endIndex
         var lines = [""]
-        for word in text.split(separator: " ") {
+        for word in text[..<command].split(separator: " ") + [text[command...]] where !word.isEmpty {
             let line = lines[lines.count - 1]
             if line.isEmpty {
                 lines[lines.count - 1] = String(word)

@@ -26,6 +26,7 @@ extension PreflightRecord {
 extension RemedyRecord {
     init(_ remedy: Remedy) {
         self.init(rule: remedy.rule, text: remedy.text, command: remedy.action.arguments)
+        (shell, host, risk) = (remedy.shell, remedy.host, remedy.risk)
         switch remedy.condition {
         case .none: break
         case .otherBalancerOff: condition = "other-balancer-off"

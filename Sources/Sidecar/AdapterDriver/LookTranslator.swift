@@ -76,6 +76,7 @@ extension WatchedGroup {
             ID(kind: group.kind, key: group.key, name: GroupName.topic(of: group.key)), leader: group.leader,
             members: group.members.map { Look.Member(name: $0.name, lag: $0.lag) })
         (isRelayed, needs, handsOver) = (group.isRelayed, group.needs.map { Int($0) }, group.handsOver)
+        wants = group.wants.map { Int($0) }
     }
 }
 

@@ -15,6 +15,8 @@ extension BrokerLook {
         package var isRelayed: Bool
         /// How many members must be in sync; nil: a majority.
         package var needs: UInt64?
+        /// How many members it should have; nil: those that it has.
+        package var wants: UInt64?
         /// Whether the adapter can make the leader step down.
         package var handsOver: Bool
 
@@ -25,7 +27,7 @@ extension BrokerLook {
         }
 
         private enum CodingKeys: String, CodingKey, CaseIterable {
-            case kind, key, leader, members, relayed, needs, handsOver
+            case kind, key, leader, members, relayed, needs, wants, handsOver
         }
 
         /// Decodes a group; keys that it does not have are refused.
@@ -38,6 +40,7 @@ extension BrokerLook {
             members = try container.decodeMembers(forKey: .members)
             isRelayed = try container.decodeIfPresent(Bool.self, forKey: .relayed) ?? false
             needs = try container.decodeNumberIfPresent(forKey: .needs)
+            wants = try container.decodeNumberIfPresent(forKey: .wants)
             handsOver = try container.decodeIfPresent(Bool.self, forKey: .handsOver) ?? false
         }
     }
@@ -78,7 +81,7 @@ extension BrokerLook {
         try Self.check(name: node, at: "node")
         for (place, text, longest) in [
             ("cluster", rules.cluster, 255), ("rack", rules.rack, 255), ("forget", rules.forget, Self.longestText),
-            ("tool", rules.tool, Self.longestText),
+            ("tool", rules.tool, Self.longestText), ("resize", rules.resize, Self.longestText),
         ] {
             if let text { try Self.check(text: text, longest: longest, at: place) }
         }
@@ -88,6 +91,10 @@ extension BrokerLook {
         try Self.check(
             texts: rules.remedies?.map(\.command) ?? [], most: Self.mostLabels, longest: Self.longestText,
             at: "remedies")
+        let recovery = rules.recovery ?? []
+        for texts in [recovery.map(\.action), recovery.compactMap(\.risk), recovery.compactMap(\.command)] {
+            try Self.check(texts: texts, most: Self.mostLabels, longest: Self.longestText, at: "recovery")
+        }
         try Self.check(texts: rules.tags ?? [], most: Self.mostLabels, longest: 255, at: "tags")
         let limits = rules.limits ?? []
         try Self.check(texts: limits.map(\.name), most: Self.mostLimits, longest: 255, at: "limits")
@@ -142,8 +149,9 @@ extension BrokerLook.Watched {
         guard (1...BrokerLook.largestWatched).contains(members.count) else {
             throw ContractViolation("members", "expected 1 to \(BrokerLook.largestWatched) members")
         }
-        guard (1...UInt64(BrokerLook.largestWatched)).contains(needs ?? 1) else {
-            throw ContractViolation("needs", "expected a number from 1 to \(BrokerLook.largestWatched)")
+        for (place, count) in [("needs", needs), ("wants", wants)]
+        where !(1...UInt64(BrokerLook.largestWatched)).contains(count ?? 1) {
+            throw ContractViolation(place, "expected a number from 1 to \(BrokerLook.largestWatched)")
         }
         for member in members { try BrokerLook.check(name: member.name, at: "members") }
         if let leader { try BrokerLook.check(name: leader, at: "leader") }

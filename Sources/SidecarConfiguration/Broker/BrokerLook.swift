@@ -147,7 +147,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
     private enum CodingKeys: String, CodingKey, CaseIterable {
         case node, groups, drained, batch, hidden, cancels, relays, failed, takesOver, tool
         case checks, watched, cluster, nodes, forget, forgetEach, rack, tags, room, alarms, failedDisks, unseen
-        case overview, throttles, showsAll, remedies, flow, limits, mark, since, gone, run
+        case overview, throttles, showsAll, remedies, flow, limits, mark, since, gone, run, recovery, resize
     }
 
     /// Decodes a look; keys that it does not have are refused.
@@ -182,10 +182,12 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
             .sorted { $0.key.utf8.lexicographicallyPrecedes($1.key.utf8) }.map(BrokerRules.Removal.init)
         rules.remedies = try container.decodeIfPresent([String: String].self, forKey: .remedies)?
             .sorted { $0.key.utf8.lexicographicallyPrecedes($1.key.utf8) }.map(BrokerRules.Remedy.init)
+        rules.recovery = try container.decodeIfPresent([Recovery].self, forKey: .recovery)?.map(\.procedure)
         rules.flow = try container.decodeIfPresent(BrokerRules.Flow.self, forKey: .flow)
         rules.limits = try container.decodeIfPresent([Limit].self, forKey: .limits)?.map(\.limit)
             .sorted { ($0.name, $0.node ?? "") < ($1.name, $1.node ?? "") }
         rules.tool = try container.decodeIfPresent(String.self, forKey: .tool)
+        rules.resize = try container.decodeIfPresent(String.self, forKey: .resize)
         rules.rack = try container.decodeIfPresent(String.self, forKey: .rack)
         rules.tags = try container.decodeSetIfPresent(forKey: .tags)
         rules.room = try container.decodeIfPresent(BrokerCondition.Room.self, forKey: .room).map(BrokerRules.Room.init)

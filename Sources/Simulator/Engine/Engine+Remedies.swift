@@ -22,7 +22,9 @@ extension Engine {
         let view = view(of: node)
         let health = ClusterHealth(view)
         var remedies = view.remedies(for: health)
-        watchHelplessness(view, health, hasRemedy: !remedies.isEmpty)
+        // These warnings may stand beside any fault.
+        let hasRemedy = remedies.contains { !["node-still-counted", "disk-full"].contains($0.rule) }
+        watchHelplessness(view, health, hasRemedy: hasRemedy)
         if leaving != nil, let remedy = preflight(.leave(drainsFirst: true), at: node).refusal()?.remedy {
             remedies.append(remedy)
         }

@@ -15,6 +15,19 @@ import Testing
         #"{"kind":"consumer","key":["s","\#(name)"],"members":{"1":\#(lag)}}"#
     }
 
+    @Test func recoveryProceduresReachTheNode() throws {
+        let keys = #"""
+            "recovery":[{"when":"too-few","kind":"stream","name":"s","node":"2","action":"add","risk":"r","command":"c","on":"spare"}],
+            "resize":"grow {name}","watched":[{"kind":"stream","key":["s"],"members":{"1":0},"wants":3}]
+            """#
+        var reading = FollowedLooks()
+        let look = try reading.look(Self.answer(keys))
+        var procedure = RecoveryProcedure(.tooFew, kind: "stream", action: "add", command: "c")
+        (procedure.name, procedure.node, procedure.risk, procedure.host) = ("s", "2", "r", .spare)
+        #expect(look.rules.recovery == [procedure] && look.rules.resize == "grow {name}")
+        #expect(look.watched.first?.wants == 3)
+    }
+
     @Test func everyKeyReachesTheNode() throws {
         let keys = #"""
             "cluster":"c1","nodes":["2","1","2"],"forget":"forget {node}","rack":"r","tags":["ssd","eu"],"checks":true,
@@ -88,6 +101,8 @@ import Testing
             (#""watched":[\#(Self.watched(long))]"#, "", "watched[0].key: expected 1 to 8 strings"),
             (#""watched":[\#(a.replacing(#""1":0"#, with: ""))]"#, "", "watched[0].members: expected 1 to 4096"),
             (#""watched":[\#(a.dropLast()),"needs":0}]"#, "", "watched[0].needs: expected"),
+            (#""watched":[\#(a.dropLast()),"wants":0}]"#, "", "watched[0].wants: expected"),
+            (#""recovery":[{"when":"all-lost","action":"a","command":"a\nb"}]"#, "", "recovery: expected 1 to 4096"),
             (#""rack":"r""#, #","needs":0"#, "groups[0].needs: expected a number from 1"),
             (#""rack":"r""#, #","requires":\#(list(257))"#, "groups[0].requires: more than 256"),
             (#""rack":"r""#, #","failed":["3"]"#, "groups[0].failed: expected only members"),

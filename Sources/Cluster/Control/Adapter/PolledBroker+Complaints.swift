@@ -50,10 +50,21 @@ extension PolledBroker {
         }
     }
 
+    /// Whether the last poll may show a fault of a watched group.
+    func mayLackMembers(_ group: WatchedGroup) -> Bool {
+        (!group.isPlainlyWhole || hasTooFewMembers(group)) && look?.knowsMembers(of: group) == true
+            && newcomers?.first(withID: group.id) == nil
+    }
+
+    /// Whether an operator should add a member. Those of the broker's quorum need not be nodes that Muster knows.
+    func hasTooFewMembers(_ group: WatchedGroup) -> Bool {
+        guard group.members.count < group.wants ?? 0 else { return false }
+        return group.id.kind == WatchedGroup.quorum
+            || (spares ?? []).contains { spare in !group.members.contains { $0.name == spare } }
+    }
+
     private func lack(in group: WatchedGroup, of look: Look) -> Lack? {
-        guard !group.isPlainlyWhole, look.knowsMembers(of: group), newcomers?.first(withID: group.id) == nil else {
-            return nil
-        }
+        guard mayLackMembers(group) else { return nil }
         let standing = look.standing(of: group)
         var missed = standing.voters.filter { !$0.condition.isReached }.map(\.node)
         let remedy = missed.first.flatMap { look.rules.remedy(for: group, lacking: $0) }
@@ -68,13 +79,16 @@ extension PolledBroker {
                 return Lack(kind: .watchedGroup, text: "\(group.id), which misses \(strangers.text)")
             }
             // A node that is gone belongs to it until an operator tells the broker. There is a warning for that.
-            missed.removeAll { !hasSpeakingAgent($0) }
+            if standing.reached >= group.wants ?? 0 { missed.removeAll { !hasSpeakingAgent($0) } }
         }
         // One agent's word is enough, because each costs gossip.
         guard let leader = group.leader, leader == look.heading.node || !hasSpeakingAgent(leader) else { return nil }
         guard !AdapterMutant.overlooksShortGroups.isActive else { return nil }
         if let first = missed.first {
             return Lack(kind: .watchedGroupShort, text: "\(group.id) (\(first))", remedy: remedy)
+        }
+        if let wants = group.wants, hasTooFewMembers(group) {
+            return Lack(kind: .watchedGroupShort, text: "\(group.id) (it has \(group.members.count) of \(wants))")
         }
         let lagging = standing.voters.first { $0.condition == .catchingUp }
         return lagging.map { Lack(kind: .watchedGroupBehind, text: "\(group.id) (\($0.node))") }

@@ -87,6 +87,10 @@ struct PolledBroker: Codable {
     private(set) var quotaUsages: [Quotas.Usage]?
     /// The watched groups on this node; nil before the first look.
     private(set) var unmoved: UnmovedGroups?
+    /// The brokers that could take another replica at the last poll, in order.
+    private(set) var spares: [String]?
+    /// What an operator can do, by the last poll of all groups.
+    private(set) var recovery: [RecoveryStep]?
     /// When the leftovers were last listed for deletion.
     var sweptAt: Instant?
     /// True if this run has asked for a throttle.
@@ -264,6 +268,8 @@ struct PolledBroker: Codable {
         if unmoved?.isDue(at: now) ?? true || !entries.indices.contains(where: { entries[$0].$report }) {
             unmoved = UnmovedGroups(of: look, at: now)
         }
+        spares = names.known.filter { cluster.acceptsReplicas($0.member) }.map(\.name)
+        if !changes.isNarrow { recovery = RecoveryAdvisor.steps(for: self, in: cluster) }
         return nil
     }
 

@@ -13,9 +13,16 @@ extension PolledBroker {
         var nodeCount: Int
         /// The members that are in maintenance, or are being emptied.
         var relieved: [MemberID] = []
+        /// The members that are cordoned, full or drained by their broker.
+        var closed: [MemberID] = []
         var resizes = Resizes()
         /// How long dead members stay in the member list.
         var retention = Nanoseconds.max
+
+        /// Whether a member may get another replica.
+        func acceptsReplicas(_ id: MemberID) -> Bool {
+            evidence.standing(of: id).canTake && !relieved.contains(id) && !closed.contains(id)
+        }
 
         /// A partition's group as the cluster knows it.
         func group(of partition: PartitionID) -> (GroupConfiguration, ReplicaTable.Row)? {

@@ -9,7 +9,7 @@ extension ClusterView {
         let advisor = Advisor(self, health)
         let all =
             coordination.holds.flatMap(advisor.remedies) + health.faults.flatMap(advisor.remedies)
-            + warnings.compactMap(advisor.remedy)
+            + recovery.map { Remedy($0) } + warnings.flatMap(advisor.remedies)
         var seen: Set<Remedy> = []
         return all.filter { advisor.isAccepted($0.action) && seen.insert($0).inserted }
     }
@@ -66,6 +66,9 @@ private struct Advisor {
         voters.spare < 0 && view.coordination.epoch == 0 && view.coordination.promisedEpoch == 0
             && voters.absent.allSatisfy { name in !view.members.contains { $0.member.name == name } }
     }
+
+    /// Whether no agent is missed, and all brokers answer.
+    private var areAllRunning: Bool { absent.isEmpty && !view.members.contains(where: \.isBrokerAbsent) }
 
     /// Whether the node would accept a command now, with the effect that its remedy states.
     func isAccepted(_ action: Remedy.Action) -> Bool {
@@ -135,14 +138,23 @@ private struct Advisor {
         case .unknownVoters: return voters.change().map { [Remedy(rule, $0, if: .lost(voters.absent))] } ?? []
         case .cannotPlace:
             return Set(view.plan?.refused.map(\.reason.rule) ?? []).sorted().map {
-                Remedy($0, .manual(Self.advice(forUnplaced: RefusalCode(rawValue: $0))))
+                Remedy($0, .manual(advice(forUnplaced: RefusalCode(rawValue: $0))))
             }
         case .groups(.underReplicated, _, _, _) where view.act == .never:
             return [Remedy(rule, .manual("set placement.act to on-events on the voters, so that Muster repairs"))]
-        case .groups(.belowMinimum, _, _, _):
-            return [Remedy(rule, .manual("start the missing brokers, or lower min.insync.replicas"))]
+        case .groups(.noLeader, _, _, _) where areAllRunning, .groups(.noMajority, _, _, _) where areAllRunning:
+            let advice =
+                "if this lasts, restart the brokers of the replicas that 'muster partitions list' shows as missing"
+            return [Remedy(rule, .manual(advice + ", one at a time"))]
+        case .groups(.belowMinimum, _, _, let words):
+            return [Remedy(rule, .manual("start the missing brokers, or lower \(words.minimum)"))]
         // The warnings about a broker end with what to do.
-        case .nodes, .complaint: return [Remedy(rule, .manual(fault.reason.text))]
+        case .nodes(_, let nodes): return [Remedy(rule, .manual(fault.reason.text), on: nodes.first)]
+        case .complaint(let complaint, let nodes):
+            var remedy = Remedy(rule, .manual(fault.reason.text), on: nodes.first)
+            // The command for a group has a condition that only its text states.
+            if complaint.kind == .alarm { remedy.shell = complaint.remedy }
+            return [remedy]
         // These follow from another fault, or from a hold.
         case .groups(.underReplicated, _, _, _), .groups(.noLeader, _, _, _), .groups(.noMajority, _, _, _),
             .groups(.leaderUnknown, _, _, _), .held, .uncoordinated, .notReady, .brokerNotReporting:
@@ -152,14 +164,18 @@ private struct Advisor {
         }
     }
 
-    func remedy(for warning: Reason) -> Remedy? {
+    func remedies(for warning: Reason) -> [Remedy] {
         switch ClusterWarning.Code(of: warning) {
-        case .anotherBalancer: Remedy(warning.rule, .resume, if: .otherBalancerOff)
-        case .votersShareARack: voters.remedy(warning.rule)
+        case .anotherBalancer: [Remedy(warning.rule, .resume, if: .otherBalancerOff)]
+        case .votersShareARack: voters.remedy(warning.rule).map { [$0] } ?? []
+        case .diskFull:
+            view.members.filter { $0.member.state.isPresent && $0.attributes?.facts.room == 0 }.map(\.member.name).map {
+                Remedy(warning.rule, .manual("free up space on \($0), or enlarge its disk"), on: $0)
+            }
         // Their texts say what to do.
-        case .copiesUnthrottled, .diskFull, .shutdownScheduled, .nodeStillCounted, .racksDiffer, .rackLossStopsWrites,
+        case .copiesUnthrottled, .shutdownScheduled, .nodeStillCounted, .racksDiffer, .rackLossStopsWrites,
             .votersDiffer, .topicsDiffer, .placementDiffers, nil:
-            nil
+            []
         }
     }
 
@@ -172,16 +188,19 @@ private struct Advisor {
         return voters.change().map { Remedy(rule, $0, if: .lost(voters.absent)) }
     }
 
-    private static func advice(forUnplaced code: RefusalCode?) -> String {
+    private func advice(forUnplaced code: RefusalCode?) -> String {
         switch code {
         case .noLiveReplica, .replicasLost, .maybeCreated, .noCompleteReplica,
             .groupWithoutMajority:
-            "start the nodes that hold the missing replicas; if they are lost, recover or recreate the topic"
+            "start the nodes that hold the missing replicas"
+                + (view.recovery.contains { $0.problem != nil }
+                    ? "" : "; if they are lost, try the broker's own recovery before you recreate the topic")
+        case .notCreated: "create the topic with the broker's tools, or withdraw its declaration"
         case .createdTwice: "delete one of the two sets of replicas with the broker's tools"
         case .unmanaged: "add the topic to placement.manage, or move it with the broker's tools"
         case .exclusionBlocked, .pinUnmet: "relax the topic's constraints, or add a node that meets them"
         case .rollbackImpossible: "resume plans, and make the remaining changes by command"
-        case .notEnoughCapacity, .drainBlocked, .notCreated, .actNever, nil:
+        case .notEnoughCapacity, .drainBlocked, .actNever, nil:
             "add a node, free some capacity, or uncordon a node"
         }
     }

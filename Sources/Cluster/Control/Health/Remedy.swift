@@ -24,11 +24,30 @@ package struct Remedy: Hashable, Sendable {
     package var rule: String
     package var action: Action
     package var condition: Condition
+    /// The node on whose host to act; nil if any will do.
+    package var host: String?
+    /// The broker's command line for a manual action.
+    package var shell: String?
+    /// What it may lose.
+    package var risk: String?
+    /// What is wrong with the one group that it is for.
+    private var problem: String?
 
-    init(_ rule: String, _ action: Action, if condition: Condition = .none) {
+    init(_ rule: String, _ action: Action, if condition: Condition = .none, on host: String? = nil) {
         self.rule = rule
         self.action = action
         self.condition = condition
+        self.host = host
+    }
+
+    /// The command comes last, so that it can be pasted.
+    init(_ step: RecoveryStep) {
+        let warning = step.risk.map { " (risk: \($0))" } ?? ""
+        let command = step.command.map { "; on \(step.host), run: \($0)" } ?? ""
+        self.init(
+            step.rule, .manual(step.action + warning + command), if: step.lost.isEmpty ? .none : .lost(step.lost),
+            on: step.host)
+        (problem, shell, risk) = (step.problem, step.command, step.risk)
     }
 
     /// Whether it is the remedy for a hold. Several nodes may have holds with one rule.
@@ -38,7 +57,9 @@ package struct Remedy: Hashable, Sendable {
     }
 
     /// `if n3 is lost permanently, run 'muster remove n3'`
-    package var text: String {
+    package var text: String { (problem.map { $0 + ": " } ?? "") + advice }
+
+    private var advice: String {
         switch condition {
         case .none: action.text
         case .lost(let nodes):

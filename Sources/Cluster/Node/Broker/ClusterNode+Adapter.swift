@@ -72,7 +72,7 @@ extension ClusterNode {
     private mutating func take(
         _ changes: LookChanges, beganAt: Instant, clock: UInt64, at now: Instant, _ output: inout AdapterOutput
     ) {
-        let shown = (polledBroker?.look?.rules.nodes, polledBroker?.unmoved?.text)
+        let shown = (polledBroker?.look?.rules.nodes, polledBroker?.unmoved?.text, polledBroker?.recovery ?? [])
         let rules = changes.rules ?? polledBroker?.look?.rules ?? BrokerRules()
         // Until the first report the room lacks the node's replicas. Adding them is no rise that has to last.
         if polledBroker?.hasReported == false, rules.room != nil, !NodeMutant.keepsFirstRoom.isActive {
@@ -87,7 +87,9 @@ extension ClusterNode {
         }
         output.isLookTaken = isOwnCluster && output.rival == nil && polledBroker != nil
         // The view shows these from the look itself.
-        if shown != (polledBroker?.look?.rules.nodes, polledBroker?.unmoved?.text) { replication.noteChange(.progress) }
+        if shown != (polledBroker?.look?.rules.nodes, polledBroker?.unmoved?.text, polledBroker?.recovery ?? []) {
+            replication.noteChange(.progress)
+        }
         noteLook(at: now, &output)
         // Sightings expire sooner than the next survey of a large broker is due.
         guard !changes.isNarrow, output.reports == nil, let seen = polledBroker?.seenBrokers else { return }
@@ -210,6 +212,7 @@ extension ClusterNode {
         let (state, observations) = (replication.state, observer.voterObservations)
         var members: [BrokerNames.Candidate] = []
         var relieved: [MemberID] = []
+        var closed: [MemberID] = []
         for slot in 0..<membership.slotCount {
             guard let member = membership.member(at: slot) else { continue }
             let attributes = state.attributes(of: member.id) ?? observations.attributes(of: member.id)
@@ -217,14 +220,15 @@ extension ClusterNode {
                 BrokerNames.Candidate(member: member, broker: attributes?.brokerName, domain: attributes?.domain ?? []))
             switch orders.directives.order(for: member.name, at: now) {
             case .maintenance?, .drain?, .replace?: relieved.append(member.id)
-            default: break
+            case .cordon?: closed.append(member.id)
+            default: if attributes?.facts.room == 0 || attributes?.isBrokerDrained == true { closed.append(member.id) }
             }
         }
         return PolledBroker.Surroundings(
             members: members,
             agentless: observations.agentless.named.map { BrokerIdentity(name: $0.name, member: $0.member) },
             evidence: nodeStandings.noting(state.partitions.contacts), table: state.partitions,
-            nodeCount: nodesForReplicas, relieved: relieved,
+            nodeCount: nodesForReplicas, relieved: relieved, closed: closed,
             resizes: Resizes(orders.directives), retention: configuration.membership.retention)
     }
 }

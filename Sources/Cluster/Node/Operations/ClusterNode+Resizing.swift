@@ -36,8 +36,8 @@ extension ClusterNode {
         let declared = declarations(for: resize)
         guard first.voting == .none || !declared.isEmpty else {
             let wish = TopicDeclaration(name: first.id.topic, partitions: 1, replicationFactor: resize.replicas)
-            return refusal(
-                "only the broker can change the replication factor", configuration.brokerTopics?.resize, for: wish)
+            let command = polledBroker?.look?.rules.resize ?? configuration.brokerTopics?.resize
+            return refusal("this broker's replication factor cannot be changed this way", command, for: wish)
         }
         guard orders.directives.hasRoom(for: declared.count) else {
             return ObjectionCode.tooManyTopics.reason("too many topics for one operation")
@@ -71,19 +71,21 @@ extension ClusterNode {
     ///
     /// - Complexity: O(log partitions)
     func objection(ofBrokerTo topic: TopicDeclaration) -> Reason? {
-        guard let broker = configuration.brokerTopics, !topic.isPattern else { return nil }
+        let broker = configuration.brokerTopics
+        // No adapter creates partitions.
+        guard broker != nil || polledBroker != nil, !topic.isPattern else { return nil }
         func row(_ index: Int) -> ReplicaTable.Row? {
             replication.state.partitions.row(of: PartitionID(topic: topic.name, index: index))
                 .flatMap { $0.holders.isEmpty ? nil : $0 }
         }
         guard let first = row(0) else {
-            return refusal("only the broker can create \(topic.name)", broker.create, for: topic)
+            return refusal("only the broker can create \(topic.name)", broker?.create, for: topic)
         }
         guard row(topic.partitions - 1) != nil else {
-            return refusal("Muster cannot add partitions to \(topic.name)", broker.extend, for: topic)
+            return refusal("Muster cannot add partitions to \(topic.name)", broker?.extend, for: topic)
         }
         let wanted = first.holders.compactMap(\.report.wantedReplicas).max()
-        guard broker.ownsReplicas, let wanted, wanted != topic.replicationFactor else { return nil }
+        guard let broker, broker.ownsReplicas, let wanted, wanted != topic.replicationFactor else { return nil }
         return refusal(
             "\(topic.name) has \(wanted) replicas, and a declaration does not change that",
             broker.resize ?? "muster topics set {topic} --replicas {replicas}", for: topic)

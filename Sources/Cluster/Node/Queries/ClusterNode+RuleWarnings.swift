@@ -11,7 +11,7 @@ extension ClusterNode {
         return [ClusterWarning.copiesUnthrottled(from: names).reason]
     }
 
-    /// - Complexity: O(members + the broker's nodes)
+    /// - Complexity: O(members)
     func ruleWarnings(_ members: [MemberView], parts: [MemberID: PartitionPlaces.Part]) -> [Reason] {
         let present = members.filter { $0.member.state.isPresent }
         let counted = members.filter { $0.member.state.isPresent || parts[$0.member.id]?.replicas ?? 0 > 0 }
@@ -26,11 +26,14 @@ extension ClusterNode {
         if !scheduled.isEmpty {
             warnings.append(ClusterWarning.shutdownScheduled(on: NameList(scheduled.map(\.member.name))).reason)
         }
-        return warnings + lingeringNodes(members, parts: parts)
+        return warnings
     }
 
-    /// A warning for each of the first few nodes that Muster has emptied and lost, and that the broker still counts.
-    private func lingeringNodes(_ members: [MemberView], parts: [MemberID: PartitionPlaces.Part]) -> [Reason] {
+    /// A warning and a remedy for each of the first few nodes that Muster has emptied and lost, and that the broker
+    /// still counts.
+    func lingeringNodes(
+        _ members: [MemberView], parts: [MemberID: PartitionPlaces.Part]
+    ) -> [(warning: Reason, removal: RecoveryStep)] {
         guard let polledBroker, polledBroker.isAnswering, let rules = polledBroker.look?.rules,
             !NodeMutant.forgetsInSilence.isActive
         else { return [] }
@@ -45,12 +48,16 @@ extension ClusterNode {
         let lingering = rules.nodes.compactMap { node in
             polledBroker.names[node].flatMap { isGone($0) && parts[$0]?.replicas ?? 0 == 0 ? (node, $0) : nil }
         }
+        let host = membership.localMember.name
         return lingering.prefix(NameList.mostNames).map { node, id in
             let kept =
                 replication.state.attributes(of: id).map { $0.facts.unmoved } ?? "any data that Muster does not move"
-            return ClusterWarning.nodeStillCounted(
-                node, agent: views[id]?.member.name, keeping: kept, command: rules.command(toForget: node)
-            ).reason
+            let (agent, command) = (views[id]?.member.name, rules.command(toForget: node))
+            let warning = ClusterWarning.nodeStillCounted(node, agent: agent, keeping: kept, command: command).reason
+            let removal = RecoveryStep(
+                rule: warning.rule, lost: [agent ?? node], action: "remove it from the broker's cluster",
+                risk: kept.map { "its replicas of \($0) are given up" }, command: command, host: host)
+            return (warning, removal)
         }
     }
 }

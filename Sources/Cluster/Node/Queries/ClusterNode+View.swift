@@ -41,7 +41,12 @@ extension ClusterNode {
         (view.act, view.proposal, view.approval) = (act, proposal, approvalView(at: now))
         (view.coordination, view.voters) = (coordinationView(at: now), configuration.voters)
         if !election.settings.entries.isEmpty { view.warnings = settingsWarnings(view.members) }
-        view.warnings += ruleWarnings(view.members, parts: view.places.parts) + paceWarnings(view)
+        let lingering = lingeringNodes(members, parts: parts)
+        view.warnings += ruleWarnings(members, parts: parts) + lingering.map(\.warning) + paceWarnings(view)
+        // Removing a node may delete what a recovery would save.
+        if polledBroker?.isAnswering == true {
+            view.recovery = (polledBroker?.recovery ?? []) + lingering.map(\.removal)
+        }
         view.warnings += [VoterStanding(view).warning, rivalryWarning].compactMap(\.self)
         (view.nextVoters, view.resizes) = (nextVoters, resizeViews(view.partitions, at: now))
         view.roll = rollView(plan: view.plan, at: now)

@@ -73,13 +73,15 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
         switch kind {
         case .alarm:
             "the broker on \(node) has an alarm (\(text)), and gets no new replicas"
-                + (remedy == nil ? ": clear its cause" : "")
-        case .failedDisk: "a disk of \(node) has failed (\(text)), and the node gets no new replicas: replace the disk"
+                + (remedy == nil ? ": clear its cause, and restart the broker if the alarm stays" : "")
+        case .failedDisk:
+            "a disk of \(node) has failed (\(text)), and the node gets no new replicas: "
+                + "replace the disk, or free up space if it is full, and restart the broker"
         case .unseen: "the agent of \(node) cannot see \(text): run 'muster agent --check' there"
         case .watchedGroup:
             "the broker on \(node) reports too few members in sync in \(text): start the missing brokers"
         case .watchedGroupShort:
-            "a member is missing in \(text), which Muster does not repair: start or restart its broker"
+            "a member is missing in \(text), which Muster does not repair: restart its broker, or replace the member"
         case .watchedGroupBehind: "a member is catching up in \(text)"
         case .overduePoll: "the broker on \(node) has not responded to a poll within \(text), so its state is unknown"
         case .otherCluster:

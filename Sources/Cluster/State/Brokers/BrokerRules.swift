@@ -59,6 +59,8 @@ package struct BrokerRules: Hashable, Codable, Sendable {
     package var forgetEach: [Removal] = []
     /// The broker's program for topics, with the options that reach this node. It is only shown.
     package var tool: String?
+    /// Replaces ``BrokerTopics/resize`` for a version of the broker that lacks that command.
+    package var resize: String?
     /// Changes exactly when the node's broker restarts. It is only compared, and need not be printable.
     package var run: String?
     package var rack: String?
@@ -72,6 +74,8 @@ package struct BrokerRules: Hashable, Codable, Sendable {
     package var unseen: [String] = []
     /// They are only shown.
     package var remedies: [Remedy]?
+    /// In the order in which to follow them.
+    package var recovery: [RecoveryProcedure]?
     package var flow: Flow?
     /// Those of all nodes, in the order of their names and nodes.
     package var limits: [BrokerLimit]?

@@ -33,6 +33,8 @@ package struct WatchedGroup: Hashable, Codable, Sendable {
     package var isRelayed = false
     /// How many members must be in sync for the group to work; nil: a majority.
     package var needs: Int?
+    /// How many members it should have; nil: those that it has.
+    package var wants: Int?
     /// Whether the adapter can make the leader step down.
     package var handsOver = false
 

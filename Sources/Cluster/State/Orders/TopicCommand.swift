@@ -6,6 +6,7 @@ import Placement
 /// |---|---|
 /// | `{tool}` | ``BrokerRules/tool`` |
 /// | `{partitions}`, `{replicas}` | what the operator has asked for |
+/// | `{name}` | Muster's name for the topic, as one word |
 /// | `{topic}`, `{scope}` | the broker's name for the topic, and its account or virtual host, each as one word |
 /// | `{topic:json}`, `{scope:json}`, `{topic:regex}` | the same, escaped, for use between single quotes |
 package struct TopicCommand {
@@ -17,28 +18,15 @@ package struct TopicCommand {
         let scope = parts.dropLast().first ?? "/"
         values = [
             ("{tool}", tool), ("{partitions}", "\(topic.partitions)"), ("{replicas}", "\(topic.replicationFactor)"),
-            ("{topic}", ShellWord.quoted(name)), ("{scope}", ShellWord.quoted(scope)),
+            ("{name}", ShellWord.quoted(topic.name)), ("{topic}", ShellWord.quoted(name)),
+            ("{scope}", ShellWord.quoted(scope)),
             ("{topic:json}", Self.escaping(#"\""#, in: name)), ("{scope:json}", Self.escaping(#"\""#, in: scope)),
             ("{topic:regex}", Self.escaping(#"\^$.|?*+()[]{}"#, in: name)),
         ]
     }
 
     /// Nil if the command needs the tool, and that is not known.
-    package func filling(_ template: String) -> String? {
-        var rest = template[...]
-        var command = ""
-        // In one pass, because a name may look like a placeholder.
-        while !rest.isEmpty {
-            guard let value = values.first(where: { rest.hasPrefix($0.placeholder) }) else {
-                command.append(rest.removeFirst())
-                continue
-            }
-            guard let text = value.text else { return nil }
-            command += text
-            rest.removeFirst(value.placeholder.count)
-        }
-        return command
-    }
+    package func filling(_ template: String) -> String? { Placeholders(values: values).filling(template) }
 
     /// Muster writes a slash or a tilde in the broker's name as an escape. Escapes of what cannot be printed stay.
     private static func unescaped(_ part: Substring) -> String {

@@ -55,6 +55,8 @@ public struct ClusterView: Sendable {
     package var resizes: [ResizeView] = []
     /// The broker's limits apart from its disks; nil if it tells none.
     package var quotas: Quotas?
+    /// What an operator can do with the broker's own tools, in order.
+    var recovery: [RecoveryStep] = []
     /// Where each partition stands in ``partitions``.
     var places = PartitionPlaces()
 

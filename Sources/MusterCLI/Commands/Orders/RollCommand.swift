@@ -208,7 +208,8 @@ struct RollCommand: AsyncParsableCommand {
         guard !isVerified else { return }
         let status = try await client.status()
         guard status.isHealthy else {
-            throw CommandFailure("nothing was restarted: \(StatusTable.headline(status).text)", status: Exit.unhealthy)
+            throw CommandFailure(
+                "nothing was restarted: \(StatusTable.headlineAlone(status).text)", status: Exit.unhealthy)
         }
     }
 }

@@ -23,16 +23,21 @@ struct TopicWait {
                     throw CommandFailure(
                         "cannot place \(RefusalText.line(refusal)); the operation stays active", status: Exit.refused)
                 }
-                let holds = status.coordination.holds
-                let lines =
-                    (status.moves.map { MoveText.lines($0, holds: holds) } ?? [])
-                    + Notes.lines(refused: [], holds: holds, directives: []) + Notes.lines(status.copyWarnings)
+                let lines = Self.progress(status)
                 watch.show({ lines.map(\.text).joined(separator: "\n") }, lines: { lines })
             }
             if let limit, .now - start >= limit.duration {
                 throw CommandFailure("not done after \(limit); the operation continues", status: Exit.timedOut)
             }
         }
+    }
+
+    /// A plan without open moves is an earlier one, and the short hold before each plan is no news.
+    static func progress(_ status: Status) -> [WatchedLine] {
+        let holds = status.coordination.holds.filter { $0.rule != "stabilizing" }
+        let moves = status.moves.flatMap { $0.waiting + $0.running > 0 ? MoveText.lines($0, holds: holds) : nil }
+        return (moves ?? [WatchedLine("waiting for the replicas")])
+            + Notes.lines(refused: [], holds: holds, directives: []) + Notes.lines(status.copyWarnings)
     }
 
     /// Waits until each declared partition has a leader and its number of replicas, all in sync.

@@ -168,7 +168,7 @@ extension PlanCommand {
         func run() async throws {
             try await PlanCommand.direct(
                 DirectiveRequest(.confirm), options, timeout: answer.duration(),
-                next: "the missing members are confirmed lost; their replicas are being rebuilt")
+                next: "the missing members are confirmed lost; \(RepairText.progress)")
         }
     }
 }

@@ -1,0 +1,128 @@
+import Placement
+import SWIM
+import Testing
+
+@testable import Cluster
+
+/// The advice for what only the broker's own tools repair. The agent of r4 is dead.
+@Suite struct RecoveryTests {
+    private var bench = LedgerBench()
+    private var commands: [String?] { (bench.ledger.recovery ?? []).map(\.command) }
+
+    init() {
+        var shrink = RecoveryProcedure(.quorumLost, action: "keep {survivor}", command: "shrink {1} {survivor}")
+        (shrink.risk, shrink.host) = ("newer messages are lost", .survivor)
+        bench.rules.recovery = [
+            shrink, .init(.quorumLost, kind: "quorum", action: "force it", command: "force"),
+            .init(.noLeader, action: "restart it", command: "wake {1}"),
+            .init(.belowMinimum, action: "lower it", command: "set {1} {partition} min={running}"),
+            .init(.memberLost, kind: "stream", action: "drop it", command: "drop {1} {node}"),
+            .init(.memberStopped, kind: "stream", action: "restart it", command: "restart {1} {node}"),
+            .init(.tooFew, kind: "stream", action: "add one", command: "add {1} {spare}"),
+            .init(.allLost, action: "delete it", command: "delete {1}"),
+        ]
+    }
+
+    private static func group(_ lags: [String: UInt64?], leader: String? = nil, topic: String = "orders") -> Look.Group
+    {
+        var group = LedgerBench.group(lags, leader: leader, topic: topic)
+        group.key = [topic]
+        return group
+    }
+
+    private static func watched(_ kind: String, _ lags: [String: UInt64?], leader: String? = "r1") -> WatchedGroup {
+        var group = WatchedGroup(
+            .init(kind: kind, key: ["log"], name: "log"), leader: leader, members: LedgerBench.group(lags).members)
+        (group.isRelayed, group.wants) = (true, 3)
+        return group
+    }
+
+    @Test mutating func aLostMajorityGetsTheBrokersRecoveryBeforeAnyDeletion() throws {
+        bench.look([Self.group(["r4": nil], topic: "alone"), Self.group(["r2": nil, "r4": nil])])
+        #expect(commands == ["shrink orders r2", "delete alone"])
+        var view = ClusterView()
+        view.recovery = bench.ledger.recovery ?? []
+        let remedy = try #require(view.remedies(for: ClusterHealth(view)).first)
+        let (survivor, lost) = (bench.members[1].member.name, bench.members[3].member.name)
+        #expect(remedy.shell == "shrink orders r2" && remedy.host == survivor && remedy.condition == .lost([lost]))
+        #expect(
+            remedy.text == "orders/0 has lost quorum: if \(lost) is lost permanently, keep r2 "
+                + "(risk: newer messages are lost); on \(survivor), run: shrink orders r2")
+    }
+
+    @Test mutating func anElectionIsNoLostMajority() {
+        let electing = Self.group(["r1": nil, "r2": nil, "r4": nil])
+        bench.look([electing])
+        bench.look([electing], second: 5)
+        #expect(commands.isEmpty)
+        bench.look([electing], second: 15)
+        #expect(commands == ["wake orders"] && bench.ledger.recovery?.first?.lost == [])
+    }
+
+    @Test mutating func aBrokerThatRunsWithoutItsAgentIsNotLost() {
+        bench.look([Self.group(["r1": 0, "r4": 0], leader: "r1", topic: "led"), Self.group(["r2": nil, "r4": nil])])
+        #expect(commands.isEmpty)
+    }
+
+    @Test mutating func theBrokersOwnQuorumComesFirst() {
+        bench.watched = [Self.watched("quorum", ["r1": nil, "r4": nil], leader: nil)]
+        bench.look([Self.group(["r1": nil, "r4": nil])])
+        #expect(commands == ["force"])
+    }
+
+    @Test mutating func namesStayText() {
+        var group = Self.group(["r4": nil])
+        group.key = ["$(reboot) '{node}"]
+        bench.look([group])
+        #expect(commands == [#"delete '$(reboot) '\''{node}'"#])
+        group.key = ["a\nreboot"]
+        bench.look([group])
+        #expect(commands.isEmpty)
+    }
+
+    @Test mutating func theMinimumIsLoweredOnlyIfMusterCannotRepair() {
+        var group = Self.group(["r1": 0, "r4": nil], leader: "r1")
+        (group.voting, group.needs) = (.none, 2)
+        bench.look([group])
+        #expect(commands.isEmpty)
+        bench.absent = [2, 3]
+        bench.look([group])
+        #expect(commands == ["set orders 0 min=1"])
+    }
+
+    @Test mutating func aWatchedGroupIsUnhealthyUntilItsLostMemberIsReplaced() {
+        let stages: [([String: UInt64?], [String?])] = [
+            (["r1": 0, "r2": 0, "r4": nil], ["drop log r4"]), (["r1": 0, "r2": 0], ["add log r3"]),
+            (["r1": 0, "r2": 0, "r3": 0], []),
+        ]
+        for (lags, expected) in stages {
+            bench.watched = [Self.watched("stream", lags)]
+            bench.look([])
+            #expect(commands == expected)
+            #expect(bench.ledger.complaints.map(\.kind) == expected.map { _ in .watchedGroupShort })
+        }
+    }
+
+    @Test mutating func aMemberOnARunningBrokerIsRestartedAndNotRemoved() {
+        bench.watched = [Self.watched("stream", ["r1": 0, "r2": 0, "r3": nil])]
+        bench.look([Self.group(["r1": 0, "r3": 0], leader: "r1")])
+        #expect(commands == ["restart log r3"])
+    }
+
+    @Test(arguments: ["stream", "quorum"]) mutating func onlyAQuorumIsShortWithoutASpareNode(kind: String) {
+        bench.absent = [3]
+        bench.watched = [Self.watched(kind, ["r1": 0, "r2": 0])]
+        bench.look([])
+        #expect(bench.ledger.complaints.isEmpty == (kind == "stream"))
+    }
+
+    @Test func noAdapterCreatesADeclaredTopic() {
+        let harness = Harness(count: 1, voters: ["a"])
+        let wish = TopicDeclaration(name: "payments", partitions: 3, replicationFactor: 2)
+        #expect(harness.nodes[0].brain.objection(ofBrokerTo: wish) == nil)
+        var effects = ClusterEffects()
+        harness.nodes[0].brain.take(
+            .attach(SavedBrokerState(), changeTimeout: .seconds(30)), at: harness.now, into: &effects)
+        #expect(harness.nodes[0].brain.objection(ofBrokerTo: wish)?.text == "only the broker can create payments")
+    }
+}
