@@ -2,6 +2,7 @@
 
 It starts three nodes of the RabbitMQ in PATH, and needs no build of Muster. All processes end with this one.
 """
+import subprocess
 import sys
 import tempfile
 import time
@@ -60,6 +61,8 @@ class FollowersCheck(Check):
             self.finds_hung_processes()
             self.waits_for_data_in_flight()
             self.waits_for_new_leader()
+            self.waits_for_deletion()
+            self.removes_stream_member()
 
     def finds_stalled_followers(self) -> None:
         for fresh in (False, True):
@@ -123,6 +126,37 @@ class FollowersCheck(Check):
             self.resume_soon("n3", [name])
             self.expect_in_sync("a leadership transfer", [name], fresh=False)
         print("a leadership transfer makes no follower lag", flush=True)
+
+    def waits_for_deletion(self) -> None:
+        """A queue's replicas stop before its record is deleted."""
+        self.broker.declare([("/", "brief")])
+        self.wait_until_in_sync()
+        self.evaluate("n1", """
+            Name = rabbit_misc:r(<<"/">>, queue, <<"brief">>),
+            {ok, Q} = rabbit_amqqueue:lookup(Name),
+            [ok = ra:stop_server(quorum_queues, {'%2F_brief', N}) || N <- nodes() ++ [node()]],
+            Subject = case rabbit_misc:version() of "3." ++ _ -> Name; _ -> Q end,
+            timer:apply_after(300, rabbit_amqqueue, internal_delete, [Subject, <<"check">>])""")
+        if lags := self.poll(fresh=True).get("brief"):
+            raise Failure(f"a queue that is being deleted is reported as {lags}")
+        print("a queue that is being deleted is not reported as damaged", flush=True)
+
+    def removes_stream_member(self) -> None:
+        """It stops n3, so it comes last."""
+        name = STREAMS[0]
+        self.evaluate("n3", "ok = rabbit:stop()")
+        wait_until("the stream coordinator to have a leader", lambda: self.poll()[COORDINATOR]["n1"] == 0, 60)
+        answer: dict[str, Any] = self.adapter({"do": "look", "contract": 7})
+        command = next(each["command"] for each in answer["recovery"] if (each["when"], each.get("kind")) == ("member-lost", "stream"))
+        environment = self.broker.environment | {
+            "PATH": f"{self.broker.server.parent}:{self.broker.environment['PATH']}", "RABBITMQ_CONF_ENV_FILE": "/dev/null",
+            "RABBITMQ_CTL_ERL_ARGS": self.broker.flags("n1")}
+        subprocess.run(command.replace("{1} {2} {node}", f"/ {name} n3@localhost"), shell=True, env=environment, check=True, timeout=60)
+        wait_until("the stream to lose its member", lambda: self.poll()[name] == {"n1": 0, "n2": 0}, 60)
+        answer = self.adapter({"do": "look", "contract": 7})
+        if [group.get("wants") for group in answer["watched"] if group["key"][-1] == name] != [3]:
+            raise Failure("a stream that has lost a member does not want another one")
+        print("the advised command removes a stream's member on a stopped node, and the stream wants another one", flush=True)
 
     @contextmanager
     def stalled(self, node: str, names: list[str]) -> Iterator[None]:

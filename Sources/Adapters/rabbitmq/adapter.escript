@@ -252,9 +252,12 @@ look(Node, Look, Turn, Earlier) ->
     {_, Queues} = Records = all_queues(Node, maps:get(records, Earlier, {none, []})),
     #{groups := Known, others := Others} = Stock =
         take_stock(Nodes, Queues, contract(Look), Earlier#{records => Records, answers => Answers}),
-    Survey = with_progress(Nodes, Stock),
-    #{groups := Groups} = Memory =
-        renew_figures(Survey, groups(Survey, Known), maps:merge(Stock, maps:with([written, silent], Survey))),
+    Survey = with_progress(Nodes#{records => Records}, Stock),
+    Found = groups(Survey, Known),
+    IsOutdated = map_size(Found) < map_size(Known)
+        orelse lists:any(fun({Name, #{now := Now}}) -> maps:get(now, maps:get(Name, Known)) =/= Now end, maps:to_list(Found)),
+    Kept = maps:without([stock || IsOutdated], Stock),
+    #{groups := Groups} = Memory = renew_figures(Survey, Found, maps:merge(Kept, maps:with([written, silent], Survey))),
     Answer = #{node => Node, drained => not lists:member(Node, Up), groups => [Group || #{group := Group} <- maps:values(Groups)]},
     case contract(Look) of
         Contract when Contract < 2 -> {Answer, Memory};
@@ -492,6 +495,31 @@ repeat(Ask, IsOpen, Attempts, Pause, Deadline) ->
         _ -> Attempts
     end.
 
+%% The same for the `Due` ones among the `Known` queues. A queue that is being declared or deleted, or gets another leader, can look damaged
+%% because its record and its processes were not read at the same moment. So they are read again for each further attempt, and a queue that
+%% has gone is left out. `Ask` also gets the queues as they are then.
+settled_queues(Survey, Known, Due, Ask) ->
+    Results = settled(Survey, Due, fun(Attempts) ->
+        Doubted = [Name || {Name, #{facts := #{members := Members}, awaited := Awaited}} <- maps:to_list(Attempts),
+            lists:member(null, maps:values(maps:with(Awaited, Members)))],
+        Renewed = renewed(Survey, maps:with(Doubted, Known)),
+        Gone = Doubted -- maps:keys(Renewed),
+        Current = maps:map(fun(Name, Attempt) -> maps:merge(maps:get(Name, Known), maps:with([now], Attempt)) end, Attempts),
+        maps:merge(Ask(maps:merge(Current, Renewed), maps:without(Gone, Attempts)), maps:from_keys(Gone, #{}))
+    end),
+    maps:without([Name || {Name, Seen} <- maps:to_list(Results), Seen =:= #{}], maps:merge(Known, Results)).
+
+%% Those of some queues that still exist, with their present records and processes. A node that is late keeps its processes.
+renewed(_, Known) when map_size(Known) =:= 0 -> Known;
+renewed(#{node := Node, up := Up, processes := Processes} = Survey, Known) ->
+    {_, Queues} = all_queues(Node, maps:get(records, Survey, {none, []})),
+    Asked = [{N, Names, erpc:send_request(Node, erpc, call, [N, erlang, registered, [], 250])} || {N, Names} <- Processes],
+    Deadline = deadline(250),
+    Sets = [{N, maps:from_keys(case answer(Request, Deadline) of none -> Names; New -> New end, true)} || {N, Names, Request} <- Asked],
+    maps:from_list([{Name, Before#{now => case Now of {_, _, Shows} -> {Q, replica_nodes(Q, Sets, Up), Shows}; {_, Live} -> {Q, Live} end}}
+        || Q <- Queues, Name <- [amqqueue:get_name(Q)], #{Name := #{now := Now} = Before} <- [Known],
+        amqqueue:get_type(Q) =:= amqqueue:get_type(element(1, Now))]).
+
 %% What `settled` needs to know of a group's members. `Able` are those that may be in sync in a moment.
 standing(Members, Able) ->
     Behind = [N || {N, Lag} <- maps:to_list(Members), Lag =/= 0],
@@ -507,10 +535,9 @@ take_stock(#{node := Node, up := Up, processes := Processes}, Queues, Contract, 
     Sets = [{N, maps:from_keys(Names, true)} || {N, Names} <- Processes],
     Stopped = case Contract >= 5 of true -> stopped_replicas(Node, Sets); false -> #{} end,
     Groups = [begin
-        {Name, {Ra, Leader}} = {amqqueue:get_name(Q), amqqueue:get_pid(Q)},
-        Running = [N || {N, Names} <- Sets, is_map_key(Ra, Names), N =:= Leader orelse lists:member(N, Up)],
+        {Name, {Ra, _}} = {amqqueue:get_name(Q), amqqueue:get_pid(Q)},
         Shows = {Contract, is_map_key(Ra, Stopped)},
-        {Name, recall(Name, {Q, Running, Shows}, maps:get(groups, Memory, #{}))}
+        {Name, recall(Name, {Q, replica_nodes(Q, Sets, Up), Shows}, maps:get(groups, Memory, #{}))}
     end || Q <- Managed],
     %% Files go without a change of processes.
     Stock = case map_size(Stopped) of 0 -> {Queues, Up, Processes, Contract}; _ -> again end,
@@ -520,11 +547,16 @@ take_stock(#{node := Node, up := Up, processes := Processes}, Queues, Contract, 
         maps:groups_from_list(fun({_, N}) -> N end, Servers)),
     Memory#{stock => Stock, groups => maps:from_list(Groups), others => Others, replicas => Replicas}.
 
+%% The nodes that run a replica of a queue.
+replica_nodes(Q, Sets, Up) ->
+    {Ra, Leader} = amqqueue:get_pid(Q),
+    [N || {N, Names} <- Sets, is_map_key(Ra, Names), N =:= Leader orelse lists:member(N, Up)].
+
 groups(#{node := Node} = Survey, Known) ->
     Sizes = {call(Node, application, get_env, [rabbit, quorum_cluster_size, 3]),
         call(Node, application, get_env, [rabbit, quorum_membership_reconciliation_target_group_size, 0])},
     Due = maps:filter(fun(Name, Before) -> not (is_at_rest(Survey, Name, Before) andalso keeps_up(Survey, Before)) end, Known),
-    maps:merge(Known, settled(Survey, Due, fun(Attempts) -> ask_leaders(Survey, Sizes, Known, Attempts) end)).
+    settled_queues(Survey, Known, Due, fun(Current, Attempts) -> ask_leaders(Survey, Sizes, Current, Attempts) end).
 
 %% Whether each replica of a fully replicated queue has written what any of them had at the previous poll. If the leader's node is late,
 %% its leaders would be late, too.
@@ -540,7 +572,8 @@ highest_before(#{previous := Previous}, Ra, Nodes, Least) ->
     lists:foldl(fun(N, Most) -> case Previous of #{N := #{Ra := Index}} -> max(Index, Most); _ -> Most end end, Least, Nodes).
 
 %% The leaders are asked all at once, and have 1.5 s together. A queue's record names a new leader later than its former leader does.
-ask_leaders(#{node := Node, fresh := IsFresh, time := Time} = Survey, Sizes, Known, Attempts) ->
+ask_leaders(#{node := Node, fresh := IsFresh, time := Time, up := Up} = Survey, Sizes, Known, Attempts) ->
+    Serving = [N || N <- running(Survey, rabbit), lists:member(N, Up)],
     Due = [{Name, Before, Attempt, maps:get(server, Attempt, amqqueue:get_pid(Q))}
         || {Name, Attempt} <- maps:to_list(Attempts), #{now := {Q, _, _}} = Before <- [maps:get(Name, Known)]],
     Statuses = statuses(Node, [Server || not IsFresh, {_, #{whole := true}, _, Server} <- Due]),
@@ -553,7 +586,7 @@ ask_leaders(#{node := Node, fresh := IsFresh, time := Time} = Survey, Sizes, Kno
     Deadline = deadline(1500),
     maps:from_list([begin
         State = with_majority(state(Request, Deadline), Node, Running),
-        #{facts := Facts} = Seen = group(Survey, wants(Q, Sizes), State, Before, Attempt),
+        #{facts := Facts} = Seen = doubted(group(Survey, wants(Q, Sizes), State, Before, Attempt), Serving, Deadline),
         #{total := Total} = Meter = meter(State, Time, maps:get(meter, Before, #{total => 0, size => ?NOMINAL_SIZE})),
         IsLeftover = IsStopped andalso not is_map_key(Node, maps:get(members, Facts)),
         Group = maps:merge(Facts, maps:from_list(
@@ -565,6 +598,10 @@ ask_leaders(#{node := Node, fresh := IsFresh, time := Time} = Survey, Sizes, Kno
         end,
         {Name, Seen#{now => Now, asked => Time, meter => Meter, latest => Group, group => Text}}
     end || {Name, #{now := {Q, Running, {Contract, IsStopped}} = Now} = Before, Attempt, Request} <- Asked]).
+
+%% Also awaits the members that are missing on `Serving` nodes, unless this attempt has used up its time.
+doubted(#{facts := #{members := Members}, awaited := Awaited} = Seen, Serving, Deadline) ->
+    Seen#{awaited => lists:usort(Awaited ++ [N || N <- Serving, #{N := null} <- [Members], deadline(0) < Deadline])}.
 
 %% Whether this node is a member of a queue, and has no process for it. RabbitMQ does not restart a replica that has crashed again and
 %% again. In maintenance mode it stops replicas on purpose.
@@ -665,8 +702,8 @@ group(Survey, Wants, State, #{now := {Q, Running, _}} = Before, #{server := {Ra,
                 facts => Group#{leader => Leader, bytes => held_bytes(Machine), members => Members}};
         _ ->
             Members = maps:from_keys(recorded_nodes(Q), null),
-            {Next, Able} = case State of {follows, Other} -> {Other, Running -- Hung}; none -> {Server, []} end,
-            (standing(Members, Able))#{server => Next, facts => Group#{leader => null, members => Members}}
+            {Next, Able} = case State of {follows, Other} -> {#{server => Other}, Running -- Hung}; none -> {#{}, []} end,
+            maps:merge(standing(Members, Able), Next#{facts => Group#{leader => null, members => Members}})
     end.
 
 recorded_nodes(Q) ->
@@ -886,7 +923,7 @@ watch(Survey, Queues, Restarts, Memory) ->
     Live = running(Survey, rabbit),
     Known = maps:from_list([{Name, recall(Name, {Q, Live}, Memory)} || Q <- Queues, Name <- [amqqueue:get_name(Q)]]),
     Due = maps:filter(fun(Name, #{now := {Q, _}} = Before) -> kind(Q) =:= stream orelse not is_at_rest(Survey, Name, Before) end, Known),
-    maps:merge(Known, settled(Survey, Due, fun(Attempts) -> ask_members(Survey, Restarts, Known, Attempts) end)).
+    settled_queues(Survey, Known, Due, fun(Current, Attempts) -> ask_members(Survey, Restarts, Current, Attempts) end).
 
 %% Each node gets one request for all its members. If it is late but still sends packets, a whole group stays as it is for a while.
 ask_members(#{node := Node, fresh := IsFresh, time := Time} = Survey, Restarts, Known, Attempts) ->
@@ -912,7 +949,8 @@ ask_members(#{node := Node, fresh := IsFresh, time := Time} = Survey, Restarts, 
                 when length(Answered) < length(Nodes), Time - At < ?PROCESSES_GRACE, not IsFresh -> {Name, Before};
             _ ->
                 Led = writer([{N, View} || {N, [View]} <- Answered]),
-                {Name, (watched(Survey, heading(Survey, Q, Restarts), Members, Led, Before, Attempt))#{now => Now, asked => Time}}
+                Seen = watched(Survey, heading(Survey, Q, Restarts), Members, Led, Before, Attempt),
+                {Name, doubted(Seen#{now => Now, asked => Time}, Live, Deadline)}
         end
     end || {Name, #{now := {Q, _} = Now} = Before, Attempt, Questions} <- Due]).
 
@@ -999,7 +1037,7 @@ succession(#{node := Node} = Survey, <<"stream">>, [Host, Name]) ->
     case [Q || {ok, Q} <- [lookup(Node, Host, Name)], kind(Q) =:= stream] of
         [] -> {#{}, deleted};
         [Q] when Restarts ->
-            {maps:get(amqqueue:get_name(Q), watch(Survey, [Q], true, #{})), fun(Target) ->
+            {maps:get(amqqueue:get_name(Q), watch(Survey, [Q], true, #{}), #{}), fun(Target) ->
                 erpc:send_request(Node, rabbit_stream_coordinator, restart_stream, [Q, #{preferred_leader_node => Target}])
             end};
         _ -> none
