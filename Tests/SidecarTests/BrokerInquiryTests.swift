@@ -114,6 +114,11 @@ import Testing
         #expect(try await sight(#","checks":true"#, check: check).problems == problems)
     }
 
+    @Test func warningsOfTheCheckAreNotProblems() async throws {
+        let sight = try await sight(#","checks":true"#, check: #"echo '{"problems":[],"warnings":["No throttle."]}'"#)
+        #expect(sight.problems == [] && sight.warnings == ["No throttle."])
+    }
+
     @Test func whatTheLookSaysIsWarnedOf() async throws {
         let sight = try await sight(
             #","hidden":2,"unseen":["account B"],"alarms":["disk"],"failedDisks":["/b"]"#, check: "")

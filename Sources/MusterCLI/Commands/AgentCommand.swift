@@ -155,7 +155,12 @@ struct AgentCommand: AsyncParsableCommand {
             for warning in answer.sight.warnings { Terminal.say("warning: \(title): \(warning)") }
             guard let problems = answer.sight.problems else { return true }
             for problem in problems { Terminal.say("error: \(title): \(problem)") }
-            if problems.isEmpty { Terminal.say("the adapter has everything it needs to move replicas") }
+            if problems.isEmpty {
+                Terminal.say(
+                    answer.sight.warnings.isEmpty
+                        ? "the adapter has everything it needs to move replicas"
+                        : "the adapter can move replicas, but see the warnings above")
+            }
             return problems.isEmpty
         case .failure(let failure):
             // A missing program has its own warning already.

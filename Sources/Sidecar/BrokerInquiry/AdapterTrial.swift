@@ -192,8 +192,9 @@ package struct AdapterTrial: Sendable {
     }
 
     private func check(_ program: inout AdapterProgram) throws(Fault) -> String {
-        let problems = try Self.read(BrokerCheckAnswer.self, from: ask(&program, AdapterRequest.check.line)).problems
-        guard problems.isEmpty else { throw Fault(problems.joined(separator: " ")) }
+        let answer = try Self.read(BrokerCheckAnswer.self, from: ask(&program, AdapterRequest.check.line))
+        guard answer.problems.isEmpty else { throw Fault(answer.problems.joined(separator: " ")) }
+        guard answer.warnings.isEmpty else { return "with warnings: \(answer.warnings.joined(separator: "; "))" }
         return "the adapter has everything it needs to move replicas"
     }
 

@@ -25,7 +25,7 @@ package struct BrokerInquiry: Sendable {
         package var groups: Int
         /// Whether the broker takes no replicas now.
         package var isDrained: Bool
-        /// What the adapter cannot see, and what is wrong with the broker itself.
+        /// What the adapter cannot see or do, and what is wrong with the broker itself.
         package var warnings: [String] = []
         /// What would make a move fail, and what to do; nil if the adapter cannot tell.
         package var problems: [String]?
@@ -130,7 +130,9 @@ package struct BrokerInquiry: Sendable {
         sight.warnings = Self.warnings(about: look).map(shown)
         guard look.checks else { return sight }
         do throws(Failure) {
-            sight.problems = try ask(&program, .check, as: BrokerCheckAnswer.self).problems.map(shown)
+            let answer = try ask(&program, .check, as: BrokerCheckAnswer.self)
+            sight.problems = answer.problems.map(shown)
+            sight.warnings += answer.warnings.map(shown)
         } catch {
             sight.problems = ["the check failed: \(error)"]
         }

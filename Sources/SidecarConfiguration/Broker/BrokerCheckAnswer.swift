@@ -7,9 +7,11 @@ package struct BrokerCheckAnswer: Hashable, Decodable, Sendable {
 
     /// What is wrong and what to do, a sentence each. A check that has failed is a problem, too.
     package var problems: [String]
+    /// What the adapter lacks although moves work, such as the permission to throttle them.
+    package var warnings: [String] = []
 
     private enum CodingKeys: String, CodingKey, CaseIterable {
-        case problems, failed
+        case problems, warnings, failed
     }
 
     /// Decodes an answer; keys that it does not have are refused.
@@ -23,5 +25,7 @@ package struct BrokerCheckAnswer: Hashable, Decodable, Sendable {
         let all = try container.decode([String].self, forKey: .problems)
         problems = Array(all.prefix(Self.mostProblems))
         if all.count > problems.count { problems.append("… and \(all.count - problems.count) more") }
+        let optional = try container.decodeIfPresent([String].self, forKey: .warnings) ?? []
+        warnings = Array(optional.prefix(Self.mostProblems))
     }
 }
