@@ -106,4 +106,6 @@ enum StateMutant: String, Mutant {
     case alarmsAtEndedMoves = "alarms-at-ended-moves"
     /// A crashed follower counts as in sync while its leader lists no follower at all.
     case forgetsOmittedFollowers = "forgets-omitted-followers"
+    /// A broker whose only replica has stopped counts as unreachable.
+    case blamesBrokersForReplicas = "blames-brokers-for-replicas"
 }

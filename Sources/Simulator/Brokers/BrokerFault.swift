@@ -10,6 +10,8 @@ enum BrokerFault: String, CaseIterable, Hashable, Sendable {
     case refused
     /// One replica that it does not lead stops. The others go on.
     case replicaStops = "replica-stops"
+    /// Such a replica still responds to its leader, and stays behind.
+    case replicaStalls = "replica-stalls"
     /// It raises its disk alarm, and goes on running.
     case alarm
     /// Data that Muster does not manage takes 80 % of its disk.

@@ -134,6 +134,9 @@ extension SimulatedBrokers {
         guard change.next != .cancel, change.group.becomes?.allSatisfy(change.replicas.contains) ?? true else {
             return cancelChange(of: index, reach)
         }
+        if case .drop(let name) = change.next, change.replaces == nil, change.replicas.contains(name) {
+            throw Declined(.unreachable, "a replica cannot be rebuilt on the same server")
+        }
         // The end of a move comes by itself.
         guard let going = change.replaces ?? now.first(where: { !change.replicas.contains($0) }) else {
             throw Declined(.senseless, "a stream has as many replicas as it was created with")

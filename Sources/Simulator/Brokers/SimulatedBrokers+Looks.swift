@@ -28,8 +28,9 @@ extension SimulatedBrokers {
             return isLeading && hears(node ?? leader, leader, at: time, reach) ? leader : nil
         }
         let failed = voters.filter { voter in
-            let isReported = model.kind == .rabbitmq || processes[voter].faults.contains(.diskFails)
-            return isReported && group.replica(at: voter)?.isStopped == true
+            guard group.replica(at: voter)?.isStopped == true else { return false }
+            let faults = processes[voter].faults
+            return faults.contains(.diskFails) || model.kind == .rabbitmq && faults.contains(.replicaStops)
         }
         let members = voters.map { voter in
             let replica = group.replica(at: voter)
@@ -37,7 +38,9 @@ extension SimulatedBrokers {
             let isHeard = hasJoined && leader.map { hears($0, voter, at: time, reach) } ?? false
             let lag = replica?.isStopped == true ? nil : group.size - min(group.size, replica?.bytes ?? 0)
             // Other brokers like Kafka only see that it has fallen behind.
-            let seemsBehind = model.kind == .kafka && voter != node && failed.contains(voter)
+            let seemsBehind =
+                failed.contains(voter)
+                ? model.kind == .kafka && voter != node : lag == nil && processes[voter].faults.contains(.replicaStalls)
             let isHeldUp = lag == 0 && voter != leader && leader.map { processes[$0].isSwamped } ?? false
             return Look.Member(name: names[voter], lag: !isHeard ? nil : seemsBehind || isHeldUp ? 1 : lag)
         }
@@ -144,7 +147,7 @@ extension SimulatedBrokers {
     mutating func set(_ fault: BrokerFault, _ isOn: Bool, at node: Int) {
         processes[node].faults.removeAll { $0 == fault }
         if isOn { processes[node].faults.append(fault) }
-        guard fault == .replicaStops || fault == .diskFails else { return }
+        guard fault == .replicaStops || fault == .replicaStalls || fault == .diskFails else { return }
         var isStopping = isOn
         for index in groups.indices {
             guard let place = groups[index].replicas.firstIndex(where: { $0.node == node }) else { continue }

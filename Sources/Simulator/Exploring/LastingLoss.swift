@@ -61,10 +61,9 @@ struct LastingLoss {
             switch kind {
             case nil: "broker-restart: {\(node): lose}"
             case .kafka?: "broker-fault: {nodes: \(node), how: disk-fails}"
-            case .rabbitmq?: "broker-fault: {nodes: \(node), how: replica-stops}"
-            // NATS reports no failure of a single replica.
-            case .nats?: "crash: \(node)"
+            case .rabbitmq?, .nats?: "broker-fault: {nodes: \(node), how: replica-stops}"
             }
-        return ["crash: \(node)", "broker-crash: \(node)", replica, replica]
+        let stall = kind == nil ? replica : "broker-fault: {nodes: \(node), how: replica-stalls}"
+        return ["crash: \(node)", "broker-crash: \(node)", replica, stall]
     }
 }

@@ -15,20 +15,33 @@ import Testing
         check(partitions(of: kind, replicas: count))
     }
 
-    /// Only the leader tells whether it reaches a broker. If it misses the one replica there, the broker seems cut off.
-    @Test func aCrashedReplicaThatIsAloneOnItsNode() {
-        let start = ModelPartition(
-            .rabbitmq, [.inSync, .inSync, .crashed], leader: 1, factor: 3, minInSync: 1, spares: 0)
-        withKnownIssue("it is not rebuilt in place") { #expect(fault(of: start, hasOtherPartition: false) == nil) }
+    /// The replica's own broker does not report the crash. One that is only behind would stall, too.
+    @Test(.long, arguments: [ModelPartition.Kind.rabbitmq, .nats, .kafka], [ModelCluster.Symptom.unreached, .stalled])
+    func deadReplicasOnRunningBrokers(kind: ModelPartition.Kind, symptom: ModelCluster.Symptom) {
+        let affected = (1...5).flatMap { partitions(of: kind, replicas: $0) }.filter { partition in
+            let states = partition.replicas.map(\.state)
+            return states.contains(.crashed) && !states.contains(.behind)
+        }
+        check(affected, symptom)
     }
 
-    private func check(_ partitions: [ModelPartition]) {
-        let faults = partitions.compactMap { start in fault(of: start).map { "\(start): \($0)" } }
+    /// No other partition shows that its broker is reachable.
+    @Test(arguments: [ModelCluster.Symptom.reported, .unreached, .stalled])
+    func aCrashedReplicaThatIsAloneOnItsNode(symptom: ModelCluster.Symptom) {
+        let start = ModelPartition(
+            .rabbitmq, [.inSync, .inSync, .crashed], leader: 1, factor: 3, minInSync: 1, spares: 0)
+        #expect(fault(of: start, symptom, hasOtherPartition: false) == nil)
+    }
+
+    private func check(_ partitions: [ModelPartition], _ symptom: ModelCluster.Symptom = .reported) {
+        let faults = partitions.compactMap { start in fault(of: start, symptom).map { "\(start): \($0)" } }
         #expect(faults.isEmpty, "\(faults.count) of \(partitions.count):\n\(faults.prefix(12).joined(separator: "\n"))")
     }
 
-    private func fault(of start: ModelPartition, hasOtherPartition: Bool = true) -> String? {
-        var cluster = ModelCluster(start, hasOtherPartition: hasOtherPartition)
+    private func fault(of start: ModelPartition, _ symptom: ModelCluster.Symptom, hasOtherPartition: Bool = true)
+        -> String?
+    {
+        var cluster = ModelCluster(start, symptom: symptom, hasOtherPartition: hasOtherPartition)
         guard cluster.run() else { return "it does not settle: \(cluster.model)" }
         if let harm = cluster.harm { return harm }
         let (end, best, coordinator) = (cluster.model, start.bestInSync, cluster.coordinator)

@@ -5,12 +5,23 @@ import SWIM
 
 /// A coordinator, and a ledger on each node, beside a ``ModelPartition``. Gossip takes no time.
 struct ModelCluster {
+    /// How a crashed replica shows in the polls.
+    enum Symptom {
+        /// Its own broker reports it as failed.
+        case reported
+        /// Only its leader misses it.
+        case unreached
+        /// It responds, and stays behind.
+        case stalled
+    }
+
     private static let id = PartitionID(topic: "orders", index: 0)
 
     private(set) var model: ModelPartition
     private(set) var coordinator: Coordinator
     /// What a step has done that no step may do.
     private(set) var harm: String?
+    private let symptom: Symptom
     private let hasOtherPartition: Bool
     private var state: ReplicatedState
     private var ledgers: [PolledBroker] = []
@@ -23,12 +34,14 @@ struct ModelCluster {
 
     /// - Parameter hasOtherPartition: whether the running brokers share a healthy partition, which shows that they reach
     ///   each other.
-    init(_ model: ModelPartition, hasOtherPartition: Bool = true) {
+    init(_ model: ModelPartition, symptom: Symptom = .reported, hasOtherPartition: Bool = true) {
+        self.symptom = symptom
         self.hasOtherPartition = hasOtherPartition
         var configuration = ClusterConfiguration()
         (configuration.recoverAfter, configuration.reportPatience) = (.seconds(12), .seconds(5))
         (configuration.massFailurePercent, configuration.minimumPresentPercent) = (100, 0)
         configuration.act = .onEvents
+        if symptom == .stalled { configuration.stallAfter = .seconds(70) }
         configuration.topics = [TopicDeclaration(name: Self.id.topic, partitions: 1, replicationFactor: model.factor)]
         coordinator = Coordinator(epoch: 1, configuration: configuration, at: now)
         coordinator.situation.usesAdapter = model.kind != .native
@@ -49,6 +62,8 @@ struct ModelCluster {
     /// Runs until nothing changes any more. Returns false if that does not happen.
     mutating func run() -> Bool {
         var idle = 0
+        // No move stalls in the last rounds, but a replica does in the first ones.
+        for _ in 0..<(symptom == .stalled ? 7 : 0) { round() }
         for _ in 0..<60 where idle < 3 {
             let before = (model, coordinator.target.generation, coordinator.publisher.lastStep)
             round()
@@ -143,7 +158,8 @@ struct ModelCluster {
 
     private mutating func poll(_ node: Int, in cluster: PolledBroker.Surroundings) -> [ReplicaReport] {
         let members = model.replicas.map { replica in
-            Look.Member(name: "n\(replica.node)", lag: replica.state == .inSync ? 0 : replica.state.isRunning ? 1 : nil)
+            let responds = replica.state.isRunning || (replica.state == .crashed && symptom == .stalled)
+            return Look.Member(name: "n\(replica.node)", lag: replica.state == .inSync ? 0 : responds ? 1 : nil)
         }
         var group = Look.Group(
             Self.id, wants: model.factor, leader: model.leader.map { "n\($0)" },
@@ -151,7 +167,7 @@ struct ModelCluster {
         (group.bytes, group.voting) = (9, model.kind == .kafka ? .none : .atOnce)
         if model.kind == .kafka { group.needs = model.minInSync }
         if !model.upcoming.isEmpty { group.becomes = model.upcoming.map { "n\($0)" } }
-        if model[node]?.state == .crashed { group.failed = ["n\(node)"] }
+        if model[node]?.state == .crashed, symptom == .reported { group.failed = ["n\(node)"] }
         var look = Look(Look.Heading(node: "n\(node)"), groups: [group])
         look.heading.relays = true
         // A ledger keeps its last report for a moment while the leader changes, or while a group forms.

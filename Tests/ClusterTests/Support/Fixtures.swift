@@ -230,6 +230,7 @@ extension Hold {
             .successorMissing(name: "a", successor: "b"), .cancelled(PartitionID(topic: "orders", index: 7)),
             .cancelled(nil), .brokerSilent(name: "a"), .unreported(name: "a", replicas: 300, until: soon),
             .avoided(name: "a", PartitionID(topic: "orders", index: 7), until: soon),
+            .stalled(name: "a", partitions: missing, until: soon), .stalled(name: "a", partitions: missing, until: nil),
         ]
     }()
 }

@@ -15,8 +15,7 @@ extension Coordinator {
             pages += publisher.publish(moves, generation: target.generation)
         }
         if change == .all { pages += refusals }
-        pages += publisher.publish(
-            holds.filter { audience.readsRefusals || $0.parts.tag != .refused }, force: force, at: now)
+        pages += publisher.publish(holds.filter(audience.reads), force: force, at: now)
         pages += publisher.publish(audience.readsRefusals ? approvals.proposal : nil, force: force)
         return [publisher.announcement(of: target, refusalPages: refusals.count, floor: audience.floor)] + pages
     }

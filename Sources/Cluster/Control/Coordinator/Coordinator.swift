@@ -193,7 +193,7 @@ struct Coordinator: Codable {
         holds = brakes.holds
         if target.isRollback, pause == nil { holds.append(.rollingBack) }
         holds += situation.delays + situation.absences + situation.orderHolds + situation.failures
-        holds += situation.refusals
+        holds += situation.refusals + situation.stalls
         return brakes
     }
 

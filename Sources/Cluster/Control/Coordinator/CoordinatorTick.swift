@@ -26,6 +26,16 @@ package final class CoordinatorTick: Sendable {
         var readsRefusals: Bool
         /// Versions below this are from an earlier tenure.
         var floor: UInt64
+        /// Whether every member can read the holds of ``ProtocolVersion/stall``.
+        var readsStalls = true
+
+        func reads(_ hold: Hold) -> Bool {
+            switch hold {
+            case .refused: readsRefusals
+            case .stalled: readsStalls
+            default: true
+            }
+        }
     }
 
     /// What a tick leaves to the node.

@@ -10,7 +10,7 @@ struct Diagnoser: BrokerEvidence {
     var changing: Set<PartitionID> = []
     var now: Instant
 
-    private subscript(id: MemberID) -> NodeDiagnosis { nodes[id] ?? NodeDiagnosis() }
+    subscript(id: MemberID) -> NodeDiagnosis { nodes[id] ?? NodeDiagnosis() }
 
     func standing(of id: MemberID) -> NodeStanding { self[id].standing }
 
@@ -34,6 +34,7 @@ struct Diagnoser: BrokerEvidence {
             partition.upcomingVoters = DiagnosisMutant.fightsBrokers.isActive ? [] : report.upcomingVoters
         }
         partition.surplusVoters = row.surplusVoters(of: group)
+        noteStalls(in: &partition, row, after: former)
         partition.need = need(of: partition, row)
         partition.leaderChange = leaderChange(of: partition)
         partition.laggards = laggards(of: partition, row)

@@ -31,10 +31,11 @@ struct Diagnoses: Codable {
     private var shares: [MemberID: Share] = [:]
     /// The members that groups name, sorted.
     private(set) var named: [MemberID] = []
-    /// The rows that need a leader, are stranded, or have a deadline; each list is sorted.
+    /// The rows that need a leader, are stranded, have a deadline, or have stalls; each list is sorted.
     private var leaderless: [Int] = []
     private var stranded: [Int] = []
     private var timed: [Int] = []
+    private var stalled: [Int] = []
     /// Nil if all diagnoses have to be made again.
     private(set) var updated: Update?
     /// Counts the changes that may call for another plan.
@@ -51,6 +52,7 @@ struct Diagnoses: Codable {
     }
 
     var withDeadlines: [Diagnosis] { timed.compactMap { self[$0] } }
+    var withStalls: [Diagnosis] { stalled.compactMap { self[$0] } }
     func stranded(atMost count: Int) -> [Diagnosis] { stranded.prefix(count).compactMap { self[$0] } }
 
     /// The settings have changed.
@@ -64,6 +66,10 @@ struct Diagnoses: Codable {
         var stale = updated.map { table.rowsChanged(since: $0.revision) } ?? Array(table.rows.indices)
         for row in timed where !DiagnosisMutant.missesDeadlines.isActive {
             if let deadline = self[row]?.recheckAt, deadline <= diagnoser.now { stale.append(row) }
+        }
+        for row in stalled where self[row]?.nextFailureAt.map({ $0 <= diagnoser.now }) ?? false {
+            generation += 1
+            stale.append(row)
         }
         if !changed.isEmpty, !DiagnosisMutant.keepsDiagnosesOfChangedNodes.isActive {
             generation += 1
@@ -91,6 +97,7 @@ struct Diagnoses: Codable {
         leaderless.include(row, if: diagnosis?.leaderChange ?? .none > .none)
         stranded.include(row, if: diagnosis?.isStranded == true)
         timed.include(row, if: diagnosis?.recheckAt != nil)
+        stalled.include(row, if: diagnosis?.stalls.isEmpty == false)
     }
 
     private mutating func count(_ partition: Diagnosis, _ change: Int) {

@@ -78,6 +78,10 @@ struct Diagnosis: Equatable, Codable {
     var elections = Elections()
     /// When time alone changes the diagnosis.
     var recheckAt: Instant?
+    /// The followers that are out of sync although their brokers run.
+    var stalls: [ReplicaStall] = []
+    /// When the next of them fails. All progress postpones that, so unlike ``recheckAt`` it calls for no new plan.
+    var nextFailureAt: Instant?
 
     // MARK: - Replicas
 
@@ -85,6 +89,8 @@ struct Diagnosis: Equatable, Codable {
     subscript(id: MemberID) -> Replica? { replicas.first { $0.id == id && $0.role != .leftover } }
 
     var voters: ArraySlice<Replica> { replicas.prefix(group.voters.count) }
+
+    func stall(of id: MemberID) -> ReplicaStall? { stalls.first { $0.member == id } }
 
     func isInSync(_ id: MemberID) -> Bool { self[id]?.condition == .inSync }
     func isAnswering(_ id: MemberID) -> Bool { self[id]?.isAnswering ?? false }

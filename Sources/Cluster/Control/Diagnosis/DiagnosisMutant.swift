@@ -120,4 +120,10 @@ enum DiagnosisMutant: String, Mutant {
     case confirmsRunningBrokers = "confirms-running-brokers"
     /// `status` recommends confirming the loss of a member that is only suspect.
     case confirmsSuspects = "confirms-suspects"
+    /// A replica that stops or stalls on a running broker is never rebuilt.
+    case judgesOnlyNodes = "judges-only-nodes"
+    /// A follower is rebuilt although it is catching up.
+    case rebuildsSlowReplicas = "rebuilds-slow-replicas"
+    /// A stopped replica is rebuilt while its node is in maintenance.
+    case rebuildsInMaintenance = "rebuilds-in-maintenance"
 }

@@ -119,6 +119,9 @@ private struct Advisor {
             }
             return [Remedy(hold.rule, .uncordon(node), if: .lost(successors))]
         case .targetRefused: return manual("fix the cause that the broker reports")
+        case .replicaStalled:
+            guard case .node(let node) = hold.subject else { return [] }
+            return [restart(of: node)]
         // These end by themselves, or a fault has their remedy.
         case .noCoordinator, .waitingForMembers, .stabilizing, .maintenance, .flapping, .drainLate, .brokerSilent,
             .replicasUnreported, .targetAvoided, .agentMissing, nil:
@@ -148,6 +151,7 @@ private struct Advisor {
             return [Remedy(rule, .manual(advice + ", one at a time"))]
         case .groups(.belowMinimum, _, _, let words):
             return [Remedy(rule, .manual("start the missing brokers, or lower \(words.minimum)"))]
+        case .replicasDown(let node, _, _): return [restart(of: node)]
         // The warnings about a broker end with what to do.
         case .nodes(_, let nodes): return [Remedy(rule, .manual(fault.reason.text), on: nodes.first)]
         case .complaint(let complaint, let nodes):
@@ -177,6 +181,13 @@ private struct Advisor {
             .votersDiffer, .topicsDiffer, .placementDiffers, nil:
             []
         }
+    }
+
+    /// A broker starts its stopped replicas again when it restarts. That also helps if no other node can take them.
+    private func restart(of node: String) -> Remedy {
+        Remedy(
+            HoldCode.replicaStalled.rawValue,
+            .manual("check the broker's log on \(node), fix the cause, and restart the broker on \(node)"), on: node)
     }
 
     /// The next step to forget a dead member without replicas. A voter is replaced first, or it would still be missed.

@@ -41,6 +41,7 @@ package enum ClusterFault: Hashable, Sendable {
 
     /// The words of all other faults.
     enum Code: String, RuleCode {
+        case replicaDown = "replica-down"
         case memberMissing = "member-missing"
         case memberReturned = "member-returned"
         case unknownVoter = "unknown-voter"
@@ -53,6 +54,8 @@ package enum ClusterFault: Hashable, Sendable {
     }
 
     case nodes(OfNodes, [String])
+    /// Single replicas do not respond, although other brokers reach theirs.
+    case replicasDown(node: String, first: PartitionID, count: Int)
     /// The complaint of the first of some nodes, which stands for theirs.
     case complaint(BrokerComplaint, nodes: [String])
     case groups(OfGroups, count: Int, lagging: [String], BrokerWords)
@@ -74,6 +77,10 @@ package enum ClusterFault: Hashable, Sendable {
     package var reason: Reason {
         switch self {
         case .nodes(let kind, let nodes): kind.reason(kind.text(about: NameList(nodes).text))
+        case .replicasDown(let node, let first, let count):
+            Code.replicaDown.reason(
+                "the replica of \(first) on \(node) is not responding to its leader, although that broker is running"
+                    + (count > 1 ? " (and \(count - 1) more there)" : ""))
         case .complaint(let complaint, let nodes):
             complaint.kind.reason(complaint.sentence(about: nodes.first ?? "", others: nodes.count - 1))
         case .groups(let kind, let count, let lagging, let words):
@@ -95,7 +102,7 @@ package enum ClusterFault: Hashable, Sendable {
 
     package var subject: Subject {
         switch self {
-        case .nodes, .memberReturned: .broker
+        case .nodes, .replicasDown, .memberReturned: .broker
         case .complaint(let complaint, _): complaint.kind.isAboutGroup ? .group : .broker
         case .groups: .group
         case .membersMissing, .unknownVoters: .member
@@ -107,7 +114,7 @@ package enum ClusterFault: Hashable, Sendable {
     /// Whether it is told nowhere else: the counts of members and partitions and the holds tell the others.
     package var isWarning: Bool {
         switch self {
-        case .nodes, .complaint, .memberReturned: true
+        case .nodes, .replicasDown, .complaint, .memberReturned: true
         case .groups, .membersMissing, .unknownVoters, .catchingUp, .leaving, .notReady, .brokerNotReporting, .held,
             .uncoordinated, .cannotPlace:
             false
@@ -118,7 +125,8 @@ package enum ClusterFault: Hashable, Sendable {
     package var needsOperator: Bool {
         switch self {
         case .complaint(let complaint, _): complaint.kind.needsOperator
-        case .nodes, .groups, .membersMissing, .memberReturned, .unknownVoters, .catchingUp, .leaving, .notReady,
+        case .nodes, .replicasDown, .groups, .membersMissing, .memberReturned, .unknownVoters, .catchingUp, .leaving,
+            .notReady,
             .brokerNotReporting, .held, .uncoordinated, .cannotPlace:
             false
         }
@@ -128,6 +136,7 @@ package enum ClusterFault: Hashable, Sendable {
     package var nodeNames: [String] {
         switch self {
         case .nodes(_, let nodes), .complaint(_, let nodes): nodes
+        case .replicasDown(let node, _, _): [node]
         case .groups, .membersMissing, .memberReturned, .unknownVoters, .catchingUp, .leaving, .notReady,
             .brokerNotReporting, .held, .uncoordinated, .cannotPlace:
             []

@@ -32,8 +32,7 @@ package struct ClusterHealth {
         if !DiagnosisMutant.trustsRestartedAgents.isActive {
             note(.reportAwaited, of: answering.filter(\.isReportFormer).map(\.member.name))
         }
-        let unreached = partitions.unreached
-        note(.brokerUnreached, of: answering.filter { unreached.contains($0.member.id) }.map(\.member.name))
+        noteUnreached(on: answering.map(\.member), of: view)
         for kind in BrokerComplaint.Kind.allCases { noteComplaints(kind, of: answering) }
         if partitions.leaderless == 0 {
             note(.leadersMissed, of: answering.filter(\.troubles.missesLeaders).map(\.member.name))
@@ -44,6 +43,20 @@ package struct ClusterHealth {
         // Usually the brokers without an agent are the reason, and they are named.
         guard view.strangers.isEmpty else { return }
         note(.groupsUnreported, of: present.filter { $0.troubles.unreported > 0 }.map(\.member.name))
+    }
+
+    /// The network is blamed only if nothing shows that a broker is connected.
+    private mutating func noteUnreached(on members: [Member], of view: ClusterView) {
+        var cutOff: [String] = []
+        for member in members {
+            guard let (first, count) = partitions.unreached[member.id] else { continue }
+            if view.connectedBrokers.contains(member.id) {
+                faults.append(.replicasDown(node: member.name, first: first, count: count))
+            } else {
+                cutOff.append(member.name)
+            }
+        }
+        note(.brokerUnreached, of: cutOff)
     }
 
     /// Many nodes may say the same, so one stands for the others.

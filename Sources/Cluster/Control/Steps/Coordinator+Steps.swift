@@ -217,6 +217,7 @@ extension Coordinator {
         let group = partition.group
         let joiners = goal.receivers.filter {
             !group.voters.contains($0) || (!partition.hasLearners && partition.isCatchingUp($0))
+                || partition.stall(of: $0) != nil
         }
         // Of several new members only one has been tried.
         let tried = joiners.first(where: group.learners.contains) ?? transfer.added ?? joiners.first

@@ -114,7 +114,12 @@ struct StepRules {
         guard !change.isCreation, partition.voting != .none, !StepMutant.waitsForCrashedReplicas.isActive else {
             return nil
         }
-        return partition.voters.first { $0.condition == .failed && target.contains($0.id) }.map { demotion(of: $0.id) }
+        // If the new replica stalls too, so does the move, and the next plan looks for another node.
+        let failed = partition.voters.first { replica in
+            replica.condition == .failed && target.contains(replica.id)
+                && (replica.id != added || partition.stall(of: replica.id) == nil)
+        }
+        return failed.map { demotion(of: $0.id) }
     }
 
     private var lostTarget: Next? {

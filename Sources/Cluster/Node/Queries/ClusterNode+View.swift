@@ -34,6 +34,7 @@ extension ClusterNode {
         view.isResumable = isResumable
         view.agentlessBrokers = observer.voterObservations.agentless.named
         view.runningBrokers = observer.voterObservations.agentless.seen
+        view.connectedBrokers = connectedBrokers(in: view)
         view.plan = planView(roster: roster)
         dropOutdatedRefusals(in: &view)
         let (members, parts) = (view.members, view.places.parts)
@@ -64,6 +65,13 @@ extension ClusterNode {
             }
         }
         return view
+    }
+
+    private func connectedBrokers(in view: ClusterView) -> [MemberID] {
+        let missed = view.members.map(\.member.id).filter { view.places.parts[$0]?.unreachedReplicas ?? 0 > 0 }
+        guard !missed.isEmpty else { return [] }
+        let evidence = nodeStandings
+        return missed.filter { replication.state.partitions.contacts.contact(of: $0, by: evidence) == .reached }
     }
 
     /// A plan may refuse groups that are whole again, or deleted. The next one waits until all has settled.

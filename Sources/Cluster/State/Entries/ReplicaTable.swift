@@ -226,7 +226,10 @@ struct ReplicaTable: Codable {
         guard isRenewed || before != report else { return hasDemandChanged ? .groups : [] }
         let shared = rows[row].sharingMemory(report)
         changeHolders(of: row) { $0[position].report = shared }
-        let hasReachChanged = before.peers?.unreached != report.peers?.unreached
+        let hasReachChanged =
+            before.peers?.unreached != report.peers?.unreached
+            || before.isCaughtUp != report.isCaughtUp
+                && rows[row].holders.contains { $0.report.peers?.unreached.contains(id.owner) == true }
         return before.group != report.group || hasDemandChanged || hasReachChanged ? .groups : .progress
     }
 

@@ -4,24 +4,37 @@ import SWIM
 ///
 /// Only brokers that were not written for Muster report this.
 struct ContactTally: Codable {
-    /// In how many partitions one agent reports a broker as reached, and as not reached.
-    private struct Count: Codable {
+    private enum Finding {
+        case reached
+        case unreached
+        /// Not reached, and the replica's own broker knows that it is down.
+        case stopped
+    }
+
+    /// In how many partitions one agent has each finding about a broker.
+    private struct Count: Equatable, Codable {
         var reporter: MemberID
         var reached = 0
         var unreached = 0
+        var stopped = 0
     }
 
     /// By the member that is reported on. Never iterated.
     private var counts: [MemberID: [Count]] = [:]
 
-    /// Whether other brokers reach a member's broker. One report that they do is enough.
+    /// Whether other brokers reach a member's broker. One report that they do is enough. ``ReplicaStall`` judges the
+    /// single replicas.
     func contact(of id: MemberID, by evidence: some BrokerEvidence) -> NodeStanding.Contact {
         var contact = NodeStanding.Contact.untold
+        var areAllStopped = !StateMutant.blamesBrokersForReplicas.isActive
         for count in counts[id] ?? [] where evidence.standing(of: count.reporter).isSpeaking {
             if count.reached > 0 { return .reached }
             contact = .unreached
+            if count.unreached > 0 { areAllStopped = false }
         }
-        return contact
+        guard contact == .unreached, areAllStopped else { return contact }
+        let node = evidence.standing(of: id)
+        return node.knowsItsGroups && !node.isAlarmed ? .reached : .unreached
     }
 
     /// Adds a partition's reports to the counts, or subtracts them. Reports of a deposed leader do not count.
@@ -32,24 +45,39 @@ struct ContactTally: Codable {
             let reporter = row.holders[place].owner
             for id in group.voters where id != reporter && peers.condition(of: id) != .unknown {
                 let isReached = peers.condition(of: id).isReached
-                count(id, by: reporter, isReached: isReached, change)
+                count(
+                    id, by: reporter, isReached ? .reached : row.admitsStop(of: id, in: group) ? .stopped : .unreached,
+                    change)
                 // A leader that hears a follower is reached by it.
-                if isReached, reporter == group.leader { count(reporter, by: reporter, isReached: true, change) }
+                if isReached, reporter == group.leader { count(reporter, by: reporter, .reached, change) }
             }
         }
     }
 
-    private mutating func count(_ id: MemberID, by reporter: MemberID, isReached: Bool, _ change: Int) {
-        let isUnused = Self.count(reporter, isReached: isReached, change, in: &counts[id, default: []])
+    private mutating func count(_ id: MemberID, by reporter: MemberID, _ finding: Finding, _ change: Int) {
+        let isUnused = Self.count(reporter, finding, change, in: &counts[id, default: []])
         if isUnused { counts[id] = nil }
     }
 
     /// Returns whether the list is empty afterwards.
-    private static func count(_ reporter: MemberID, isReached: Bool, _ change: Int, in list: inout [Count]) -> Bool {
+    private static func count(_ reporter: MemberID, _ finding: Finding, _ change: Int, in list: inout [Count]) -> Bool {
         let place = list.firstIndex { $0.reporter == reporter } ?? list.count
         if place == list.count { list.append(Count(reporter: reporter)) }
-        if isReached { list[place].reached += change } else { list[place].unreached += change }
-        if list[place].reached == 0, list[place].unreached == 0 { list.remove(at: place) }
+        switch finding {
+        case .reached: list[place].reached += change
+        case .unreached: list[place].unreached += change
+        case .stopped: list[place].stopped += change
+        }
+        if list[place] == Count(reporter: reporter) { list.remove(at: place) }
         return list.isEmpty
+    }
+}
+
+extension ReplicaTable.Row {
+    /// Whether a broker leaves its replica out, or hears from the leader that it is out of sync. An isolated broker would
+    /// report no leader, or nothing new.
+    fileprivate func admitsStop(of id: MemberID, in group: GroupConfiguration) -> Bool {
+        guard let own = place(of: id) else { return true }
+        return !holders[own].report.isCaughtUp && holders[own].report.group.leader == group.leader
     }
 }

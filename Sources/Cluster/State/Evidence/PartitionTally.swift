@@ -1,3 +1,4 @@
+import Placement
 package import SWIM
 
 /// Counts partitions by condition.
@@ -27,8 +28,8 @@ package struct PartitionTally {
     package private(set) var reassigning = 0
     /// Members that are voters of partitions and whose agents are missing.
     package private(set) var away: Set<MemberID> = []
-    /// Members with a replica that its broker or its leader does not reach.
-    private(set) var unreached: Set<MemberID> = []
+    /// By member: the replicas that its broker or their leaders do not reach. Never iterated.
+    private(set) var unreached: [MemberID: (first: PartitionID, count: Int)] = [:]
     /// Members with a replica that lags in an under-replicated partition.
     private(set) var lagging: Set<MemberID> = []
 
@@ -45,7 +46,9 @@ package struct PartitionTally {
             if view.partitions[index].isReassigning { reassigning += 1 }
             for voter in group.voters {
                 if !accounted.contains(voter.node) { away.insert(voter.node) }
-                if voter.condition == .unreached { unreached.insert(voter.node) }
+                if voter.condition == .unreached {
+                    unreached[voter.node, default: (view.partitions[index].id, 0)].count += 1
+                }
             }
             if group.phase == .established { count(group) }
         }

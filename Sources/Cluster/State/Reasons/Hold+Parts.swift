@@ -8,7 +8,7 @@ extension Hold {
         case noQuorum = 0
         case uncoordinated, waitingForMembers, uncertain, invalidInput, paused, rolledBack, stabilizing, recoverDelay
         case massFailure, minority, unconfirmed, maintenance, flapping, drainLate, successorMissing, cancelled
-        case allCancelled, brokerSilent, unreported, avoided, rollingBack, agentMissing, refused
+        case allCancelled, brokerSilent, unreported, avoided, rollingBack, agentMissing, refused, stalled
     }
 
     /// One part of a hold.
@@ -56,6 +56,8 @@ extension Hold {
         case .agentMissing(let name): (.agentMissing, [.name(name)])
         case .refused(let name, let partition, let text, let until):
             (.refused, [.name(name), .partition(partition), .text(text), .until(until)])
+        case .stalled(let name, let partitions, let until):
+            (.stalled, [.name(name), .members(partitions), .perhapsUntil(until)])
         }
     }
 }

@@ -93,6 +93,10 @@ extension Hold {
             self = .refused(
                 name: try reader.readText(), try reader.readPartition(), try reader.readText(),
                 until: try reader.readFuture())
+        case .stalled:
+            self = .stalled(
+                name: try reader.readText(), partitions: try NameList(from: &reader),
+                until: try reader.readFlag() ? try reader.readFuture() : nil)
         }
     }
 }

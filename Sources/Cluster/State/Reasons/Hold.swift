@@ -49,6 +49,8 @@ enum Hold: Hashable, Codable {
     case agentMissing(name: String)
     /// A broker refuses to give a node a replica or the lead of a partition, for this reason.
     case refused(name: String, PartitionID, String, until: Instant)
+    /// Replicas on a running broker make no progress. With a time, the next of them is rebuilt then.
+    case stalled(name: String, partitions: NameList, until: Instant?)
 
     /// The hold as it is shown: with the time that is left, and what it is about.
     func view(at now: Instant) -> HoldView {
@@ -158,6 +160,10 @@ enum Hold: Hashable, Codable {
             let (who, why) = isOwn ? ("Muster", text.dropFirst(Hold.ownObjection.count)) : ("the broker", text[...])
             return HoldCode.targetRefused.reason(
                 "\(who) rejected \(name) as a target for \(partition), so other nodes are preferred: \(why)")
+        case .stalled(let name, let partitions, let until):
+            return HoldCode.replicaStalled.reason(
+                "replication of \(partitions.text) to \(name) has stalled, although that broker is running"
+                    + (until == nil ? "" : "; Muster tries a rebuild after the recovery delay"))
         }
     }
 

@@ -21,6 +21,7 @@ package enum HoldCode: String, RuleCode {
     case targetAvoided = "target-avoided"
     case agentMissing = "agent-missing"
     case targetRefused = "target-refused"
+    case replicaStalled = "replica-stalled"
 
     /// Whether an operator has asked for it, or it follows every change.
     fileprivate var isExpected: Bool {
@@ -28,7 +29,7 @@ package enum HoldCode: String, RuleCode {
         case .paused, .rolledBack, .rollingBack, .cancelled, .stabilizing: true
         case .noQuorum, .noCoordinator, .waitingForMembers, .invalidInput, .recoverDelay, .massFailure,
             .unconfirmedDeath, .maintenance, .flapping, .drainLate, .successorMissing, .brokerSilent,
-            .replicasUnreported, .targetAvoided, .agentMissing, .targetRefused:
+            .replicasUnreported, .targetAvoided, .agentMissing, .targetRefused, .replicaStalled:
             false
         }
     }

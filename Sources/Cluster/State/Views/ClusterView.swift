@@ -35,6 +35,8 @@ public struct ClusterView: Sendable {
     package var agentlessBrokers: [AgentlessBroker] = []
     /// The members without agents whose brokers this node knows to be running.
     var runningBrokers: [MemberID] = []
+    /// The members with unreached replicas whose brokers are connected to the others nevertheless.
+    var connectedBrokers: [MemberID] = []
     /// Brokers that never had an agent, as far as the local broker shows them, with the identities that stand for them
     /// in ``partitions``.
     package var strangers: [BrokerIdentity] = []

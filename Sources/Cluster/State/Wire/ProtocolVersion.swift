@@ -27,6 +27,9 @@ enum ProtocolVersion {
     /// The first protocol version in which members read rolls that reboot hosts.
     static let reboot = 8
 
+    /// The first protocol version in which members read the holds for stalled replicas and drains.
+    static let stall = 8
+
     /// The first protocol version in which members read that a poll is overdue.
     static let overdue = 8
 }

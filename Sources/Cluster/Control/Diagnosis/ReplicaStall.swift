@@ -1,0 +1,97 @@
+import Placement
+import SWIM
+
+/// How long a follower on a running broker has been out of sync without any progress.
+struct ReplicaStall: Equatable, Codable {
+    let member: MemberID
+    /// Whether it responds to its leader, and only stays behind.
+    let isReached: Bool
+    private(set) var since: Instant
+    /// What it has reported last.
+    private var bytes: UInt64
+    private var totalBytes: UInt64
+
+    /// Continues the former stall, unless the replica has made progress since.
+    init(of replica: Diagnosis.Replica, _ report: ReplicaReport, after former: ReplicaStall?, at now: Instant) {
+        member = replica.id
+        isReached = replica.condition.isReached
+        (since, bytes, totalBytes) = (now, report.bytes, report.totalBytes)
+        guard let former, former.isReached == isReached else { return }
+        // Its lag also falls when retention shortens the leader's log.
+        let hasGained = isReached && bytes > former.bytes && totalBytes >= former.totalBytes
+        if !hasGained || DiagnosisMutant.rebuildsSlowReplicas.isActive { since = former.since }
+    }
+
+    /// When `status` reports it.
+    func shownAt(_ configuration: ClusterConfiguration) -> Instant {
+        min(since + (isReached ? configuration.reportPatience : configuration.stabilize), failsAt(configuration))
+    }
+
+    /// When it counts as lost. A snapshot shows no progress until it is complete, so it gets as long as any other copy.
+    func failsAt(_ configuration: ClusterConfiguration) -> Instant {
+        since + max(configuration.lossDelay(of: .voter), isReached ? configuration.stallAfter : 0)
+    }
+}
+
+extension Diagnoser {
+    /// Times the followers that make no progress, and gives up those whose delay is over.
+    func noteStalls(in partition: inout Diagnosis, _ row: ReplicaTable.Row, after former: Diagnosis?) {
+        // Without a leader, no follower could make progress.
+        guard partition.voters.contains(where: { $0.condition != .inSync }), partition.isLed,
+            !DiagnosisMutant.judgesOnlyNodes.isActive
+        else { return }
+        let standing = partition.standing
+        for (place, replica) in partition.voters.enumerated() where mayStall(replica, in: partition, standing) {
+            let earlier = former?.stall(of: replica.id)
+            guard let report = row.holder(replica.id)?.report else { continue }
+            guard replica.condition != .unknown, self[replica.id].standing.state == .serving else {
+                // A failed poll or a suspicion says nothing about the replica.
+                if let earlier { partition.stalls.append(earlier) }
+                continue
+            }
+            let stall = ReplicaStall(of: replica, report, after: earlier, at: now)
+            partition.stalls.append(stall)
+            let failsAt = stall.failsAt(configuration)
+            if failsAt > now {
+                partition.nextFailureAt = Instant.earlier(partition.nextFailureAt, failsAt)
+            } else if standing.canDecide {
+                // Otherwise it could not be replaced, and its data may be needed.
+                partition.replicas[place].condition = .failed
+                partition.replicas[place].isPlaced = false
+            }
+        }
+    }
+
+    private func mayStall(_ replica: Diagnosis.Replica, in partition: Diagnosis, _ standing: GroupStanding<MemberID>)
+        -> Bool
+    {
+        guard replica.condition != .inSync, replica.id != partition.group.leader, replica.presence == .present else {
+            return false
+        }
+        // A broker may stop its replicas for maintenance.
+        if self[replica.id].state == .maintenance, !DiagnosisMutant.rebuildsInMaintenance.isActive { return false }
+        // A move watches its own copy, and its throttle can keep other followers behind.
+        return replica.condition != .catchingUp || (standing.isUnderReplicated && partition.upcomingVoters.isEmpty)
+    }
+}
+
+extension Situation {
+    /// One hold for each node with stalled replicas.
+    var stalls: [Hold] {
+        var found: [MemberID: (partitions: [String], until: Instant?)] = [:]
+        for partition in diagnoses.withStalls {
+            for stall in partition.stalls where stall.shownAt(configuration) <= now {
+                let failsAt = stall.failsAt(configuration)
+                let isRebuilt =
+                    failsAt > now && act != .never && partition.replicationFactor > 0 && partition.standing.canDecide
+                let until = Instant.earlier(found[stall.member]?.until, isRebuilt ? failsAt : nil)
+                found[stall.member, default: ([], nil)].partitions.append(partition.id.description)
+                found[stall.member]?.until = until
+            }
+        }
+        guard !found.isEmpty else { return [] }
+        return roster.entries.compactMap { entry in
+            found[entry.id].map { .stalled(name: entry.name, partitions: NameList($0.partitions), until: $0.until) }
+        }
+    }
+}
