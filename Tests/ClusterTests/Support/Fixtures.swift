@@ -231,6 +231,7 @@ extension Hold {
             .cancelled(nil), .brokerSilent(name: "a"), .unreported(name: "a", replicas: 300, until: soon),
             .avoided(name: "a", PartitionID(topic: "orders", index: 7), until: soon),
             .stalled(name: "a", partitions: missing, until: soon), .stalled(name: "a", partitions: missing, until: nil),
+            .arriving(name: "a", example: "orders/7"),
         ]
     }()
 }

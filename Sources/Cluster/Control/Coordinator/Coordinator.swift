@@ -90,9 +90,7 @@ struct Coordinator: Codable {
     mutating func note(_ changes: StateChanges, at now: Instant) {
         ticks.note(changes)
         // Groups that are on their way to their goals change because of that, which is no disturbance.
-        let disturbances: StateChanges =
-            areGroupsChanging ? [.presence, .attributes] : [.presence, .attributes, .groups]
-        if !changes.isDisjoint(with: disturbances) { settling.noteDisturbance(at: now) }
+        settling.note(areGroupsChanging ? changes.subtracting(.groups) : changes, at: now)
         // Directives and the voters' observations are no disturbance either: plans need not wait for them to settle.
         if !changes.isDisjoint(with: [.presence, .attributes, .groups, .directives, .observations]) {
             reviews.request(by: now)
@@ -193,7 +191,7 @@ struct Coordinator: Codable {
         holds = brakes.holds
         if target.isRollback, pause == nil { holds.append(.rollingBack) }
         holds += situation.delays + situation.absences + situation.orderHolds + situation.failures
-        holds += situation.refusals + situation.stalls
+        holds += situation.refusals + situation.stalls + situation.arrivals
         return brakes
     }
 

@@ -32,7 +32,7 @@ package final class CoordinatorTick: Sendable {
         func reads(_ hold: Hold) -> Bool {
             switch hold {
             case .refused: readsRefusals
-            case .stalled: readsStalls
+            case .stalled, .arriving: readsStalls
             default: true
             }
         }

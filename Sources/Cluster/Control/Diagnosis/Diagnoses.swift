@@ -42,6 +42,7 @@ struct Diagnoses: Codable {
     private(set) var generation: UInt64 = 0
     /// Counts the times that a partition without steps has come to need a repair.
     private(set) var losses: UInt64 = 0
+    private(set) var arrivals = DrainArrivals()
 
     subscript(row: Int) -> Diagnosis? { row < partitions.count ? partitions[row].wrappedValue : nil }
     subscript(node id: MemberID) -> NodeDiagnosis { nodes[id] ?? NodeDiagnosis() }
@@ -61,6 +62,8 @@ struct Diagnoses: Codable {
     /// - Parameter members: those whose diagnoses may have changed.
     mutating func update(_ table: ReplicaTable, by diagnoser: Diagnoser, among members: [MemberID]) {
         let changed = Set((members + named).filter { nodes[$0] != diagnoser.nodes[$0] })
+        // A partition that turns up on one of these nodes is new, and not only unknown here so far.
+        let emptied = members.filter { self[node: $0].isEmptied && self[node: $0].hasReported }
         nodes = diagnoser.nodes
         partitions += repeatElement(.absent, count: max(0, table.rows.count - partitions.count))
         var stale = updated.map { table.rowsChanged(since: $0.revision) } ?? Array(table.rows.indices)
@@ -83,6 +86,9 @@ struct Diagnoses: Codable {
             let diagnosis = diagnoser.diagnosis(of: table.rows[row], after: self[row])
             let isLoss = diagnosis?.need == .repair && self[row]?.need != .repair
             if isLoss, !diagnoser.changing.contains(table.rows[row].id) { losses += 1 }
+            if let diagnosis, diagnosis.id != self[row]?.id {
+                for id in emptied where diagnosis[id] != nil { arrivals.note(diagnosis.id, on: id, at: diagnoser.now) }
+            }
             store(diagnosis, at: row)
         }
     }

@@ -126,4 +126,8 @@ enum DiagnosisMutant: String, Mutant {
     case rebuildsSlowReplicas = "rebuilds-slow-replicas"
     /// A stopped replica is rebuilt while its node is in maintenance.
     case rebuildsInMaintenance = "rebuilds-in-maintenance"
+    /// Groups that come and go delay each plan as long as members that do.
+    case waitsOutChurn = "waits-out-churn"
+    /// A drain does not say that the broker keeps placing new groups on its node.
+    case hidesArrivals = "hides-arrivals"
 }

@@ -7,11 +7,18 @@ struct Settling: Codable {
     private struct Disturbance: Codable {
         var since: Instant
         var at: Instant
+
+        mutating func note(at now: Instant, pause: Nanoseconds) {
+            if now - at >= pause { since = now }
+            at = now
+        }
     }
 
     var configuration: ClusterConfiguration
-    /// When members, attributes or groups last changed, and since when they have been changing without a pause.
-    private var disturbed: Disturbance
+    /// When members or their attributes last changed, and since when they have been changing without a pause.
+    private var members: Disturbance
+    /// The same for groups.
+    private var groups: Disturbance
     /// When too many members were last missing at once; nil if that never happened, or an operator has confirmed the
     /// loss.
     var massLossAt: Instant?
@@ -22,17 +29,24 @@ struct Settling: Codable {
 
     init(_ configuration: ClusterConfiguration, at now: Instant) {
         self.configuration = configuration
-        disturbed = Disturbance(since: now, at: now)
+        members = Disturbance(since: now, at: now)
+        groups = members
     }
 
-    /// Members, attributes or groups changed.
-    mutating func noteDisturbance(at now: Instant) {
-        if now - disturbed.at >= configuration.stabilize { disturbed.since = now }
-        disturbed.at = now
+    mutating func note(_ changes: StateChanges, at now: Instant) {
+        if !changes.isDisjoint(with: [.presence, .attributes]) {
+            members.note(at: now, pause: configuration.stabilize)
+        }
+        if changes.contains(.groups) { groups.note(at: now, pause: configuration.stabilize) }
     }
 
     /// Until when plans wait after the last change. If changes never end, the wait is limited.
-    var settledAt: Instant { min(disturbed.at + configuration.stabilize, disturbed.since + patience) }
+    var settledAt: Instant {
+        let pause = configuration.stabilize
+        // Applications may create and delete groups all day.
+        let churn = DiagnosisMutant.waitsOutChurn.isActive ? patience : pause.multipliedSaturating(by: 3)
+        return max(min(members.at + pause, members.since + patience), min(groups.at + pause, groups.since + churn))
+    }
 
     /// Until when plans wait; nil if they do not.
     mutating func waitUntil(_ situation: Situation) -> Instant? {

@@ -119,6 +119,9 @@ private struct Advisor {
             }
             return [Remedy(hold.rule, .uncordon(node), if: .lost(successors))]
         case .targetRefused: return manual("fix the cause that the broker reports")
+        case .replicasArriving:
+            guard case .node(let node) = hold.subject else { return [] }
+            return manual("exclude \(node) from the broker's own placement, or pause the applications that create them")
         case .replicaStalled:
             guard case .node(let node) = hold.subject else { return [] }
             return [restart(of: node)]

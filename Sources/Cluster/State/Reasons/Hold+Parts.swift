@@ -8,7 +8,7 @@ extension Hold {
         case noQuorum = 0
         case uncoordinated, waitingForMembers, uncertain, invalidInput, paused, rolledBack, stabilizing, recoverDelay
         case massFailure, minority, unconfirmed, maintenance, flapping, drainLate, successorMissing, cancelled
-        case allCancelled, brokerSilent, unreported, avoided, rollingBack, agentMissing, refused, stalled
+        case allCancelled, brokerSilent, unreported, avoided, rollingBack, agentMissing, refused, stalled, arriving
     }
 
     /// One part of a hold.
@@ -58,6 +58,7 @@ extension Hold {
             (.refused, [.name(name), .partition(partition), .text(text), .until(until)])
         case .stalled(let name, let partitions, let until):
             (.stalled, [.name(name), .members(partitions), .perhapsUntil(until)])
+        case .arriving(let name, let example): (.arriving, [.name(name), .text(example)])
         }
     }
 }

@@ -97,6 +97,7 @@ extension Hold {
             self = .stalled(
                 name: try reader.readText(), partitions: try NameList(from: &reader),
                 until: try reader.readFlag() ? try reader.readFuture() : nil)
+        case .arriving: self = .arriving(name: try reader.readText(), example: try reader.readText())
         }
     }
 }

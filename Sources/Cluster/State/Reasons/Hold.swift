@@ -51,6 +51,8 @@ enum Hold: Hashable, Codable {
     case refused(name: String, PartitionID, String, until: Instant)
     /// Replicas on a running broker make no progress. With a time, the next of them is rebuilt then.
     case stalled(name: String, partitions: NameList, until: Instant?)
+    /// The broker keeps placing new partitions on a node that is being emptied.
+    case arriving(name: String, example: String)
 
     /// The hold as it is shown: with the time that is left, and what it is about.
     func view(at now: Instant) -> HoldView {
@@ -164,6 +166,9 @@ enum Hold: Hashable, Codable {
             return HoldCode.replicaStalled.reason(
                 "replication of \(partitions.text) to \(name) has stalled, although that broker is running"
                     + (until == nil ? "" : "; Muster tries a rebuild after the recovery delay"))
+        case .arriving(let name, let example):
+            return HoldCode.replicasArriving.reason(
+                "the broker keeps creating new replicas on \(name), such as \(example), so the drain may not end")
         }
     }
 

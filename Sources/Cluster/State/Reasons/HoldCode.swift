@@ -22,11 +22,12 @@ package enum HoldCode: String, RuleCode {
     case agentMissing = "agent-missing"
     case targetRefused = "target-refused"
     case replicaStalled = "replica-stalled"
+    case replicasArriving = "replicas-arriving"
 
     /// Whether an operator has asked for it, or it follows every change.
     fileprivate var isExpected: Bool {
         switch self {
-        case .paused, .rolledBack, .rollingBack, .cancelled, .stabilizing: true
+        case .paused, .rolledBack, .rollingBack, .cancelled, .stabilizing, .replicasArriving: true
         case .noQuorum, .noCoordinator, .waitingForMembers, .invalidInput, .recoverDelay, .massFailure,
             .unconfirmedDeath, .maintenance, .flapping, .drainLate, .successorMissing, .brokerSilent,
             .replicasUnreported, .targetAvoided, .agentMissing, .targetRefused, .replicaStalled:
