@@ -23,6 +23,14 @@ extension SimulatedBrokers {
         }
     }
 
+    /// A starting replica of RabbitMQ stands for election before it hears from its leader, and may win in an idle queue.
+    mutating func campaign(_ node: Int, _ reach: Reach) {
+        processes[node].isCampaigning = false
+        for index in groups.indices where index.isMultiple(of: 2) && mayTakeLead(node, of: index, reach) {
+            lead(index, by: node, reach)
+        }
+    }
+
     /// The winner of an election that a node has begun: the node, unless another one reaches more voters. If not all
     /// voters reach each other, Raft repeats elections until a node wins that all of them can hear. This is a shortcut
     /// to that result.

@@ -26,6 +26,7 @@ extension SimulatedBrokers {
 
     /// Goes through the groups that have changed since a node's last survey, and those in which it waits.
     private mutating func survey(from node: Int, at time: UInt64, _ reach: Reach) {
+        if processes[node].isCampaigning { campaign(node, reach) }
         var bookmark = processes[node].surveyed
         let visited = news(since: &bookmark, and: processes[node].awaited, at: time)
         elect(node, in: visited, at: time, reach)

@@ -14,6 +14,8 @@ struct SimulatedBrokers {
     struct Process {
         /// How often it was started.
         var starts: UInt64 = 0
+        /// Whether its replicas have yet to call the elections of their start.
+        var isCampaigning = false
         /// Whether it is down after a controlled shutdown, in which a broker like Kafka first leaves every ISR.
         var hasShutDown = false
         /// The factor by which it copies slower than usual, in thousandths.

@@ -46,6 +46,7 @@ extension Engine {
         settleBrokers()
         if !hosts[node].isBrokerUp {
             brokers.processes[node].starts += 1
+            brokers.processes[node].isCampaigning = scenario.brokers.campaigns
             placement.noteReturn(of: node, observer.views, at: now)
         }
         (hosts[node].isBrokerUp, hosts[node].brokerCrashedAt) = (true, nil)

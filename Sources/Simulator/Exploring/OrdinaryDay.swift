@@ -31,7 +31,8 @@ struct OrdinaryDay {
             "  - {name: orders, partitions: \(pick(1...12)), replicas: 3, size: \(pick([1, 10, 100]))MB}",
             "  - {name: logs, partitions: \(pick(1...6)), replicas: \(kind == .kafka ? 2 : 3), size: 1MB}",
             "  - {name: scratch, partitions: 1, replicas: 3, size: 0B}",
-            "brokers: {like: \(kind.rawValue), spread: true, quorum: [n1, n2, n3], disk: 100GB}", "links:",
+            "brokers: {like: \(kind.rawValue), spread: true, quorum: [n1, n2, n3], disk: 100GB,",
+            "  campaigns: \(kind == .rabbitmq)}", "links:",
             "  default: {latency: {uniform: {min: 1ms, max: 10ms}}}", "timeline:",
         ] + timeline.map { "  - {at: \($0.0)ms, \($0.1)}" } + [
             "expect:", "  eventually:", "    - {partitions: replicated, within: 5s, after: 230s}", "  measure:",

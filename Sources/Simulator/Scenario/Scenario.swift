@@ -209,6 +209,8 @@ public struct Scenario: Sendable {
         var showsAll = true
         /// Whether each adapter reports the run of its broker.
         var tellsRuns = true
+        /// Whether a restarted broker wins the elections of some groups that have healthy leaders.
+        var campaigns = false
         /// Whether each adapter shows a group as its leader sees it.
         var relays = true
         /// Whether applications spread new groups over all brokers. Otherwise the first ones get them.

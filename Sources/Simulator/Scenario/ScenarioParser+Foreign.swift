@@ -5,7 +5,7 @@ extension ScenarioParser {
     static let foreignKeys = [
         "like", "cancels", "agentless", "hidden", "stray_steps", "needs", "quorum", "disk", "tell_racks", "tag",
         "throttles", "spare", "journal", "consumers", "shows_all", "relays", "spread", "in_memory", "declared",
-        "account", "tell_runs", "reserves", "needs_quorum", "caps_needs",
+        "account", "tell_runs", "reserves", "needs_quorum", "caps_needs", "campaigns",
     ]
 
     /// Reads `like`, which also sets the times of that broker and of its adapter.
@@ -53,6 +53,7 @@ extension ScenarioParser {
         }
         scenario.brokers.showsAll = try reader.flag("shows_all") ?? true
         scenario.brokers.tellsRuns = try reader.flag("tell_runs") ?? true
+        scenario.brokers.campaigns = try reader.flag("campaigns") ?? false
         scenario.brokers.relays = try reader.flag("relays") ?? true
         scenario.brokers.spreads = try reader.flag("spread") ?? false
         scenario.brokers.disk = try reader.size("disk")

@@ -38,6 +38,7 @@ extension Coordinator {
             return plan
         }
         let (moving, active) = (Set(plan.moves.map(\.partition)), target.active)
+        let owed = Set(failbacks.flatMap { $0.failback?.marks ?? [] })
         for name in basis.permissions.returnedNodes {
             let own = failbacks.filter { $0.failback?.node == name }
             // Two nodes that went at the same moment may both have led a partition. The first by name gets it back.
@@ -48,10 +49,18 @@ extension Coordinator {
             let formerlyLed = basis.partitions.filter {
                 $0.replicas.contains(name) && marks.contains(Failback.mark(of: $0.id))
             }
-            let returns = formerlyLed.compactMap { returning($0, to: name, in: table) }
+            let won = basis.partitions.filter { partition in
+                situation.diagnosis(of: partition.id, in: table)?.group.leader.map(situation.roster.name) == name
+                    && !owed.contains(Failback.mark(of: partition.id))
+            }
+            let returns =
+                formerlyLed.compactMap {
+                    returning($0, to: name, because: "\(name) is back, and was its leader", in: table)
+                }
+                + won.compactMap { givingBack($0, from: name, in: table) }
             let possible = returns.filter { !moving.contains($0.partition) && active[$0.partition] == nil }
             plan.moves += possible
-            if returns.isEmpty, !formerlyLed.contains(where: { active[$0.id] != nil }) {
+            if returns.isEmpty, !(formerlyLed + won).contains(where: { active[$0.id] != nil }) {
                 for record in own { end(record, .done, "\(name) has its leaders back") }
             } else {
                 basis.leavesOut = true
@@ -60,8 +69,20 @@ extension Coordinator {
         return plan
     }
 
+    /// Nil unless the node has displaced the partition's leader during its restart.
+    private func givingBack(_ partition: Partition, from name: String, in table: ReplicaTable) -> Move? {
+        guard let former = situation.diagnosis(of: partition.id, in: table).flatMap(situation.displacedLeader),
+            situation.roster.standing(of: former).canTake
+        else { return nil }
+        return returning(
+            partition, to: situation.roster.name(of: former), because: "\(name) took over during its restart", in: table
+        )
+    }
+
     /// Nil if the node leads the partition, or is not to lead it.
-    private func returning(_ partition: Partition, to name: String, in table: ReplicaTable) -> Move? {
+    private func returning(_ partition: Partition, to name: String, because text: String, in table: ReplicaTable)
+        -> Move?
+    {
         guard partition.replicas.first != name, let id = situation.roster.id(named: name),
             let diagnosis = situation.diagnosis(of: partition.id, in: table),
             !situation.lastToLead(of: diagnosis).contains(id),
@@ -70,7 +91,7 @@ extension Coordinator {
         var move = Move(
             partition: partition.id, class: .leader, add: [], remove: [], leaderBefore: partition.replicas.first,
             leaderAfter: name, bytes: partition.bytes,
-            reasons: [MoveReasonCode.leaderReturns.reason("\(name) is back, and was its leader")])
+            reasons: [MoveReasonCode.leaderReturns.reason(text)])
         move.cause = .leadership
         return isAdoptable(move) ? move : nil
     }

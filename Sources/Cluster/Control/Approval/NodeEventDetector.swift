@@ -68,7 +68,11 @@ struct NodeEventDetector: Codable {
             entry.standing.isSpeaking, !entry.isBrokerDrained
         {
             // Muster moves these leaders itself, and has not begun.
-            guard situation.diagnoses[share: entry.id].leaders > 0 else { return }
+            guard situation.diagnoses[share: entry.id].leaders > 0 else {
+                // It gets nothing back, but may have to give back what it wins at its start.
+                if table.voting == .atOnce { found.append(.failback(Failback(node: entry.name, page: 0, marks: []))) }
+                return
+            }
             marks = table.order.compactMap { situation.diagnoses[Int($0)] }
                 .filter { situation.leader(of: $0) == entry.id }.map { Failback.mark(of: $0.id) }
         } else if balancesFreely {

@@ -130,4 +130,6 @@ enum DiagnosisMutant: String, Mutant {
     case waitsOutChurn = "waits-out-churn"
     /// A drain does not say that the broker keeps placing new groups on its node.
     case hidesArrivals = "hides-arrivals"
+    /// A node keeps the leaderships that it has won from healthy leaders during its restart.
+    case keepsStartersAsLeaders = "keeps-starters-as-leaders"
 }

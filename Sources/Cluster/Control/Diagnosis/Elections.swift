@@ -16,12 +16,20 @@ struct Elections: Equatable, Codable {
 
     /// The longest pause, as a multiple of the first one.
     private static let longestPause: UInt64 = 64
+    /// The pause after five defeats, which is more than the restarts of four followers explain.
+    private static let repeatedPause: UInt64 = 16
 
     private var leader: MemberID?
     private var defeats: [Defeat] = []
 
     /// The members that are not to lead now.
     var defeated: [MemberID] { defeats.filter(\.isInForce).map(\.member) }
+
+    /// The leader that was replaced last, if that happened after a time and does not keep happening.
+    func lastDefeated(since time: Instant, pause: Nanoseconds) -> MemberID? {
+        guard let last = defeats.last, last.isInForce, last.until >= time + last.pause else { return nil }
+        return last.pause < pause.multipliedSaturating(by: Self.repeatedPause) ? last.member : nil
+    }
 
     /// When a defeat ends or is forgotten.
     var deadline: Instant? { defeats.map { $0.isInForce ? $0.until : $0.until + $0.pause }.min() }

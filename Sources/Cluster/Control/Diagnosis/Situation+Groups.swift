@@ -29,7 +29,7 @@ extension Situation {
         let voters = partition.group.voters
         let exclusions = leaderExclusions[partition.id.topic]
         var barred = voters.filter { diagnoses[node: $0].isRelieved || isExcluded($0, by: exclusions) }
-        var defeated = partition.elections.defeated
+        var defeated = defeated(in: partition)
         guard let leader = partition.group.leader, diagnoses[node: leader].isRelieved else { return barred + defeated }
         var hasHeir: Bool { voters.contains { partition.isInSync($0) && !(barred + defeated).contains($0) } }
         // If no other voter can take over from a leader that has to step down, one that was voted out may lead again.
@@ -39,6 +39,21 @@ extension Situation {
             barred.removeAll { id in roster[id]?.stopTurn.map { turn < $0 } ?? false }
         }
         return barred + defeated
+    }
+
+    /// The members that a group has voted out, and that are not to lead now.
+    func defeated(in partition: Diagnosis) -> [MemberID] {
+        partition.elections.defeated.filter { $0 != displacedLeader(of: partition) }
+    }
+
+    /// The member that has lost the leadership to a node that is restarting. A starting replica may call an election,
+    /// which says nothing against the leader.
+    func displacedLeader(of partition: Diagnosis) -> MemberID? {
+        guard let leader = partition.group.leader, !DiagnosisMutant.keepsStartersAsLeaders.isActive,
+            let failback = directives.active(.failback(roster.name(of: leader), page: 0))
+        else { return nil }
+        return partition.elections.lastDefeated(
+            since: now.earlier(by: failback.age(at: now)), pause: configuration.flapQuiet)
     }
 
     private func isExcluded(_ id: MemberID, by exclusions: [PlacementRule.Demand]) -> Bool {

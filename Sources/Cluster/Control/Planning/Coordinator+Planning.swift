@@ -203,7 +203,7 @@ extension Coordinator {
                 replicas: members.map(situation.roster.name),
                 bytes: row.bytes, load: input.basis.isByLoad ? row.traffic : nil))
         input.placed.append(members)
-        for id in partition?.elections.defeated ?? [] {
+        for id in partition.map(situation.defeated) ?? [] {
             input.basis.constraints.append(
                 PlacementRule(row.id, .excludeLeader([.node(situation.roster.name(of: id))])))
         }
