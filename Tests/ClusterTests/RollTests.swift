@@ -28,6 +28,19 @@ import Testing
         #expect(conductor.turn.completing(["a", "c"]) == ["a", "b", "c"] && conductor.turn.completing(["a"]) == ["a"])
     }
 
+    /// A broker that hangs seems to be recovering, and then awaits its restart again.
+    @Test(arguments: [RollView.Stage.returning, .done])
+    func anInterruptedRollKeepsItsTurnUntilTheNodeIsBack(last: RollView.Stage) throws {
+        var conductor = try conductor()
+        conductor.noteCommandEnded(at: 0)
+        conductor.noteGiven(at: 0)
+        conductor.interrupt()
+        for stage in [RollView.Stage.awaitingRestart, .recovering, .awaitingRestart, .recovering] {
+            #expect(conductor.next(after: (conductor.turn, stage), at: 1) == .wait)
+        }
+        #expect(conductor.next(after: (conductor.turn, last), at: 2) == .end && conductor.turn.node == "a")
+    }
+
     @Test func aTurnThatIsResumedWithARebootBeginsAgain() throws {
         var former = try conductor()
         former.noteCommandEnded(at: 0)

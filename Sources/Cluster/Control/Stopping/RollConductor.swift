@@ -11,7 +11,7 @@ package struct RollConductor: Sendable {
         /// It starts the restart command, and calls ``noteCommandEnded(isInDoubt:at:)`` unless that fails.
         case restart
         case wait
-        /// All nodes are back.
+        /// All nodes are back, or the present one after ``interrupt()``.
         case end
         /// It ends a restart command that still runs, gives ``turn`` a last time, and ends the roll.
         case fail(Failure)
@@ -52,6 +52,7 @@ package struct RollConductor: Sendable {
     private var givenAt: Nanoseconds?
     /// The stage of ``turn`` in the last answer.
     private var stage: RollView.Stage?
+    private var isInterrupted = false
 
     /// Nil without nodes.
     ///
@@ -74,6 +75,7 @@ package struct RollConductor: Sendable {
     ///   - now: the time since the command began.
     package mutating func next(after shown: (turn: Roll, stage: RollView.Stage)?, at now: Nanoseconds) -> Next {
         stage = shown?.turn == turn ? shown?.stage : nil
+        if isInterrupted, !isRestarting { return .end }
         switch (phase, stage) {
         case (.handingOver, .mayRestart):
             begin(.running, at: now)
@@ -98,6 +100,13 @@ package struct RollConductor: Sendable {
         guard let givenAt else { return .give }
         return now - givenAt < (stage == nil ? Self.repetition : Self.renewal) ? .wait : .give
     }
+
+    /// Whether the restart command has been started, and the node has not confirmed its return. A broker that does not
+    /// respond may only hang, and still have its restart ahead.
+    package var isRestarting: Bool { phase != .handingOver && stage != .returning && stage != .done }
+
+    /// Ends the roll after the restart that has begun. Otherwise the node could get its leaders back before it goes down.
+    package mutating func interrupt() { isInterrupted = true }
 
     package mutating func noteGiven(at now: Nanoseconds) { givenAt = now }
 

@@ -114,7 +114,8 @@ struct RollCommand: AsyncParsableCommand {
             }
             let left = nodes.drop { $0 != conductor.turn.node }.dropFirst(conductor.turn.isRestarted ? 1 : 0)
             if resume {
-                Terminal.say("the last roll restarted \(nodes.count - left.count) of these \(nodes.count) brokers")
+                Terminal.say(
+                    "the last roll ran the command for \(nodes.count - left.count) of these \(nodes.count) brokers")
             }
             let previews = try await preview(Array(left), client)
             let older = Self.first(of: members, below: Roll.verifyingVersion)

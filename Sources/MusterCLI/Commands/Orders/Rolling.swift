@@ -50,13 +50,6 @@ struct Rolling: Sendable {
     private var node: String { conductor.turn.node }
     private var elapsed: Nanoseconds { Nanoseconds(began.duration(to: .now) / .milliseconds(1)) * 1_000_000 }
 
-    /// Whether the operator's command has ended and the node has yet to go down, as after `shutdown -r +1`.
-    private var isRestartPending: Bool {
-        guard conductor.turn.isRestarted else { return false }
-        guard let shown, Roll(shown) == conductor.turn else { return true }
-        return shown.stage == RollView.Stage.awaitingRestart.rawValue
-    }
-
     /// Returns once all nodes are back. However it ends, the agent is told, so that the next roll need not wait.
     ///
     /// - Returns: the nodes on which only the agent has restarted.
@@ -132,7 +125,7 @@ struct Rolling: Sendable {
     private func giveUp(isInterrupted: Bool) async {
         if restart != nil {
             Terminal.say("waiting for the command for \(node) to finish; press Ctrl-C again to kill it")
-        } else if isInterrupted, isRestartPending {
+        } else if isInterrupted, conductor.isRestarting {
             Terminal.say("waiting for \(node) to restart; press Ctrl-C again to stop waiting")
         } else {
             return await endEarly()
@@ -144,11 +137,12 @@ struct Rolling: Sendable {
         }
     }
 
-    /// Keeps the turn until the operator's command has ended and the node has gone down. Otherwise the node would get its
-    /// leaders back before it does. Ends that command if the task is cancelled.
+    /// Keeps the turn until the operator's command has ended and the node is back.
+    /// Ends that command if the task is cancelled.
     private mutating func awaitRestart() async {
+        conductor.interrupt()
         do {
-            while restart != nil || isRestartPending, try await advance() {
+            while try await advance() {
                 try await Task.sleep(for: Directing.interval)
             }
         } catch {
