@@ -106,4 +106,6 @@ enum StepMutant: String, Mutant {
     case movesHoldUpRepairs = "moves-hold-up-repairs"
     /// A target that dies as its move ends is only to be removed, and no repair replaces that goal.
     case abandonsEndedMoves = "abandons-ended-moves"
+    /// A repair is cancelled and started again, because it keeps a lost member that no node can replace.
+    case restartsItsOwnRepair = "restarts-its-own-repair"
 }

@@ -59,6 +59,8 @@ struct StepRules {
     private var brokersChange: Next? {
         let upcoming = partition.upcomingVoters
         guard !upcoming.isEmpty else { return nil }
+        // The target keeps a lost member if no node can replace it. To begin again would not help.
+        if upcoming.sorted() == target.sorted(), !StepMutant.restartsItsOwnRepair.isActive { return .wait(.catchingUp) }
         let isStuck = partition.need != .followBroker(isStuck: false) && !StepMutant.waitsInVain.isActive
         // To remove a member that the broker is adding cancels the reassignment.
         if isTakenBack, isStuck || !isOnTheWay(to: upcoming),
