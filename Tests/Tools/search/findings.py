@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[3]
+KNOWN_FAULTS = ROOT / "Tests/KnownFaults/faults.toml"
 
 
 @dataclass(frozen=True)
@@ -20,7 +21,7 @@ class Report:
 
     def __init__(self, file: Path) -> None:
         self.file = file
-        self.faults = tomllib.loads((ROOT / "Tests/KnownFaults/faults.toml").read_text())
+        self.faults = tomllib.loads(KNOWN_FAULTS.read_text())
         self.new = self.known = 0
 
     def is_known(self, finding: Finding) -> bool:

@@ -6,6 +6,7 @@ import subprocess
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 from command import main
 from findings import ROOT
@@ -43,6 +44,9 @@ class SearchTests(WithMock):
 
     def test_a_known_fault_excuses_only_its_own_scenario_and_failure(self):
         known = "always replicas-in-distinct-racks"
+        faults = self.folder / "faults.toml"
+        faults.write_text(f'[one]\ncommand = "muster sim run suspect-during-a-repair"\nshows = "{known}"\n')
+        self.enterContext(mock.patch("findings.KNOWN_FAULTS", faults))
         for run, expected in (
             (self.run_of("suspect-during-a-repair", known), 0), (self.run_of("single-crash", known), 1),
             (self.run_of("suspect-during-a-repair", known, "always nothing-lost"), 1),

@@ -160,4 +160,6 @@ enum PlanningMutant: String, Mutant {
     case plansShrink = "plans-shrink"
     /// A plan that replaces a running move removes the replicas that an operator has added.
     case replansShrink = "replans-shrink"
+    /// A refusal counts against its target before a pause of another member could have been noticed.
+    case blamesTargetsForPauses = "blames-targets-for-pauses"
 }

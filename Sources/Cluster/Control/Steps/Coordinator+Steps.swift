@@ -121,7 +121,7 @@ extension Coordinator {
             let refusal = row.holder(step.leader)?.report.refusal
             if let refusal { goal.wait = .refused(by: step.leader, refusal) }
             guard !goal.isGoingBack else { return nil }
-            let patience = goal.move.patienceWithRefusals
+            let patience = goal.move.patienceWithRefusals + situation.doubt(aboutRefusalOf: step, partition)
             if situation.refusedTargets.note(
                 step, refusal: refusal, configuration, patience: patience, at: situation.now)
             {
