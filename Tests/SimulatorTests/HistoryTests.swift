@@ -32,6 +32,19 @@ import Testing
         #expect(history.lanes.map(\.place) == ["r1", "r2", "r1", "r2", "r1"])
     }
 
+    @Test func endsTheHoldsOfADeposedCoordinator() throws {
+        let (history, _) = try history(
+            """
+            nodes: {count: 3}
+            voters: [n1, n2, n3]
+            topics: [{name: orders, partitions: 1, replicas: 3}]
+            timeline: [{at: 12s, for: 20s, split: [[n1]]}]
+            expect: {always: [plan-settles]}
+            """)
+        let holds = history.spans.filter { $0.kind == .hold && $0.lane == 0 && $0.from > 12_000_000_000 }
+        #expect(!holds.isEmpty && holds.allSatisfy { $0.to < history.end })
+    }
+
     @Test func tellsWhoHeardOfADeathFromWhom() throws {
         let (history, _) = try history(HistoryTests.crash)
         #expect(history.faults.map(\.text) == ["crash n5"] && history.faults.first?.lanes == [4])

@@ -101,6 +101,7 @@ struct RecordingReader {
         noteMembers(in: later)
         noteDirectives(in: later, at: time)
         if core.planStamp != nil { notePlan(in: later, at: time) }
+        noteHolds(core.planStamp == nil ? [] : later.coordination.holds, at: time)
     }
 
     private mutating func noteMembers(in view: ClusterView) {
@@ -130,7 +131,7 @@ struct RecordingReader {
         moments.append(RecordedRun.Moment(transition: transition, time: transition.time, node: node))
     }
 
-    /// Records changes of a coordinator's plan and holds.
+    /// Records changes of a coordinator's plan.
     private mutating func notePlan(in view: ClusterView, at time: UInt64) {
         let moves = (view.plan?.moves ?? []).filter { !$0.state.isOver }.map(\.move)
         if let plan = view.plan {
@@ -140,7 +141,11 @@ struct RecordingReader {
         }
         if moves.isEmpty, !planned.isEmpty { moments.append(RecordedRun.Moment(time: time, node: node)) }
         planned = Set(moves)
-        let reasons = view.coordination.holds.map(\.words)
+    }
+
+    /// Records changes of a coordinator's holds. They end with its tenure.
+    private mutating func noteHolds(_ present: [HoldView], at time: UInt64) {
+        let reasons = present.map(\.words)
         guard reasons != holds else { return }
         holds = reasons
         let text = reasons.isEmpty ? "nothing" : reasons.joined(separator: ", ")

@@ -38,10 +38,10 @@ extension Engine {
         }
     }
 
-    /// Logs the holds of a coordinator if they have changed.
+    /// Logs the holds of a coordinator if they have changed. They end with its tenure.
     mutating func logHolds(of node: Int) {
-        guard observer.log != nil, nodes[node].planStamp != nil else { return }
-        let holds = view(of: node).coordination.holds
+        guard observer.log != nil else { return }
+        let holds = nodes[node].planStamp == nil ? [] : view(of: node).coordination.holds
         let reasons = holds.map(\.words)
         guard observer.log?.hold(reasons, at: node) ?? false else { return }
         let text = reasons.isEmpty ? "nothing" : reasons.joined(separator: ", ")
