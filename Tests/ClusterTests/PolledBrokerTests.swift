@@ -92,6 +92,16 @@ import Testing
         #expect(shares == ["0/1000 false", "500/1000 false", "0/1000 false", "1000/1000 true"])
     }
 
+    @Test func aFollowerThatLosesGroundStillShowsProgress() {
+        var bench = LedgerBench(3)
+        let reported = [(lag: 100, stored: 300), (lag: 200, stored: 400), (lag: 300, stored: 5_000)].map { poll in
+            var group = LedgerBench.group(["r1": 0, "r3": UInt64(poll.lag)], leader: "r1")
+            group.stored = UInt64(poll.stored)
+            return bench.look([group])?.first?.bytes
+        }
+        #expect(reported == [300, 400, 1_000])
+    }
+
     /// An earlier adapter may mean by null that it does not know how far a member is.
     @Test(arguments: [true, false]) func theLeaderSaysWhichFollowersAreNotInSync(relays: Bool) throws {
         var bench = LedgerBench()

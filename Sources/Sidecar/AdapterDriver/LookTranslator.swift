@@ -112,6 +112,7 @@ extension Look.Group {
         (requires, failed, written) = (group.requires, group.failed, group.written)
         (hasLeftover, isVolatile) = (group.hasLeftover, group.isVolatile)
         copyStopsWrites = group.copyStopsWrites
+        stored = group.stored
         (limits, reserves) = (group.limits.isEmpty ? nil : group.limits, group.reserves)
     }
 }

@@ -42,6 +42,8 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         package var isVolatile: Bool?
         /// True if it takes no writes while a further replica catches up.
         package var copyStopsWrites: Bool?
+        /// The size of the replica on this node while it is behind, in bytes.
+        package var stored: UInt64?
         /// The names of the limits that its replicas count against, sorted.
         package var limits: [String] = []
         /// What a replica takes of a node's limit even while it is smaller, in bytes.
@@ -76,7 +78,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
 
         private enum CodingKeys: String, CodingKey, CaseIterable {
             case key, partition, wants, leader, prefers, bytes, becomes, votes, members, needs, requires, failed, order
-            case written, traffic, leftover, volatile, limits, reserves, copyStopsWrites
+            case written, traffic, leftover, volatile, limits, reserves, copyStopsWrites, stored
         }
 
         /// Decodes a group; keys that it does not have are refused.
@@ -103,6 +105,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
             copyStopsWrites = try container.decodeIfPresent(Bool.self, forKey: .copyStopsWrites)
             limits = try container.decodeSetIfPresent(forKey: .limits) ?? []
             reserves = try container.decodeNumberIfPresent(forKey: .reserves)
+            stored = try container.decodeNumberIfPresent(forKey: .stored)
         }
     }
 

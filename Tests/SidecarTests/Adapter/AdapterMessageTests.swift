@@ -36,7 +36,7 @@ import Testing
             (
                 group(#""key":["a"],"members":{"r1":0},"want":3"#),
                 "groups[0]: unknown key \"want\"; expected only becomes, bytes, copyStopsWrites, failed, key, leader, leftover, limits, "
-                    + "members, needs, order, partition, prefers, requires, reserves, traffic, volatile, votes, wants, written"
+                    + "members, needs, order, partition, prefers, requires, reserves, stored, traffic, volatile, votes, wants, written"
             ),
         ]
         for (text, expected) in cases { #expect(problem(text) == expected) }

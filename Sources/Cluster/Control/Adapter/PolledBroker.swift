@@ -440,7 +440,7 @@ struct PolledBroker: Codable {
             group.leader == own.name
             ? Self.configuration(of: group, after: former.configuration, isVoid: isVoid, heard: heard, clock: clock)
             : nil
-        // Only the lag tells how much of a copy is complete.
+        // Usually only the lag tells how much of a copy is complete.
         entry.farthest = own.lag == 0 ? 0 : max(entry.farthest, own.lag ?? 0)
         entry.report = report(on: group, own, entry, of: look)
     }
@@ -464,10 +464,10 @@ struct PolledBroker: Codable {
     private func report(on group: Look.Group, _ own: Look.Member, _ entry: Entry, of look: Look) -> ReplicaReport {
         let voters = group.members.compactMap { names[$0.name] }
         let leader = group.leader.flatMap { group.member($0) }.flatMap { names[$0.name] }
-        let copied = own.lag.map { lag in
-            lag == 0
-                ? group.bytes
-                : entry.farthest.dividingFullWidth(group.bytes.multipliedFullWidth(by: entry.farthest - lag)).quotient
+        let copied = own.lag.map { lag -> UInt64 in
+            guard lag > 0 else { return group.bytes }
+            if let stored = group.stored { return min(stored, group.bytes) }
+            return entry.farthest.dividingFullWidth(group.bytes.multipliedFullWidth(by: entry.farthest - lag)).quotient
         }
         var report = ReplicaReport(
             partition: group.partition,

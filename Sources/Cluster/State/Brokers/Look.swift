@@ -39,6 +39,8 @@ package struct Look: Hashable, Codable, Sendable {
         package var isVolatile: Bool?
         /// True if it takes no writes while a further replica catches up.
         package var copyStopsWrites: Bool?
+        /// The size of the replica on this node while it is behind; nil if only its lag tells how far it is.
+        package var stored: UInt64?
         /// The names of the limits that its replicas count against; nil if there are none.
         package var limits: [String]?
         /// What a replica takes of a node's limit even while it is smaller, in bytes.
