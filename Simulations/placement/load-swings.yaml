@@ -5,7 +5,7 @@
 format: 1
 name: load-swings
 about: A load that swings over the day moves little.
-seeds: {count: 1, first: 1}
+seeds: [1, 31]
 run: {until: 12000s, warmup: 4800s}
 nodes:
   count: 3

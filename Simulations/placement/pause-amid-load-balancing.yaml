@@ -4,7 +4,7 @@
 format: 1
 name: pause-amid-load-balancing
 about: Rebalancing by load settles after a pause.
-seeds: [8002967]
+seeds: [8002967, 1322416146]
 run: {until: 243s, quiet: 108s}
 nodes:
   count: 3

@@ -80,7 +80,7 @@ struct DriftBenchmark {
             policy.purposes = due.purposes
             let plan = try Planner(policy: policy).plan(nodes: cluster.nodes, partitions: cluster.partitions)
             guard plan.bytesMoved > 0 || due == .leaders || !trigger.isPausing(at: now) else { continue }
-            if !plan.moves.isEmpty { trigger.notePlan(hasCopies: plan.bytesMoved > 0, at: now) }
+            if !plan.moves.isEmpty { trigger.notePlan(settlesLeaders: true, at: now) }
             leaderChanges += plan.moves.count { $0.leaderAfter != $0.leaderBefore }
             bytesMoved += plan.bytesMoved
             cluster.partitions = plan.assignment

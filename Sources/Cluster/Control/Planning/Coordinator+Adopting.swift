@@ -103,7 +103,11 @@ extension Coordinator {
         let copying = adopted.lazy.map(\.move).filter { $0.isBalance && !$0.add.isEmpty }
         if basis.isByLoad, !copying.isEmpty { loadTrigger.noteCopies(Array(copying), at: situation.now) }
         if basis.permissions.due >= .copies, adopted.contains(where: \.move.isBalance) {
-            loadTrigger.notePlan(hasCopies: !copying.isEmpty, at: situation.now)
+            // Its leaders suit the load only if that is known, and if all its copies are made.
+            let isComplete =
+                !leavesOut && basis.partitions.contains { $0.load != nil }
+                && !PlanningMutant.leadsAgainAfterCopies.isActive
+            loadTrigger.notePlan(settlesLeaders: copying.isEmpty || isComplete, at: situation.now)
         }
         target.refused = refused
         // The planner's bound includes the moves that are left out.

@@ -62,8 +62,8 @@ package struct LoadTrigger: Codable {
     /// The copies of the last plan, and of those in the six hours before it.
     var recentCopies: [Move] { rounds.flatMap(\.moves) }
 
-    /// A plan rebalances the load. After copies, the leaders may be rebalanced again soon.
-    package mutating func notePlan(hasCopies: Bool, at now: Instant) { ledAt = hasCopies ? nil : now }
+    /// A plan rebalances the load. Unless it settles the leaders, too, they may be rebalanced again soon.
+    package mutating func notePlan(settlesLeaders: Bool, at now: Instant) { ledAt = settlesLeaders ? now : nil }
 
     /// Whether the leaders were rebalanced so lately that only noise would call for others.
     package func isPausing(at now: Instant) -> Bool {

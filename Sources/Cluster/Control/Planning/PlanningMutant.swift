@@ -162,4 +162,6 @@ enum PlanningMutant: String, Mutant {
     case replansShrink = "replans-shrink"
     /// A refusal counts against its target before a pause of another member could have been noticed.
     case blamesTargetsForPauses = "blames-targets-for-pauses"
+    /// Noise moves the leaders again soon after a plan with copies has rebalanced them.
+    case leadsAgainAfterCopies = "leads-again-after-copies"
 }
