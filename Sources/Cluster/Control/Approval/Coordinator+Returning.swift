@@ -29,8 +29,9 @@ extension Coordinator {
         let failbacks = situation.directives.failbacks
         guard !failbacks.isEmpty, !isOnlyWatching else { return planned }
         var plan = planned
+        let owed = Set(failbacks.flatMap { $0.failback?.marks ?? [] })
         // Leaders are uneven only until they are back.
-        if !PlanningMutant.balancesBeforeFailback.isActive {
+        if !owed.isEmpty, !PlanningMutant.balancesBeforeFailback.isActive {
             plan.moves.removeAll { $0.class == .leader && $0.isBalance }
         }
         // A failback outlasts a cancellation of all moves.
@@ -38,7 +39,6 @@ extension Coordinator {
             return plan
         }
         let (moving, active) = (Set(plan.moves.map(\.partition)), target.active)
-        let owed = Set(failbacks.flatMap { $0.failback?.marks ?? [] })
         for name in basis.permissions.returnedNodes {
             let own = failbacks.filter { $0.failback?.node == name }
             // Two nodes that went at the same moment may both have led a partition. The first by name gets it back.

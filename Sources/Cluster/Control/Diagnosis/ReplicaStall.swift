@@ -17,8 +17,8 @@ struct ReplicaStall: Equatable, Codable {
         isReached = replica.condition.isReached
         (since, bytes, totalBytes) = (now, report.bytes, report.totalBytes)
         guard let former, former.isReached == isReached else { return }
-        // Its lag also falls when retention shortens the leader's log.
-        let hasGained = isReached && bytes > former.bytes && totalBytes >= former.totalBytes
+        // When retention shortens the leader's log, the lag falls, and the replica may seem as large as the leader's.
+        let hasGained = isReached && bytes > former.bytes && bytes < totalBytes && totalBytes >= former.totalBytes
         if !hasGained || DiagnosisMutant.rebuildsSlowReplicas.isActive { since = former.since }
     }
 
@@ -37,14 +37,15 @@ extension Diagnoser {
     /// Times the followers that make no progress, and gives up those whose delay is over.
     func noteStalls(in partition: inout Diagnosis, _ row: ReplicaTable.Row, after former: Diagnosis?) {
         // Without a leader, no follower could make progress.
-        guard partition.voters.contains(where: { $0.condition != .inSync }), partition.isLed,
+        guard partition.voters.contains(where: { $0.condition != .inSync }), let leader = partition.group.leader,
+            !self[leader].presence.isAway,
             !DiagnosisMutant.judgesOnlyNodes.isActive
         else { return }
         let standing = partition.standing
         for (place, replica) in partition.voters.enumerated() where mayStall(replica, in: partition, standing) {
             let earlier = former?.stall(of: replica.id)
             guard let report = row.holder(replica.id)?.report else { continue }
-            guard replica.condition != .unknown, self[replica.id].standing.state == .serving else {
+            guard partition.isLed, replica.condition != .unknown, self[replica.id].standing.state == .serving else {
                 // A failed poll or a suspicion says nothing about the replica.
                 if let earlier { partition.stalls.append(earlier) }
                 continue
@@ -78,20 +79,20 @@ extension Diagnoser {
 extension Situation {
     /// One hold for each node with stalled replicas.
     var stalls: [Hold] {
-        var found: [MemberID: (partitions: [String], until: Instant?)] = [:]
+        var found: [MemberID: (partitions: NameList, until: Instant?)] = [:]
         for partition in diagnoses.withStalls {
             for stall in partition.stalls where stall.shownAt(configuration) <= now {
                 let failsAt = stall.failsAt(configuration)
                 let isRebuilt =
                     failsAt > now && act != .never && partition.replicationFactor > 0 && partition.standing.canDecide
                 let until = Instant.earlier(found[stall.member]?.until, isRebuilt ? failsAt : nil)
-                found[stall.member, default: ([], nil)].partitions.append(partition.id.description)
+                found[stall.member, default: (NameList([]), nil)].partitions.append(partition.id.description)
                 found[stall.member]?.until = until
             }
         }
         guard !found.isEmpty else { return [] }
         return roster.entries.compactMap { entry in
-            found[entry.id].map { .stalled(name: entry.name, partitions: NameList($0.partitions), until: $0.until) }
+            found[entry.id].map { .stalled(name: entry.name, partitions: $0.partitions, until: $0.until) }
         }
     }
 }

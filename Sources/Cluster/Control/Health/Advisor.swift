@@ -190,7 +190,9 @@ private struct Advisor {
     private func restart(of node: String) -> Remedy {
         Remedy(
             HoldCode.replicaStalled.rawValue,
-            .manual("check the broker's log on \(node), fix the cause, and restart the broker on \(node)"), on: node)
+            .manual(
+                "if this lasts, fix the cause in the broker's log, and restart the broker on \(node) once 'muster ok-to-stop' allows it"
+            ), on: node)
     }
 
     /// The next step to forget a dead member without replicas. A voter is replaced first, or it would still be missed.

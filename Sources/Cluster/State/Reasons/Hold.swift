@@ -165,7 +165,7 @@ enum Hold: Hashable, Codable {
         case .stalled(let name, let partitions, let until):
             return HoldCode.replicaStalled.reason(
                 "replication of \(partitions.text) to \(name) has stalled, although that broker is running"
-                    + (until == nil ? "" : "; Muster tries a rebuild after the recovery delay"))
+                    + (until == nil ? "" : "; after the recovery delay, Muster looks for a node to rebuild it on"))
         case .arriving(let name, let example):
             return HoldCode.replicasArriving.reason(
                 "the broker keeps creating new replicas on \(name), such as \(example), so the drain may not end")

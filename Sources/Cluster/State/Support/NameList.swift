@@ -15,6 +15,12 @@ struct NameList: Hashable, Codable {
         count = all.count
     }
 
+    /// Counts another name, which is only made if it is one of the first.
+    mutating func append(_ name: @autoclosure () -> String) {
+        if names.count < NameList.mostNames { names.append(name()) }
+        count += 1
+    }
+
     /// `n1, n3 and 4 more`.
     var text: String {
         names.joined(separator: ", ") + (count > names.count ? " and \(count - names.count) more" : "")
