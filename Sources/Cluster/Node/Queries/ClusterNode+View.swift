@@ -74,13 +74,13 @@ extension ClusterNode {
         return missed.filter { replication.state.partitions.contacts.contact(of: $0, by: evidence) == .reached }
     }
 
-    /// A plan may refuse groups that are whole again, or deleted. The next one waits until all has settled.
+    /// A plan may refuse groups that are whole again, deleted, or still being created. The next one waits until all has settled.
     private func dropOutdatedRefusals(in view: inout ClusterView) {
         guard let refused = view.plan?.refused, !NodeMutant.showsOutdatedRefusals.isActive else { return }
         let current = refused.filter { refusal in
             guard refusal.code == .groupWithoutMajority else { return true }
             guard let standing = view.partition(refusal.partition)?.standing else { return false }
-            return !standing.takesWrites || standing.isUnderReplicated
+            return standing.phase == .established && (!standing.takesWrites || standing.isUnderReplicated)
         }
         view.plan?.refused = current
     }
