@@ -140,7 +140,7 @@ extension ClusterFault.OfNodes {
     fileprivate func text(about nodes: String) -> String {
         switch self {
         case .brokerSilent:
-            "the broker on \(nodes) is not responding to polls: start it, or run 'muster status' there"
+            "the broker on \(nodes) is not responding to polls: check its log and disk space and start it, or run 'muster status' there"
         case .reportAwaited:
             "the agent of \(nodes) has restarted, and its broker has not reported yet: wait, or run 'muster status' there"
         case .brokerUnreached:

@@ -43,10 +43,10 @@ extension ClusterNode {
         if !election.settings.entries.isEmpty { view.warnings = settingsWarnings(view.members) }
         let lingering = lingeringNodes(members, parts: parts)
         view.warnings += ruleWarnings(members, parts: parts) + lingering.map(\.warning) + paceWarnings(view)
+        let recovery = polledBroker?.isAnswering == true ? polledBroker?.recovery ?? [] : []
         // Removing a node may delete what a recovery would save.
-        if polledBroker?.isAnswering == true {
-            view.recovery = (polledBroker?.recovery ?? []) + lingering.map(\.removal)
-        }
+        let needed = recovery.flatMap(\.lost)
+        view.recovery = recovery + lingering.map(\.removal).filter { !$0.lost.contains(where: needed.contains) }
         view.warnings += [VoterStanding(view).warning, rivalryWarning].compactMap(\.self)
         (view.nextVoters, view.resizes) = (nextVoters, resizeViews(view.partitions, at: now))
         view.roll = rollView(plan: view.plan, at: now)

@@ -79,7 +79,7 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
                 + "replace the disk, or free up space if it is full, and restart the broker"
         case .unseen: "the agent of \(node) cannot see \(text): run 'muster agent --check' there"
         case .watchedGroup:
-            "the broker on \(node) reports too few members in sync in \(text): start the missing brokers"
+            "the broker on \(node) reports too few members in sync in \(text): if that lasts, check the brokers of its members"
         case .watchedGroupShort:
             "a member is missing in \(text), which Muster does not repair: restart its broker, or replace the member"
         case .watchedGroupBehind: "a member is catching up in \(text)"
