@@ -10,8 +10,8 @@ from row import Row
 from trial import Trial
 
 Remedy = dict[str, Any]
-# Seconds in which a fault must show, a remedy must disappear once it was followed, and the cluster must be healthy.
-NOTICE, EFFECT, RECOVERY = 120, 90, 420
+# Seconds in which a fault must show, a remedy must disappear once it was followed, and the cluster must be healthy after a step.
+NOTICE, EFFECT, RECOVERY = 120, 90, 240
 # The same advice may be due again, for example for a second new node. More often is a loop.
 REPEATS = 3
 
@@ -42,6 +42,7 @@ class Recovery:
             remedies = self.remedies()
             if remedy := next(filter(self.applies, remedies), None):
                 self.follow(remedy)
+                deadline = trial.now() + RECOVERY
             if remedies or not trial.is_healthy():
                 last_problem = trial.now()
         if trial.victim and not self.is_victim_named:
@@ -55,6 +56,9 @@ class Recovery:
         if re.sub(r"\d+s", "", status["headline"]) != re.sub(r"\d+s", "", self.headline):
             self.trial.tell(status["headline"])
         self.headline = status["headline"]
+        # An adapter whose polls fail has its advice in its error.
+        if (broker := status.get("broker", {})).get("isTroubled") and (problem := broker.get("lastProblem")):
+            remedies.append({"rule": "a failed poll", "text": problem, "condition": "none"})
         texts = [each["text"] for each in remedies] + [self.headline] * (not self.headline.startswith("healthy:"))
         self.is_victim_named |= any(re.search(rf"\b{self.trial.victim}\b", text) for text in texts)
         return remedies

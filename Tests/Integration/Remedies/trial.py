@@ -1,5 +1,6 @@
 """A small cluster with agents and applications, for one fault."""
 import copy
+import shutil
 import signal
 from collections.abc import Iterator
 from pathlib import Path
@@ -59,6 +60,7 @@ class Trial(Cluster):
                 self.end(part, node, signal.SIGKILL)
         for node in nodes:
             self.network.wipe(node)
+            shutil.rmtree(self.network.state(node), ignore_errors=True)
         self.lost += nodes
 
     def restart(self, node: str) -> None:
