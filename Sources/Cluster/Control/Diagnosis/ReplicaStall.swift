@@ -82,6 +82,7 @@ extension Situation {
         var found: [MemberID: (partitions: NameList, until: Instant?)] = [:]
         for partition in diagnoses.withStalls {
             for stall in partition.stalls where stall.shownAt(configuration) <= now {
+                guard roster.standing(of: stall.member).state == .serving else { continue }
                 let failsAt = stall.failsAt(configuration)
                 let isRebuilt =
                     failsAt > now && act != .never && partition.replicationFactor > 0 && partition.standing.canDecide
