@@ -355,6 +355,8 @@ struct SimulatedBrokers {
             up: names.indices.map { reach($0, $0) }, permitted: permitted,
             open: openSince.indices.map { node in
                 guard let since = openSince[node], !isPassedOver[node], permitted[node] else { return false }
+                // These brokers replace a dead replica only with one on another node.
+                if model.kind != .rabbitmq, before.replica(at: node)?.isStopped == true { return false }
                 return since == 0 || since + SimulatedBrokers.notice <= changeBegan
             })
         (rules.seen, rules.addsBeforeItDrops) = (basis?.seen, model.kind == .nats)
