@@ -226,7 +226,7 @@ class Director:
         node, queue = self.chance.choice(followers)
         cluster.fault("kill", "replica", node).group = name = title(queue)
         self.broker.stop_replica(node, queue)
-        if not cluster.wait(lambda: (name, f"{node} is not in sync") in judge.troubles(self.history.looks[-1], self.history), 60):
+        if not cluster.wait(lambda: (name, f"{node} is not in sync") in judge.troubles(self.history.looks[-1], self.history), 120):
             raise Failure(f"the replica of {name} on {node} has not stopped")
 
     def await_rebuild(self, fault: Fault) -> None:

@@ -107,7 +107,7 @@ class Judge:
         self.habits = history.habits
         self.times = [look.time for look in history.looks]
         self.route_seconds = self.habits.failover + self.habits.two_looks
-        # A small disk is a fault from when it is full. What has filled it is judged by itself. A dead follower excuses nothing.
+        # A small disk is a fault from when it is full. What has filled it is judged by itself. So is a dead replica.
         self.faults = [fault for fault in history.faults if fault.kind != "small" and not fault.group] + [
             replace(fault, kind="fill", begin=full.time - 1)
             for fault in history.faults if fault.kind == "small" and (full := self.first_full(fault))]
@@ -121,6 +121,11 @@ class Judge:
 
     def first_full(self, fault: Fault) -> Look | None:
         return next((look for look in self.looks(fault.begin, fault.end) if fault.nodes[0] in look.full + look.alarms), None)
+
+    def noticed(self, fault: Fault, name: str) -> float:
+        """When the broker first reported a dead replica as out of sync."""
+        looks = [look for look in self.looks(fault.begin, fault.end) if name in look.groups]
+        return next((look.time for look in looks if fault.nodes[0] not in look.groups[name].in_sync), fault.begin)
 
     def gaps(self, name: str) -> list[tuple[float, float]]:
         """The times between a group's acknowledgements."""
@@ -219,6 +224,9 @@ class Judge:
 
     def is_crippled(self, name: str, time: float) -> bool:
         """Whether faults keep a group from working, however well Muster does."""
+        # Kafka's writes wait for a dead follower until it has left the ISR.
+        if any(fault.group == name and fault.begin <= time <= self.noticed(fault, name) for fault in self.history.faults):
+            return True
         faults = self.recent_faults(time)
         hit = {node for fault in faults if fault.hits_broker for node in fault.nodes}
         for fault in faults:
@@ -358,7 +366,7 @@ class Judge:
         for fault, name in [(fault, fault.group) for fault in self.history.faults if fault.group]:
             node = fault.nodes[0]
             others = [each.end for each in self.faults if each.kind != "starve" and fault.begin < each.end < fault.end]
-            since = max([fault.begin, *others])
+            since = max([self.noticed(fault, name), *others])
             is_short = all(len(view.in_sync) < view.wants for view in self.views(name, since + REBUILD, fault.end))
             if is_short and fault.end - since > REBUILD and starved_seconds(self.history, since, fault.end) <= MOST_STARVED * REBUILD:
                 yield Breach(ENDS, fault.end, name, f"its dead replica on {node} is not rebuilt after {REBUILD} s")

@@ -435,11 +435,13 @@ class DeadReplicas(Day):
         self.fault("stop", "broker", "n4", 25, 50)
         self.expect()
 
-    def test_it_excuses_no_outage(self):
+    def test_it_excuses_an_outage_only_until_the_broker_notices_it(self):
         self.kill(139)
         self.expect()
         self.outage(25, 45)
         self.expect((HARM, 25, "orders"))
+        self.group(20, 45, in_sync=WHOLE.members)
+        self.expect()
 
     def test_its_round_follows_the_drawn_ones(self):
         rounds = plan.draw(7, 5)
