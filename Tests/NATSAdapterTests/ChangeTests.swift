@@ -63,17 +63,19 @@ import Testing
                 + [Self.move + #" {"server":"\#(going)","tags":["node:n4"]}"#])
     }
 
-    @Test(arguments: ["2.10.25", "2.11.0"])
-    func aMoveIsRefusedIfItsTargetDiesDuringTheElection(version: String) {
+    @Test(arguments: ["2.10.25", "2.11.0"], [false, true])
+    func aMoveIsRefusedIfItsTargetFailsDuringTheElection(version: String, isFull: Bool) {
         let (info, stepDown) = ("$JS.API.STREAM.INFO.s", "$JS.API.STREAM.LEADER.STEPDOWN.s")
         host.greeting["version"] = version
         host.reports = [report("n4")]
         host.answers = [info: [["cluster": ["leader": "n1"]]], stepDown: [[:]], Self.move: [[:]]]
         host.onRequest = { [unowned host] in
-            if $0 == stepDown { (host.answers[info], host.reports) = ([["cluster": ["leader": "n2"]]], []) }
+            guard $0 == stepDown else { return }
+            host.answers[info] = [["cluster": ["leader": "n2"]]]
+            host.reports = isFull ? [report("n4", data: ["disabled": true])] : []
         }
         let answer = change(["add": "n4"], now: ["n1", "n2", "n3"], to: ["n2", "n3", "n4"], ["leader": "n2"])
-        #expect(answer == #"{"refused":"n4 is not responding to n1"}"#)
+        #expect(answer == encode(["refused": isFull ? "JetStream is disabled on n4" : "n4 is not responding to n1"]))
         #expect(!host.orders.contains { $0.hasPrefix(Self.move) })
     }
 
@@ -85,6 +87,11 @@ import Testing
         #expect(
             change(["add": "n4"], now: ["n1", "n2", "n3"], to: ["n1", "n2", "n4"], ["replacedIsDead": true]) == "{}")
         #expect(host.orders.map { $0.hasPrefix(Self.move) } == [false, true])
+    }
+
+    @Test func aRebuildInPlaceIsRefusedWithAdvice() {
+        let members = ["n1", "n2", "n3"]
+        #expect(change(["drop": "n3"], now: members, to: members).contains("restart n3") && host.orders.isEmpty)
     }
 
     @Test func aServersBareNameServesAsItsTag() {

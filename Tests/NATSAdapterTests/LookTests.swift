@@ -189,7 +189,7 @@ import Testing
 
     @Test(arguments: [(false, "null"), (true, "7")])
     func aNewMemberIsNotReachedIfItsServerCreatesNoReplicaWithinAMinute(creates: Bool, lag: String) {
-        let cluster = raft("n1", [peer("n2", current: false, active: 0)])
+        let cluster = raft("n1", [peer("n2", current: false, active: creates ? 1000 : 0)])
         host.reports = [
             report("n1", [stream(cluster, wants: 1)]), report("n2", creates ? [stream(raft("n1"), end: 0)] : []),
         ]
@@ -237,7 +237,7 @@ import Testing
         host.reports = [report("n1", data: ["disabled": true]), report("n2")]
         #expect(host.look().json("drained") == "true")
         host.reports[1] = report("n2", [stream(raft("n2", [peer("n1")]))])
-        #expect(host.look().json("failed") == #""JetStream is disabled on n1, which has replicas""#)
+        #expect(host.look().json("failed")?.contains("JetStream is disabled on n1, which has replicas") == true)
     }
 
     @Test func aMemberOfTheMetaGroupWithoutJetStreamHasAnAlarm() {

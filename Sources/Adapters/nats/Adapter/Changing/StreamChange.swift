@@ -37,6 +37,10 @@ struct StreamChange {
         guard becomes.allSatisfy(goal.contains) else { return .over(try cancel()) }
         let going = present.filter { !goal.contains($0) }
         guard let first = going.first else {
+            // NATS removes a member only if another server replaces it.
+            if let name = request["next"]["drop"].text {
+                return .over(.refused("NATS cannot rebuild a replica in place: \(Advice.restart(name))"))
+            }
             return .over(.refused("a stream's replica count is set by num_replicas"))
         }
         guard let coming = goal.first(where: { !present.contains($0) }) else {
@@ -54,17 +58,21 @@ struct StreamChange {
         let system = try batch.system()
         // NATS takes a target that has just died, and drops the old replica once a majority of the new set is current.
         guard let target = try batch.report(of: coming) else { return .over(silence(of: coming, system)) }
-        guard target.hasJetStream else { return .over(.refused("JetStream is disabled on \(coming)")) }
-        // Otherwise NATS would choose any server that has this tag by mistake.
-        guard !target.lacksNodeTag else { return .over(.refused("\(coming) lacks the tag \(target.nodeTag)")) }
-        // The agent that acts is beside a member. NATS would move the whole stream to the cluster that has the tag.
-        if let home = system.greeting.cluster, target.cluster != home {
-            return .over(.refused("\(coming) is not in the stream's cluster \(home)"))
-        }
+        if let refusal = refusal(of: target, system) { return .over(refusal) }
         guard !system.greeting.resetsLogsAfterMoves else { return try renewSnapshot(beforeMoveFrom: going, to: target) }
         guard let heir = try heir(of: going) else { return .over(try move(from: going, to: target)) }
         let election = Election(key, wish: ["placement": ["preferred": .text(heir)]]) { leader, _ in leader != going }
         return .electing(election) { _ throws(Failure) in try moveAfterElection(from: going, to: target) }
+    }
+
+    /// Why a server that responds cannot be the target of a move; nil if it can.
+    private func refusal(of target: ServerReport, _ system: Connection) -> Outcome? {
+        guard target.hasJetStream else { return .refused("JetStream is disabled on \(target.name)") }
+        // Otherwise NATS would choose any server that has this tag by mistake.
+        guard !target.lacksNodeTag else { return .refused("\(target.name) lacks the tag \(target.nodeTag)") }
+        // The agent that acts is beside a member. NATS would move the whole stream to the cluster that has the tag.
+        guard let home = system.greeting.cluster, target.cluster != home else { return nil }
+        return .refused("\(target.name) is not in the stream's cluster \(home)")
     }
 
     /// The member that takes the lead before a leader is replaced; nil if NATS may elect any. A second election would
@@ -82,10 +90,12 @@ struct StreamChange {
         return goal.first { present.contains($0) && group.isInSync($0) }
     }
 
-    /// The target may have died during the election.
+    /// The target may have died, or run out of disk space, during the election.
     private func moveAfterElection(from going: String, to target: ServerReport) throws(Failure) -> Outcome {
-        guard try batch.report(of: target.name) != nil else { return silence(of: target.name, try batch.system()) }
-        return try move(from: going, to: target)
+        let system = try batch.system()
+        guard let latest = try batch.report(of: target.name) else { return silence(of: target.name, system) }
+        if let refusal = refusal(of: latest, system) { return refusal }
+        return try move(from: going, to: latest)
     }
 
     private func move(from going: String, to target: ServerReport) throws(Failure) -> Outcome {
@@ -168,9 +178,7 @@ struct StreamChange {
     /// Stops the move that the agent has seen. NATS removes the new replica.
     private func cancel() throws(Failure) -> Outcome {
         let system = try batch.system()
-        guard let stream = try batch.stream(key),
-            stream.becomes != nil || stream.group.members.count > stream.wants
-        else { return .begun }
+        guard let stream = try batch.stream(key), stream.isMoving else { return .begun }
         let members = stream.group.members.keys.sorted()
         guard members.allSatisfy(present.contains) else {
             return .refused("its replicas are on \(members.joined(separator: ", ")) now")

@@ -5,7 +5,17 @@ enum Advice {
 
     static let checkAccount = "its usage is unknown because the account is not responding; try: nats account info"
 
-    static func remove(server: String) -> String { "nats server cluster peer-remove \(server) # in the system account" }
+    /// Without `--force` the tool needs a terminal.
+    static func remove(server: String) -> String {
+        "nats server cluster peer-remove \(server) --force # in the system account"
+    }
+
+    static func rescueMetaGroup(quorum: Int) -> String {
+        #"nats request '$JS.API.META.RESCUE' '{"quorum_needed":\#(quorum)}' # in the system account"#
+    }
+
+    /// What to do about a replica that has stopped.
+    static func restart(_ server: String) -> String { "restart \(server) after fixing any write error in its log" }
 
     /// What to do if a copy does not fit into an account's quota.
     ///

@@ -4,13 +4,9 @@
 struct Arrivals {
     /// How long a leader may take to hear from a new member.
     private static let patience = Duration.seconds(10)
-    /// How long a server may take to create its replica.
-    private static let longestCreation = Duration.seconds(60)
 
     /// The members of each stream, and when they were first seen in it; nil for those that it began with.
     private var members: [GroupKey: [String: Duration?]] = [:]
-    /// Since when members have been shown as behind although their servers list no replica.
-    private var missingSince: [GroupKey: [String: Duration]] = [:]
 
     /// Shows a new member as behind, and not as unreached, if its server answers.
     mutating func mark(_ streams: inout [GroupKey: StreamGroup], by census: Census, at now: Duration) {
@@ -27,20 +23,6 @@ struct Arrivals {
                 }
             }
             members[key] = arrivals
-        }
-        markMissing(in: &streams, by: census, at: now)
-    }
-
-    /// Shows a member as unreached if its server has not created the replica in time.
-    private mutating func markMissing(in streams: inout [GroupKey: StreamGroup], by census: Census, at now: Duration) {
-        let former = missingSince
-        missingSince = [:]
-        for (key, stream) in streams {
-            for (name, lag) in stream.group.members where lag ?? 0 > 0 && census.reports[name]?.streams[key] == nil {
-                let since = former[key]?[name] ?? now
-                missingSince[key, default: [:]][name] = since
-                if now - since >= Self.longestCreation { streams[key]?.group.members.updateValue(nil, forKey: name) }
-            }
         }
     }
 }

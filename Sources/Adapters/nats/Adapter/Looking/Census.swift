@@ -30,6 +30,8 @@ struct Census {
 
     /// By the server's name.
     private(set) var reports: [String: ServerReport] = [:]
+    /// The servers that have sent any response, even without JetStream or the details.
+    private(set) var respondents: Set<String> = []
     /// The bytes of all answers.
     private(set) var size = 0
     /// The servers of the clusters that have no agent. They are not asked for their streams.
@@ -86,6 +88,7 @@ struct Census {
                 throw Failure("the servers sent more than \(Self.mostAnswers) responses, or more than 1 GiB")
             }
             guard let report = ServerReport(answer) else { continue }
+            respondents.insert(report.name)
             if report.name == connection.name {
                 hasOwnAnswer = true
                 if report.hasJetStream, report.meta == nil, report.cluster == nil { awaited = servers ?? [] }
@@ -116,12 +119,6 @@ struct Census {
 
     /// The reports in the order of the servers' names.
     var ordered: [ServerReport] { reports.values.sorted { $0.name < $1.name } }
-
-    /// The leader of the meta group, if all servers name the same one.
-    var metaLeader: String? {
-        let leader = ordered.first?.meta?.leader
-        return reports.values.allSatisfy { $0.meta?.leader == leader } ? leader : nil
-    }
 
     /// The replicas of a stream on the servers that have answered.
     func copies(of key: GroupKey) -> [ServerReport.Stream] { reports.values.compactMap { $0.streams[key] } }

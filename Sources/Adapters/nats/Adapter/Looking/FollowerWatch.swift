@@ -36,9 +36,7 @@ struct FollowerWatch {
     }
 
     /// Shows the stalled followers of watched groups as out of sync.
-    ///
-    /// - Returns: whether a member lags that was not known to. A later sample may find it in sync.
-    mutating func mark(_ sample: inout Sample, names: inout ServerNames) -> Bool {
+    mutating func mark(_ sample: inout Sample, names: inout ServerNames) {
         for (key, stream) in sample.streams where stream.group.leader != nil && ends[key] == nil {
             ends[key] = stream.end
         }
@@ -46,8 +44,13 @@ struct FollowerWatch {
         let census = sample.census
         sample.updateWatched { stalled[$0.consumer] = mark(&$0, by: census, names: &names) }
         lags = stalled
-        return sample.groups.contains { hasNewLag($1, key: $0) }
     }
+
+    /// Whether a later sample may find a group in a better state.
+    func maySettle(_ sample: Sample) -> Bool { sample.groups.contains { maySettle($1, key: $0, in: sample.census) } }
+
+    /// Whether the previous listing had a group.
+    func knows(_ key: GroupKey?) -> Bool { groups[key] != nil }
 
     /// Ends a listing with its last sample.
     mutating func end(with sample: Sample, names: inout ServerNames) {
@@ -77,7 +80,10 @@ struct FollowerWatch {
         var next = self
         if var watched = meta {
             _ = mark(&watched, by: census, names: &names)
-            guard !hasNewLag(watched.group, key: nil) else { return false }
+            // Only a listing tells for how long a member has been unheard.
+            guard !maySettle(watched.group, key: nil, in: census),
+                watched.group.unheard.allSatisfy(watched.group.isLost)
+            else { return false }
             next.lags?[nil] = Self.lags(in: watched, by: census, names: &names)
             next.groups[nil] = watched.group
             meta = watched
@@ -106,8 +112,21 @@ struct FollowerWatch {
         return latest.filter { name, lag in lags[key]?[name].map { !lag.showsProgress(since: $0) } ?? false }
     }
 
-    private func hasNewLag(_ group: Group, key: GroupKey?) -> Bool {
-        group.members.contains { name, lag in lag ?? 0 > 0 && groups[key]?.isInSync(name) ?? true }
+    /// Whether a group has changed for the worse since the previous listing, and no missing server explains that.
+    private func maySettle(_ group: Group, key: GroupKey?, in census: Census) -> Bool {
+        guard !group.isSettled else { return false }
+        let former = groups[key]
+        let running = group.members.keys.filter { census.reports[$0] != nil }
+        guard group.leader != nil else {
+            let couldTransfer = former.map { $0.leader.flatMap { census.reports[$0] } != nil } ?? true
+            return couldTransfer && running.count > group.members.count / 2
+        }
+        // A move can end a moment before its new replica is in sync.
+        guard let former, former.leader == group.leader, former.members.keys.allSatisfy({ group.members[$0] != nil })
+        else { return !running.allSatisfy(group.isInSync) }
+        // A consumer's new replica has little to copy.
+        let isQuick = { (name: String) in key?.consumer != nil && former.members[name] == nil }
+        return running.contains { !group.isInSync($0) && (former.isInSync($0) || isQuick($0)) }
     }
 
     private static func lags(in watched: WatchedGroup, by census: Census, names: inout ServerNames) -> [String: Lag]? {

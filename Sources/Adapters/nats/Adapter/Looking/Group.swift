@@ -3,6 +3,8 @@ struct Group {
     var leader: String?
     /// How far each member is behind; nil if it is not reached.
     var members: [String: UInt64?]
+    /// The members from which the leader has not heard since its election.
+    private(set) var unheard: [String] = []
 
     /// A group as one server sees it. Unless that server leads, nothing is known of any member.
     ///
@@ -17,6 +19,7 @@ struct Group {
         for peer in raft.peers {
             let name = names.name(of: peer)
             members.updateValue(leads && !peer.isSilent ? lag(name, peer) : nil, forKey: name)
+            if leads, !peer.hasJoined { unheard.append(name) }
         }
         members.updateValue(leads ? 0 : nil, forKey: server)
     }
@@ -30,6 +33,9 @@ struct Group {
     var reached: Int { members.values.count { $0 != nil } }
 
     func isInSync(_ name: String) -> Bool { members[name] == 0 }
+
+    /// Whether it has a leader, and all members are in sync.
+    var isSettled: Bool { members.values.allSatisfy { $0 == 0 } }
 
     /// Whether a name is that of a member that is not reached.
     func isLost(_ name: String) -> Bool { members[name] == .some(nil) }

@@ -12,6 +12,8 @@ struct Listing {
     let groups: JSONValue
     /// Elements of `watched`; nil if the consumers were not asked for.
     let consumers: [JSONValue]?
+    /// Whether a consumer has an unreached member on a server that responds.
+    let missesRunningServer: Bool
     /// The value of `limits`.
     let limits: JSONValue
 
@@ -31,7 +33,10 @@ struct Listing {
         self.streams = Set(streams.keys)
         size = census.size
         isLeaving = greeting.isLeaving
-        isWhole = streams.values.allSatisfy(\.isWhole)
+        isWhole = streams.values.allSatisfy(\.isWhole) && consumers?.allSatisfy(\.group.isSettled) != false
+        missesRunningServer = (consumers ?? []).contains { consumer in
+            consumer.group.members.contains { $0.value == nil && census.respondents.contains($0.key) }
+        }
         ownAccounts = Set(streams.lazy.filter { $0.value.group.members[greeting.name] != nil }.map(\.key.account))
         // Always in the same order: the agent reads only the groups that have changed.
         let ordered = streams.keys.sorted().compactMap { streams[$0]?.value(key: $0, contract: contract) }

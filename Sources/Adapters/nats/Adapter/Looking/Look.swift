@@ -20,7 +20,9 @@ struct Look {
     func value(contract: UInt64) throws(Failure) -> JSONValue {
         let isLeaving = connection.greeting.isLeaving
         guard own != nil || isLeaving || listing.ownAccounts.isEmpty else {
-            throw Failure("JetStream is disabled on \(connection.name), which has replicas")
+            throw Failure(
+                "JetStream is disabled on \(connection.name), which has replicas: free up or repair its disk, and restart \(connection.name)"
+            )
         }
         var fields: [(String, JSONValue)] = [
             ("node", .text(connection.name)),
@@ -30,7 +32,9 @@ struct Look {
         if contract >= 2 { fields += [("cancels", true), ("relays", true)] }
         if contract >= 3 { fields += rules }
         if contract >= 5 {
-            fields += [("showsAll", true), ("remedies", remedies), ("batch", .number(ChangeBatch.size))]
+            fields += [
+                ("showsAll", true), ("remedies", remedies.only(if: contract < 7)), ("batch", .number(ChangeBatch.size)),
+            ]
             fields.append(("limits", listing.limits))
         }
         if contract >= 6 {
@@ -38,13 +42,19 @@ struct Look {
             fields.append(("run", JSONValue.text(connection.greeting.id).only(if: !connection.greeting.id.isEmpty)))
             if connection.greeting.letsClientsChooseLeaders { fields.append(("takesOver", true)) }
         }
+        if contract >= 3, let meta {
+            let recovery = Recovery(
+                census: census, meta: meta, greeting: connection.greeting, isRemovalUnsafe: isRemovalUnsafe)
+            fields += [("forgetEach", recovery.forgetEach), ("recovery", recovery.value.only(if: contract >= 7))]
+        }
         return .object(fields)
     }
 
-    /// What an operator runs for a watched group whose server is gone for good.
+    /// What an operator runs for a watched group whose server is gone for good. Agents apply it to any unreached member.
     private var remedies: JSONValue {
-        .object([
-            (WatchedGroup.consumerKind, isRemovalUnsafe ? .absent : .text(Advice.remove(server: "{node}"))),
+        let isUnsafe = isRemovalUnsafe || listing.missesRunningServer
+        return .object([
+            (WatchedGroup.consumerKind, isUnsafe ? .absent : .text(Advice.remove(server: "{node}"))),
             (OfflineStreams.kind, .text(Advice.deleteStream)),
         ])
     }

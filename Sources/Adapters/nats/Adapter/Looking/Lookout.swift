@@ -9,7 +9,7 @@ struct Lookout {
     /// After this time a poll stops waiting for followers. The agent gives it 10 s.
     private static let longestWait = Duration.seconds(4)
     /// How long to wait before repeating a request whose answers may show only a passing state.
-    private static let repeatDelay = Duration.milliseconds(100)
+    static let repeatDelay = Duration.milliseconds(100)
 
     private let servers: Servers
     private var connection: Connection?
@@ -21,6 +21,7 @@ struct Lookout {
     /// Since when a move has only had to remove members that are not reached.
     private var waitingSince: [GroupKey: Duration] = [:]
     private var arrivals = Arrivals()
+    private var silences = SilenceWatch()
     private var gaps = GapWatch()
     private var followers = FollowerWatch()
     private var figures = Figures()
@@ -28,7 +29,6 @@ struct Lookout {
     private var limits = Limits()
     private var offline = OfflineStreams()
     private var metaMembers: [String] = []
-    private var metaLeader: String?
     private var consumerCount: UInt64?
     private var restsUntil = Duration.zero
 
@@ -95,11 +95,12 @@ struct Lookout {
         let (taken, own) = (now, connection.name)
         listing = nil
         noteMoves(in: connection.takeNotices())
-        let sample = try settledSample(through: connection, contract: contract, listsConsumers, isFresh: isFresh)
+        var sample = try settledSample(through: connection, contract: contract, listsConsumers, isFresh: isFresh)
         let census = sample.census
+        arrivals.mark(&sample.streams, by: census, at: taken)
+        silences.mark(&sample, at: taken)
         var streams = sample.streams
         leaving = leaving.filter { streams[$0.key] != nil }
-        arrivals.mark(&streams, by: census, at: taken)
         gaps.mark(&streams, by: census, at: taken)
         figures.update(&streams, by: census, isFresh: isFresh, at: taken)
         releaseStuckMoves(in: &streams)
@@ -109,7 +110,7 @@ struct Lookout {
         }
         let consumers = sample.consumers?.map { consumer in
             var consumer = consumer
-            consumer.needs = consumer.consumer.flatMap { quorums[$0] }
+            consumer.needs = consumer.consumer.flatMap { quorums[$0] } ?? consumer.needs
             return consumer
         }
         let limits =
@@ -123,7 +124,8 @@ struct Lookout {
         return (census, sample.meta, listing)
     }
 
-    /// Lists the groups, and lists them again for a moment while a follower may only be waiting for data in flight.
+    /// Lists the groups, and lists them again for a moment while one may only be waiting for data in flight, changing its
+    /// leader, or being created or deleted. Servers answer at different moments, so any of these can look like a loss.
     private mutating func settledSample(
         through connection: Connection, contract: UInt64, _ listsConsumers: Bool, isFresh: Bool
     ) throws(Failure) -> Sample {
@@ -132,6 +134,7 @@ struct Lookout {
         followers.begin(isFresh: isFresh, at: began)
         let patience = followers.hasPreviousPoll ? Self.patience.afterPoll : Self.patience.alone
         var (pause, deadline): (Duration, Duration?) = (Self.repeatDelay, nil)
+        var earlier: Sample?
         while true {
             let census = try ask(listsConsumers ? .consumers : .streams(), through: connection)
             var sample = Sample(
@@ -143,27 +146,22 @@ struct Lookout {
                         in: census, own: own, isForAll: contract >= 5, users: servers.users, names: &names) : nil)
             // However slow a listing is, a fresh poll needs a second one, or no server with a busy stream could stop.
             let end = deadline ?? max(min(now + patience, began + Self.longestWait), isFresh ? now + pause : now)
-            guard followers.mark(&sample, names: &names), now < end else {
+            followers.mark(&sample, names: &names)
+            // A stop relies on the latest sample alone.
+            if let earlier, !isFresh { sample.merge(earlier, isKnown: followers.knows) }
+            guard followers.maySettle(sample), now < end else {
                 followers.end(with: sample, names: &names)
                 self.followers = followers
                 return sample
             }
             servers.host.sleep(for: min(pause, max(.zero, end - now)))
-            (pause, deadline) = (pause * 2, end)
+            (pause, deadline, earlier) = (pause * 2, end, sample)
         }
     }
 
-    /// Servers answer at different moments, so a transfer of the meta group's leadership can look like a lost quorum. A
-    /// quick census that shows the end of a leadership is repeated.
     private mutating func ask(_ detail: Census.Detail, through connection: Connection) throws(Failure) -> Census {
         do {
-            let began = now
-            var census = try Census(detail, through: connection, agents: agents)
-            if let metaLeader, census.metaLeader != metaLeader, now - began < .seconds(2) {
-                servers.host.sleep(for: Self.repeatDelay)
-                census = try Census(detail, through: connection, agents: agents)
-            }
-            metaLeader = census.metaLeader
+            let census = try Census(detail, through: connection, agents: agents)
             names.meet(census.reports.keys)
             consumerCount = census.consumerCount
             return census

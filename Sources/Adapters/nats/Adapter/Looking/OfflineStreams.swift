@@ -30,11 +30,11 @@ struct OfflineStreams {
             let isKnown = whole?.lacksDetails == false
             var isComplete = isKnown
             for account in servers.users.accounts.keys.sorted() where isKnown {
-                guard let names = try? Self.streams(of: account, servers: servers) else {
+                guard let offline = try? offline(in: account, besides: listed, servers: servers) else {
                     isComplete = false
                     continue
                 }
-                keys = keys.filter { $0.account != account } + names.filter { !listed.contains($0) }
+                keys = keys.filter { $0.account != account } + offline
             }
             away = missing
             until = servers.host.now + (keys.isEmpty && isComplete ? Self.lifetime.none : Self.lifetime.some)
@@ -42,6 +42,19 @@ struct OfflineStreams {
         let group = Group(unreached: away)
         return keys.filter { !listed.contains($0) }.sorted().map {
             WatchedGroup(kind: Self.kind, key: $0.parts, group: group, needs: 1, handsOver: false)
+        }
+    }
+
+    /// A stream that is being created or deleted also has a name and no replica. So each new finding is checked again.
+    private func offline(in account: String, besides listed: Set<GroupKey>, servers: Servers) throws(Failure)
+        -> [GroupKey]
+    {
+        let unlisted = Set(try Self.streams(of: account, servers: servers)).subtracting(listed)
+        guard !unlisted.isSubset(of: keys) else { return Array(unlisted) }
+        servers.host.sleep(for: Lookout.repeatDelay)
+        let census = try Census(.streams(account: account), through: servers.system())
+        return try Self.streams(of: account, servers: servers).filter {
+            unlisted.contains($0) && census.copies(of: $0).isEmpty
         }
     }
 

@@ -41,6 +41,8 @@ struct RaftView {
     var peers: [Peer]
     /// For a consumer: grows with the deliveries and acknowledgements that this server has applied.
     var position: UInt64 = 0
+    /// For a consumer: how many replicas it should have.
+    var wants: UInt64?
 
     /// - Parameter server: the server whose view this is. It leads whatever has no group.
     init(_ cluster: JSON, of server: String) {

@@ -133,12 +133,19 @@ struct ServerReport {
                 var raft = RaftView(consumer["cluster"], of: name)
                 raft.position = consumer["delivered"]["consumer_seq"].number ?? 0
                 raft.position &+= consumer["ack_floor"]["consumer_seq"].number ?? 0
+                raft.wants = [consumer, stream].lazy.compactMap { $0["config"]["num_replicas"].number }.first { $0 > 0 }
                 guard let label = consumer["name"].text,
                     consumer["config"]["durable_name"].exists || !raft.peers.isEmpty
                 else { continue }
                 consumers[GroupKey(account: id, stream: title, consumer: label)] = raft
             }
         }
+    }
+
+    /// A stream or a consumer as this server sees it. The meta group's key is nil.
+    func view(of key: GroupKey?) -> RaftView? {
+        guard let key else { return meta }
+        return key.consumer == nil ? streams[key]?.raft : consumers[key]
     }
 
     /// The tag by which a move names this server. Its bare name will do, because NATS expands no variable in a text.

@@ -74,7 +74,9 @@ struct StreamGroup {
     }
 
     /// Whether it has a leader, and as many replicas as it should, all in sync.
-    var isWhole: Bool { group.members.count == wants && group.members.keys.allSatisfy(group.isInSync) }
+    var isWhole: Bool { group.members.count == wants && group.isSettled }
+
+    var isMoving: Bool { becomes != nil || group.members.count > wants }
 
     /// Whether a move has nothing left to do but remove members that are not reached.
     var onlyHasToDropTheLost: Bool {

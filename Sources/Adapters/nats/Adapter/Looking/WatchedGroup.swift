@@ -58,14 +58,26 @@ struct WatchedGroup {
             var group = group
             group.depose(own, unlessItReaches: UInt64(group.members.count / 2 + 1))
             let handsOver = group.members.count > 1 && users.accounts[key.account] != nil
-            return WatchedGroup(kind: consumerKind, key: key.parts, group: group, handsOver: handsOver, consumer: key)
+            var consumer = WatchedGroup(
+                kind: consumerKind, key: key.parts, group: group, handsOver: handsOver, consumer: key)
+            consumer.omitSurplus(in: census)
+            return consumer
         }
+    }
+
+    /// A consumer moves with its stream, and has an extra member meanwhile. That one may lag if enough others are in sync.
+    /// It still counts for the quorum.
+    private mutating func omitSurplus(in census: Census) {
+        guard !group.isSettled, let wants = group.leader.flatMap({ view(of: $0, in: census)?.wants }) else { return }
+        let quorum = UInt64(group.members.count / 2 + 1)
+        guard group.members.keys.count(where: group.isInSync) >= max(wants, quorum) else { return }
+        group.members = group.members.filter { $0.value == 0 || census.reports[$0.key] == nil }
+        needs = quorum
     }
 
     /// The consumer, or else the meta group, as one server sees it.
     func view(of server: String, in census: Census) -> RaftView? {
-        guard let consumer else { return census.reports[server]?.meta }
-        return census.reports[server]?.consumers[consumer]
+        census.reports[server]?.view(of: consumer)
     }
 
     /// - Parameter isFollowing: whether the member's own server names the same leader.

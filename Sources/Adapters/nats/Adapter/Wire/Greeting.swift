@@ -40,6 +40,9 @@ struct Greeting {
     /// that NATS then adds can take the account over its limit, which stops all its writes.
     var freesQuotaOfRemovedServers: Bool { !isOlder(than: [2, 15]) }
 
+    /// Whether an operator can lower the quorum of a meta group that has lost its majority.
+    var rescuesMetaGroup: Bool { !isOlder(than: [2, 15]) }
+
     private func isOlder(than other: [Int]) -> Bool {
         version.split { !$0.isNumber }.compactMap { Int($0) }.lexicographicallyPrecedes(other)
     }
