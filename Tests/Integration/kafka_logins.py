@@ -21,30 +21,38 @@ import javax.security.auth.callback.CallbackHandler;
 public class VariableLogin extends org.apache.kafka.common.security.plain.PlainLoginModule {
     @Override
     public void initialize(Subject subject, CallbackHandler handler, Map<String, ?> state, Map<String, ?> options) {
-        super.initialize(subject, handler, state, Map.of("username", "ann", "password", System.getenv("AWS_SECRET")));
+        String user = System.getenv().getOrDefault("AWS_USER", "ann");
+        super.initialize(subject, handler, state, Map.of("username", user, "password", System.getenv("AWS_SECRET")));
     }
 }
 """
 
 
 class Broker:
-    """One broker and controller, which demands a password."""
+    """One broker and controller, which demands a password. Only ann has all rights."""
 
     def __init__(self, folder: Path) -> None:
         self.folder, self.home, self.password = folder, Path(os.environ["KAFKA_HOME"]), secrets.token_hex()
-        self.port, self.controller = free_ports(socket.SOCK_STREAM, 2)
+        self.port, self.tls, self.controller = free_ports(socket.SOCK_STREAM, 3)
+        subprocess.run(
+            ["keytool", "-genkeypair", "-keyalg", "EC", "-dname", "CN=kafka", "-keystore", folder / "keys", "-storepass", self.password],
+            check=True, capture_output=True)
         (settings := folder / "server.properties").write_text(f"""\
 process.roles=broker,controller
 node.id=1007
 controller.quorum.voters=1007@127.0.0.1:{self.controller}
 controller.listener.names=CONTROLLER
-listeners=SASL_PLAINTEXT://127.0.0.1:{self.port},CONTROLLER://127.0.0.1:{self.controller}
-listener.security.protocol.map=CONTROLLER:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT
+listeners=SASL_PLAINTEXT://127.0.0.1:{self.port},SSL://127.0.0.1:{self.tls},CONTROLLER://127.0.0.1:{self.controller}
+listener.security.protocol.map=CONTROLLER:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT,SSL:SSL
+ssl.keystore.location={folder}/keys
+ssl.keystore.password={self.password}
+authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+super.users=User:ann;User:ANONYMOUS
 inter.broker.listener.name=SASL_PLAINTEXT
 sasl.enabled.mechanisms=PLAIN
 sasl.mechanism.inter.broker.protocol=PLAIN
 listener.name.sasl_plaintext.plain.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required \\
-    username="ann" password="{self.password}" user_ann="{self.password}";
+    username="ann" password="{self.password}" user_ann="{self.password}" user_bob="{self.password}";
 log.dirs={folder}/data
 """)
         environment = os.environ | {"KAFKA_HEAP_OPTS": "-Xmx256m", "LOG_DIR": str(folder)}
@@ -85,6 +93,14 @@ def try_logins(muster: Path, broker: Broker) -> None:
     expect("1007  127.0.0.1", [*inspect, address, "--driver-kafka-command-config", client], **login)
     expect("is a controller listener", [*inspect, f"127.0.0.1:{broker.controller}"])
     print("muster inspect names a broker's host, and a controller's port", flush=True)
+    expect("requires a SASL login", [*inspect, address])
+    expect("requires TLS", [*inspect, f"127.0.0.1:{broker.tls}"])
+    bob = login | {"AWS_USER": "bob"}
+    expect("quorum, for lack of the Describe ACL", [*inspect, address, "--driver-kafka-command-config", client], **bob)
+    grant = ["--add", "--allow-principal=User:bob", "--cluster", "--operation=Alter", "--operation=DescribeConfigs"]
+    expect("Adding ACLs", [broker.home / "bin/kafka-acls.sh", "--bootstrap-server", address, "--command-config", client, *grant], **login)
+    expect("AlterConfigs on the cluster\nthe adapter can move replicas, but", trial, **bob)
+    print("a missing login, TLS setting or ACL is named", flush=True)
 
 
 def check(muster: Path) -> None:

@@ -88,4 +88,16 @@ def starts_again(cluster: Cluster, adapter: Adapter) -> None:
     expect_whole("a look since the mark before that", look(last["mark"]))
 
 
-TESTS = [tells_changes, asks_about_some, starts_again]
+def reports_stored_bytes(cluster: Cluster, adapter: Adapter) -> None:
+    """the local replica's size is reported outside the ISR, and is news even if its lag stays the same"""
+    look = adapter.rules(contract=7)
+    expect("stored in the ISR", [group.get("stored") for group in look["groups"].values()], [None, None])
+    for size in (2000, 3000):
+        with cluster.change():
+            cluster.partitions[ORDERS] = Partition([2, 1, 3], [2, 3], 2, copied=size)
+        look = adapter.rules(contract=7, since=look["mark"])
+        expect("stored", look["groups"].get("orders", {}).get("stored"), size)
+    expect("stored in contract 6", adapter.rules(contract=6)["groups"]["orders"].get("stored"), None)
+
+
+TESTS = [tells_changes, asks_about_some, starts_again, reports_stored_bytes]

@@ -50,7 +50,7 @@ class Recovery:
 
     def remedies(self) -> list[Remedy]:
         """Reads the status after a pause."""
-        time.sleep(1)
+        time.sleep(2)
         status = self.trial.agents.status(self.host)
         remedies: list[Remedy] = status.get("remedies", [])
         if re.sub(r"\d+s", "", status["headline"]) != re.sub(r"\d+s", "", self.headline):

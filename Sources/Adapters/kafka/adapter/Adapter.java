@@ -66,7 +66,7 @@ public final class Adapter {
                 case "hand-over":
                     Map<String, Object> refusal = Map.of("refused", "Kafka cannot make its active controller step down");
                     return Map.of("answers", Collections.nCopies(Json.asList(request.get("groups")).size(), refusal));
-                case "check": return Map.of("problems", Rights.problems(connection));
+                case "check": return Rights.check(connection, new Request(request).contract);
                 case "describe": return describe();
                 default: return Map.of("failed", "this version does not support the request");
             }

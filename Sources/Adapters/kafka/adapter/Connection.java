@@ -36,6 +36,8 @@ final class Connection {
     /** The broker beside the agent; null: the one at the first address. */
     private final Integer broker;
     private Admin admin;
+    /** Whether a broker has ever listed the cluster. The security settings are right then. */
+    private boolean wasAdmitted;
     private boolean isRedpanda;
     /** The ID of the broker that was last found at the first address; null if none was. */
     private Integer lastFound;
@@ -108,7 +110,14 @@ final class Connection {
     /** The brokers that are there, in the order of their numbers. */
     List<Node> brokers() throws Exception {
         DescribeClusterResult cluster = admin().describeCluster();
-        List<Node> brokers = new ArrayList<>(cluster.nodes().get());
+        List<Node> brokers;
+        try {
+            brokers = new ArrayList<>(cluster.nodes().get());
+        } catch (ExecutionException problem) {
+            if (wasAdmitted || !(problem.getCause() instanceof TimeoutException)) throw problem;
+            throw new IOException(bootstrap + " " + ProtocolMismatch.of(admin()).orElseThrow(() -> problem));
+        }
+        wasAdmitted = true;
         isRedpanda = String.valueOf(cluster.clusterId().get()).startsWith("redpanda.");
         brokers.sort(Comparator.comparingInt(Node::id));
         return brokers;

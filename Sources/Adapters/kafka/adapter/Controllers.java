@@ -12,6 +12,7 @@ import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** The quorum of KRaft's controllers, as its leader sees it. */
@@ -23,13 +24,19 @@ final class Controllers {
     private final Map<Integer, Long> lags = new TreeMap<>();
     /** The directory of each voter, which Kafka knows only if the quorum's members can change. */
     private final Map<Integer, String> directories = new TreeMap<>();
+    /** The nodes that are fetching without a vote. */
+    private final Set<Integer> observers = new TreeSet<>();
+    /** How many voters the quorum should have. */
+    private int wants;
     private Integer leader;
+    private boolean isDenied;
     /** False with ZooKeeper, and before Kafka 3.3. */
     private boolean isDescribed = true;
 
     /** Asks the leader. Without `hasController` it does not: the question would only block one more connection. */
     void read(Admin admin, boolean hasController) throws InterruptedException {
         leader = null;
+        isDenied = false;
         lags.replaceAll((voter, lag) -> null);
         if (!hasController) return;
         try {
@@ -38,6 +45,7 @@ final class Controllers {
             isDescribed = false;
         } catch (ExecutionException | TimeoutException problem) {
             isDescribed = !(problem.getCause() instanceof UnsupportedVersionException);
+            isDenied = problem.getCause() instanceof ClusterAuthorizationException;
         }
     }
 
@@ -60,6 +68,13 @@ final class Controllers {
             lags.put(voter.replicaId(), lag);
             noteDirectory(voter);
         }
+        observers.clear();
+        for (QuorumInfo.ReplicaState observer : quorum.observers()) {
+            if (now - observer.lastFetchTimestamp().orElse(0) <= SILENCE_MILLISECONDS) observers.add(observer.replicaId());
+        }
+        // Kafka stores no target size. A replacement is half done if two voters are left, or an odd number has just lost one.
+        int size = lags.size();
+        wants = isDynamic() && (size == 2 || size % 2 == 0 && wants == size + 1) ? size + 1 : size;
         return true;
     }
 
@@ -73,14 +88,22 @@ final class Controllers {
 
     Optional<String> directory(int voter) { return Optional.ofNullable(directories.get(voter)); }
 
+    /** Whether voters can be added and removed. */
+    boolean isDynamic() { return !directories.isEmpty(); }
+
+    /** Whether a voter runs with another directory than the one that the quorum knows. It is then only an observer. */
+    boolean hasNewDisk(int voter) { return lags.get(voter) == null && observers.contains(voter); }
+
     Set<Integer> voters() { return new TreeSet<>(lags.keySet()); }
 
     /** The `watched` groups of a look. */
-    List<Object> watched() {
+    List<Object> watched(long contract) {
         if (!isDescribed || lags.isEmpty()) return List.of();
-        return List.of(Json.object(
+        Map<String, Object> quorum = Json.object(
             "kind", "quorum", "key", List.of("controllers"), "leader", leader == null ? null : leader.toString(), "members", members(),
-            "relayed", true));
+            "relayed", true);
+        if (contract >= 7) quorum.put("wants", wants);
+        return List.of(quorum);
     }
 
     private Map<String, Object> members() {
@@ -90,6 +113,7 @@ final class Controllers {
     }
 
     Optional<String> unseen() {
+        if (isDenied) return Optional.of("the controller quorum, for lack of the Describe ACL on the cluster");
         return isDescribed && lags.isEmpty() ? Optional.of("the controller quorum, whose leader is not responding") : Optional.empty();
     }
 }

@@ -120,8 +120,12 @@ final class Disks {
      */
     long lag(TopicPartition partition, TopicPartitionInfo info, int replica) {
         Long whole = replica == own ? size(partition, info) : null;
-        if (whole == null) return 1;
+        return whole == null ? 1 : Math.max(1, whole - stored(partition));
+    }
+
+    /** The size of the local replica. */
+    long stored(TopicPartition partition) {
         ReplicaInfo log = logs.getOrDefault(own, Map.of()).get(partition);
-        return Math.max(1, whole - (log == null ? 0 : log.size()));
+        return log == null ? 0 : log.size();
     }
 }

@@ -17,6 +17,8 @@ final class Group {
     final List<Long> lags = new ArrayList<>();
     /** Null if they are not known. */
     Long bytes, written;
+    /** The size of the local replica while it is outside the ISR; else null. */
+    Long stored;
     Integer needs;
     boolean copyStopsWrites;
     /** How many replicas it should have. */
@@ -56,7 +58,7 @@ final class Group {
             && Objects.equals(info.leader(), other.info.leader()) && replicas.equals(other.replicas) && goal.equals(other.goal)
             && wants == other.wants && showsOrder == other.showsOrder
             && lags.equals(other.lags) && Objects.equals(bytes, other.bytes) && Objects.equals(written, other.written)
-            && Objects.equals(needs, other.needs) && copyStopsWrites == other.copyStopsWrites;
+            && Objects.equals(stored, other.stored) && Objects.equals(needs, other.needs) && copyStopsWrites == other.copyStopsWrites;
     }
 
     Json.Text text(int own) {
@@ -64,6 +66,7 @@ final class Group {
         Map<String, Object> group = heading(partition, info, goal, wants), members = Json.object();
         if (isMoving || goal.size() < replicas.size()) group.put("becomes", Looks.names(goal));
         if (bytes != null) group.put("bytes", bytes);
+        if (stored != null) group.put("stored", stored);
         if (written != null) group.put("written", written);
         for (int place = 0; place < replicas.size(); place++) members.put(replicas.get(place).toString(), lags.get(place));
         group.put("members", members);

@@ -14,6 +14,7 @@ final class Installation {
     private static final String VERSION = version();
     private static final String CLUSTER_TOOL = tool("kafka-cluster"), QUORUM_TOOL = tool("kafka-metadata-quorum");
     private static final String TOPICS_TOOL = tool("kafka-topics"), CONFIGS_TOOL = tool("kafka-configs");
+    private static final String ELECTION_TOOL = tool("kafka-leader-election");
 
     private Installation() {}
 
@@ -28,6 +29,17 @@ final class Installation {
     static String controllerRemoval(Node own, Path settings, String directory) {
         return quote(QUORUM_TOOL) + access(own, "--command-config", settings) + " remove-controller --controller-id {node}"
             + " --controller-directory-id=" + quote(directory);
+    }
+
+    /** The command that adds a controller. The tool reads the controller's own properties file, whose path Kafka does not report. */
+    static String controllerAddition(Node own) {
+        return quote(QUORUM_TOOL) + access(own, "", null) + " --command-config \"$CONTROLLER_PROPERTIES\" add-controller";
+    }
+
+    /** The command that elects a replica outside the ISR for {partition} of the topic {1}. */
+    static String uncleanElection(Node own, Path settings) {
+        String option = VERSION.matches("([2367]\\.\\d+|[48]\\.[01])\\..*") ? "--admin.config" : "--command-config";
+        return quote(ELECTION_TOOL) + access(own, option, settings) + " --election-type unclean --topic={1} --partition {partition}";
     }
 
     /** The beginning of a command that creates or changes a topic. */

@@ -124,7 +124,7 @@ final class Looks {
         if (asked == null) hiddenCount = hidden.count(admin, disks.held(), topics);
         if (hiddenCount > 0) answer.put("hidden", hiddenCount);
         boolean lacksReassignments = request.isFresh && silentSince != null;
-        if (contract >= 3) rules.add(answer, node, disks.volumes(), hidden.names(), lacksReassignments);
+        if (contract >= 3) rules.add(answer, contract, node, disks.volumes(), hidden.names(), lacksReassignments);
         if (contract >= 4) answer.put("throttles", throttles.arePossible());
         if (contract < 5) return answer;
         answer.put("showsAll", true);
@@ -135,6 +135,7 @@ final class Looks {
         if (contract < 6) return answer;
         ownRun.ifPresent(text -> answer.put("run", text));
         answer.put("tool", Installation.topicsTool(node, connection.settings()));
+        if (contract >= 7) answer.put("recovery", Recovery.procedures(node, connection.settings(), rules.controllers()));
         return answer;
     }
 
@@ -197,6 +198,7 @@ final class Looks {
         group.showsOrder = contract >= 6;
         group.bytes = disks.size(partition, info);
         if (contract >= 4 && whole.contains(own)) group.written = writes.written(partition);
+        if (contract >= 7 && replicas.contains(own) && !whole.contains(own)) group.stored = disks.stored(partition);
         if (contract >= 3) group.needs = rules.minimums().needs(partition.topic(), replicas);
         group.copyStopsWrites = contract >= 6 && rules.minimums().copyStopsWrites(partition.topic(), replicas);
         group.hasFailed = contract >= 3 && disks.hasFailed(partition, replicas);
@@ -233,7 +235,7 @@ final class Looks {
             if (problem instanceof ExecutionException && !(problem.getCause() instanceof RetriableException)) throw problem;
             if (silentSince == null) silentSince = began;
             if (moving == null || System.nanoTime() - silentSince > GRACE) {
-                throw new IOException("the broker cannot reach Kafka's controller");
+                throw new IOException("the broker cannot reach Kafka's controller: " + Recovery.WITHOUT_CONTROLLER);
             }
         }
     }

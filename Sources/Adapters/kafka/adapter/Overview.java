@@ -53,8 +53,8 @@ final class Overview {
 
     Map<String, Object> look(long contract) throws Exception {
         Admin admin = connection.admin();
-        Set<String> topics = admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
         List<Node> brokers = connection.brokers();
+        Set<String> topics = admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
         if (brokers.isEmpty()) throw new IllegalStateException("Kafka lists no broker");
         List<Map.Entry<TopicPartition, TopicPartitionInfo>> partitions = new ArrayList<>(Looks.partitions(admin, topics).entrySet());
         readDisks(admin, brokers);
@@ -81,7 +81,7 @@ final class Overview {
         };
         Map<String, Object> answer = Json.object(
             "node", brokers.get(0).idString(), "relays", true, "groups", groups, "overview", overview);
-        rules.add(answer, brokers.get(0), new Volumes(), hidden.names(), false);
+        rules.add(answer, contract, brokers.get(0), new Volumes(), hidden.names(), false);
         for (Object text : Json.asList(answer.getOrDefault("unseen", List.of()))) unseen.add(text.toString());
         if (!unseen.isEmpty()) answer.put("unseen", unseen.subList(0, Math.min(unseen.size(), Rules.MOST_UNSEEN)));
         return answer;

@@ -20,12 +20,35 @@ import org.apache.kafka.common.acl.AclOperation;
 final class Rights {
     private Rights() {}
 
-    static List<String> problems(Connection connection) throws Exception {
-        Admin admin = connection.admin();
-        List<String> problems = new ArrayList<>();
+    static Map<String, Object> check(Connection connection, long contract) throws Exception {
+        Map<String, Object> answer = Json.object("problems", problems(connection));
+        List<String> warnings = contract >= 7 ? warnings(connection.admin()) : List.of();
+        if (!warnings.isEmpty()) answer.put("warnings", warnings);
+        return answer;
+    }
+
+    /** The missing rights that moves can do without. */
+    private static List<String> warnings(Admin admin) throws Exception {
+        List<String> warnings = new ArrayList<>();
+        ThrottleRights throttles = new ThrottleRights();
+        throttles.readAll(admin, admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get());
+        if (throttles.obstacle() != null) warnings.add("reassignments will not be throttled: " + throttles.obstacle());
+        if (lacks(admin, AclOperation.DESCRIBE_CONFIGS)) {
+            warnings.add("'muster roll' cannot tell a restart from a hang: grant the adapter's user DescribeConfigs on the cluster");
+        }
+        return warnings;
+    }
+
+    private static boolean lacks(Admin admin, AclOperation onCluster) throws Exception {
         Set<AclOperation> granted =
             admin.describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true)).authorizedOperations().get();
-        if (granted != null && !granted.contains(AclOperation.ALTER)) {
+        return granted != null && !granted.contains(onCluster);
+    }
+
+    private static List<String> problems(Connection connection) throws Exception {
+        Admin admin = connection.admin();
+        List<String> problems = new ArrayList<>();
+        if (lacks(admin, AclOperation.ALTER)) {
             problems.add("Kafka will reject every reassignment: grant the adapter's user Alter on the cluster");
         }
         Set<String> listed = admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();

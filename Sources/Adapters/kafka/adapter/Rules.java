@@ -75,7 +75,7 @@ final class Rules {
     }
 
     /** Adds the keys to a look. `hidden` are the topics on the own disks that ACLs hide. */
-    void add(Map<String, Object> look, Node own, Volumes volumes, Set<String> hidden, boolean lacksReassignments) {
+    void add(Map<String, Object> look, long contract, Node own, Volumes volumes, Set<String> hidden, boolean lacksReassignments) {
         look.put("checks", true);
         if (cluster.get() != null) look.put("cluster", cluster.value);
         if (!registered.hasExpired()) {
@@ -89,7 +89,7 @@ final class Rules {
         Map<String, Object> room = volumes.room();
         if (room != null) look.put("room", room);
         if (!volumes.failed().isEmpty()) look.put("failedDisks", volumes.failed());
-        look.put("watched", controllers.watched());
+        look.put("watched", controllers.watched(contract));
         List<String> unseen = new ArrayList<>();
         controllers.unseen().ifPresent(unseen::add);
         if (lacksReassignments) unseen.add("the running reassignments, which Kafka did not report in time");

@@ -52,6 +52,11 @@ final class ThrottleRights {
         }
     }
 
+    /** Asks for all topics, however many there are. */
+    void readAll(Admin admin, Set<String> topics) throws InterruptedException {
+        for (int asked = 0; asked <= topics.size(); asked += AT_ONCE) read(admin, topics, asked == 0);
+    }
+
     private void readCluster(Admin admin, long deadline) throws InterruptedException {
         try {
             Set<AclOperation> granted = admin.describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true))

@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.Metric;
+import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 
@@ -31,5 +33,6 @@ public interface Admin {
     AlterPartitionReassignmentsResult alterPartitionReassignments(Map<TopicPartition, Optional<NewPartitionReassignment>> reassignments);
     AlterConfigsResult incrementalAlterConfigs(Map<ConfigResource, Collection<AlterConfigOp>> changes);
     ElectLeadersResult electLeaders(ElectionType type, Set<TopicPartition> partitions);
+    Map<MetricName, ? extends Metric> metrics();
     void close(Duration timeout);
 }

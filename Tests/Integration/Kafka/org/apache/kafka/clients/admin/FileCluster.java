@@ -25,6 +25,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Metric;
+import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
@@ -53,7 +55,7 @@ import org.apache.kafka.common.security.JaasConfig;
  * "deleted" but still on disk. All topics allow unclean elections.
  *
  * <p>The facts, whose lists have commas: `registered` brokers; their `listeners`; the addresses of the `controllers`;
- * `voters`, as {@link QuorumInfo} reads them; `minimum.TOPIC` and
+ * the client's `metric.NAME`; `voters` and `observers`, as {@link QuorumInfo} reads them; `minimum.TOPIC` and
  * `minimum.BROKER`; `disks.BROKER`, each as PATH:STATE:TOTAL:USABLE, and then the topics that it holds, if it is not the first; the
  * rights that are `denied`; `version`, which is 3.1 for brokers that know no later request; `version.BROKER`, for the settings that
  * one broker knows; `offsets.TOPIC`, the first one and the end; a `policy` that refuses all changes of settings;
@@ -225,6 +227,7 @@ final class FileCluster implements Admin {
         Set<AclOperation> rights = new HashSet<>(Set.of(AclOperation.values()));
         if (isDenied("Alter")) rights.remove(AclOperation.ALTER);
         if (isDenied("AlterConfigs")) rights.remove(AclOperation.ALTER_CONFIGS);
+        if (isDenied("DescribeConfigs.cluster")) rights.remove(AclOperation.DESCRIBE_CONFIGS);
         return new DescribeClusterResult(
             answer, answer.then(facts.getProperty("id", "file"), null), answer.then(options.includesOperations ? rights : null, null));
     }
@@ -233,8 +236,22 @@ final class FileCluster implements Admin {
         return new DescribeMetadataQuorumResult(ask(true, () -> {
             needLaterVersion();
             if (facts.getProperty("voters", "").equals("-")) throw new TimeoutException("no answer");
-            return new QuorumInfo(fact("voters", "9:1:1:1").stream().map(QuorumInfo.ReplicaState::new).collect(Collectors.toList()));
+            authorize("Describe");
+            return new QuorumInfo(replicaStates("voters", "9:1:1:1"), replicaStates("observers", "5:1:1:1"));
         }));
+    }
+
+    private List<QuorumInfo.ReplicaState> replicaStates(String name, String otherwise) {
+        return fact(name, otherwise).stream().map(QuorumInfo.ReplicaState::new).collect(Collectors.toList());
+    }
+
+    @Override
+    public Map<MetricName, Metric> metrics() {
+        Map<MetricName, Metric> metrics = new HashMap<>();
+        for (String name : facts.stringPropertyNames()) {
+            if (name.startsWith("metric.")) metrics.put(new MetricName(name.split("\\.")[1]), () -> Double.valueOf(facts.getProperty(name)));
+        }
+        return metrics;
     }
 
     /** The first broker answers for topics, with its own number for those that have none. */

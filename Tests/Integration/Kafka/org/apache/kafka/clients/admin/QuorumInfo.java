@@ -6,13 +6,17 @@ import org.apache.kafka.common.Uuid;
 
 /** The controllers, as their leader sees them. The first voter leads. */
 public class QuorumInfo {
-    private final List<ReplicaState> voters;
+    private final List<ReplicaState> voters, observers;
 
-    QuorumInfo(List<ReplicaState> voters) { this.voters = voters; }
+    QuorumInfo(List<ReplicaState> voters, List<ReplicaState> observers) {
+        this.voters = voters;
+        this.observers = observers;
+    }
 
     public int leaderId() { return voters.get(0).replicaId(); }
     public long highWatermark() { return voters.get(0).logEndOffset(); }
     public List<ReplicaState> voters() { return voters; }
+    public List<ReplicaState> observers() { return observers; }
 
     /** A controller. */
     public static class ReplicaState {
