@@ -4,12 +4,13 @@ import Testing
 
 @testable import Cluster
 
-/// The advice for what only the broker's own tools repair. The agent of r4 is dead.
+/// The advice for what only the broker's own tools repair. The agent of r4 is dead, and its loss is confirmed.
 @Suite struct RecoveryTests {
     private var bench = LedgerBench()
     private var commands: [String?] { (bench.ledger.recovery ?? []).map(\.command) }
 
     init() {
+        bench.givenUp = [.fixture(4)]
         var shrink = RecoveryProcedure(.quorumLost, action: "keep {survivor}", command: "shrink {1} {survivor}")
         (shrink.risk, shrink.host) = ("newer messages are lost", .survivor)
         bench.rules.recovery = [
@@ -70,6 +71,28 @@ import Testing
         #expect(commands == ["force"])
     }
 
+    @Test mutating func aRestartIsNoReasonToDeleteAnything() {
+        let groups = [Self.group(["r4": nil], topic: "alone"), Self.group(["r2": nil, "r4": nil])]
+        (bench.givenUp, bench.expected) = ([], [.fixture(4)])
+        bench.look(groups)
+        #expect(commands.isEmpty)
+        bench.expected = []
+        bench.look(groups, second: 60)
+        #expect(commands == ["shrink orders r2"])
+        bench.look(groups, second: 900)
+        #expect(commands == ["shrink orders r2", "delete alone"])
+    }
+
+    @Test mutating func noElectionIsForcedWhileAFailedReplicaMayReturn() {
+        var group = Self.group(["r1": nil, "r2": nil, "r4": nil])
+        group.voting = .none
+        bench.look([group])
+        #expect(commands == ["shrink orders r1"])
+        group.failed = ["r2"]
+        bench.look([group])
+        #expect(commands.isEmpty)
+    }
+
     @Test mutating func namesStayText() {
         var group = Self.group(["r4": nil])
         group.key = ["$(reboot) '{node}"]
@@ -105,7 +128,7 @@ import Testing
 
     @Test mutating func aMemberOnARunningBrokerIsRestartedAndNotRemoved() {
         bench.watched = [Self.watched("stream", ["r1": 0, "r2": 0, "r3": nil])]
-        bench.look([Self.group(["r1": 0, "r3": 0], leader: "r1")])
+        for second: UInt64 in [0, 10] { bench.look([Self.group(["r1": 0, "r3": 0], leader: "r1")], second: second) }
         #expect(commands == ["restart log r3"])
     }
 
@@ -114,6 +137,17 @@ import Testing
         bench.watched = [Self.watched(kind, ["r1": 0, "r2": 0])]
         bench.look([])
         #expect(bench.ledger.complaints.isEmpty == (kind == "stream"))
+    }
+
+    @Test func aClusterThatWorksAgainIsToldToRestoreItsRedundancy() throws {
+        var view = try ReplacementTests.settled(seed: 170).view(of: 0)
+        view.voters = ["a"]
+        #expect(view.remedies(for: ClusterHealth(view)).isEmpty)
+        view.areVotersChanged = true
+        view.partitions[0].brokerDemand = 9
+        let remedies = view.remedies(for: ClusterHealth(view))
+        #expect(remedies.map(\.rule) == ["few-nodes", "single-voter"])
+        #expect(remedies.last?.action.arguments?.dropFirst(2).count == 3)
     }
 
     @Test func noAdapterCreatesADeclaredTopic() {

@@ -63,6 +63,12 @@ struct AgentQueries: Sendable {
         if let warning = view.rackWarning { status.warnings.append(ReasonRecord(warning)) }
         status.refused += broker?.unmanaged ?? []
         (status.broker, status.noun) = (broker?.record(isDetailed: false), words.group)
+        // A failed poll has no recovery procedures, so the adapter's error is the best advice.
+        if status.broker?.state == .expired, let trouble = status.broker?.trouble {
+            var remedy = RemedyRecord(rule: ClusterFault.OfNodes.brokerSilent.rawValue, text: trouble)
+            remedy.host = local.name
+            status.remedies?.insert(remedy, at: 0)
+        }
         let faults = ownFaults(view, statistics) + health.faults
         (status.faults, status.healthy) = (faults.map(FaultRecord.init), faults.isEmpty)
         let problems = StatusHeadline.problems(status)

@@ -14,6 +14,8 @@ struct LedgerBench {
     var agentless: [BrokerIdentity] = []
     /// The members whose brokers do not answer their agents.
     var absent: [Int] = []
+    var expected: [MemberID] = []
+    var givenUp: [MemberID] = []
     var table = ReplicaTable(topics: [TopicDeclaration(name: "orders", partitions: 1, replicationFactor: 3)])
     var heading: Look.Heading
     var rules = BrokerRules()
@@ -33,7 +35,7 @@ struct LedgerBench {
         }
         return PolledBroker.Surroundings(
             members: members, agentless: agentless, evidence: NodeStandings(signs), table: table, nodeCount: 4,
-            retention: .seconds(24 * 3_600))
+            expected: expected, givenUp: givenUp, recoverAfter: .seconds(900), retention: .seconds(24 * 3_600))
     }
 
     static func group(_ lags: [String: UInt64?], leader: String? = "r1", topic: String = "orders") -> Look.Group {

@@ -91,6 +91,7 @@ struct PolledBroker: Codable {
     private(set) var spares: [String]?
     /// What an operator can do, by the last poll of all groups.
     private(set) var recovery: [RecoveryStep]?
+    private(set) var recoveryOnsets: RecoveryAdvisor.Onsets?
     /// When the leftovers were last listed for deletion.
     var sweptAt: Instant?
     /// True if this run has asked for a throttle.
@@ -269,7 +270,11 @@ struct PolledBroker: Codable {
             unmoved = UnmovedGroups(of: look, at: now)
         }
         spares = names.known.filter { cluster.acceptsReplicas($0.member) }.map(\.name)
-        if !changes.isNarrow { recovery = RecoveryAdvisor.steps(for: self, in: cluster) }
+        if !changes.isNarrow {
+            let advice = RecoveryAdvisor.advice(for: self, in: cluster, at: now)
+            recovery = advice.steps
+            recoveryOnsets = advice.onsets
+        }
         return nil
     }
 

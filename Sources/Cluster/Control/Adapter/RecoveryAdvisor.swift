@@ -5,6 +5,9 @@ import SWIM
 ///
 /// Each agent advises from its own poll, because commands are too long for gossip.
 struct RecoveryAdvisor {
+    /// Since when each group has had its damage. Never iterated.
+    typealias Onsets = [String: Instant]
+
     /// How many groups get advice at once. The others follow when these are repaired.
     private static let mostGroups = 20
     private static let longestElection: Nanoseconds = .seconds(10)
@@ -28,22 +31,30 @@ struct RecoveryAdvisor {
     /// The brokers that take part in any group. Never iterated.
     private var reached: Set<String> = []
 
-    /// The next steps, in the order of the broker's procedures.
+    /// The next steps, in the order of the broker's procedures, and what to remember for the next poll.
     ///
     /// - Complexity: O(members + watched groups), and O(replicas) while a broker is down or a group is damaged.
-    static func steps(for broker: PolledBroker, in cluster: PolledBroker.Surroundings) -> [RecoveryStep] {
-        guard let look = broker.look, let procedures = look.rules.recovery else { return [] }
+    static func advice(
+        for broker: PolledBroker, in cluster: PolledBroker.Surroundings, at now: Instant
+    ) -> (steps: [RecoveryStep], onsets: Onsets) {
+        guard let look = broker.look, let procedures = look.rules.recovery else { return ([], [:]) }
         let watched = look.watched.filter(broker.mayLackMembers)
         let isAnyDown = broker.names.known.contains { !broker.hasSpeakingAgent($0.name) }
-        let isAnyLeaderless = broker.unsettled.contains { isLeaderOverdue(at: $0, of: broker) }
-        guard isAnyDown || isAnyLeaderless || !watched.isEmpty else { return [] }
+        let isAnyLeaderless = broker.unsettled.contains { broker.entries[$0].leaderlessSince != nil }
+        guard isAnyDown || isAnyLeaderless || !watched.isEmpty else { return ([], [:]) }
         let advisor = RecoveryAdvisor(broker, look, cluster)
-        let casualties =
-            watched.compactMap(advisor.casualty(_:)) + look.groups.indices.compactMap(advisor.casualty(at:))
+        var onsets: Onsets = [:]
+        let damaged = watched.compactMap(advisor.casualty(_:)) + look.groups.indices.compactMap(advisor.casualty(at:))
+        let casualties = damaged.filter { casualty in
+            let key = "\(casualty.damage.rawValue) \(casualty.title)"
+            let since = broker.recoveryOnsets?[key] ?? now
+            onsets[key] = since
+            return advisor.isDue(casualty, after: now - since)
+        }
         // A broker changes no other group while its own quorum is lost.
         let quorums = casualties.filter { $0.watched?.kind == WatchedGroup.quorum && $0.damage == .quorumLost }
         let first = advisor.steps(for: quorums, by: procedures)
-        return first.isEmpty ? advisor.steps(for: casualties, by: procedures) : first
+        return (first.isEmpty ? advisor.steps(for: casualties, by: procedures) : first, onsets)
     }
 
     private init(_ broker: PolledBroker, _ look: Look, _ cluster: PolledBroker.Surroundings) {
@@ -65,13 +76,10 @@ struct RecoveryAdvisor {
                 standing: standing, damage: damage, missing: missing)
         }
         let lost = lostMembers(of: standing)
-        if let damage = outage(of: standing, without: lost) { return casualty(damage, lost) }
-        return Self.isLeaderOverdue(at: place, of: broker) ? casualty(.noLeader, lost) : nil
-    }
-
-    private static func isLeaderOverdue(at place: Int, of broker: PolledBroker) -> Bool {
-        guard let since = broker.entries[place].leaderlessSince, let now = broker.lookedAt else { return false }
-        return since + longestElection <= now
+        // A failed replica on a running broker may have all the data, which a forced election would discard.
+        let mayRecover = group.voting == .none && group.leader == nil && group.failed.contains { !lost.contains($0) }
+        if !mayRecover, let damage = outage(of: standing, without: lost) { return casualty(damage, lost) }
+        return group.leader == nil ? casualty(.noLeader, lost) : nil
     }
 
     private func casualty(_ group: WatchedGroup) -> Casualty? {
@@ -83,8 +91,8 @@ struct RecoveryAdvisor {
         }
         let lost = lostMembers(of: standing)
         if let damage = outage(of: standing, without: lost) { return casualty(damage, lost) }
-        guard standing.takesWrites else { return nil }
-        guard lost.isEmpty else { return casualty(.memberLost, lost) }
+        guard standing.isLed else { return casualty(.noLeader, lost) }
+        if standing.takesWrites, !lost.isEmpty { return casualty(.memberLost, lost) }
         let unreached = standing.voters.filter { !$0.condition.isReached }.map(\.node)
         let stopped = unreached.filter { reached.contains($0) && broker.spares?.contains($0) == true }
         guard stopped.isEmpty else { return casualty(.memberStopped, stopped) }
@@ -111,6 +119,19 @@ struct RecoveryAdvisor {
     }
 
     // MARK: - What to do
+
+    /// Whether to advise now. An election or a planned restart needs no operator, and a deletion can wait.
+    private func isDue(_ casualty: Casualty, after age: Nanoseconds) -> Bool {
+        let members = casualty.missing.compactMap { broker.names[$0] }
+        guard !members.contains(where: { cluster.expected.contains($0) }) else { return false }
+        switch casualty.damage {
+        case .noLeader, .memberStopped: return age >= Self.longestElection
+        case .allLost, .memberLost:
+            return age >= cluster.recoverAfter
+                || members.count(where: { cluster.givenUp.contains($0) }) == casualty.missing.count
+        case .quorumLost, .belowMinimum, .tooFew: return true
+        }
+    }
 
     private func steps(for casualties: [Casualty], by procedures: [RecoveryProcedure]) -> [RecoveryStep] {
         var steps: [RecoveryStep] = []
@@ -145,6 +166,7 @@ struct RecoveryAdvisor {
         }
         var names = Placeholders(values: RecoveryProcedure.Role.allCases.map { ("{\($0.rawValue)}", node($0)) })
         names.values += [("{partition}", casualty.partition.map { "\($0)" }), ("{running}", "\(running.count)")]
+        names.values.append(("{nodes}", casualty.missing.isEmpty ? nil : casualty.missing.joined(separator: ",")))
         for (index, part) in casualty.key.enumerated() {
             names.values.append(("{\(index + 1)}", part.isPrintable ? part : nil))
         }

@@ -15,6 +15,11 @@ extension PolledBroker {
         var relieved: [MemberID] = []
         /// The members that are cordoned, full or drained by their broker.
         var closed: [MemberID] = []
+        /// The members that are in maintenance, or that a roll waits for.
+        var expected: [MemberID] = []
+        /// The members whose loss is confirmed, or has lasted for ``recoverAfter``.
+        var givenUp: [MemberID] = []
+        var recoverAfter: Nanoseconds = 0
         var resizes = Resizes()
         /// How long dead members stay in the member list.
         var retention = Nanoseconds.max

@@ -7,9 +7,11 @@ extension ClusterView {
     /// - Complexity: O(members + holds + refusals)
     package func remedies(for health: ClusterHealth) -> [Remedy] {
         let advisor = Advisor(self, health)
-        let all =
-            coordination.holds.flatMap(advisor.remedies) + health.faults.flatMap(advisor.remedies)
-            + recovery.map { Remedy($0) } + warnings.flatMap(advisor.remedies)
+        // A broker that is restarted on a full disk fails again.
+        var all = advisor.fullDisks
+        all += coordination.holds.flatMap(advisor.remedies) + health.faults.flatMap(advisor.remedies)
+        all += recovery.map { Remedy($0) }
+        all += warnings.compactMap(advisor.remedy) + advisor.lastSteps(after: health)
         var seen: Set<Remedy> = []
         return all.filter { advisor.isAccepted($0.action) && seen.insert($0).inserted }
     }
@@ -76,6 +78,10 @@ private struct Advisor {
         switch action {
         case .manual: return true
         case .confirm:
+            // It may give up this node's silent broker, too, so the condition has to name that.
+            if let own = view.members.first, own.isBrokerAbsent, !missingBrokers.contains(own.member.name) {
+                return false
+            }
             // A confirmation does not give up a member that is only suspect.
             let isEarly = absent.contains { $0.state == .suspect && missingBrokers.contains($0.name) }
             guard !isEarly || DiagnosisMutant.confirmsSuspects.isActive else { return false }
@@ -164,19 +170,33 @@ private struct Advisor {
         }
     }
 
-    func remedies(for warning: Reason) -> [Remedy] {
-        switch ClusterWarning.Code(of: warning) {
-        case .anotherBalancer: [Remedy(warning.rule, .resume, if: .otherBalancerOff)]
-        case .votersShareARack: voters.remedy(warning.rule).map { [$0] } ?? []
-        case .diskFull:
-            view.members.filter { $0.member.state.isPresent && $0.attributes?.facts.room == 0 }.map(\.member.name).map {
-                Remedy(warning.rule, .manual("free up space on \($0), or enlarge its disk"), on: $0)
-            }
-        // Their texts say what to do.
-        case .copiesUnthrottled, .shutdownScheduled, .nodeStillCounted, .racksDiffer, .rackLossStopsWrites,
-            .votersDiffer, .topicsDiffer, .placementDiffers, nil:
-            []
+    var fullDisks: [Remedy] {
+        view.members.filter { $0.member.state.isPresent && $0.attributes?.facts.room == 0 }.map(\.member.name).map {
+            Remedy(
+                ClusterWarning.Code.diskFull.rawValue, .manual("free up space on \($0), or enlarge its disk"), on: $0)
         }
+    }
+
+    func remedy(for warning: Reason) -> Remedy? {
+        switch ClusterWarning.Code(of: warning) {
+        case .anotherBalancer: Remedy(warning.rule, .resume, if: .otherBalancerOff)
+        case .votersShareARack: voters.remedy(warning.rule)
+        // Their texts say what to do.
+        case .copiesUnthrottled, .diskFull, .shutdownScheduled, .nodeStillCounted, .racksDiffer, .rackLossStopsWrites,
+            .votersDiffer, .topicsDiffer, .placementDiffers, nil:
+            nil
+        }
+    }
+
+    /// What restores the redundancy of a cluster that works again after losing nodes.
+    func lastSteps(after health: ClusterHealth) -> [Remedy] {
+        guard health.isGreen else { return [] }
+        var remedies: [Remedy] = []
+        if health.partitions.excessive > 0 {
+            remedies.append(Remedy(ObjectionCode.fewNodes.rawValue, .manual("add a node for the remaining replicas")))
+        }
+        if view.areVotersChanged, let growth = voters.growth { remedies.append(Remedy("single-voter", growth)) }
+        return remedies
     }
 
     /// The next step to forget a dead member without replicas. A voter is replaced first, or it would still be missed.

@@ -62,7 +62,14 @@ package struct VoterStanding: Sendable {
         return names.isEmpty ? nil : .setVoters(names, isForced: spare < 0)
     }
 
-    /// The same as a command line: `muster voters set a b c`.
+    /// The change from a single voter to three; nil if there are more voters, or too few members.
+    var growth: Remedy.Action? {
+        guard voters.count == 1, staying.count >= 3 else { return nil }
+        let candidates = staying.filter { voters.contains($0.name) } + staying.filter { !voters.contains($0.name) }
+        return .setVoters(VoterList(Self.spread(3, among: candidates).map(\.name)).voters, isForced: false)
+    }
+
+    /// The change to the best voters as a command line: `muster voters set a b c`.
     package func command(without leaving: [String] = []) -> String? { change(without: leaving)?.commandLine }
 
     /// The voters that are not present.

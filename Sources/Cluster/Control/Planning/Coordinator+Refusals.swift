@@ -51,10 +51,11 @@ extension Coordinator {
         guard refusal.code == .noLiveReplica, let partition = basis.partition(refusal.partition) else {
             return refusal
         }
+        // A broker with an adapter has its own recovery, which the remedies name.
+        let restart = ", or run 'muster remove' for them, delete the topic everywhere and declare it again empty"
         return Refusal(
             refusal.partition, .noLiveReplica,
-            "no live node has a replica: start one of these nodes, or run 'muster remove' for them, delete the topic "
-                + "everywhere and declare it again empty: "
+            "no live node has a replica: start one of these nodes\(situation.usesAdapter ? "" : restart): "
                 + partition.replicas.joined(separator: ", "))
     }
 

@@ -213,11 +213,21 @@ extension ClusterNode {
         var members: [BrokerNames.Candidate] = []
         var relieved: [MemberID] = []
         var closed: [MemberID] = []
+        var expected: [MemberID] = []
+        var givenUp: [MemberID] = []
         for slot in 0..<membership.slotCount {
             guard let member = membership.member(at: slot) else { continue }
             let attributes = state.attributes(of: member.id) ?? observations.attributes(of: member.id)
             members.append(
                 BrokerNames.Candidate(member: member, broker: attributes?.brokerName, domain: attributes?.domain ?? []))
+            let isOverdue = now - membership.stateSince(at: slot) >= configuration.recoverAfter
+            if membership.isRemoved(at: slot) || orders.directives.isConfirmed(member.id) {
+                givenUp.append(member.id)
+            } else if orders.directives.maintenanceEnd(of: member.name, at: now) != nil {
+                expected.append(member.id)
+            } else if !member.state.isPresent, isOverdue || attributes?.stopping == .gone {
+                givenUp.append(member.id)
+            }
             switch orders.directives.order(for: member.name, at: now) {
             case .maintenance?, .drain?, .replace?: relieved.append(member.id)
             case .cordon?: closed.append(member.id)
@@ -228,7 +238,8 @@ extension ClusterNode {
             members: members,
             agentless: observations.agentless.named.map { BrokerIdentity(name: $0.name, member: $0.member) },
             evidence: nodeStandings.noting(state.partitions.contacts), table: state.partitions,
-            nodeCount: nodesForReplicas, relieved: relieved, closed: closed,
+            nodeCount: nodesForReplicas, relieved: relieved, closed: closed, expected: expected, givenUp: givenUp,
+            recoverAfter: configuration.recoverAfter,
             resizes: Resizes(orders.directives), retention: configuration.membership.retention)
     }
 }

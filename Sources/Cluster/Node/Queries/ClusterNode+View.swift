@@ -49,6 +49,7 @@ extension ClusterNode {
         view.recovery = recovery + lingering.map(\.removal).filter { !$0.lost.contains(where: needed.contains) }
         view.warnings += [VoterStanding(view).warning, rivalryWarning].compactMap(\.self)
         (view.nextVoters, view.resizes) = (nextVoters, resizeViews(view.partitions, at: now))
+        view.areVotersChanged = election.list.isWritten
         view.roll = rollView(plan: view.plan, at: now)
         view.directives = directiveViews(partitions: view.partitions, lacking: unshown, at: now)
         if coordinator == nil {

@@ -9,11 +9,11 @@ package struct RecoveryProcedure: Hashable, Codable, Sendable {
         case allLost = "all-lost"
         /// Too few members run for writes, and no node could take another one.
         case belowMinimum = "below-minimum"
-        /// A group that Muster moves elects no leader, although enough of its brokers run.
+        /// It elects no leader, although enough of its brokers run.
         case noLeader = "no-leader"
         /// A watched group works, and the broker of a member is down.
         case memberLost = "member-lost"
-        /// A watched group works, and does not reach a member whose broker runs.
+        /// A watched group's leader does not reach a member whose broker runs.
         case memberStopped = "member-stopped"
         /// A watched group has fewer members than it should.
         case tooFew = "too-few"

@@ -47,6 +47,8 @@ public struct ClusterView: Sendable {
     package var approval: ApprovalView?
     /// The names of the voters.
     package var voters: [String] = []
+    /// Whether a command has chosen them, instead of the configuration.
+    var areVotersChanged = false
     /// The voters that the cluster is changing to; nil if it is not.
     package var nextVoters: [String]?
     /// The last rolling restart; nil if there was none.
