@@ -62,6 +62,7 @@ class FollowersCheck(Check):
             self.waits_for_data_in_flight()
             self.waits_for_new_leader()
             self.waits_for_deletion()
+            self.finds_stopped_raft_system()
             self.removes_stream_member()
 
     def finds_stalled_followers(self) -> None:
@@ -141,6 +142,13 @@ class FollowersCheck(Check):
             raise Failure(f"a queue that is being deleted is reported as {lags}")
         print("a queue that is being deleted is not reported as damaged", flush=True)
 
+    def finds_stopped_raft_system(self) -> None:
+        self.evaluate("n1", "ok = supervisor:terminate_child(ra_systems_sup, quorum_queues)")
+        answer: dict[str, Any] = self.adapter({"do": "look", "contract": 7, "fresh": True})
+        if not any("start_app" in answer["remedies"].get(alarm, "") for alarm in answer["alarms"]):
+            raise Failure(f"a node without a Raft system has the alarms {answer['alarms']}")
+        print("a node whose Raft system has stopped has an alarm with a remedy", flush=True)
+
     def removes_stream_member(self) -> None:
         """It stops n3, so it comes last."""
         name = STREAMS[0]
@@ -151,7 +159,7 @@ class FollowersCheck(Check):
         environment = self.broker.environment | {
             "PATH": f"{self.broker.server.parent}:{self.broker.environment['PATH']}", "RABBITMQ_CONF_ENV_FILE": "/dev/null",
             "RABBITMQ_CTL_ERL_ARGS": self.broker.flags("n1")}
-        subprocess.run(command.replace("{1} {2} {node}", f"/ {name} n3@localhost"), shell=True, env=environment, check=True, timeout=60)
+        subprocess.run(command.replace("{1} {2} {nodes}", f"/ {name} n3@localhost"), shell=True, env=environment, check=True, timeout=60)
         wait_until("the stream to lose its member", lambda: self.poll()[name] == {"n1": 0, "n2": 0}, 60)
         answer = self.adapter({"do": "look", "contract": 7})
         if [group.get("wants") for group in answer["watched"] if group["key"][-1] == name] != [3]:

@@ -277,6 +277,15 @@ import Testing
         #expect(line.hasSuffix("one (2 more in 'muster status')"))
     }
 
+    @Test func replicasThatHaveNoNodeAreNotCalledComplete() {
+        let text = line {
+            Self.dead(&$0)
+            $0.partitions = .init(total: 24, underReplicated: 0, leaderless: 0)
+            $0.warnings = [.init(rule: "few-nodes", text: "24 partitions need more replicas than there are nodes")]
+        }
+        #expect(text.contains("n3 is dead, and too few nodes are left for all replicas"))
+    }
+
     @Test func aCommandIsNotWrapped() {
         #expect(
             Table.broken("it is lost; on n1, run: drop 'my  queue' now", to: 12)

@@ -40,6 +40,8 @@
 -define(BATCH, 16).
 %% The alarm of all nodes while Mnesia is split.
 -define(SPLIT, 'network partition in Mnesia').
+%% The alarm of a node whose Raft system has given up, as it does on a full disk. Only a restart brings it back.
+-define(RAFT_DOWN, 'all quorum queues have stopped').
 
 main([]) -> main([""]);
 main(["" | Rest]) -> main(["rabbit" | Rest]);
@@ -266,7 +268,7 @@ look(Node, Look, Turn, Earlier) ->
             {Rules, #{split_off := SplitOff, settings := Settings} = Next} = rules(Survey#{contract => Contract}, Others, Memory),
             Later = [Key || Contract >= 5, Key <- [{showsAll, true}, {remedies, remedies(Node, SplitOff, Contract)}, {batch, ?BATCH}]]
                 ++ [Key || Contract >= 6, Key <- [{takesOver, true}, {tool, tool("rabbitmqctl", Node)} | Run]]
-                ++ [Key || Contract >= 7, Key <- [{recovery, recovery(Survey, Next)} | resize(Settings)]],
+                ++ [Key || Contract >= 7, Key <- [{recovery, recovery(Node, Next)} | resize(Settings)]],
             {maps:merge(Answer#{relays => true}, maps:merge(Rules, maps:from_list(Later))), Next}
     end.
 
@@ -277,35 +279,37 @@ run(Node) ->
 
 %% Commands for operators
 
-%% What an operator runs for a split Mnesia. Before contract 7 also for a watched group whose member is lost.
+%% What an operator runs for an alarm. Before contract 7 also for a watched group whose member is lost.
 remedies(Node, SplitOff, Contract) ->
-    maps:from_list([{?SPLIT, rejoin(SplitOff)} || SplitOff =/= []]
-        ++ [Remedy || Contract < 7, Remedy <- [{stream, delete_replica(Node)}, {'classic queue', forget(Node)}]]).
+    maps:from_list([{?RAFT_DOWN, rejoin([Node])}] ++ [{?SPLIT, rejoin(SplitOff)} || SplitOff =/= []]
+        ++ [Remedy || Contract < 7, Remedy <- [{stream, text("~ts delete_replica --vhost {1} {2} {node}", [tool("rabbitmq-streams", Node)])},
+            {'classic queue', forget(Node)}]]).
 
 %% Before RabbitMQ 3.13 no policy sets the size of a queue.
 resize(#{size_policy := {error, _}}) -> [{resize, <<"muster topics set {name} --partitions 1 --replicas {replicas}">>}];
 resize(_) -> [].
 
-%% Erlang for `rabbitmqctl eval`: `Q` is the queue that the first two arguments name, and `R` the name of its replicas.
+%% Erlang for `rabbitmqctl eval`. `Q` is the queue that the first two arguments name. `R` names a Raft group, and `Ns` its nodes.
 -define(QUEUE, "{ok, Q} = rabbit_amqqueue:lookup(rabbit_misc:r(_1, queue, _2)), ").
--define(REPLICAS, ?QUEUE "{R, _} = amqqueue:get_pid(Q), ").
-%% The same: `Best` is the running member of the Raft group `R` with the newest log, and `Rest` has the others.
--define(SURVIVORS, "[{_, Best} | Rest] = lists:reverse(lists:sort([{{T, I}, N} || N <- rabbit_nodes:list_running(), "
-    "{ok, #{log := #{last_written_index_term := {I, T}}}, _} <- [ra:member_overview({R, N})]])), ").
+-define(REPLICAS, ?QUEUE "{R, _} = amqqueue:get_pid(Q), [{_, Ns}] = rabbit_amqqueue:info(Q, [members]), ").
+%% `Best` has the newest log among the nodes that are `Up`. It fails if one of them does not answer, or if a majority has returned.
+-define(SURVIVORS, "Up = [N || N <- [node() | nodes()], lists:member(N, Ns)], 2 * length(Up) > length(Ns) andalso error(majority_is_up), "
+    "{_, _, Best} = lists:max([begin {ok, #{log := #{last_written_index_term := {I, T}}}, _} = ra:member_overview({R, N}), {T, I, N} end "
+    "|| N <- Up]), ").
 
 %% The procedures for what Muster does not repair. Those that keep the data come first.
-recovery(#{node := Node} = Survey, #{settings := Settings, quorums := Quorums}) ->
+recovery(Node, #{settings := Settings, quorums := Quorums}) ->
     Shrinks = maps:get(shrinks, Settings, true),
     Deletion = #{action => <<"delete it, and declare it again">>, risk => <<"all its messages are lost">>,
         command => text("~ts delete_queue -p {1} -- {2}", [tool("rabbitmqctl", Node)])},
     %% No stream can be changed without the coordinator.
     ChangesStreams = case Quorums of #{<<"stream coordinator">> := #{leader := null}} -> false; _ -> true end,
-    [force_quorum(Node, Key, running(Survey, rabbit)) || Shrinks, Key <- maps:keys(Quorums)]
-    ++ [#{'when' => 'member-stopped', kind => quorum, name => Key, action => <<"restart its member on {node}">>,
-        command => eval(Node, ["ok = ra:restart_server(coordination, {", atom_to_list(Ra), ", binary_to_atom(_1)})"], "{node}")}
-        || {Key, Ra} <- maps:to_list(?QUORUMS)]
+    [force_quorum(Node, Key) || Shrinks, Key <- maps:keys(Quorums)]
+    ++ [#{'when' => When, kind => quorum, name => Key, action => <<"restart its stopped members">>,
+        command => eval(Node, ["[ra:restart_server(coordination, {", atom_to_list(Ra), ", N}) || N <- [node() | nodes()]]"], "")}
+        || {Key, Ra} <- maps:to_list(?QUORUMS), When <- ['member-stopped', 'no-leader']]
     ++ [#{'when' => 'no-leader', action => <<"restart its stopped replicas">>, command => eval(Node,
-        ?REPLICAS "[ra:restart_server(quorum_queues, {R, N}) || {_, Ns} <- rabbit_amqqueue:info(Q, [members]), N <- Ns]", "{1} {2}")}]
+        ?REPLICAS "[ra:restart_server(quorum_queues, {R, N}) || N <- Ns]", "{1} {2}")}]
     ++ [#{'when' => 'quorum-lost', action => <<"shrink it to its newest surviving replica, from which Muster rebuilds the others">>,
         risk => <<"messages that only the lost nodes had are lost, and these nodes must not return with their data">>,
         command => eval(Node, ?REPLICAS ?SURVIVORS
@@ -316,31 +320,30 @@ recovery(#{node := Node} = Survey, #{settings := Settings, quorums := Quorums}) 
         || not Shrinks]
     ++ [Deletion#{'when' => 'all-lost'}, Deletion#{'when' => 'all-lost', kind => 'classic queue'}].
 
-%% RabbitMQ's own command keeps only one node. Any other would have to be reset, and would lose its replicas.
-force_quorum(Node, Key, Running) ->
+%% This is what `force_standalone_khepri_boot` does. But that keeps only one node, and any other would lose its replicas in a reset.
+force_quorum(Node, Key) ->
     #{'when' => 'quorum-lost', kind => quorum, name => Key, action => <<"shrink it to its surviving members">>,
         risk => <<"changes that only the lost nodes had are lost, and these nodes must not return with their data">>,
-        command => case {Key, Running} of
-            {<<"Khepri">>, [Node]} -> text("~ts force_standalone_khepri_boot", [tool("rabbitmqctl", Node)]);
-            _ -> eval(Node, ["R = ", atom_to_list(maps:get(Key, ?QUORUMS)), ", " ?SURVIVORS
-                "ok = ra_server_proc:force_shrink_members_to_current_member({R, Best}), "
-                "[begin timer:sleep(3000), {ok, _, _} = ra:add_member({R, Best}, {R, N}) end || {_, N} <- Rest]"], "")
-        end}.
+        command => eval(Node, ["R = ", atom_to_list(maps:get(Key, ?QUORUMS)), ", {ok, Ms, _} = ra:members({local, {R, node()}}), "
+            "Ns = [N || {_, N} <- Ms], " ?SURVIVORS "ok = ra_server_proc:force_shrink_members_to_current_member({R, Best}), "
+            "[begin timer:sleep(3000), {ok, _, _} = ra:add_member({R, Best}, {R, N}) end || N <- Up -- [Best]]"], "")}.
 
+%% A stream shows no change of its members until the remaining ones are a majority, so all lost ones are removed together.
 stream_recovery(Node, Settings) ->
-    Removal = #{action => <<"remove its replica on {node}">>, command => delete_replica(Node)},
+    Removal = #{action => <<"remove its replicas on {nodes}">>, command => delete_replicas(Node, "{nodes}")},
     [Removal#{'when' => 'quorum-lost', risk => <<"messages that only the lost nodes had are lost">>},
         Removal#{'when' => 'member-lost'},
         #{'when' => 'too-few', action => <<"add a replica on {spare}">>,
             command => eval(Node, "ok = rabbit_stream_queue:add_replica(_1, _2, binary_to_atom(_3))", "{1} {2} {spare}")}
-        | [#{'when' => 'member-stopped', action => <<"restart it">>,
+        | [#{'when' => When, action => <<"restart it">>,
             command => eval(Node, ?QUEUE "{ok, _} = rabbit_stream_coordinator:restart_stream(Q)", "{1} {2}")}
-            || maps:get(restarts, Settings, false)]].
+            || maps:get(restarts, Settings, false), When <- ['member-stopped', 'no-leader']]].
 
 %% Some packages leave `rabbitmq-streams` out of PATH, and that of RabbitMQ 3.10 refuses a node that is down.
-delete_replica(Node) ->
+delete_replicas(Node, Lost) ->
     eval(Node, ?QUEUE "#{name := S} = amqqueue:get_type_state(Q), "
-        "{ok, ok, _} = rabbit_stream_coordinator:delete_replica(S, binary_to_atom(_3))", "{1} {2} {node}").
+        "[{ok, ok, _} = rabbit_stream_coordinator:delete_replica(S, binary_to_atom(N)) || N <- string:lexemes(_3, \",\")]",
+        "{1} {2} " ++ Lost).
 
 %% Names are arguments, so they never become code.
 eval(Node, Code, Arguments) ->
@@ -764,11 +767,15 @@ rules(#{node := Node, fresh := IsFresh, time := Time} = Survey, Queues, Memory) 
         ++ [Key || #{nodes := [_ | _] = Nodes} <- [Settings], Key <- [{nodes, lists:sort(Nodes)}, {forget, forget(Node)}]]
         ++ [{room, Space#{reserve => number(maps:get(limit, Settings, 0))}}
             || #{space := Space, measured := At} <- [Disk], Time - At < ?SPACE_GRACE]
-        ++ [{alarms, lists:usort([Name || {Alarm, _} <- Alarms, Name <- alarm(Alarm, Node)] ++ [?SPLIT || SplitOff =/= []])}
-            || Alarms =/= none]
+        ++ [{alarms, lists:usort([Name || {Alarm, _} <- Alarms, Name <- alarm(Alarm, Node)] ++ [?SPLIT || SplitOff =/= []]
+            ++ [?RAFT_DOWN || has_lost_raft(Survey)])} || Alarms =/= none]
         ++ [{unseen, lists:sublist(Unseen, 20)} || Unseen =/= []],
     {maps:from_list(Rules), Memory#{settings => Settings, disk => Disk, watched => Watched, quorums => Quorums, split_off => SplitOff,
         split_known_until => SplitKnownUntil}}.
+
+%% Whether this node's WAL writer does not exist, and was silent in the previous poll, too.
+has_lost_raft(#{node := Node} = Survey) ->
+    hung(Survey, [Node], [?QUEUE_WAL]) =/= [] andalso not lists:member(Node, running(Survey, ?QUEUE_WAL)).
 
 %% Every node lists the alarms of all nodes.
 alarm({resource_limit, Resource, Node}, Node) -> [Resource];
@@ -949,7 +956,7 @@ ask_members(#{node := Node, fresh := IsFresh, time := Time} = Survey, Restarts, 
                 when length(Answered) < length(Nodes), Time - At < ?PROCESSES_GRACE, not IsFresh -> {Name, Before};
             _ ->
                 Led = writer([{N, View} || {N, [View]} <- Answered]),
-                Seen = watched(Survey, heading(Survey, Q, Restarts), Members, Led, Before, Attempt),
+                Seen = watched(Survey, heading(Survey#{live => Live}, Q, Restarts, Nodes, Before), Members, Led, Before, Attempt),
                 {Name, doubted(Seen#{now => Now, asked => Time}, Live, Deadline)}
         end
     end || {Name, #{now := {Q, _} = Now} = Before, Attempt, Questions} <- Due]).
@@ -963,19 +970,26 @@ writer(Views) ->
         [{Epoch, Writer} | _] -> {Writer, [{N, Index} || {N, {_, Its, Index}} <- Views, Its =:= Epoch]}
     end.
 
-heading(Survey, Q, Restarts) ->
+heading(Survey, Q, Restarts, Nodes, Before) ->
     {resource, Host, queue, Name} = amqqueue:get_name(Q),
     maps:from_list([{key, [Host, Name]}, {kind, kind(Q)} | case kind(Q) of
-        stream -> [{handsOver, true} || Restarts] ++ [{wants, stream_size(Q)} || maps:get(contract, Survey, 1) >= 7];
+        stream ->
+            [{handsOver, true} || Restarts]
+                ++ [{wants, min(max(1, number(Size)), 64)}
+                    || maps:get(contract, Survey, 1) >= 7, [Size | _] <- [declared_size(Q) ++ size_before_loss(Survey, Nodes, Before)]];
         _ -> [{needs, 1}]
     end]).
 
-%% By default a stream gets a member on each node that the cluster has then. That number is not recorded, so three are enough.
-stream_size(Q) ->
-    ByPolicy = [Size || Policy <- [amqqueue:get_policy(Q)], is_list(Policy),
-        {<<"initial-cluster-size">>, Size} <- proplists:get_value(definition, Policy, [])],
-    ByArgument = [Size || {<<"x-initial-cluster-size">>, _, Size} <- amqqueue:get_arguments(Q)],
-    min(max(1, number(hd(ByPolicy ++ ByArgument ++ [3]))), 64).
+declared_size(Stream) ->
+    [Size || Policy <- [amqqueue:get_policy(Stream)], is_list(Policy),
+        {<<"initial-cluster-size">>, Size} <- proplists:get_value(definition, Policy, [])]
+    ++ [Size || {<<"x-initial-cluster-size">>, _, Size} <- amqqueue:get_arguments(Stream)].
+
+%% By default a stream gets a member on each node, and RabbitMQ does not record that number. So it is remembered from the moment in which a
+%% member's node is down until the stream has it again. Three members are enough.
+size_before_loss(Survey, Nodes, Before) ->
+    [Size || #{facts := #{wants := Size}} <- [Before], Size > length(Nodes)]
+        ++ [min(3, length(Nodes)) || Nodes -- maps:get(live, Survey) =/= []].
 
 %% The nodes of a queue's members, each with what the record says of it, and the function and argument that show whether it runs.
 questions(_, stream, Q) ->

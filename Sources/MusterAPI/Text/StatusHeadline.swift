@@ -112,9 +112,11 @@ package enum StatusHeadline {
         if status.partitions.underReplicated == 0, status.partitions.leaderless == 0 {
             let them = count == 1 ? "it" : "them"
             let remedy = status.remedies?.first { $0.rule == "member-missing" && $0.command != nil }
-            return
-                "\(who) \(verb) dead, but no \(status.noun ?? "partition") is under-replicated: start \(them)"
-                + (remedy.map { "; \($0.text)" } ?? "")
+            let effect =
+                status.warnings.contains { $0.rule == "few-nodes" }
+                ? "and too few nodes are left for all replicas"
+                : "but no \(status.noun ?? "partition") is under-replicated"
+            return "\(who) \(verb) dead, \(effect): start \(them)" + (remedy.map { "; \($0.text)" } ?? "")
         }
         let state = status.members.dead > 0 ? "dead" : "down"
         let isMoving = status.moves.map { $0.waiting + $0.running > 0 } ?? false

@@ -20,7 +20,9 @@ class OneQueue(Featured):
     queues = [ORDERS]
 
     def arguments(self, queue: Key) -> dict[str, object]:
-        return super().arguments(queue) | ({"x-initial-cluster-size": 3} if queue in STREAMS else {})
+        """By default a stream gets a replica on every node."""
+        is_limited = queue in STREAMS and len(self.children) > 3
+        return super().arguments(queue) | ({"x-initial-cluster-size": 3} if is_limited else {})
 
     def declare(self, queues: list[Key]) -> None:
         """A node that is still starting would get no replicas."""

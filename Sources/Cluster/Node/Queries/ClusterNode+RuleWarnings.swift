@@ -56,7 +56,7 @@ extension ClusterNode {
             let warning = ClusterWarning.nodeStillCounted(node, agent: agent, keeping: kept, command: command).reason
             let removal = RecoveryStep(
                 rule: warning.rule, lost: [agent ?? node], action: "remove it from the broker's cluster",
-                risk: kept.map { "its replicas of \($0) are given up" }, command: command, host: host)
+                risk: kept.map { "whatever it still holds of \($0) is lost" }, command: command, host: host)
             return (warning, removal)
         }
     }
