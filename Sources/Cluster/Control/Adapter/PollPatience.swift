@@ -13,8 +13,8 @@ struct PollPatience: Codable {
 
     var limit: Nanoseconds { max(Self.least, 2 * slowest) }
 
-    /// Notes how long a successful poll has taken.
-    mutating func note(_ duration: Nanoseconds) {
-        slowest = max(min(duration, .seconds(3_600)), slowest - slowest / Self.memory)
+    /// Notes how long a successful poll has taken. The many narrow polls of a drain say nothing about a full one.
+    mutating func note(_ duration: Nanoseconds, isNarrow: Bool) {
+        slowest = max(min(duration, .seconds(3_600)), isNarrow ? slowest : slowest - slowest / Self.memory)
     }
 }

@@ -31,7 +31,7 @@ extension ClusterNode {
         case .changes(let changes, let beganAt, let clock):
             take(changes, beganAt: beganAt, clock: clock, at: now, &output)
             var patience = polledBroker?.patience ?? PollPatience()
-            patience.note(now - min(now, beganAt))
+            patience.note(now - min(now, beganAt), isNarrow: changes.isNarrow)
             polledBroker?.patience = patience
             output.patience = patience.limit
         case .overdue(let beganAt):
