@@ -200,6 +200,14 @@ import Testing
         #expect(host.stream.json("members") == #"{"n1":0,"n2":\#(lag)}"#)
     }
 
+    @Test(arguments: [(3, 7, 30), (3, 6, nil), (7, 7, nil)])
+    func aReplicaThatIsBehindReportsItsSize(end: Int, contract: Int, stored: Int?) {
+        host.reports = [
+            report("n1", [stream(raft("n2"), end: end, bytes: 30)]), report("n2", [stream(raft("n2", [peer("n1")]))]),
+        ]
+        #expect((host.look(contract: contract)["groups"] as? [Object])?.first?["stored"] as? Int == stored)
+    }
+
     @Test func aMemberIsNotReachedIfItsServerOrItsReplicaIsSilent() {
         lead([peer("n2"), peer("n3", current: false, active: 10_000_000_000)])
         #expect(host.stream.json("members") == #"{"n1":0,"n2":0,"n3":null}"#)

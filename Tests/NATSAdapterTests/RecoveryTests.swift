@@ -22,6 +22,12 @@ import Testing
         )
     }
 
+    @Test func aRescueWaitsUntilNoServerKnowsALeader() {
+        host.greeting["version"] = "2.15.0"
+        host.reports = [report("n1")]
+        #expect(commands(when: "quorum-lost", kind: "quorum").isEmpty)
+    }
+
     @Test(arguments: [(2, 0), (1, 1)]) func lostServersAreRemovedAfterARescue(quorum: Int, removals: Int) {
         let meta = raft("n1", [peer("n2"), peer("n3")], ["quorum_needed": quorum])
         host.reports = [report("n1", data: ["meta_cluster": meta]), report("n2")]

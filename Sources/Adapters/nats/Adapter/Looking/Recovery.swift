@@ -12,7 +12,8 @@ struct Recovery {
     /// The value of `recovery`. Procedures that keep the data come first.
     var value: JSONValue {
         let (consumer, quorum) = (WatchedGroup.consumerKind, WatchedGroup.metaKind)
-        var procedures = [rescue, restartAll, restart(kind: quorum), restart(kind: consumer)]
+        var procedures = [rescue, restart(kind: quorum), restart(kind: consumer)]
+        procedures += [quorum, nil, consumer].map(restartAll)
         // A rescue expires unless the lost servers are removed.
         if meta.needs.map({ $0 <= meta.group.members.count / 2 }) == true {
             procedures += removals(when: "member-lost", kind: quorum)
@@ -62,6 +63,9 @@ struct Recovery {
         guard greeting.rescuesMetaGroup else {
             return .object(fault + [("action", "start empty servers with the names of the lost ones")])
         }
+        guard census.reports.values.allSatisfy({ $0.meta?.leader == nil }) else {
+            return .object(fault + [("action", "wait up to 30 s, until NATS has noticed that and allows a rescue")])
+        }
         return .object(
             fault + [
                 ("action", "lower its quorum for five minutes, and then remove the lost servers"),
@@ -77,8 +81,11 @@ struct Recovery {
         ["when": "member-stopped", "kind": .text(kind), "action": .text(Advice.restart("{node}")), "on": "node"]
     }
 
-    private var restartAll: JSONValue {
-        ["when": "no-leader", "action": "restart each of its servers that has logged a critical write error"]
+    private func restartAll(kind: String?) -> JSONValue {
+        [
+            "when": "no-leader", "kind": JSONValue(kind),
+            "action": "restart each of its servers that has logged a critical write error",
+        ]
     }
 
     private var deletion: JSONValue {

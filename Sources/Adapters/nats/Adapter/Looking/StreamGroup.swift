@@ -17,6 +17,8 @@ struct StreamGroup {
     var written: UInt64?
     /// The bytes that are written to it per second, for an overview.
     var traffic: UInt64?
+    /// The size of the replica on the server beside the agent, while that is behind.
+    var stored: UInt64?
     var isInMemory = false
     /// Its `max_bytes`, which each of its servers reserves.
     var reserves: UInt64?
@@ -49,6 +51,7 @@ struct StreamGroup {
                     group: group, wants: copy.wants, bytes: copy.bytes, end: copy.end,
                     placement: copy.placement + census.tags(ofCluster: copy.cluster ?? report.cluster))
                 (stream.isInMemory, stream.reserves) = (copy.isInMemory, copy.reserves)
+                if !group.isInSync(own) { stream.stored = census.reports[own]?.streams[key]?.bytes }
                 stream.noteMove(to: copy.destination.map { names.name(of: $0) }, from: leaving[key], in: census)
                 streams[key] = stream
             }
@@ -97,6 +100,7 @@ struct StreamGroup {
                 ("volatile", JSONValue.flag(true).only(if: contract >= 5 && isInMemory)),
                 ("limits", .texts(limits).only(if: !limits.isEmpty)),
                 ("reserves", reserves.map(JSONValue.number)?.only(if: !limits.isEmpty) ?? .absent),
+                ("stored", stored.map(JSONValue.number)?.only(if: contract >= 7) ?? .absent),
                 ("traffic", traffic.map(JSONValue.number) ?? .absent),
             ])
     }
