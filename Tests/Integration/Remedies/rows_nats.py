@@ -1,0 +1,115 @@
+"""The faults of NATS. Every stream has a durable consumer. n1 always survives, and the operator's `nats` connects to it."""
+import shlex
+import shutil
+import sys
+from collections.abc import Callable
+from functools import partial
+from pathlib import Path
+
+from broker import ADAPTERS, Key
+from children import Failure, wait_until
+from nats import is_in_sync
+from nats_client import Message
+from plan import VOTERS
+from row import Row
+from set_up_nats import Featured
+from trial import Trial
+
+ORDERS, PAIR = ("SHOP", "orders"), ("SHOP", "pair")
+
+
+class Small(Featured):
+    queues = [ORDERS, ("SHOP", "carts"), ("SHOP", "stock"), ("AUDIT", "orders")]
+    founders = VOTERS
+
+    def consumer(self, queue: Key) -> Message:
+        """Its Raft group."""
+        group: Message = self.ask(queue[0], f"CONSUMER.INFO.{queue[1]}.billing").get("cluster", {})
+        return group
+
+
+class WithPair(Small):
+    """A stream of two replicas loses its majority with one host."""
+
+    queues = [*Small.queues, PAIR]
+
+    def set_up(self) -> None:
+        super().set_up()
+        self.sizes = {PAIR: 2}
+
+
+def servers(trial: Trial) -> Small:
+    assert isinstance(trial.broker, Small)
+    return trial.broker
+
+
+def prepare(trial: Trial) -> None:
+    broker = servers(trial)
+    for account, stream in broker.queues:
+        wish = {"stream_name": stream, "config": {"durable_name": "billing", "ack_policy": "explicit"}}
+        if not trial.retry(partial(broker.request_at, account=account, subject=f"CONSUMER.CREATE.{stream}.billing", request=wish), 30):
+            raise Failure(f"NATS creates no consumer of {stream}")
+    trial.environment["NATS_URL"] = broker.address("SYS", "n1")
+    if not shutil.which("nats"):
+        mock = ["env", f"PYTHONPATH={ADAPTERS / 'demo'}", sys.executable, "-B", str(Path(__file__).with_name("mock_nats_cli.py"))]
+        (folder := broker.directory / "bin").mkdir()
+        (folder / "nats").write_text(f'#!/bin/sh\nexec {shlex.join(mock)} "$@"\n')
+        (folder / "nats").chmod(0o755)
+        trial.environment["PATH"] += f":{folder}"
+
+
+def verify(trial: Trial) -> str:
+    broker, running = servers(trial), trial.working("broker")
+
+    def is_whole(group: Message, size: int) -> bool:
+        followers = group.get("replicas") or []
+        return group.get("leader") in running and len(followers) == size - 1 and all(map(is_in_sync, followers))
+
+    def has_consumers() -> bool:
+        return all(is_whole(broker.consumer(queue), broker.sizes.get(queue, 3)) for queue in broker.queues)
+
+    wait_until("fully replicated consumers", has_consumers, broker.two_looks)
+    leader = broker.meta_leader("n1")
+    wait_until("a complete meta group", lambda: is_whole(broker.monitor(leader, "jsz")["meta_cluster"], len(running)), broker.two_looks)
+    return f"meta group of {len(running)} and all consumers in sync" + "; `nats` was a mock" * (not shutil.which("nats"))
+
+
+def lose_member(queue: Key, trial: Trial) -> None:
+    trial.victim = max(trial.groups()[queue].members)
+    trial.lose(trial.victim)
+
+
+def stop_replica(trial: Trial) -> None:
+    view = trial.groups()[ORDERS]
+    trial.victim = max(node for node in view.members if node != view.leader)
+    trial.broker.stop_replica(trial.victim, ORDERS)
+
+
+def stop_consumer(trial: Trial) -> None:
+    trial.victim = servers(trial).consumer(ORDERS)["replicas"][-1]["name"]
+    servers(trial).stop_member(trial.victim, ORDERS[0], "CONSUMER", f"{ORDERS[1]}.billing")
+
+
+def fill_disk(trial: Trial) -> None:
+    trial.victim = node = max(trial.groups()[ORDERS].members)
+    trial.network.shrink(node, 0)
+    wait_until(f"{node} to disable JetStream", lambda: trial.broker.report(node).is_full, 60)
+
+
+def free_disk(trial: Trial) -> None:
+    trial.network.resize(trial.victim)
+    trial.restart(trial.victim)
+
+
+MANUAL: dict[str, Callable[..., object]] = {r"add a node": Trial.add_node, r"restart (?:the broker on )?(n\d)": Trial.restart}
+row = partial(Row, prepare=prepare, manual=MANUAL, verify=verify)
+ROWS = [
+    row("lost-host", Small, partial(lose_member, ORDERS)),
+    row("lost-majority", WithPair, partial(lose_member, PAIR)),
+    row("lost-meta-majority", Small, lambda trial: trial.lose("n3", "n4")),
+    row("dead-replica", Small, stop_replica, manual={}),
+    row("dead-replica-without-spare", Small, stop_replica, nodes=3, spare_hosts=0),
+    row("full-disk", Small, fill_disk, manual={r"(?:clear its cause|free up or repair its disk), and restart": free_disk}),
+    row("lost-watched-member", Small, partial(lose_member, ORDERS), nodes=3),
+    row("dead-watched-member", Small, stop_consumer),
+]
