@@ -55,13 +55,7 @@ extension Membership {
             let index = random.index(below: seedCount)
             let seeds = joining.seeds.count
             let endpoint = index < seeds ? joining.seeds[index] : joining.remembered[index - seeds]
-            if !isTaken(endpoint) {
-                let sequence = nextSequence()
-                healing.note(Healing.Contact(sequence: sequence, id: nil))
-                statistics.healingContacts &+= 1
-                sendJoin(to: endpoint, sequence: sequence, into: &effects)
-                return
-            }
+            if contactUnlessPresent(endpoint, into: &effects) { return }
         }
         guard !table.dead.isEmpty else { return }
         let slot = Int(table.dead[random.index(below: table.dead.count)])
@@ -69,6 +63,17 @@ extension Membership {
         // Comparisons of lists cover only present members. So the death is sent once more: a member that knows of a
         // leave or a removal then corrects this one.
         if !MembershipMutant.missesRemovals.isActive { queue.repeatOnce(slot, limit: retransmitLimit) }
+    }
+
+    /// Asks to join at an address, unless a present member has it. Returns whether it has asked.
+    @discardableResult
+    mutating func contactUnlessPresent(_ endpoint: Endpoint, into effects: inout Effects) -> Bool {
+        guard !isTaken(endpoint) else { return false }
+        let sequence = nextSequence()
+        healing.note(Healing.Contact(sequence: sequence, id: nil))
+        statistics.healingContacts &+= 1
+        sendJoin(to: endpoint, sequence: sequence, into: &effects)
+        return true
     }
 
     /// Whether a present member is at an address.

@@ -3,7 +3,7 @@ extension Membership {
     ///
     /// All seeds are asked, with growing pauses, until one answers with the first page of its member list. The other
     /// pages are pulled from that seed or, if it stops answering, from members in its list. Without seeds the member is
-    /// the first of its cluster. A second call replaces the seeds.
+    /// the first of its cluster. A second call replaces the seeds, and contacts those that are not members yet.
     ///
     /// - Parameters:
     ///   - seeds: addresses of members; this member's own is skipped. Only the first 32 are used.
@@ -27,7 +27,10 @@ extension Membership {
             joining.nextRound = nil
             return
         }
-        guard !joining.isComplete || table.peers.isEmpty else { return }
+        guard !joining.isComplete || table.peers.isEmpty else {
+            for seed in joining.seeds { contactUnlessPresent(seed, into: &effects) }
+            return
+        }
         joining.rounds = 0
         joining.sequence = nextSequence()
         askSeeds(into: &effects)

@@ -170,4 +170,14 @@ import Testing
         #expect(loopback.nodes[0].membership.presentCount == 10)
         #expect(loopback.nodes[0].membership.statistics.refusedUpdates == 10)
     }
+
+    @Test func aMemberWithPeersContactsNewSeedsAtOnce() {
+        let loopback = Loopback(count: 3)
+        loopback.withNode(1) { $0.join(through: [loopback.nodes[0].local.endpoint], at: $1, into: &$2) }
+        loopback.run(for: .seconds(1))
+        let before = loopback.nodes[1].membership.statistics.sent[Int(MessageKind.join.rawValue)]
+        let seeds = [0, 2].map { loopback.nodes[$0].local.endpoint }
+        loopback.withNode(1) { $0.join(through: seeds, at: $1, into: &$2) }
+        #expect(loopback.nodes[1].membership.statistics.sent[Int(MessageKind.join.rawValue)] == before + 1)
+    }
 }
