@@ -69,4 +69,17 @@ extension SystemTests {
             #expect(changed.status == 1 && changed.output.contains("the first difference is after input"), "\(changed)")
         }
     }
+
+    @Test func simReplayRecognizesWhatWasMeant() async throws {
+        let directory = try LocalDirectory(prefix: "muster-hints")
+        let scenario =
+            "format: 1\nname: x\nrun: {until: 1s}\nnodes: {count: 3}\ntopics: [{name: t, replication_factor: 3}]"
+        for (text, hint) in [
+            (#"{"node": "n1", "recording": "AAAA"}"#, "replay --recording"), (scenario, "mean 'replicas'"),
+        ] {
+            try text.write(toFile: directory.path + "/input", atomically: false, encoding: .utf8)
+            let replay = try await Program.run("sim", "replay", directory.path + "/input")
+            #expect(replay.status == 2 && replay.errors.contains(hint), "\(replay)")
+        }
+    }
 }

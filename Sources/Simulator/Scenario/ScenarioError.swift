@@ -20,6 +20,8 @@ public struct ScenarioError: Error, Hashable, Sendable, CustomStringConvertible 
 
     /// `; did you mean 'x'?` for the candidate nearest to a word, or nothing if none is similar.
     static func suggestion(for word: String, among candidates: [String]) -> String {
-        EditDistance.nearest(to: word, among: candidates).map { "; did you mean '\($0)'?" } ?? ""
+        // The agent's configuration has another name for it.
+        let word = word == "replication_factor" ? "replicas" : word
+        return EditDistance.nearest(to: word, among: candidates).map { "; did you mean '\($0)'?" } ?? ""
     }
 }

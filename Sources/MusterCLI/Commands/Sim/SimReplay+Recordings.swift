@@ -1,10 +1,12 @@
 import ArgumentParser
+import Cluster
 import Foundation
 import Glibc
 import InputDiagnostics
 import MusterAPI
 import PlacementFiles
 import Simulator
+import SystemCalls
 
 extension SimReplay {
     /// The largest bundle that is read, in bytes.
@@ -36,6 +38,19 @@ extension SimReplay {
             Terminal.print(json ? try OutputFormat.json(outcome, isPretty: false) : outcome.description.printable)
         }
         if !run.isSame { throw ExitCode(Exit.failure) }
+    }
+
+    /// Reads a scenario, and recognizes a bundle that is given in its place.
+    func readScenario(_ path: String) throws -> Scenario {
+        do {
+            return try sealing.read(path)
+        } catch {
+            // A pipe can be read only once.
+            guard FileStatus(of: path)?.kind == .file, (try? Self.read(path)) != nil else { throw error }
+            throw CommandFailure(
+                "\(path) is a recording, not a scenario; use: muster sim replay --recording \(ShellWord.quoted(path))",
+                status: Exit.usage)
+        }
     }
 
     private static func read(_ path: String) throws -> [UInt8] {

@@ -97,7 +97,7 @@ struct SimReplay: ParsableCommand {
 
     func run() throws {
         guard let file = try file.map(ScenarioSearch().file) else { return try playRecordings() }
-        let scenario = try sealing.read(file)
+        let scenario = try readScenario(file)
         var options = Simulation.ReplayOptions()
         options.showsSteps = log
         options.nodes = node
