@@ -8,6 +8,8 @@ struct MembersCommand: AsyncParsableCommand {
         commandName: "members",
         abstract: "List the members of the cluster.",
         discussion: """
+            Filters also apply to named members. With a single name, --json prints one object, or null if a filter excludes it.
+
             EXAMPLES
               muster members
               muster members n3
@@ -34,7 +36,7 @@ struct MembersCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Show only members with this tag; 'key' alone matches any value. If repeated, all must match.",
+            "Show only members with all of these tags, separated by commas; 'key' alone matches any value. Can be repeated.",
             valueName: "key=value"))
     var tag: [String] = []
 
@@ -55,12 +57,20 @@ struct MembersCommand: AsyncParsableCommand {
 
     /// Whether a member passes all filters.
     func selects(_ member: MemberRecord) -> Bool {
-        let hasTags = tag.allSatisfy { text in
-            let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-            return member.tags[String(parts[0])].map { parts.count == 1 || $0 == parts[1] } ?? false
-        }
+        let hasTags = tag.allSatisfy { Self.matches([$0].splitAtCommas[...], member.tags) }
         let isInRack = (rack + rack.splitAtCommas).contains(where: member.isIn)
         return hasTags && (rack.isEmpty || isInRack) && (state.isEmpty || state.joined().contains(member.state))
+    }
+
+    /// Whether all tags of a comma-separated list match. A comma may also be part of a value.
+    private static func matches(_ pieces: ArraySlice<String>, _ tags: [String: String]) -> Bool {
+        pieces.isEmpty
+            || pieces.indices.contains { last in
+                let text = pieces[...last].joined(separator: ",").drop { $0 == " " }
+                let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
+                guard let value = tags[String(parts[0])], parts.count == 1 || value == parts[1] else { return false }
+                return matches(pieces[(last + 1)...], tags)
+            }
     }
 
     /// All members if there are no names.
@@ -74,9 +84,11 @@ struct MembersCommand: AsyncParsableCommand {
         let isWide = query.format == .wide
         let names = node.splitAtCommas
         if names.count == 1 {
+            // The JSON of one member is no array.
             try await query.showView(
-                { try await $0.member(names[0]) }, table: { MemberTable.render([$0], isWide: isWide, isColoured: $1) },
-                lines: { MemberTable.lines([$0]) })
+                { try await Self.members(names, $0).first(where: selects) },
+                table: { MemberTable.render([$0].compactMap(\.self), isWide: isWide, isColoured: $1) },
+                lines: { MemberTable.lines([$0].compactMap(\.self)) })
         } else {
             try await query.showView(
                 { try await Self.members(names, $0).filter(selects) },

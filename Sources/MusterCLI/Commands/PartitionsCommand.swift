@@ -35,8 +35,8 @@ struct PartitionsCommand: AsyncParsableCommand {
                   4 the agent did not respond within --timeout
                 """)
 
-        @Option(help: "Show only partitions of this topic.")
-        var topic: String?
+        @Option(help: "Show only partitions of this topic. Can be repeated.")
+        var topic: [String] = []
 
         @Flag(help: "Show only under-replicated partitions.")
         var underReplicated = false
@@ -44,10 +44,15 @@ struct PartitionsCommand: AsyncParsableCommand {
         @OptionGroup
         var query: QueryOptions
 
+        private func partitions(_ client: MusterClient) async throws -> [PartitionRecord] {
+            var partitions = topic.isEmpty ? try await client.partitions() : []
+            for name in Set(topic).sorted() { partitions += try await client.partitions(topic: name) }
+            return partitions.filter { $0.underReplicated || !underReplicated }
+        }
+
         func run() async throws {
-            let (topic, isShort) = (topic, underReplicated)
             let list = try await query.showView(
-                { try await $0.partitions(topic: topic).filter { $0.underReplicated || !isShort } },
+                partitions,
                 table: { PartitionTable.render($0, isColoured: $1) },
                 lines: PartitionTable.lines)
             guard list != nil else { return }
@@ -113,7 +118,7 @@ struct PartitionsCommand: AsyncParsableCommand {
         var partition: PartitionName
 
         @Option(help: ArgumentHelp("Show only these nodes, separated by commas.", valueName: "name"))
-        var node: String?
+        var node: [String] = []
 
         @OptionGroup
         var query: QueryOptions
@@ -123,7 +128,7 @@ struct PartitionsCommand: AsyncParsableCommand {
             try await query.showView(
                 { client in
                     var explanation = try await client.explanation(partition.topic, partition.index)
-                    if let node, let unknown = explanation.keep(nodes: node) {
+                    if let unknown = explanation.keep(nodes: node) {
                         throw CommandFailure(
                             "there is no node \"\(unknown)\"; see 'muster members'", status: Exit.notFound)
                     }

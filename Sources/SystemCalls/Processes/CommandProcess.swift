@@ -112,7 +112,7 @@ package struct CommandProcess: ~Copyable {
     // MARK: - Descriptors
 
     /// A file without a name that contains these bytes, positioned at its beginning.
-    private static func file(holding bytes: [UInt8]) throws(FileError) -> Int32 {
+    static func file(holding bytes: [UInt8]) throws(FileError) -> Int32 {
         let descriptor = muster_memfd_create("muster-input", MUSTER_MFD_CLOEXEC)
         guard descriptor >= 0 else { throw FileError("create", "a file in memory") }
         var done = 0

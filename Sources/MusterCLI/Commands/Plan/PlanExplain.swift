@@ -30,7 +30,7 @@ extension PlanCommand {
         var choice: PlanChoice
 
         @Option(help: ArgumentHelp("Show only these nodes, separated by commas.", valueName: "id"))
-        var node: String?
+        var node: [String] = []
 
         @OptionGroup
         var output: OutputOptions
@@ -46,7 +46,7 @@ extension PlanCommand {
             guard let id = PartitionID(partition), var explanation = ExplanationRecord(id, in: result) else {
                 throw CommandFailure("there is no partition \(partition)")
             }
-            if let node, let unknown = explanation.keep(nodes: node) {
+            if let unknown = explanation.keep(nodes: node) {
                 throw CommandFailure("there is no node \(unknown)")
             }
             switch output.format {
@@ -60,9 +60,10 @@ extension PlanCommand {
 
 extension ExplanationRecord {
     /// Keeps only the nodes of `--node`. Returns a name that no node has.
-    mutating func keep(nodes list: String) -> String? {
+    mutating func keep(nodes lists: [String]) -> String? {
+        guard !lists.isEmpty else { return nil }
         // An id in a file may contain a comma.
-        let names = nodes.contains { $0.node == list } ? [list] : [list].splitAtCommas
+        let names = lists.flatMap { list in nodes.contains { $0.node == list } ? [list] : [list].splitAtCommas }
         nodes.removeAll { !names.contains($0.node) }
         return names.first { name in !nodes.contains { $0.node == name } }
     }

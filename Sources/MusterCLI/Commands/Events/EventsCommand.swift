@@ -34,13 +34,18 @@ struct EventsCommand: AsyncParsableCommand {
             hangs is given up after 15 seconds. One that hears no other member for 5 seconds sends a snapshot that is marked as \
             stale, and another one once it is current again; with several addresses, --follow moves to an agent that is ready.
 
+            --exec runs a shell command for each event instead of printing it, one at a time and in order, and implies --follow. \
+            The command gets the event's JSON on standard input, and the variables MUSTER_EVENT, MUSTER_REVISION, MUSTER_STALE, \
+            MUSTER_MEMBER_NAME, _ID, _ADDRESS, _STATE and _DOMAIN, and MUSTER_TAG_<KEY>. If it fails, the next event follows.
+
             EXAMPLES
               muster events
               muster events --follow --tags --partitions
-              muster events --json | jq 'select(.change == "died") | .member.name'
-              muster events --json | jq 'select(.change == "left" and .member.departure == "forGood") | .member.name'
-              muster events --partitions --json | jq -c '.partitions[]? | [.topic, .index, .leader]'
-              muster events --changes --json | jq 'select(.removed) | [.removed[].name]'
+              muster events --kind died,left --exec 'logger "gone: $MUSTER_MEMBER_NAME"'
+              muster events --json | jq --unbuffered 'select(.change == "died") | .member.name'
+              muster events --json | jq --unbuffered 'select(.change == "left" and .member.departure == "forGood") | .member.name'
+              muster events --partitions --json | jq --unbuffered -c '.partitions[]? | [.topic, .index, .leader]'
+              muster events --changes --json | jq --unbuffered 'select(.removed) | [.removed[].name]'
 
             EXIT STATUS
               0 the agent closed the stream
@@ -69,7 +74,33 @@ struct EventsCommand: AsyncParsableCommand {
     @Flag(help: "Print batches of settled changes instead of every event.")
     var changes = false
 
-    func validate() throws {
+    @Option(
+        help: ArgumentHelp(
+            "Only events of these kinds, separated by commas: \(UpdateRecord.kinds.joined(separator: ", ")). "
+                + "With --changes: \(ChangeRecord.kinds.joined(separator: ", ")).", valueName: "kind"))
+    var kind: [String] = []
+
+    @Option(help: ArgumentHelp("Run this shell command for each event.", valueName: "command"))
+    var exec: String?
+
+    @Option(
+        help: ArgumentHelp("Kill the command and its children after this time. (default: 30s)", valueName: "time"),
+        transform: Span.timeout)
+    var execTimeout: Span?
+
+    mutating func validate() throws {
+        // The text output has other words for two kinds.
+        kind = kind.splitAtCommas.map { ["present": "snapshot", "partition": "partitions"][$0] ?? $0 }
+        let known = changes ? ChangeRecord.kinds : UpdateRecord.kinds
+        if let unknown = kind.first(where: { !known.contains($0) }) {
+            throw ValidationError("this stream has no kind '\(unknown)'; expected \(known.joined(separator: ", "))")
+        }
+        if !kind.isEmpty {
+            kind += (tags ? ["tags"] : []) + (partitions ? ["partitions"] : [])
+            (tags, partitions) = (kind.contains("tags"), kind.contains("partitions"))
+        }
+        if exec?.isEmpty == true { throw ValidationError("--exec must not be empty") }
+        if execTimeout != nil, exec == nil { throw ValidationError("--exec-timeout needs --exec") }
         if changes, tags || partitions {
             throw ValidationError("--changes cannot be combined with --tags or --partitions")
         }
@@ -87,26 +118,31 @@ struct EventsCommand: AsyncParsableCommand {
         }
     }
 
-    /// Prints a stream until the agent stops, or for ever with `--follow`.
-    private func show<Record: StreamRecord>(
+    /// Handles a stream until the agent stops, or for ever with `--follow` or `--exec`.
+    private func show<Record: SelectableEvent>(
         _ records: RecordStream<Record>, text: (Record) -> (time: String?, lines: [String])
     ) async throws {
-        func print(_ record: Record) throws {
+        let handler = exec.map { EventHandler($0, timeout: execTimeout?.duration ?? .seconds(30)) }
+        var staleness: String?
+        func handle(_ record: Record) async throws {
+            if record.isSnapshot { staleness = record.stale }
             if let reason = record.stale {
                 Terminal.say("muster: until the next snapshot, this may be out of date: \(reason)")
             }
+            guard let record = kind.isEmpty ? record : record.selecting(kind) else { return }
+            if let handler { return try await handler.handle(record, staleness: staleness) }
             guard !json, output == .text else { return Terminal.print(try OutputFormat.json(record, isPretty: false)) }
             let (time, lines) = text(record)
             let prefix = TimeOfDay.text(time) + "  "
             if !lines.isEmpty { Terminal.print(lines.map { prefix + $0 }.joined(separator: "\n")) }
         }
-        guard follow else {
-            for try await record in records { try print(record) }
+        guard follow || handler != nil else {
+            for try await record in records { try await handle(record) }
             return Terminal.say("muster: the agent has stopped")
         }
         for try await element in ResumingStream(records) {
             switch element {
-            case .record(let record): try print(record)
+            case .record(let record): try await handle(record)
             case .interruption(let reason): Terminal.say("muster: \(reason); reconnecting")
             }
         }
