@@ -10,10 +10,13 @@ BUILD_OPTIONS ?=
 # CI builds only once, so it compiles each module as a whole. That takes less CPU time, but is not incremental.
 WHOLE_MODULES := $(if $(filter true,$(CI)),-Xswiftc -whole-module-optimization -Xswiftc -num-threads -Xswiftc 2)
 TEST_OPTIONS := -debug-info-format none $(WHOLE_MODULES) $(BUILD_OPTIONS)
-TESTED := Tests/Tools/briefly $(SWIFT) build $(TEST_OPTIONS)
+# TLS=1 adds HTTPS to it, which compiles swift-nio-ssl. CI and the build for installation always have it.
+HEADERS := .build/standard.pch
+TLS_OPTIONS := $(if $(filter-out 0 false,$(TLS) $(CI)),--traits TLS -Xcxx -include-pch -Xcxx "$(CURDIR)/$(HEADERS)")
+TESTED := Tests/Tools/briefly $(SWIFT) build $(TEST_OPTIONS) $(TLS_OPTIONS)
 # The build for installation. It is optimised and contains Swift's libraries, so that it runs on hosts without Swift. libsodium and OpenSSL are
 # linked dynamically, so that the system can update them.
-RELEASED := $(SWIFT) build $(BUILD_OPTIONS) -c release -debug-info-format none --static-swift-stdlib
+RELEASED := $(SWIFT) build $(BUILD_OPTIONS) -c release --traits TLS -debug-info-format none --static-swift-stdlib
 # System packages: libsodium for encrypted packets, OpenSSL for NATS's adapter, the headers that Swift builds with, and the tools with which
 # the system tests simulate a lossy network, make certificates and run the example broker.
 PACKAGES := libsodium-dev libssl-dev pkg-config libc6-dev libstdc++-12-dev iproute2 nftables openssl python3
@@ -24,7 +27,7 @@ IMAGE_PACKAGES = busybox dpkg-dev $(if $(shell docker ps 2>/dev/null),,buildah) 
 KUBERNETES_PACKAGES = iproute2 python3-yaml $(if $(shell command -v containerd),,containerd runc) \
 	$(if $(filter rabbitmq,$(BROKER)),python3-pika) $(if $(filter kafka%,$(BROKER)),python3-confluent-kafka)
 # What `make release-check` needs besides these.
-RELEASE_PACKAGES := chromium debootstrap lintian systemd
+RELEASE_PACKAGES := chromium curl debootstrap libnss3-tools lintian systemd
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
 DOCUMENTED := SWIM PacketSecurity Placement PlacementFiles Cluster Simulator Muster MusterAPI MusterClient \
 	SidecarConfiguration DirectoryBroker Sidecar
@@ -63,6 +66,7 @@ endef
 
 setup:
 	$(call install,$(PACKAGES))
+	$(if $(TLS_OPTIONS),@SWIFT="$(SWIFT)" Tests/Tools/precompile-headers "$(CURDIR)/$(HEADERS)")
 	$(if $(BROKER),@SUDO="$(SUDO)" Sources/Adapters/demo/install $(BROKER))
 
 setup-lint:

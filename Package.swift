@@ -52,6 +52,9 @@ let metrics = Target.Dependency.product(name: "CoreMetrics", package: "swift-met
 let lifecycle = Target.Dependency.product(name: "ServiceLifecycle", package: "swift-service-lifecycle")
 let unixSignals = Target.Dependency.product(name: "UnixSignals", package: "swift-service-lifecycle")
 let hummingbird = Target.Dependency.product(name: "Hummingbird", package: "hummingbird")
+let nioSSL = Target.Dependency.product(name: "NIOSSL", package: "swift-nio-ssl", condition: .when(traits: ["TLS"]))
+let hummingbirdTLS = Target.Dependency.product(
+    name: "HummingbirdTLS", package: "hummingbird", condition: .when(traits: ["TLS"]))
 let argumentParser = Target.Dependency.product(name: "ArgumentParser", package: "swift-argument-parser")
 let yams = Target.Dependency.product(name: "Yams", package: "Yams")
 
@@ -67,8 +70,9 @@ let package = Package(
         .executable(name: "muster-nats", targets: ["NATSAdapterProgram"]),
     ],
     traits: [
+        .trait(name: "TLS", description: "HTTPS for the agent's API and for MusterClient. Compiles swift-nio-ssl."),
         .trait(
-            name: "Mutants", description: "Bugs that can be switched on, for testing the tests. Never for production.")
+            name: "Mutants", description: "Bugs that can be switched on, for testing the tests. Never for production."),
     ],
     dependencies: [
         .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.0"),
@@ -76,6 +80,7 @@ let package = Package(
         .package(url: "https://github.com/apple/swift-log", from: "1.16.0"),
         .package(url: "https://github.com/apple/swift-metrics.git", from: "2.13.0"),
         .package(url: "https://github.com/apple/swift-nio", from: "2.101.0"),
+        .package(url: "https://github.com/apple/swift-nio-ssl.git", from: "2.37.0"),
         .package(url: "https://github.com/hummingbird-project/hummingbird", from: "2.28.0", traits: []),
         .package(url: "https://github.com/jpsim/Yams", from: "6.2.0"),
         .package(url: "https://github.com/swift-server/swift-service-lifecycle", from: "2.13.0"),
@@ -120,7 +125,7 @@ let package = Package(
         // Reads configuration files and the answers of brokers. It does not use the network, so that it can be fuzzed.
         target("SidecarConfiguration", ["MusterAPI", "Cluster", "Placement", "SWIM", "InputDiagnostics", yams]),
         target("MusterAPI"),
-        target("MusterClient", ["MusterAPI", "SystemCalls", nioCore, nioHTTP1, nioPosix]),
+        target("MusterClient", ["MusterAPI", "SystemCalls", nioCore, nioHTTP1, nioPosix, nioSSL]),
         // The broker that comes with Muster. Its replicas are directories.
         target(
             "DirectoryBroker",
@@ -133,7 +138,7 @@ let package = Package(
             [
                 "DirectoryBroker", "SidecarConfiguration", "Muster", "MusterAPI", "Cluster", "SWIM", "Placement",
                 "PacketSecurity", "SystemCalls", "InputDiagnostics", "CPages",
-                hummingbird, nioCore, logging, metrics, lifecycle, unixSignals,
+                hummingbird, hummingbirdTLS, nioCore, nioSSL, logging, metrics, lifecycle, unixSignals,
             ], exclude: ["Page"]),
         // Runs agents as child processes on one host, for the demonstration, the benchmarks and the system tests.
         target("LocalCluster", ["MusterClient", "PacketSecurity", "SystemCalls", unixSignals]),

@@ -22,6 +22,7 @@
 @_exported public import enum MusterAPI.ClusterUpdate
 @_exported public import struct MusterAPI.RouteRecord
 @_exported public import struct MusterAPI.RoutingTable
+@_exported public import struct MusterAPI.TagRecord
 @_exported public import struct Placement.Move
 @_exported public import struct Placement.PartitionID
 @_exported public import struct Placement.PlacementRule

@@ -30,11 +30,12 @@ public final class MusterNode: Service {
     private let driver: (any BrokerDriver)?
     private let logger: Logger
     private let seeds: [Seed]
-    private let resolver: SeedResolver
+    let resolver: SeedResolver
     private let keyring: Keyring
     private let identity: IdentityFiles?
     private let tokens: TokenRegister?
     private let directory: StateDirectory
+    let tagStore: TagStore
 
     private let hub = SubscriptionHub<MemberList>()
     private let changeHub = SubscriptionHub<StableSet>()
@@ -90,6 +91,7 @@ public final class MusterNode: Service {
         let directory = try StateDirectory(path: configuration.stateDirectory)
         try directory.checkName(configuration.clusterName)
         self.directory = directory
+        tagStore = TagStore(configured: configuration.cluster.attributes.tags, in: directory)
         identity = try configuration.identities.map { _ in
             try IdentityFiles(configuration, of: directory.memberID, makesKey: true)
         }
@@ -523,8 +525,8 @@ extension MusterNode {
         return NodeEngine.Setup(
             configuration: configuration, seeds: seeds, keyring: keyring, identity: identity,
             standing: identity?.standing(at: BootEpoch.systemMilliseconds() / 1000), tokens: tokens, local: local,
-            addressFaults: seeds.isEmpty ? check([]) : AddressFaults(), directory: directory, disk: disk,
-            credentials: credentials, socket: socket, published: published, hub: hub, changes: changeHub,
+            addressFaults: seeds.isEmpty ? check([]) : AddressFaults(), directory: directory, tags: tagStore,
+            disk: disk, credentials: credentials, socket: socket, published: published, hub: hub, changes: changeHub,
             wakeUps: wakeUps, steps: steps,
             desired: desired, brokerEndsWithNode: driver?.endsWithNode ?? false,
             names: Workplace("names", for: gateway),

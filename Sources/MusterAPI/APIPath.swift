@@ -9,6 +9,12 @@ public enum APIPath {
     /// All members as an array of ``MemberRecord``. `/v1/members/{name}` is one of them. `DELETE` forgets a dead member, and with `?force`
     /// also a live one.
     public static let members = "/v1/members"
+    /// `GET`: the tags of the agent's node, as a ``TagRecord``. `POST`: changes them, with any of
+    /// `{"set": {"role": "web"}, "delete": ["canary"], "reset": ["zone"]}`.
+    public static let tags = "/v1/tags"
+    /// `POST`: an array of gossip addresses. The answer has the names of the members that the agent has met there. It is a
+    /// ``Problem`` with status 409 if none has responded within three seconds.
+    public static let join = "/v1/join"
     /// The last part of the path of a member's ``StopRecord``: `/v1/members/{name}/stop`. With `?with=n4,n5` these members count as
     /// stopped, too.
     public static let memberStop = "stop"

@@ -22,7 +22,8 @@ struct MusterCommand: AsyncParsableCommand {
               muster ok-to-stop n3                whether a node can stop now
               muster drain n3 --wait              move everything off a node
 
-            Commands connect to the local agent at $MUSTER_SOCKET or /run/muster/api.sock, or to remote agents with --address.
+            Commands connect to the local agent at $MUSTER_SOCKET or /run/muster/api.sock, or to remote agents with --address or \
+            $MUSTER_ADDRESS.
 
             EXIT STATUS
               0 done
@@ -43,8 +44,8 @@ struct MusterCommand: AsyncParsableCommand {
             CommandGroup(
                 name: "Agent",
                 subcommands: [
-                    InitCommand.self, AgentCommand.self, SidecarCommand.self, ReloadCommand.self, KeysCommand.self,
-                    IdentityCommand.self,
+                    InitCommand.self, AgentCommand.self, SidecarCommand.self, ReloadCommand.self, JoinCommand.self,
+                    TagsCommand.self, KeysCommand.self, IdentityCommand.self,
                 ]),
             CommandGroup(
                 name: "Query",

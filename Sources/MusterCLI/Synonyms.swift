@@ -39,8 +39,7 @@ enum Synonyms {
             (
                 "agent",
                 [
-                    "start", "run", "serve", "server", "daemon", "join", "join_cluster", "start_app",
-                    "restart", "validate",
+                    "start", "run", "serve", "server", "daemon", "start_app", "restart", "validate",
                 ]
             ),
             (
@@ -59,6 +58,8 @@ enum Synonyms {
             ),
             ("health", ["healthcheck", "health-check", "healthz", "check", "is-ready"]),
             ("doctor", ["diagnostics", "diagnose", "reachability", "rtt", "examine"]),
+            ("join", ["join_cluster", "meet"]),
+            ("tags", ["tag", "label", "labels", "annotate"]),
             ("reload", ["hup", "refresh", "reconfigure"]),
             (
                 "partitions list",

@@ -11,7 +11,7 @@ enum AgentEndpoint: Hashable, Sendable {
     var name: String {
         switch self {
         case .socket(let path): path
-        case .tcp(let address): AgentAddress.scheme + address.description
+        case .tcp(let address): address.url
         }
     }
 
@@ -19,7 +19,7 @@ enum AgentEndpoint: Hashable, Sendable {
     var authority: String {
         switch self {
         case .socket: "localhost"
-        case .tcp(let address): address.description
+        case .tcp(let address): address.authority
         }
     }
 

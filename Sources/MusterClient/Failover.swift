@@ -72,6 +72,7 @@ final class Failover: Sendable {
         var failure = MusterClientError.noAgent(path: endpoints.map(\.name).joined(separator: ", "))
         var queue = endpoints.indices.map { (index: (start + $0) % endpoints.count, isProbed: endpoints.count == 1) }[
             ...]
+        var unverified: [Problem] = []
         while let (index, isProbed) = queue.popFirst() {
             do throws(MusterClientError) {
                 if !isProbed, try await !isReady(endpoints[index]) {
@@ -82,12 +83,19 @@ final class Failover: Sendable {
                 preferred.store(index, ordering: .relaxed)
                 return answer
             } catch {
+                if let problem = error.tlsProblem {
+                    unverified.append(problem)
+                    continue
+                }
                 guard error.isTemporary, !Task.isCancelled else { throw error }
                 // The failure of an agent that is there tells more.
                 if case .noAgent = error { continue }
                 failure = error
             }
         }
-        throw failure
+        guard var problem = unverified.first else { throw failure }
+        // Waiting may still help, because another agent is only away.
+        if unverified.count < endpoints.count { problem.status = 503 }
+        throw .refused(problem)
     }
 }

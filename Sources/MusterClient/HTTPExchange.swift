@@ -22,7 +22,8 @@ final class HTTPExchange: Sendable {
     private let channel: any Channel
     private let handler: NIOLoopBound<HTTPExchangeHandler>
 
-    private init(_ channel: any Channel, to endpoint: AgentEndpoint) throws {
+    private init(_ channel: any Channel, to endpoint: AgentEndpoint, tls: ClientTLS?) throws {
+        if case .tcp(let address) = endpoint { try tls?.secure(channel, address) }
         let handler = HTTPExchangeHandler(eventLoop: channel.eventLoop)
         try channel.pipeline.syncOperations.addHTTPClientHandlers()
         try channel.pipeline.syncOperations.addHandler(handler)
@@ -41,12 +42,12 @@ final class HTTPExchange: Sendable {
     ///   - connections: the client's connections, which can be closed together.
     ///   - deadline: until when to wait for another host, or to retry while the agent's queue of connections is full.
     static func connect(
-        to endpoint: AgentEndpoint, of connections: OpenConnections, deadline: NIODeadline
+        to endpoint: AgentEndpoint, tls: ClientTLS?, of connections: OpenConnections, deadline: NIODeadline
     ) async throws -> HTTPExchange {
         while true {
             try Task.checkCancellation()
             do {
-                let exchange = try await connectOnce(to: endpoint, deadline: deadline)
+                let exchange = try await connectOnce(to: endpoint, tls: tls, deadline: deadline)
                 guard connections.add(exchange.channel) else { throw Failure.closed }
                 return exchange
             } catch let error as IOError where error.errnoCode == EAGAIN {
@@ -56,7 +57,9 @@ final class HTTPExchange: Sendable {
         }
     }
 
-    private static func connectOnce(to endpoint: AgentEndpoint, deadline: NIODeadline) async throws -> HTTPExchange {
+    private static func connectOnce(to endpoint: AgentEndpoint, tls: ClientTLS?, deadline: NIODeadline) async throws
+        -> HTTPExchange
+    {
         let bootstrap = ClientBootstrap(group: .singletonMultiThreadedEventLoopGroup)
             .channelOption(.autoRead, value: false)
             // Large enough to read most answers at once.
@@ -64,7 +67,7 @@ final class HTTPExchange: Sendable {
                 .recvAllocator,
                 value: AdaptiveRecvByteBufferAllocator(minimum: 1 << 10, initial: 1 << 15, maximum: 1 << 20))
         let initializer = { @Sendable (channel: any Channel) in
-            channel.eventLoop.makeCompletedFuture { try HTTPExchange(channel, to: endpoint) }
+            channel.eventLoop.makeCompletedFuture { try HTTPExchange(channel, to: endpoint, tls: tls) }
         }
         switch endpoint {
         case .socket(let path):

@@ -48,7 +48,8 @@ extension MusterClient {
         return try await status().name
     }
 
-    /// Throws if an agent rejects the token. A long operation must not find that out when it fails over.
+    /// Throws if an agent rejects the token, or has a bad certificate. A long operation must not find that out
+    /// when it fails over.
     package func checkAccess() async throws(MusterClientError) {
         guard failover.hasAlternatives else { return }
         for endpoint in failover.endpoints {
@@ -92,7 +93,7 @@ extension MusterClient {
             return false
         } catch {
             // A proxy may pass on only some paths. The request itself will show what is wrong.
-            guard error.isTemporary else { return true }
+            guard error.isTemporary || error.tlsProblem != nil else { return true }
             throw error
         }
     }

@@ -68,12 +68,36 @@ public final class MusterClient: Sendable {
     ///
     /// - Parameters:
     ///   - addresses: the agents, in the order in which they are tried.
-    ///   - token: the content of their `api.token_file`. It is sent unencrypted, so use a trusted network or a tunnel.
+    ///   - token: the content of their `api.token_file` or `api.read_token_file`. Without `https://` it is sent unencrypted.
     ///   - timeout: as in ``init(socketPath:timeout:)``, for each agent.
     public init(addresses: [AgentAddress], token: String?, timeout: Duration = .seconds(5)) {
         failover = Failover(addresses.map { .tcp($0) })
-        transport = Transport(
-            token: token?.trimmingCharacters(in: .whitespacesAndNewlines), timeout: TimeAmount(timeout))
+        transport = Transport(for: addresses, token: token, caFile: nil, timeout: timeout)
+    }
+
+    /// Like ``init(addresses:token:timeout:)``, but parses and checks the addresses, and takes a CA file.
+    ///
+    /// `https://` needs the package trait `TLS`. The client uses TLS 1.2 or later, and always verifies an agent's certificate
+    /// chain and name. It fails over from an agent whose certificate is bad.
+    ///
+    /// - Parameters:
+    ///   - addresses: such as `https://n1:7947`. Either all of them use TLS, or none.
+    ///   - token: the content of the agents' `api.token_file` or `api.read_token_file`.
+    ///   - caFile: the path of a PEM file with the CAs to trust instead of the system's.
+    ///   - timeout: as in ``init(socketPath:timeout:)``, for each agent.
+    public init(
+        connectingTo addresses: [String], token: String?, caFile: String? = nil, timeout: Duration = .seconds(5)
+    ) throws(MusterClientError) {
+        guard !addresses.isEmpty else { throw .badAddress("there is no address") }
+        let parsed = addresses.map { AgentAddress($0) }
+        if let index = parsed.firstIndex(of: nil) {
+            // The text is not repeated, because a URL may contain a secret.
+            throw .badAddress("address \(index + 1) is invalid: expected HOST, HOST:PORT or https://HOST:PORT")
+        }
+        let agents = parsed.compactMap(\.self)
+        failover = Failover(agents.map { .tcp($0) })
+        transport = Transport(for: agents, token: token, caFile: caFile, timeout: timeout)
+        _ = try transport.tls.get()
     }
 
     /// Closes all connections. Calls that wait for an answer throw an error, and so do later calls.
@@ -105,6 +129,15 @@ public final class MusterClient: Sendable {
         _ body: (MusterClient) async throws -> Result
     ) async throws -> Result {
         try await MusterClient(addresses: addresses, token: token, timeout: timeout).shuttingDown(after: body)
+    }
+
+    /// The same with the arguments of ``init(connectingTo:token:caFile:timeout:)``.
+    public static func withClient<Result>(
+        connectingTo addresses: [String], token: String?, caFile: String? = nil, timeout: Duration = .seconds(5),
+        _ body: (MusterClient) async throws -> Result
+    ) async throws -> Result {
+        try await MusterClient(connectingTo: addresses, token: token, caFile: caFile, timeout: timeout)
+            .shuttingDown(after: body)
     }
 
     private func shuttingDown<Result>(after body: (MusterClient) async throws -> Result) async throws -> Result {

@@ -8,7 +8,8 @@ public enum MusterClientError: Error, Hashable, Sendable {
     case notPermitted(path: String)
     /// The agent did not answer in time.
     case timedOut(path: String)
-    /// The agent has refused the request.
+    /// The agent has refused the request. Or the client has not sent it: the problem's type is `bad-address` if the client's
+    /// arguments are wrong, and `tls` if the agent's identity cannot be verified.
     case refused(Problem)
     /// This version of the client does not understand the answer.
     case unexpectedAnswer(status: Int, detail: String)
@@ -20,8 +21,8 @@ extension MusterClientError: CustomStringConvertible {
     /// One line for people.
     public var description: String {
         switch self {
-        case .noAgent(let path) where path.hasPrefix(AgentAddress.scheme): "cannot connect to an agent at \(path)"
-        case .notPermitted(let path) where path.hasPrefix(AgentAddress.scheme):
+        case .noAgent(let path) where AgentAddress.isURL(path): "cannot connect to an agent at \(path)"
+        case .notPermitted(let path) where AgentAddress.isURL(path):
             "permission denied for \(path): the token is missing or wrong, or that agent has no api.token_file"
         case .noAgent(let path) where path.utf8.count > MusterClient.longestSocketPath:
             "no agent can listen at \(path), which is \(path.utf8.count) bytes long: the limit for a socket path is "
@@ -38,6 +39,21 @@ extension MusterClientError: CustomStringConvertible {
 }
 
 extension MusterClientError {
+    static func badAddress(_ detail: String) -> Self {
+        .refused(Problem(type: "bad-address", title: "invalid address", status: 400, detail: detail))
+    }
+
+    static func tls(_ cause: String, at address: AgentAddress) -> Self {
+        .refused(
+            Problem(type: "tls", title: "TLS has failed", status: 495, detail: "cannot connect to \(address): \(cause)")
+        )
+    }
+
+    /// Nil unless a TLS handshake has failed. Nothing was sent then, and another agent may have a valid certificate.
+    var tlsProblem: Problem? {
+        if case .refused(let problem) = self, problem.type == "tls" { problem } else { nil }
+    }
+
     /// Whether the agent may have carried out the request.
     var leavesOutcomeUnknown: Bool {
         switch self {

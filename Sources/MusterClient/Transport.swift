@@ -21,6 +21,8 @@ struct Transport: Sendable {
 
     let token: String?
     let timeout: TimeAmount
+    /// Nil for plain HTTP. With a failure, every request fails.
+    var tls: Result<ClientTLS?, MusterClientError> = .success(nil)
     let connections = OpenConnections()
 
     /// Returns the status and the whole body.
@@ -39,7 +41,8 @@ struct Transport: Sendable {
     ) async throws(MusterClientError) -> (head: HTTPResponseHead, exchange: HTTPExchange) {
         do {
             let deadline = NIODeadline.now() + timeout
-            let exchange = try await HTTPExchange.connect(to: endpoint, of: connections, deadline: deadline)
+            let exchange = try await HTTPExchange.connect(
+                to: endpoint, tls: tls.get(), of: connections, deadline: deadline)
             let answer = try await exchange.send(
                 head(of: request, for: endpoint), body: request.body.map { ByteBuffer(bytes: $0) },
                 deadline: deadline + request.extraTime, patience: timeout
@@ -82,6 +85,15 @@ struct Transport: Sendable {
         // An agent without a token answers 404, which callers would take for a missing member or an older release.
         let isDenied = ["no-token", "not-served", "foreign-host"].contains(problem.type)
         return isDenied ? .notPermitted(path: endpoint.name) : .refused(problem)
+    }
+}
+
+extension Transport {
+    /// A transport over TCP.
+    init(for addresses: [AgentAddress], token: String?, caFile: String?, timeout: Duration) {
+        self.init(
+            token: token?.trimmingCharacters(in: .whitespacesAndNewlines), timeout: TimeAmount(timeout),
+            tls: Result { () throws(MusterClientError) in try ClientTLS.make(for: addresses, caFile: caFile) })
     }
 }
 

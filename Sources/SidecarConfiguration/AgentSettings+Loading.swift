@@ -105,7 +105,7 @@ extension AgentSettings {
         identities = try AgentSettings.identities(settings)
         identities?.tokenPath = try path("security.token_file")
         identities?.operatorKeyPath = try path("security.operator_key")
-        listener = try AgentSettings.listener(settings, tokenFile: path("api.token_file"))
+        listener = try AgentSettings.listener(settings, path: path)
         leavesOnTermination = try settings.text("node.on_sigterm") == "leave"
         logsJSON = try settings.text("log.format") == "json"
         recordingMemory = Int(clamping: try settings.number("log.recording"))

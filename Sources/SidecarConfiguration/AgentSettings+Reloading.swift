@@ -1,3 +1,5 @@
+import SWIM
+
 extension AgentSettings {
     /// The result of reading the configuration again while the agent runs.
     package struct Reload: Sendable {
@@ -15,9 +17,11 @@ extension AgentSettings {
     package func reloaded(with wanted: AgentSettings) throws(ConfigurationError) -> Reload {
         var settings = origin.settings
         var (applied, postponed): ([String], [String]) = ([], [])
+        // What protects another address may not be enough for the one that stays in use.
+        let renewable = listener?.address == wanted.listener?.address ? ConfigurationKey.listenerFiles : []
         for key in ConfigurationKey.all {
             guard try settings.value(key.path) != wanted.origin.settings.value(key.path) else { continue }
-            guard key.isReloadable else {
+            guard key.isReloadable || renewable.contains(key.path) else {
                 postponed.append(key.path)
                 continue
             }

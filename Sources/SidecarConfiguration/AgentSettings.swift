@@ -81,6 +81,11 @@ package struct AgentSettings: Sendable {
         package var address: Endpoint
         /// The file with the token for the whole API.
         package var tokenFile: NamedFile?
+        /// The file with the token that only reads.
+        package var readTokenFile: NamedFile?
+        /// The certificate chain and its private key: both, or neither.
+        package var certificateFile: NamedFile?
+        package var keyFile: NamedFile?
     }
 
     /// A file, and the place in the configuration that names it.

@@ -65,7 +65,7 @@ extension ConfigurationKey {
             fallback: "1"),
         .init(
             "node.capacity", .size, "the maximum bytes of replicas on this node; unset: the broker's capacity"),
-        .init("node.tags", .labels, "labels of your choice"),
+        .init("node.tags", .labels, "labels of your choice; 'muster tags' overrides them"),
         .init(
             "node.broker", .brokerName,
             "the broker's own name for this node; unset: the name that the driver's program reports"),
@@ -99,6 +99,9 @@ extension ConfigurationKey {
             "api.listen", .endpoint,
             "the TCP address for health checks and metrics, and for the whole API with api.token_file"),
         .init("api.token_file", .path, "the file with the token for the whole API at api.listen"),
+        .init("api.read_token_file", .path, "the file with a second token, which only reads"),
+        .init("api.tls_cert_file", .path, "the PEM file with the certificate chain; api.listen then serves only HTTPS"),
+        .init("api.tls_key_file", .path, "the PEM file with that certificate's private key"),
         .init("topics", .topics, "a list of topics, or a file that contains one"),
         .init("membership.probe_interval", .duration, "how often each member probes one other member", fallback: "1s"),
         .init(

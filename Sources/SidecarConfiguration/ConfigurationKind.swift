@@ -224,6 +224,11 @@ package enum ConfigurationKind: Hashable, Sendable {
         Member.isValidName(text.utf8)
     }
 
+    /// Whether `node.tags` accepts a tag.
+    package static func isTag(key: String, value: String) -> Bool {
+        ConfigurationValue.Label(key: key, value: value).isValid
+    }
+
     private static func isHexadecimal(_ byte: UInt8) -> Bool {
         switch byte {
         case UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "a")...UInt8(ascii: "f"): true

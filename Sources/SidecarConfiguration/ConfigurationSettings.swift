@@ -27,7 +27,10 @@ struct ConfigurationSettings {
         }
         // A name that starts with MUSTER_ may belong to another program: Kubernetes sets some for every Service.
         let names = ConfigurationKey.all.map { $0.environmentName.lowercased() }
-        let others = ["MUSTER_SOCKET", "MUSTER_ADAPTERS", "MUSTER_SIDECAR", "MUSTER_API_TOKEN"]
+        let others = [
+            "MUSTER_SOCKET", "MUSTER_ADAPTERS", "MUSTER_SIDECAR", "MUSTER_API_TOKEN", "MUSTER_ADDRESS",
+            "MUSTER_CA_FILE",
+        ]
         for name in environment.keys.sorted() where name.hasPrefix("MUSTER_") && !names.contains(name.lowercased()) {
             if let nearest = EditDistance.nearest(to: name, among: names), !others.contains(name) {
                 warnings.append(

@@ -15,7 +15,7 @@ package enum WrittenAddress {
     }
 
     /// A seed or a server with its own port, or else with this one; nil if the text is neither.
-    static func seed(_ text: String, port: UInt16) -> String? {
+    package static func seed(_ text: String, port: UInt16) -> String? {
         [text, adding(port, to: text)].first { Seed($0) != nil }
     }
 

@@ -46,6 +46,7 @@ import Testing
         "roll": "--exec {node}", "ok-to-stop": "n1", "maintenance": "n1 --for 1h", "cordon": "n1", "uncordon": "n1",
         "drain": "n1", "replace": "n1 n2", "remove": "n1", "plan cancel": "--all", "topics delete": "t",
         "topics set": "t --partitions 1 --replicas 1", "voters set": "n1", "adapter check": "-- program",
+        "events": "--exec true", "join": "n1", "tags set": "a=b", "tags delete": "a", "tags reset": "a",
     ]
 
     /// The commands that are no queries: they run something, write a file, or answer with their exit status.
@@ -114,6 +115,19 @@ import Testing
         #expect(try read("topics set t --replicas 2 \(form)", as: TopicsCommand.Set.self).limit == limit)
     }
 
+    @Test func forceAcceptsAnOutageInEveryCommand() throws {
+        #expect(try read("roll --exec {node} --force", as: RollCommand.self).acceptStalls)
+        #expect(try read("ok-to-stop n1 --force", as: OkToStopCommand.self).acceptStalls)
+        #expect(try read("topics set t --replicas 2 --force", as: TopicsCommand.Set.self).yes)
+        #expect(try read("maintenance n1 --for 1h --wait --force", as: MaintenanceCommand.self).force)
+    }
+
+    @Test func aRepeatedFilterDoesNotReplaceTheFirst() throws {
+        #expect(try read("partitions list --topic a --topic b", as: PartitionsCommand.List.self).topic == ["a", "b"])
+        #expect(
+            try read("partitions explain t/0 --node a --node b", as: PartitionsCommand.Explain.self).node == ["a", "b"])
+    }
+
     @Test func releasedFormsKeepTheirMeaning() throws {
         #expect(try read("drain --wait 3 4", as: DrainCommand.self).choice.node == ["3", "4"])
         #expect(try read("drain --wait 1d", as: DrainCommand.self).choice.node == ["1d"])
@@ -127,6 +141,7 @@ import Testing
     @Test(arguments: [
         "members --timeout 0", "members --timeout nan", "members --timeout 1e30", "health --wait soon", "cordon n1,",
         "ok-to-stop --self --rack r1 --hand-over", "remove n1 --json", "ok-to-stop n1 --wait 30",
+        "events --kind dead", "events --kind added", "events --changes --kind died", "events --exec-timeout 1s",
     ])
     func wrongFormsAreRefused(line: String) {
         #expect(throws: (any Error).self) { try read(line) }

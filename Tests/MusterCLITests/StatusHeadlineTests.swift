@@ -17,6 +17,14 @@ import Testing
         return status
     }
 
+    @Test func aWarningAboutTheAPIHidesNoFault() {
+        let text = line {
+            ($0.ready, $0.members.alive) = (false, 1)
+            $0.warnings = [ReasonRecord(rule: "token-unencrypted", text: "unencrypted")]
+        }
+        #expect(text.contains("no other members found yet"))
+    }
+
     private func line(_ change: (inout Status) -> Void = { _ in }) -> String {
         let status = status(change)
         let line = StatusTable.headline(status).text

@@ -73,13 +73,14 @@ import Testing
 
     @Test(arguments: [
         "n1": "n1:7947", "http://10.0.0.1:80/": "10.0.0.1:80", "[::1]": "[::1]:7947", "[::1]:9": "[::1]:9",
+        "https://n1": "https://n1:7947",
     ])
     func addressesAreParsed(text: String, expected: String) {
         #expect(AgentAddress(text)?.description == expected)
     }
 
     @Test(arguments: [
-        "", ":1", "n1:", "n1:0", "n1:65536", "fd00::1", "[n1]", "[", "https://n1", "a@n1", "n1/v1", "n\r\n1",
+        "", ":1", "n1:", "n1:0", "n1:65536", "fd00::1", "[n1]", "[", "https://http://n1", "a@n1", "n1/v1", "n\r\n1",
     ])
     func malformedAddressesAreRejected(text: String) {
         #expect(AgentAddress(text) == nil)

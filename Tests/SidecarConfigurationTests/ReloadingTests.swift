@@ -71,4 +71,14 @@ import Testing
         #expect(error?.description.contains("until the agent is restarted") == true, "\(String(describing: error))")
         #expect(error?.description.hasPrefix("/etc/muster/m.yaml:5:") == true, "\(String(describing: error))")
     }
+
+    @Test func tokensChangeOnlyWhileTheAddressStays() throws {
+        let running = try settings(Self.node + "\napi: {listen: 127.0.0.1, token_file: a}")
+        let added = try settings(Self.node + "\napi: {listen: 127.0.0.1, token_file: a, read_token_file: b}")
+        #expect(try running.reloaded(with: added).applied == ["api.read_token_file"])
+        #expect(try running.reloaded(with: settings(Self.node)).postponed == ["api.listen", "api.token_file"])
+        #expect(throws: ConfigurationError.self) {
+            try settings(Self.node + "\napi: {listen: 127.0.0.1, tls_cert_file: c}")
+        }
+    }
 }

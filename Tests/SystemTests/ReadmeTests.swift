@@ -58,7 +58,8 @@ import Testing
         #expect(
             Set(examples.map { $0.command.split(separator: " ")[1] }) == ["demo", "agent", "members", "events", "sim"])
         for example in examples {
-            let command = example.command.hasSuffix(" &") ? String(example.command.dropLast(2)) : example.command
+            let command = example.command.components(separatedBy: " &")[0]
+            #expect(!example.command.hasSuffix("&"), "in a pasted block, the next command would not wait for this one")
             var (child, output) = try start(command)
             var text = ""
             var missing = example.lines[...]

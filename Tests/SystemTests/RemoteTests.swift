@@ -44,6 +44,16 @@ import Testing
                     ambiguous.status == 2 && ambiguous.errors.contains("a single address"), "\(command): \(ambiguous)")
             }
 
+            let variables = ["MUSTER_ADDRESS": addresses[1], "MUSTER_API_TOKEN": Self.token]
+            for (options, name) in [([], "n2"), (["--socket", cluster.path("n1.sock")], "n1")] {
+                let status = try await Program.run(["status", "--json"] + options, environment: variables)
+                #expect(try JSONDecoder().decode(Status.self, from: Data(status.output.utf8)).name == name)
+            }
+            for command in [["leave"], ["ok-to-stop", "--self"]] {
+                let unclear = try await Program.run(command, environment: variables)
+                #expect(unclear.status == 2 && unclear.errors.contains("MUSTER_ADDRESS is set"), "\(unclear)")
+            }
+
             let client = MusterClient(addresses: addresses.compactMap(AgentAddress.init), token: Self.token)
             #expect(try await client.roll() == nil)
             var snapshots = 0

@@ -1,4 +1,5 @@
 # For a cluster whose agents have `api.listen` set. Prometheus gets the addresses of all agents from any one of them.
+# This file uses plain HTTP. For agents with a certificate, use prometheus-tls.yml.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s
@@ -8,11 +9,11 @@ rule_files: [rules.yml]
 scrape_configs:
   - job_name: muster
     http_sd_configs:
-      # Two agents, in case one is down. A target that both name is scraped once. Agents on other hosts require the token.
+      # Two agents, in case one is down. A target that both name is scraped once. The token is that of `api.read_token_file`.
       - url: http://192.0.2.11:7947/v1/sd/prometheus
-        authorization: {type: Bearer, credentials_file: api.token}
+        authorization: {type: Bearer, credentials_file: api-read.token}
       - url: http://192.0.2.12:7947/v1/sd/prometheus
-        authorization: {type: Bearer, credentials_file: api.token}
+        authorization: {type: Bearer, credentials_file: api-read.token}
     relabel_configs:
       - {source_labels: [__meta_muster_cluster], target_label: cluster}
       - {source_labels: [__meta_muster_member], target_label: member}

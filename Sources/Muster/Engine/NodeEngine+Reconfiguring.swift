@@ -1,4 +1,5 @@
 import Cluster
+import MusterAPI
 import PacketSecurity
 import SWIM
 import SidecarConfiguration
@@ -23,7 +24,31 @@ extension NodeEngine {
         custody.path = configuration.keyringPath
         copyBudget = configuration.cluster.maximumBytesPerSecond
         publishing.areStatisticsStale = true
-        var wanted = configuration.cluster
+        settings = configuration.cluster
+        setup.tags.configure(settings.attributes.tags)
+        applySettings(at: now)
+    }
+
+    /// Saves a change of the tags, and then publishes it.
+    func updateTags(_ request: TagRequest, then answer: @escaping @Sendable (Problem?) -> Void) {
+        guard !isFinished, !isLeaving else { return answer(.nodeNotRunning) }
+        let store = setup.tags
+        setup.disk.run {
+            store.save(request)
+        } then: { engine, problem in
+            if problem == nil {
+                engine.applySettings(at: .now())
+                engine.publishView(at: .now())
+            }
+            answer(problem)
+        } orElse: {
+            answer(.nodeNotRunning)
+        }
+    }
+
+    private func applySettings(at now: Instant) {
+        var wanted = settings
+        wanted.attributes.tags = setup.tags.current
         wanted.attributes.keys = secure.keyring.fingerprints
         node.reconfigure(wanted, at: now, into: &effects)
         perform(at: now)

@@ -23,6 +23,7 @@ final class NodeEngine {
         /// What is wrong with the node's address at the start.
         var addressFaults = AddressFaults()
         var directory: StateDirectory
+        var tags: TagStore
         /// The threads that write the state directory, and the keys and admissions. The disks may be slow, so each has
         /// its own thread.
         var disk: Workplace
@@ -55,6 +56,8 @@ final class NodeEngine {
     let setup: Setup
     /// The members to join through. They may change while the node runs, like the keys.
     var seeds: [Seed]
+    /// The settings as they were last configured.
+    var settings: ClusterConfiguration
     var node: ClusterNode
     var effects = ClusterEffects()
     var secure: SecureChannel
@@ -91,6 +94,8 @@ final class NodeEngine {
     var coordinationLog = CoordinationLog()
     /// The running examinations of how members are reached.
     var examinations: [UInt32: Examination] = [:]
+    /// The members that have responded to each running ``MusterNode/join(_:)``, by the number of its questions.
+    var introductions: [UInt64: Set<MemberID>] = [:]
     var custody: KeyCustody
     var admittance = Admittance()
     /// The configured limit of bytes per second for all moves together.
@@ -128,7 +133,9 @@ final class NodeEngine {
         formerTenants = FormerTenants(startedAt: startTime)
         let local = setup.local
         var random = SystemRandomNumberGenerator()
+        settings = setup.configuration.cluster
         var cluster = setup.configuration.cluster
+        cluster.attributes.tags = setup.tags.current
         cluster.confirmsSaves = true
         node = ClusterNode(local: local, configuration: cluster, seed: random.next(), restored: setup.directory.resumed)
         node.defersTicks = true
@@ -497,7 +504,7 @@ extension NodeEngine {
     /// Publishes a view at once. Among many partitions it shows them as the last ``renewView(at:)`` has found them.
     ///
     /// - Parameter work: how long that has taken.
-    private func publishView(at now: Instant, after work: Nanoseconds = 0) {
+    func publishView(at now: Instant, after work: Nanoseconds = 0) {
         let survey = node.partitionSurvey
         if !survey.isLarge { partitions = survey.views(after: partitions) }
         var view = node.view(at: now, showing: partitions)

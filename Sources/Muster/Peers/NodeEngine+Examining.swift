@@ -38,6 +38,7 @@ extension NodeEngine {
                 now)
         case .answer(let answer):
             examinations[UInt32(answer.number >> 32)]?.note(answer, from: sender, at: now)
+            noteIntroduction(answer.number, answeredBy: sender, at: now)
         case .checkingOrigin:
             break
         case .keyOffer, .keyWanted, .keyGranted, .keyInUse, .keyRetired, .keyRefused:

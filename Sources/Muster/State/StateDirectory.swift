@@ -6,10 +6,10 @@ import SystemCalls
 /// The state that a node keeps over restarts: its identity, the number of its starts, its promises as a voter, and the
 /// addresses of other members.
 ///
-/// The directory has seven files, and up to three more if members have identities: see `IdentityFiles` and
+/// The directory has eight files, and up to three more if members have identities: see `IdentityFiles` and
 /// `TokenRegister`. `lock` is locked while the node runs, so that no two processes share an identity. `identity`,
-/// `promises`, `directives`, `memory`, `peers` and `cluster` have checksums and are replaced atomically. Opening the
-/// directory counts a start: the new boot epoch is on disk before the node uses it.
+/// `promises`, `directives`, `memory`, `peers`, `cluster` and `tags` have checksums and are replaced atomically. Opening
+/// the directory counts a start: the new boot epoch is on disk before the node uses it.
 ///
 /// `cluster` records which cluster the state belongs to. A node refuses to take it into another one.
 ///
@@ -19,7 +19,7 @@ import SystemCalls
 ///   new member.
 /// - `promises` is an error: a voter that forgets a promise could promise the same epoch to another candidate. Only if
 ///   the file does not exist, there are no promises yet.
-/// - `directives`, `memory`, `peers` and `cluster` are ignored.
+/// - `directives`, `memory`, `peers`, `cluster` and `tags` are ignored.
 /// - A file of a newer release, except `peers`, is an error and stays as it is. So after a downgrade the newer release
 ///   can be started again.
 ///
@@ -43,6 +43,8 @@ public final class StateDirectory: Sendable {
     let origin: StateOrigin?
     /// Whether an operator has confirmed that the state belongs to the cluster that the node joins now.
     let isConfirmed: Bool
+    /// The tags that were set or deleted in earlier runs.
+    let tagOverrides: TagOverrides
 
     private let lock: FileLock
     private let identity: StateFile
@@ -68,7 +70,8 @@ public final class StateDirectory: Sendable {
         directives = StateFile(kind: .directives, directory: path)
         memory = StateFile(kind: .memory, directory: path)
         let cluster = StateFile(kind: .origin, directory: path)
-        for file in [identity, promises, directives, memory, cluster] {
+        let tags = StateFile(kind: .tags, directory: path)
+        for file in [identity, promises, directives, memory, cluster, tags] {
             if case .unusable(.newerVersion(let version))? = try? file.read() {
                 throw .unreadablePromises(path: file.path, problem: .newerVersion(version))
             }
@@ -82,6 +85,9 @@ public final class StateDirectory: Sendable {
         let record = StateDirectory.readShared(cluster, whatIsLost: "the record of the cluster", warnings: &warnings)
         isConfirmed = Files.exists("\(path)/\(Self.confirmationName)")
         origin = isConfirmed ? nil : StateOrigin(payload: record)
+        tagOverrides = TagOverrides(
+            payload: StateDirectory.readOptional(tags, otherwise: "only the configured tags apply", warnings: &warnings)
+        )
         savedAt = SavedMoment(removingFrom: &restored.directives)
         self.restored = restored
         peers = StateFile(kind: .peers, directory: path)
@@ -266,6 +272,12 @@ extension StateDirectory {
     /// Directives and memory, in the core's own format. The node also starts without them, because the other voters
     /// keep them, too.
     private static func readShared(_ file: StateFile, whatIsLost: String, warnings: inout [String]) -> [UInt8] {
+        readOptional(file, otherwise: "\(whatIsLost) will be restored from the other voters", warnings: &warnings)
+    }
+
+    private static func readOptional(_ file: StateFile, otherwise consequence: String, warnings: inout [String])
+        -> [UInt8]
+    {
         let problem: String
         do {
             switch try file.read() {
@@ -276,7 +288,7 @@ extension StateDirectory {
         } catch {
             problem = "\(error)"
         }
-        warnings.append("\(problem); \(whatIsLost) will be restored from the other voters")
+        warnings.append("\(problem); \(consequence)")
         return []
     }
 

@@ -21,6 +21,7 @@ struct StateFile: Sendable {
         case memory = 5
         case tokens = 6
         case origin = 7
+        case tags = 8
 
         var name: String {
             switch self {
@@ -31,6 +32,7 @@ struct StateFile: Sendable {
             case .memory: "memory"
             case .tokens: "tokens"
             case .origin: "cluster"
+            case .tags: "tags"
             }
         }
 
@@ -38,7 +40,7 @@ struct StateFile: Sendable {
         var largestSize: Int {
             switch self {
             case .identity, .promises, .peers: 4_096
-            case .directives, .origin: 512 * 1_024
+            case .directives, .origin, .tags: 512 * 1_024
             case .memory, .tokens: 4 * 1_024 * 1_024
             }
         }

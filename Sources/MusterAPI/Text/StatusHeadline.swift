@@ -24,6 +24,14 @@ package enum StatusHeadline {
 
     /// All problems, the worst first. Consequences of an earlier problem are left out.
     package static func problems(_ status: Status) -> [String] {
+        // Warnings about the API explain no fault, so they must not take the place of one.
+        let ofAPI = status.warnings.filter { ["token-unencrypted", "certificate-expiry"].contains($0.rule) }
+        var status = status
+        status.warnings.removeAll(where: ofAPI.contains)
+        return clusterProblems(status) + ofAPI.map(\.text)
+    }
+
+    private static func clusterProblems(_ status: Status) -> [String] {
         var problems: [String] = []
         func add(_ text: String?) {
             if let text, !problems.contains(text) { problems.append(text) }

@@ -208,7 +208,7 @@ struct AgentCommand: AsyncParsableCommand {
         Terminal.say(
             "\(configuration.name) is running in development mode, listening at \(configuration.socketPath)\n"
                 + "in another terminal: 'muster agent --dev' adds a member, and 'muster members' lists them")
-        if let address = configuration.listenAddress { Terminal.say("status page: http://\(address)/") }
+        if let url = configuration.pageURL { Terminal.say("status page: \(url)") }
         Terminal.say(
             seat.playground == nil ? "for a broker and topics, use '\(Playground.command)'" : Playground.advice)
         try await run(named: "the configuration") { configuration }

@@ -55,7 +55,10 @@ struct LeaveCommand: AsyncParsableCommand, WaitingCommand {
     @OptionGroup
     var output: OutputOptions
 
-    func validate() throws { try preflight.requireDryRun(for: output) }
+    func validate() throws {
+        try preflight.requireDryRun(for: output)
+        try agent.place.requireExplicitAgent()
+    }
 
     func run() async throws {
         try await agent.withClient { client in

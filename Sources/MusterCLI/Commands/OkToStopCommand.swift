@@ -44,7 +44,9 @@ struct OkToStopCommand: AsyncParsableCommand, WaitingCommand {
     @Flag(help: "Restore the node's leaders after a restart or a cancelled stop. Requires --self.")
     var cancel = false
 
-    @Flag(help: "Allow the stop even if partitions become unavailable or lose in-memory messages.")
+    @Flag(
+        name: [.long, .customLong("force")],
+        help: "Allow the stop even if partitions become unavailable or lose in-memory messages.")
     var acceptStalls = false
 
     @Option(
@@ -62,7 +64,7 @@ struct OkToStopCommand: AsyncParsableCommand, WaitingCommand {
     var output: OutputOptions
 
     func validate() throws {
-        try choice.require()
+        try choice.require(at: agent.place)
         let isOnlySelf = choice.isSelf && choice.namesOneNode
         if cancel, !isOnlySelf || handOver || wait != nil {
             throw ValidationError("--cancel needs --self, and no other option")

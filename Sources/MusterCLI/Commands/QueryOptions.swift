@@ -12,7 +12,8 @@ struct SocketPath: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Connect to the agent at this 'api.listen' address. For failover, list several, separated by commas.",
+            "Connect to the agent at this 'api.listen' address, with https:// for TLS. For failover, list several, "
+                + "separated by commas. (default: $\(RemoteOptions.addressVariable))",
             valueName: "host:port"))
     var address: [String] = []
 
@@ -23,12 +24,28 @@ struct SocketPath: ParsableArguments {
             valueName: "file"), completion: .file())
     var tokenFile: String?
 
-    var remote: RemoteOptions { RemoteOptions(address: address, tokenFile: tokenFile) }
+    @Option(
+        help: ArgumentHelp(
+            "With https://: the PEM file with the CAs to trust. (default: $\(RemoteOptions.caFileVariable), or the system's)",
+            valueName: "file"), completion: .file())
+    var caFile: String?
+
+    private var remote: RemoteOptions? { RemoteOptions(self) }
 
     func validate() throws {
-        try remote.validate()
+        if tokenFile != nil, remote == nil { throw ValidationError("--token-file needs --address") }
+        if caFile != nil, remote == nil { throw ValidationError("--ca-file needs --address") }
+        if !address.isEmpty { try remote?.validate() }
         if let socket, socket.isEmpty { throw ValidationError("--socket must not be empty") }
-        if socket != nil, remote.isGiven { throw ValidationError("specify either --socket or --address") }
+        if socket != nil, !address.isEmpty { throw ValidationError("specify either --socket or --address") }
+    }
+
+    /// For a command that takes "this node" out of service. A forgotten variable must not apply it to another host.
+    func requireExplicitAgent() throws {
+        guard address.isEmpty, remote != nil else { return }
+        throw ValidationError(
+            "\(RemoteOptions.addressVariable) is set, so it is unclear which node is meant: specify --address or --socket"
+        )
     }
 
     /// The path from the option, the environment or the default, in this order.
@@ -38,7 +55,7 @@ struct SocketPath: ParsableArguments {
     func withClient<Result>(
         timeout: Duration = .seconds(5), _ body: (MusterClient) async throws -> Result
     ) async throws -> Result {
-        if remote.isGiven { return try await remote.withClient(timeout: timeout, body) }
+        if let remote { return try await remote.withClient(timeout: timeout, body) }
         return try await MusterClient.withClient(socketPath: path, timeout: timeout, body)
     }
 }

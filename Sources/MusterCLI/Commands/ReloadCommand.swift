@@ -6,9 +6,9 @@ import MusterClient
 struct ReloadCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reload",
-        abstract: "Reload the local agent's configuration, keys and credentials.",
+        abstract: "Reload the local agent's configuration, keys, tokens and certificate.",
         discussion: """
-            Prints which settings changed, and which need a restart. Nothing changes if a setting or key is invalid, or if the \
+            Prints which settings changed, and which need a restart. Nothing changes if a setting or file is invalid, or if the \
             broker rejects the new credentials while the current ones work.
 
             EXAMPLES

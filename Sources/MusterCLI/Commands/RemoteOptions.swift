@@ -5,34 +5,55 @@ import MusterClient
 import SidecarConfiguration
 
 /// The options for agents on other hosts.
-///
-/// No environment variable sets the addresses: a forgotten one would apply `leave` or `--self` to another host.
 struct RemoteOptions {
+    static let addressVariable = "MUSTER_ADDRESS"
+    static let caFileVariable = "MUSTER_CA_FILE"
     static let tokenVariable = "MUSTER_API_TOKEN"
     static let tokenFileVariable = "MUSTER_API_TOKEN_FILE"
 
-    var address: [String]
-    var tokenFile: String?
+    private let addresses: [String]
+    /// The option or the variable that has given the addresses.
+    private let source: String
+    private let tokenFile: String?
+    private let caFile: String?
+    private let environment = ProcessInfo.processInfo.environment
 
-    var isGiven: Bool { !address.isEmpty }
+    /// Nil for the agent on this host.
+    init?(_ options: SocketPath) {
+        let variable = environment[Self.addressVariable] ?? ""
+        guard !options.address.isEmpty || options.socket == nil && !variable.isEmpty else { return nil }
+        let (texts, origin) =
+            options.address.isEmpty ? ([variable], Self.addressVariable) : (options.address, "--address")
+        addresses = texts.splitAtCommas.map { $0.trimmingCharacters(in: .whitespaces) }
+        (source, tokenFile, caFile) = (origin, options.tokenFile, options.caFile)
+    }
+
+    private var usesTLS: Bool { addresses.contains { AgentAddress($0)?.usesTLS == true } }
 
     func validate() throws {
-        if tokenFile != nil, !isGiven { throw ValidationError("--token-file needs --address") }
-        _ = try addresses()
+        guard addresses.contains(where: { AgentAddress($0) == nil }) else { return }
+        // The text is not repeated, because a URL may contain a secret.
+        throw ValidationError(
+            "\(source) expects HOST, HOST:PORT or https://HOST:PORT, such as n1,10.0.0.2:7947,[fd00::3]:7947")
     }
 
     /// Calls a function with a client for these agents.
     func withClient<Result>(timeout: Duration, _ body: (MusterClient) async throws -> Result) async throws -> Result {
-        let token = try token(environment: ProcessInfo.processInfo.environment)
+        try validate()
+        let token = try token()
+        let caFile = caFile ?? environment[Self.caFileVariable].flatMap { usesTLS && !$0.isEmpty ? $0 : nil }
         do {
-            return try await MusterClient.withClient(addresses: addresses(), token: token, timeout: timeout, body)
+            return try await MusterClient.withClient(
+                connectingTo: addresses, token: token, caFile: caFile, timeout: timeout, body)
         } catch let error as MusterClientError {
             switch error {
             case .noAgent:
-                throw CommandFailure("\(error); check the host name, the agent's api.listen, and firewalls")
+                throw CommandFailure("\(error); check \(source), the agent's api.listen, and firewalls")
             case .notPermitted where token == nil:
                 throw CommandFailure("\(error); give --token-file, or set \(Self.tokenVariable)")
-            case .refused(let problem) where problem.type == "several-agents":
+            case .disconnected where !usesTLS:
+                throw CommandFailure("\(error); if the agent serves TLS, its address must begin with https://")
+            case .refused(let problem) where ["several-agents", "bad-address"].contains(problem.type):
                 throw CommandFailure("\(error)", status: Exit.usage)
             default:
                 throw error
@@ -40,19 +61,8 @@ struct RemoteOptions {
         }
     }
 
-    private func addresses() throws -> [AgentAddress] {
-        try address.splitAtCommas.map { text in
-            if let address = AgentAddress(text.trimmingCharacters(in: .whitespaces)) { return address }
-            if text.hasPrefix("https:") {
-                throw ValidationError("--address does not support TLS: use a tunnel, such as 'ssh -L'")
-            }
-            // The text is not repeated, because a URL may contain a secret.
-            throw ValidationError("--address expects HOST or HOST:PORT, such as n1,10.0.0.2:7947,[fd00::3]:7947")
-        }
-    }
-
     /// Nil if none is given: an agent on loopback may need none.
-    private func token(environment: [String: String]) throws -> String? {
+    private func token() throws -> String? {
         if let tokenFile {
             return try Self.token(in: AgentSettings.read(tokenFile, for: .option("--token-file")), from: tokenFile)
         }

@@ -40,7 +40,7 @@ struct RemoveCommand: AsyncParsableCommand {
     var output: OutputOptions
 
     func validate() throws {
-        try choice.require()
+        try choice.require(at: agent.place)
         try preflight.requireDryRun(for: output)
     }
 

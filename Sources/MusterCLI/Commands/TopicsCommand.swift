@@ -86,7 +86,8 @@ struct TopicsCommand: AsyncParsableCommand {
             help: "A file of topics, instead of a name.", completion: .file(extensions: ["yaml", "yml", "json"]))
         var file: String?
 
-        @Flag(help: "Confirm deleting replicas, or stopping writes during the copy.")
+        @Flag(
+            name: [.long, .customLong("force")], help: "Confirm deleting replicas, or stopping writes during the copy.")
         var yes = false
 
         @OptionGroup

@@ -43,4 +43,26 @@ extension APIRouter {
         }
         router.get(route(APIPath.examination)) { _, _ in try Self.answer(await queries.examination()) }
     }
+
+    /// The routes that change the agent's own entry in the member list.
+    func addOwnMember(to router: Router<ConnectionContext>) {
+        let (source, logger) = (queries.source, logger)
+        router.get(route(APIPath.tags)) { _, _ in try Self.answer(source.tags) }
+        router.post(route(APIPath.tags)) { request, _ in
+            let change: TagRequest = try await Self.body(
+                of: request, like: #"{"set":{"role":"web"},"delete":["canary"]}"#)
+            let record = try await source.updateTags(set: change.set, delete: change.delete, reset: change.reset)
+            let keys = change.set.keys.sorted() + change.delete + change.reset
+            logger.notice(
+                "tags changed", metadata: ["event": "tags-changed", "keys": "\(keys.joined(separator: " "))"])
+            return try Self.answer(record)
+        }
+        router.post(route(APIPath.join)) { request, _ in
+            let addresses: [String] = try await Self.body(of: request, like: #"["192.0.2.1:7946"]"#)
+            let met = try await source.join(addresses)
+            logger.notice(
+                "joined on request", metadata: ["event": "agent-joined", "members": "\(met.joined(separator: " "))"])
+            return try Self.answer(met)
+        }
+    }
 }

@@ -26,18 +26,19 @@ struct APIRouter: Sendable {
 
     /// Makes the router.
     ///
-    /// - Parameter access: the access rules of the router's address.
-    func make(for access: APIAccess = .socket) -> Router<ConnectionContext> {
+    /// - Parameter security: what protects the router's TCP address; nil for the socket.
+    func make(for security: ListenerSecurity? = nil) -> Router<ConnectionContext> {
+        let access = security?.current.access ?? .socket
         let router = Router(context: ConnectionContext.self, options: .autoGenerateHeadEndpoints)
         router.add(middleware: RequestMetrics(registry: registry))
         router.add(middleware: ProblemMiddleware())
-        router.add(middleware: AccessMiddleware(access: access))
+        if let security { router.add(middleware: AccessMiddleware(security: security)) }
         addHealth(to: router, for: access)
-        guard access != .healthOnly else { return router }
         addPage(to: router)
         let (queries, port) = (queries, port)
         router.get(route(APIPath.status)) { _, _ in try Self.answer(queries.status()) }
         addMembers(to: router)
+        addOwnMember(to: router)
         addTopics(to: router)
         addKeys(to: router)
         addRecording(to: router)

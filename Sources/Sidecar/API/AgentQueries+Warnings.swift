@@ -104,6 +104,8 @@ extension AgentQueries {
     /// A warning for each address that has refused a subscriber lately.
     var subscriberWarnings: [ReasonRecord] { [subscribers.local, subscribers.remote].compactMap(\.warning) }
 
+    var certificateWarnings: [ReasonRecord] { security?.current.certificateWarnings ?? [] }
+
     /// A warning if Muster cannot serve the broker's version.
     var versionWarnings: [ReasonRecord] {
         broker?.caveat.withLock { $0 }.map { [ReasonRecord(rule: "broker-version", text: $0)] } ?? []

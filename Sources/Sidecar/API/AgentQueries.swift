@@ -24,6 +24,8 @@ struct AgentQueries: Sendable {
     var lookInterval: Duration?
     /// The subscribers on the socket, and over TCP.
     var subscribers = ConnectionLimits(free: .max).makeSubscriberLimits()
+    /// Nil without `api.listen`.
+    var security: ListenerSecurity?
     private let start = ContinuousClock().now
 
     init(
@@ -61,6 +63,7 @@ struct AgentQueries: Sendable {
         status.warnings += AgentQueries.warnings(ofVotersIn: view, holds: coordination.holds)
         status.warnings += warnings(of: health.partitions) + versionWarnings + view.warnings.map(ReasonRecord.init)
         if let warning = view.rackWarning { status.warnings.append(ReasonRecord(warning)) }
+        status.warnings += certificateWarnings + [security?.current.plaintextWarning].compactMap(\.self)
         status.refused += broker?.unmanaged ?? []
         (status.broker, status.noun) = (broker?.record(isDetailed: false), words.group)
         // A failed poll has no recovery procedures, so the adapter's error is the best advice.

@@ -54,6 +54,11 @@ protocol AgentSource: Sendable {
     func exchangeKeys(begins: Bool) async -> Result<[MemberID: String], KeyringError>
     /// Checks how the other members are reached.
     func examine() async -> [PeerFindings]
+    /// The node's own tags.
+    var tags: TagRecord { get }
+    func updateTags(set: [String: String], delete: [String], reset: [String]) async throws(Problem) -> TagRecord
+    /// Introduces the node to other members. Returns the names of those that it has met.
+    func join(_ addresses: [String]) async throws(Problem) -> [String]
     /// Leaves the cluster.
     func leave() async
     /// How long the protocol loop is overdue.
@@ -82,6 +87,11 @@ extension AgentSource {
     var keyExchange: KeyExchange { KeyExchange(view.members, keys: Keyring.ephemeral().entries) }
     func exchangeKeys(begins: Bool) async -> Result<[MemberID: String], KeyringError> { .success([:]) }
     func examine() async -> [PeerFindings] { [] }
+    var tags: TagRecord { TagRecord(tags: [:], configured: [:], overridden: []) }
+    func updateTags(set: [String: String], delete: [String], reset: [String]) async throws(Problem) -> TagRecord {
+        tags
+    }
+    func join(_ addresses: [String]) async throws(Problem) -> [String] { [] }
     func loopSilence() -> Nanoseconds { 0 }
     func recording(release: String) async -> [UInt8]? { nil }
     var keys: [Keyring.Entry] { [] }

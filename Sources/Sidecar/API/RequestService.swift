@@ -13,22 +13,26 @@ import ServiceLifecycle
 struct RequestService: Service {
     let responder: RouterResponder<ConnectionContext>
     let configuration: ServerConfiguration
+    /// Nil for a Unix socket.
+    var security: ListenerSecurity?
     let logger: Logger
     /// Called as soon as requests are answered.
     let isRunning: @Sendable (any Channel) async -> Void
 
     /// Limits for a connection.
-    private static let http = HTTPServerBuilder.http1(
-        configuration: .init(
-            idleTimeout: .seconds(60),
-            httpDecoderConfiguration: .init(
-                maxHeaderFieldSize: 8 << 10, maxHeaderListSize: 16 << 10, maxHeaderFieldCount: 100)))
+    private static let limits = HTTP1Channel.Configuration(
+        idleTimeout: .seconds(60),
+        httpDecoderConfiguration: .init(
+            maxHeaderFieldSize: 8 << 10, maxHeaderListSize: 16 << 10, maxHeaderFieldCount: 100))
 
     func run() async throws {
         // The server's own messages matter only if something is wrong.
         var logger = logger
         logger.logLevel = max(logger.logLevel, .warning)
-        let server = try Self.http.buildServer(
+        let builder = HTTPServerBuilder { [security] in
+            APIChannel(http: HTTP1Channel(responder: $0, configuration: Self.limits), security: security)
+        }
+        let server = try builder.buildServer(
             configuration: configuration, eventLoopGroup: MultiThreadedEventLoopGroup.singleton, logger: logger
         ) { [logger, responder] request, writer, channel in
             let context = ConnectionContext(source: .init(channel: channel, logger: logger))

@@ -118,9 +118,11 @@ public struct Agent: Sendable {
         (queries.words, queries.lookInterval) = (configuration.words, configuration.adapter?.interval)
         let connections = ConnectionLimits(free: OpenFileLimit.free, isRemote: configuration.listener != nil)
         queries.subscribers = connections.makeSubscriberLimits()
+        queries.security = configuration.listener.map(ListenerSecurity.init)
         let manager = ServiceNotification(environment: ProcessInfo.processInfo.environment)
         let reloader = Reloader(
-            configuration, node: node, broker: exchange, read: reread, log: log, manager: manager, logger: logger)
+            configuration, node: node, broker: exchange, security: queries.security, read: reread, log: log,
+            manager: manager, logger: logger)
         let (left, leaving) = AsyncStream.makeStream(of: Void.self)
         let router = APIRouter(
             queries: queries, logger: logger, leave: { leaving.yield() },
@@ -150,10 +152,10 @@ public struct Agent: Sendable {
                     service: service, successTerminationBehavior: .gracefullyShutdownGroup,
                     failureTerminationBehavior: .gracefullyShutdownGroup))
         }
-        if let listener = configuration.listener {
+        if let security = router.queries.security {
             add(
                 APIListener(
-                    address: listener.address, access: listener.access, router: router, logger: logger,
+                    address: security.current.address, security: security, router: router, logger: logger,
                     maximumConnections: connections.remote))
         }
         add(node)

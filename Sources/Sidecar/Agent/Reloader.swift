@@ -18,6 +18,7 @@ actor Reloader {
 
     private let node: MusterNode
     private let broker: BrokerExchange?
+    private let security: ListenerSecurity?
     private let read: (@Sendable () throws -> AgentConfiguration)?
     private let log: AgentLog?
     private let manager: ServiceNotification?
@@ -32,13 +33,14 @@ actor Reloader {
     ///   - log: the log whose level and format may change.
     ///   - manager: is told when the reload begins and ends.
     init(
-        _ configuration: AgentConfiguration, node: MusterNode, broker: BrokerExchange?,
+        _ configuration: AgentConfiguration, node: MusterNode, broker: BrokerExchange?, security: ListenerSecurity?,
         read: (@Sendable () throws -> AgentConfiguration)?, log: AgentLog?, manager: ServiceNotification?,
         logger: Logger
     ) {
         self.configuration = configuration
         self.node = node
         self.broker = broker
+        self.security = security
         self.read = read
         self.log = log
         self.manager = manager
@@ -96,8 +98,8 @@ actor Reloader {
             let reload = try former.settings.reloaded(with: wanted.settings)
             (applied, postponed) = (reload.applied, reload.postponed)
             next = try AgentConfiguration(reload.settings, adapters: former.adapters)
-            if wanted.listener?.token != former.listener?.token, !postponed.contains("api.token_file") {
-                postponed.append("api.token_file")
+            if let listener = next.listener, let before = former.listener {
+                applied += try listener.renewals(since: before).filter { !reload.applied.contains($0) }
             }
             // A pipe can be read only once.
             keyring = Keyring.isPipe(next.node.keyringPath) ? nil : try Keyring(contentsOf: next.node.keyringPath)
@@ -114,6 +116,7 @@ actor Reloader {
             applied.append("security.keyring")
         }
         configuration = next
+        if let listener = next.listener { security?.renew(listener) }
         leavesOnTermination.store(next.leavesOnTermination, ordering: .relaxed)
         log?.adopt(next)
         var record = ReloadRecord(applied: applied, needRestart: postponed, warnings: next.warnings)

@@ -14,6 +14,7 @@ package struct StandIn: Sendable {
     private let reason: String
     private let socket: SocketFile
     private let address: Endpoint?
+    private let security: ListenerSecurity?
     private let logger: Logger
 
     /// - Parameter configuration: nil if it cannot be read. Then the addresses come from the environment.
@@ -22,6 +23,7 @@ package struct StandIn: Sendable {
         self.logger = logger
         socket = SocketFile(
             path: configuration?.socketPath ?? environment["MUSTER_API_SOCKET"] ?? "/run/muster/api.sock")
+        security = configuration?.listener.map(ListenerSecurity.init)
         address =
             configuration?.listener?.address
             ?? environment["MUSTER_API_LISTEN"].flatMap {
@@ -40,7 +42,8 @@ package struct StandIn: Sendable {
         }
         if let address {
             // Other hosts do not learn the reason, because it may quote the configuration.
-            groups.append(group(on: .hostname(address.host, port: Int(address.port)), saying: "the log says why") {})
+            let place = BindAddress.hostname(address.host, port: Int(address.port))
+            groups.append(group(on: place, security: security, saying: "the log says why") {})
         }
         // A cancelled server drops the connections that it has just accepted, and NIO traps then. So the servers have
         // tasks of their own, and shut down gracefully.
@@ -59,12 +62,13 @@ package struct StandIn: Sendable {
     }
 
     private func group(
-        on address: BindAddress, saying reason: String, isRunning: @escaping @Sendable () -> Void
+        on address: BindAddress, security: ListenerSecurity? = nil, saying reason: String,
+        isRunning: @escaping @Sendable () -> Void
     ) -> ServiceGroup {
         let service = RequestService(
             responder: Self.router(saying: reason).buildResponder(),
             configuration: .init(address: address, availableConnectionsDelegate: MaximumAvailableConnections(128)),
-            logger: logger, isRunning: { _ in isRunning() })
+            security: security, logger: logger, isRunning: { _ in isRunning() })
         var configuration = ServiceGroupConfiguration(services: [service], logger: logger)
         // A client that does not finish its request must not hold up the agent's start.
         configuration.maximumGracefulShutdownDuration = .seconds(2)

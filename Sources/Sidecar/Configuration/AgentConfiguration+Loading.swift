@@ -37,7 +37,7 @@ extension AgentConfiguration {
             adapters: InstalledAdapters(environment: environment))
     }
 
-    /// Converts the settings, and reads the files with the API's token and the adapter's variables.
+    /// Converts the settings, and reads the files with the API's credentials and the adapter's variables.
     init(_ settings: AgentSettings, adapters: InstalledAdapters) throws(ConfigurationError) {
         self.settings = settings
         self.adapters = adapters
@@ -45,9 +45,7 @@ extension AgentConfiguration {
         node.cluster.attributes.release = MusterVersion.current
         socketPath = settings.socketPath
         if let settings = settings.listener {
-            var token: APIToken?
-            if let file = settings.tokenFile { token = try APIToken(contentsOf: file) }
-            listener = APIListener.Configuration(address: settings.address, token: token)
+            listener = try ListenerConfiguration(settings)
             node.announceMetrics(at: settings.address)
         }
         driver = settings.driver.flatMap(DriverConfiguration.init)
@@ -63,6 +61,7 @@ extension AgentConfiguration {
         logLevel = settings.logLevel
         logsJSON = settings.logsJSON
         warnings = settings.warnings + AgentConfiguration.warnings(settings.driver, adapter)
+        warnings += listener?.certificateWarnings.map(\.text) ?? []
         if let listener, listener.access == .loopback {
             warnings.append(
                 "api.listen: every user of this host can drain nodes and change plans at \(listener.address), even without "

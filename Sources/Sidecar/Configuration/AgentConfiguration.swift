@@ -11,7 +11,7 @@ public struct AgentConfiguration: Sendable {
     /// The path of the API's Unix socket.
     public var socketPath: String
     /// The API's TCP listener; nil: none.
-    var listener: APIListener.Configuration?
+    var listener: ListenerConfiguration?
     /// The driver for the broker; nil: this agent has none, or it has an ``adapter``.
     public var driver: DriverConfiguration?
     /// The adapter, for a broker that does not know Muster; nil: none.
@@ -33,6 +33,8 @@ public struct AgentConfiguration: Sendable {
     package var broker: BrokerKind? { settings.broker }
     /// The address of `api.listen`.
     package var listenAddress: Endpoint? { listener?.address }
+    /// The URL of the status page.
+    package var pageURL: String? { listener.map { "\($0.certificate == nil ? "http" : "https")://\($0.address)/" } }
     /// The words for messages about that broker.
     var words: BrokerWords { broker?.words ?? BrokerWords() }
     /// The defaults that are in force because of the broker: the settings' paths and their values.

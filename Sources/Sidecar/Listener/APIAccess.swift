@@ -11,11 +11,18 @@ enum APIAccess: Hashable, Sendable {
     /// Programs on this host get the whole API. Web pages of other sites are rejected, even if a browser on this host
     /// shows them.
     case loopback
-    /// Clients with the token get the whole API.
-    case token(APIToken)
+    /// Clients with the full token get the whole API, and those with the other one ``readablePaths``.
+    case tokens(full: APIToken?, readOnly: APIToken?)
 
     /// The paths that need no token.
     static let openPaths = [APIPath.live, APIPath.ready, APIPath.metrics]
+    /// What the read-only token may get; `*` stands for a name. A new route needs the full token until it is listed here.
+    private static let readablePaths = [
+        APIPath.status, APIPath.members, APIPath.members + "/*", APIPath.tags, APIPath.events, APIPath.changes,
+        APIPath.partitions, APIPath.partitions + "/*/*", APIPath.partitions + "/*/*/" + APIPath.explanation,
+        APIPath.topics, APIPath.plan, APIPath.directives, APIPath.resizes, APIPath.voters, APIPath.scale,
+        APIPath.scrapeTargets,
+    ]
 
     /// The headers that decide.
     struct Credentials {
@@ -27,7 +34,7 @@ enum APIAccess: Hashable, Sendable {
     }
 
     /// Why a request is rejected; nil if it is allowed.
-    func objection(to path: String, _ credentials: Credentials) -> Problem? {
+    func objection(to path: String, method: String, _ credentials: Credentials) -> Problem? {
         guard !Self.openPaths.contains(path) else { return nil }
         switch self {
         case .socket:
@@ -41,23 +48,40 @@ enum APIAccess: Hashable, Sendable {
             // Another site may use a host name that resolves to this host. A browser would then let that site's pages
             // call the agent.
             guard let host = credentials.host, Self.isLocal(host),
-                credentials.origin.map({ $0.lowercased() == "http://\(host.lowercased())" }) ?? true
+                Self.isOrigin(credentials.origin, of: host)
             else {
                 return Problem(
                     type: "foreign-host", title: "not for this host", status: 403,
                     detail: "without a token, only requests from this host to localhost or 127.0.0.1 are served")
             }
             return nil
-        case .token where path == APIPath.page || path == APIPath.description:
+        case .tokens where path == APIPath.page || path == APIPath.description:
             return nil  // neither tells anything of the cluster, and the page asks for the token
-        case .token(let token):
-            guard let authorization = credentials.authorization, token.opens(authorization) else {
+        case .tokens(let full, let readOnly):
+            let authorization = credentials.authorization ?? ""
+            if full?.opens(authorization) == true { return nil }
+            guard readOnly?.opens(authorization) == true else {
                 return Problem(
                     type: "no-token", title: "the token is missing or wrong", status: 401,
-                    detail: "expected the header 'Authorization: Bearer' with the token in the agent's api.token_file")
+                    detail: "expected the header 'Authorization: Bearer' with the token in the agent's api.token_file "
+                        + "or api.read_token_file")
             }
-            return nil
+            if ["GET", "HEAD"].contains(method), Self.isReadable(path) { return nil }
+            return Problem(
+                type: "read-only-token", title: "the token only reads", status: 403,
+                detail:
+                    "permission denied: the token is read-only, and this needs the one in the agent's api.token_file")
         }
+    }
+
+    private static func isReadable(_ path: String) -> Bool {
+        let parts = path.utf8.split(separator: UInt8(ascii: "/")).map { Substring($0) }
+        return readablePaths.contains { $0.split(separator: "/").elementsEqual(parts) { $0 == "*" || $0 == $1 } }
+    }
+
+    private static func isOrigin(_ origin: String?, of host: String) -> Bool {
+        guard let origin = origin?.lowercased() else { return true }
+        return ["http", "https"].contains { origin == "\($0)://\(host.lowercased())" }
     }
 
     /// Whether a host, with or without a port, is this one.

@@ -9,15 +9,6 @@ import ServiceLifecycle
 
 /// Serves the API over TCP, for orchestrators, Prometheus and programs on other hosts.
 struct APIListener: Service {
-    /// The address, and the token that protects it.
-    struct Configuration: Hashable, Sendable {
-        var address: Endpoint
-        /// The token for the whole API. Without it, other hosts only get health checks and metrics.
-        var token: APIToken?
-
-        var access: APIAccess { token.map(APIAccess.token) ?? (address.isLoopback ? .loopback : .healthOnly) }
-    }
-
     /// The listener cannot use the address.
     struct Failure: Error, CustomStringConvertible {
         var address: Endpoint
@@ -27,7 +18,7 @@ struct APIListener: Service {
     }
 
     let address: Endpoint
-    let access: APIAccess
+    let security: ListenerSecurity
     let router: APIRouter
     let logger: Logger
     /// The largest number of connections at the same time.
@@ -58,18 +49,19 @@ struct APIListener: Service {
     }
 
     private func serve() async throws {
-        let (logger, isReady, access) = (logger, isReady, access)
+        let (logger, isReady, security) = (logger, isReady, security)
+        let (access, usesTLS) = (security.current.access, security.current.certificate != nil)
         let service = RequestService(
-            responder: router.make(for: access).buildResponder(),
+            responder: router.make(for: security).buildResponder(),
             configuration: .init(
                 address: .hostname(address.host, port: Int(address.port)),
                 availableConnectionsDelegate: MaximumAvailableConnections(maximumConnections)),
-            logger: logger,
+            security: security, logger: logger,
             isRunning: { channel in
                 let bound = channel.localAddress
                 logger.info(
                     "listening for \(access == .healthOnly ? "health checks and metrics" : "the whole API")",
-                    metadata: ["address": "\(bound?.ipAddress ?? ""):\(bound?.port ?? 0)"])
+                    metadata: ["address": "\(bound?.ipAddress ?? ""):\(bound?.port ?? 0)", "tls": "\(usesTLS)"])
                 isReady(bound?.port ?? 0)
             })
         try await service.run()

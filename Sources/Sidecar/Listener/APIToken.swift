@@ -1,7 +1,7 @@
 import Foundation
 import SidecarConfiguration
 
-/// The token for the whole API over TCP.
+/// A token for the API over TCP.
 struct APIToken: Hashable, Sendable, CustomStringConvertible, CustomReflectable {
     /// The allowed lengths.
     static let lengths = 16...1024
@@ -18,14 +18,7 @@ struct APIToken: Hashable, Sendable, CustomStringConvertible, CustomReflectable 
 
     /// Reads a token from a file with one line.
     init(contentsOf file: AgentSettings.NamedFile) throws(ConfigurationError) {
-        let text = try AgentSettings.read(file.path, for: file.origin)
-        let target = URL(filePath: file.path).resolvingSymlinksInPath().path(percentEncoded: false)
-        let mode = (try? FileManager.default.attributesOfItem(atPath: target))?[.posixPermissions] as? Int ?? 0
-        guard mode & 0o004 == 0 else {
-            throw ConfigurationError(
-                file.origin, "every user of this host can read \(file.path)",
-                expected: "access for its owner and group only: chmod 640")
-        }
+        let text = try file.readSecret()
         guard let token = APIToken(text.trimmingCharacters(in: .whitespacesAndNewlines)) else {
             throw ConfigurationError(
                 file.origin, "there is no token in \(file.path)",

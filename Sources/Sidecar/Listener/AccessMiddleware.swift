@@ -2,7 +2,7 @@ import Hummingbird
 
 /// Rejects requests that an address does not serve.
 struct AccessMiddleware: RouterMiddleware {
-    let access: APIAccess
+    let security: ListenerSecurity
 
     @concurrent
     func handle(
@@ -12,7 +12,8 @@ struct AccessMiddleware: RouterMiddleware {
         let credentials = APIAccess.Credentials(
             host: request.head.authority, origin: request.headers[.origin],
             authorization: request.headers[.authorization])
-        if let problem = access.objection(to: request.uri.path, credentials) { throw problem }
+        let (access, method) = (security.current.access, request.method.rawValue)
+        if let problem = access.objection(to: request.uri.path, method: method, credentials) { throw problem }
         return try await next(request, context)
     }
 }

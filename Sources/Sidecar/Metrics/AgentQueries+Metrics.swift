@@ -115,8 +115,9 @@ extension AgentQueries {
 
     private func agentFamilies(_ view: ClusterView, _ statistics: NodeStatistics) -> [MetricFamily] {
         let holds = view.coordination.holds.map { HoldRecord(rule: $0.rule, text: $0.text) }
+        let own = Self.warnings(statistics) + subscriberWarnings + certificateWarnings
         let warnings =
-            Self.warnings(statistics) + subscriberWarnings + Self.warnings(ofVotersIn: view, holds: holds)
+            own + Self.warnings(ofVotersIn: view, holds: holds)
             + view.warnings.map { ReasonRecord(rule: $0.rule, text: $0.text) }
         let subscriptions = source.subscriptions
         let keys = source.keys

@@ -47,6 +47,8 @@ class Cluster:
         self.token = secrets.token_hex(16)
         (folder / "api.token").touch(mode=0o600)
         (folder / "api.token").write_text(self.token)
+        (folder / "api-read.token").touch(mode=0o600)
+        (folder / "api-read.token").write_text(secrets.token_hex(16))
         subprocess.run([programs.muster, "keys", "generate", folder / "keyring.json"], check=True, capture_output=True)
         for name in MEMBERS:
             self.configure(name)
@@ -79,7 +81,9 @@ class Cluster:
         for name in names:
             command = [self.programs.subscriber, "member"] if name == EMBEDDED else [program or self.programs.muster, "agent", "--config"]
             on_host = ["unshare", "--mount", "sh", "-ec", HOST, "sh", self.host(name)]
-            self.members[name] = Child([*on_host, *command, self.folder / f"{name}.yaml"], self.folder / f"{name}.log", plain_environment())
+            # The previous release would refuse this setting in the file.
+            environment = plain_environment() | ({} if program or name == EMBEDDED else {"MUSTER_API_READ_TOKEN_FILE": "api-read.token"})
+            self.members[name] = Child([*on_host, *command, self.folder / f"{name}.yaml"], self.folder / f"{name}.log", environment)
 
     def host(self, name: str) -> Path:
         """What a member sees as /run."""

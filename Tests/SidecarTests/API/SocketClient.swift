@@ -28,19 +28,26 @@ enum SocketClient {
         return try await exchange(request) { connected(to: port) }
     }
 
+    /// The status of a request over TCP, even if its response never ends.
+    static func status(_ method: String, _ target: String, port: Int, token: String?) async throws -> Int {
+        let header = token.map { "authorization: Bearer \($0)\r\n" } ?? ""
+        let request = "\(method) \(target) HTTP/1.1\r\nhost: localhost\r\n\(header)\r\n"
+        return try await exchange(request, readsBody: false) { connected(to: port) }.status
+    }
+
     private static func exchange(
-        _ request: String, over connection: @escaping @Sendable () -> Int32?
+        _ request: String, readsBody: Bool = true, over connection: @escaping @Sendable () -> Int32?
     ) async throws -> (status: Int, head: String, body: String) {
         // This blocks, so it runs on a thread of its own.
         try await withCheckedThrowingContinuation { continuation in
             Thread.detachNewThread {
-                continuation.resume(with: Result { try exchangeNow(request, over: connection()) })
+                continuation.resume(with: Result { try exchangeNow(request, readsBody: readsBody, over: connection()) })
             }
         }
     }
 
     private static func exchangeNow(
-        _ request: String, over connection: Int32?
+        _ request: String, readsBody: Bool, over connection: Int32?
     ) throws -> (status: Int, head: String, body: String) {
         guard let descriptor = connection else { throw Failure() }
         defer { close(descriptor) }
@@ -53,7 +60,7 @@ enum SocketClient {
         }
         var bytes: [UInt8] = []
         var buffer = [UInt8](repeating: 0, count: 4096)
-        while true {
+        while readsBody || !bytes.contains(Array("\r\n\r\n".utf8)) {
             let count = read(descriptor, &buffer, buffer.count)
             guard count > 0 else { break }
             bytes += buffer[..<count]

@@ -1,5 +1,7 @@
 import Foundation
 import MusterAPI
+import SWIM
+import SystemCalls
 import TestSupport
 import Testing
 
@@ -12,13 +14,14 @@ import Testing
         _ access: APIAccess, _ path: String = APIPath.status, host: String? = "localhost:7947", origin: String? = nil,
         authorization: String? = nil
     ) -> Int? {
-        access.objection(to: path, .init(host: host, origin: origin, authorization: authorization))?.status
+        access.objection(to: path, method: "GET", .init(host: host, origin: origin, authorization: authorization))?
+            .status
     }
 
     @Test(arguments: [APIPath.live, APIPath.ready, APIPath.metrics])
     func everybodyMayAskHowTheAgentIs(path: String) throws {
         let token = try #require(APIToken("0123456789abcdef"))
-        for access in [APIAccess.healthOnly, .loopback, .token(token)] {
+        for access in [APIAccess.healthOnly, .loopback, .tokens(full: token, readOnly: nil)] {
             #expect(status(access, path, host: "10.0.0.7:7947") == nil)
         }
     }
@@ -52,7 +55,7 @@ import Testing
     }
 
     @Test func aTokenOpensEverything() throws {
-        let access = APIAccess.token(try #require(APIToken("0123456789abcdef")))
+        let access = APIAccess.tokens(full: APIToken("0123456789abcdef"), readOnly: nil)
         #expect(status(access, host: "n1.example", authorization: "Bearer 0123456789abcdef") == nil)
         #expect(status(access, authorization: "bearer 0123456789abcdef") == nil)
         for wrong in [
@@ -62,6 +65,27 @@ import Testing
             #expect(status(access, authorization: wrong) == 401, "\(wrong ?? "none")")
         }
         #expect(status(access, APIPath.page) == nil, "which asks for the token")
+    }
+
+    @Test(arguments: [APIPath.keys, APIPath.recording, APIPath.setup, APIPath.examination, APIPath.roll, "/v1/new"])
+    func theReadOnlyTokenGetsNoSecretsOrDiagnostics(path: String) {
+        let access = APIAccess.tokens(full: nil, readOnly: APIToken("0123456789abcdef"))
+        #expect(status(access, path, authorization: "Bearer 0123456789abcdef") == 403)
+    }
+
+    @Test(arguments: [("0.0.0.0:1", true, true), ("127.0.0.1:1", true, false), ("0.0.0.0:1", false, false)])
+    func statusWarnsOfUnencryptedTokens(address: String, hasToken: Bool, warns: Bool) throws {
+        var queries = AgentQueries(source: FakeSource(), cluster: "c", hasSeeds: true)
+        queries.security = ListenerSecurity(
+            .init(address: try #require(Endpoint(address)), readToken: hasToken ? APIToken("0123456789abcdef") : nil))
+        #expect(queries.status().warnings.contains { $0.rule == "token-unencrypted" } == warns)
+    }
+
+    @Test func aCertificateIsReportedShortlyBeforeItExpires() {
+        let validity = CertificateValidity(from: 60, to: 6_060)
+        #expect(validity.warning(at: 5_400) == nil && validity.fault(at: 5_500) == nil)
+        #expect(validity.warning(at: 5_500) == "expires on 1970-01-01 01:41 UTC")
+        #expect(validity.fault(at: 0) == "is not valid before 1970-01-01 00:01 UTC")
     }
 
     // MARK: - The token's file
@@ -74,6 +98,15 @@ import Testing
         // Orchestrators mount secrets as links.
         try FileManager.default.createSymbolicLink(atPath: directory.path + "/link", withDestinationPath: path)
         return try APIToken(contentsOf: .init(path: directory.path + "/link", origin: .option("--api-token-file")))
+    }
+
+    @Test func theTwoTokensMustDiffer() throws {
+        let directory = try DirectoryBrokerTests.Directory()
+        let file = AgentSettings.NamedFile(path: directory.path + "/token", origin: .fallback)
+        try Files.replace(file.path, with: Array("0123456789abcdef".utf8))
+        let settings = AgentSettings.Listener(address: Endpoint(ipv4: 0, port: 1), tokenFile: file, readTokenFile: file)
+        let error = #expect(throws: ConfigurationError.self) { try ListenerConfiguration(settings) }
+        #expect(error?.expectation == "two different tokens")
     }
 
     @Test func aFileWithAToken() throws {

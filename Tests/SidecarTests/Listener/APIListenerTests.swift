@@ -9,10 +9,19 @@ import Testing
 
 @testable import Sidecar
 
+extension ListenerSecurity {
+    fileprivate static let healthOnly = ListenerSecurity(.init(address: Endpoint(ipv4: 0, port: 1)))
+    fileprivate static let loopback = ListenerSecurity(.init(address: Endpoint(ipv4: 0x7F00_0001, port: 1)))
+    fileprivate static let tokens = ListenerSecurity(
+        .init(
+            address: Endpoint(ipv4: 0, port: 1), token: APIToken("0123456789abcdef"),
+            readToken: APIToken("read-only-0123456")))
+}
+
 /// The API over TCP.
 @Suite(.realTime) struct APIListenerTests {
     /// Serves a fake node on loopback while a function runs.
-    private func serving(_ access: APIAccess, _ body: (Int) async throws -> Void) async throws {
+    private func serving(_ security: ListenerSecurity, _ body: (Int) async throws -> Void) async throws {
         let source = FakeSource()
         let router = APIRouter(
             queries: AgentQueries(source: source, cluster: "c", hasSeeds: true), logger: APIServerTests.logger,
@@ -20,7 +29,7 @@ import Testing
             port: 7947)
         let (ports, found) = AsyncStream.makeStream(of: Int.self)
         let listener = APIListener(
-            address: Endpoint(ipv4: 0x7F00_0001, port: 0), access: access, router: router,
+            address: Endpoint(ipv4: 0x7F00_0001, port: 0), security: security, router: router,
             logger: APIServerTests.logger,
             isReady: { found.yield($0) })
         let group = ServiceGroup(services: [listener], logger: APIServerTests.logger)
@@ -48,14 +57,14 @@ import Testing
             #expect(metrics.status == 200 && metrics.head.contains("content-type: text/plain; version=0.0.4"))
             #expect(metrics.body.contains("\nmuster_partitions 2\n"))
             #expect(try await SocketClient.get(APIPath.live, port: port).status == 200)
-            for path in [APIPath.status, APIPath.members, APIPath.scrapeTargets, APIPath.events, "/nothing"] {
+            for path in [APIPath.status, APIPath.members, APIPath.scrapeTargets, APIPath.events, "/nothing", "/other"] {
                 let answer = try await SocketClient.get(path, port: port)
                 #expect(answer.status == 404 && answer.body.contains("api.token_file"), "\(path)")
             }
             // Requests are counted by route. All unknown paths share one series.
             let counts = try await SocketClient.get(APIPath.metrics, port: port).body
             #expect(counts.contains(#"muster_http_requests_total{method="GET",route="/livez",code="200"} 1"#))
-            #expect(counts.contains(#"muster_http_requests_total{method="GET",route="none",code="404"} 5"#))
+            #expect(counts.contains(#"muster_http_requests_total{method="GET",route="none",code="404"} 2"#))
         }
     }
 
@@ -72,12 +81,40 @@ import Testing
     }
 
     @Test func withATokenEverything() async throws {
-        try await serving(.token(#require(APIToken("0123456789abcdef")))) { port in
+        try await serving(.tokens) { port in
             let refused = try await SocketClient.get(APIPath.status, port: port)
             #expect(refused.status == 401 && refused.head.contains("www-authenticate: bearer"))
             let answer = try await SocketClient.get(
                 APIPath.status, port: port, headers: "authorization: Bearer 0123456789abcdef\r\n")
             #expect(answer.status == 200)
+        }
+    }
+
+    @Test func everyRouteNeedsTheTokenThatItsDescriptionNames() async throws {
+        struct Description: Decodable {
+            struct Route: Decodable { var security: [[String: [String]]]? }
+            var paths: [String: [String: Route]]
+        }
+        let paths = try JSONDecoder().decode(Description.self, from: Data(APIDescription.document.utf8)).paths
+        #expect(paths.count > 30)
+        try await serving(.tokens) { port in
+            for (path, routes) in paths {
+                for (method, route) in routes {
+                    let isPublic = route.security?.isEmpty == true
+                    let isReadable = isPublic || route.security?.contains { $0["readToken"] != nil } == true
+                    #expect(method == "get" || !isReadable, "\(method) \(path)")
+                    let refusals: [(String?, Int?)] = [
+                        (nil, isPublic ? nil : 401), ("read-only-0123456", isReadable ? nil : 403),
+                        ("0123456789abcdef", nil),
+                    ]
+                    for (token, expected) in refusals {
+                        let status = try await SocketClient.status(
+                            method.uppercased(), path.replacing(/\{\w+\}/, with: "0"), port: port, token: token)
+                        let refusal = [401, 403].contains(status) ? status : nil
+                        #expect(refusal == expected, "\(method) \(path) with \(token ?? "no token")")
+                    }
+                }
+            }
         }
     }
 
@@ -87,7 +124,7 @@ import Testing
     @Test func aListenerThatWaitsForItsAddressSaysSoAndCanBeStopped() async throws {
         let log = AgentTests.Log()
         let listener = APIListener(
-            address: Endpoint(ipv4: 0xC000_024D, port: 0), access: .healthOnly,
+            address: Endpoint(ipv4: 0xC000_024D, port: 0), security: .healthOnly,
             router: APIRouter(
                 queries: AgentQueries(source: FakeSource(), cluster: "c", hasSeeds: false),
                 logger: APIServerTests.logger, leave: {}),
@@ -111,7 +148,7 @@ import Testing
     @Test func anAddressInUse() async throws {
         try await serving(.loopback) { port in
             let second = APIListener(
-                address: Endpoint(ipv4: 0x7F00_0001, port: UInt16(port)), access: .loopback,
+                address: Endpoint(ipv4: 0x7F00_0001, port: UInt16(port)), security: .loopback,
                 router: APIRouter(
                     queries: AgentQueries(source: FakeSource(), cluster: "c", hasSeeds: false),
                     logger: APIServerTests.logger, leave: {}), logger: APIServerTests.logger)

@@ -12,6 +12,12 @@ enum Program {
         return candidates.first { FileManager.default.isExecutableFile(atPath: $0) } ?? candidates[0]
     }()
 
+    #if TLS
+        static let hasTLS = true
+    #else
+        static let hasTLS = false
+    #endif
+
     /// Writes an executable script.
     ///
     /// Another process writes the file. Otherwise a program that another test starts at the same time could inherit the open file, and
@@ -40,6 +46,13 @@ enum Program {
 
     /// Runs the program until it ends. If it takes longer than 20 s, it is killed.
     static func run(_ arguments: [String], environment: [String: String] = [:]) async throws -> Result {
+        try await run(executable: path, arguments, environment: environment)
+    }
+
+    /// The same for another program.
+    static func run(executable path: String, _ arguments: [String], environment: [String: String] = [:]) async throws
+        -> Result
+    {
         let directory = try LocalDirectory(prefix: "muster-run")
         let (output, errors) = (directory.path + "/out", directory.path + "/err")
         let child = try ChildProcess(

@@ -127,6 +127,9 @@ CHECKS = [
     packaged(
         "web-pages", (scripts("check-page", "check-replay", "headless_browser.py"), LOOPBACK, SCENARIOS),
         f"Tests/Integration/check-replay {MUSTER}; Tests/Integration/check-page {MUSTER}"),
+    packaged(
+        "tls", (scripts("check-tls", "make-certificates", "headless_browser.py"), LOOPBACK, "config/prometheus"),
+        f"Tests/Integration/check-tls {MUSTER}", NAMESPACES),
     packaged("http-api", (scripts("check-api"), LOOPBACK), f"Tests/Integration/check-api {MUSTER}"),
     Check("random-scenarios", (SIMULATOR,), uses=("package",), idle=f'{MUSTER} sim explore --seed 1 --runs 400 --corpus "$OUT/corpus"'),
     # `ci` runs them unencrypted, with the seeds that they name.

@@ -28,7 +28,7 @@ struct CordonCommand: AsyncParsableCommand {
     @OptionGroup
     var answer: AnswerTimeout
 
-    func validate() throws { try choice.require() }
+    func validate() throws { try choice.require(at: options.place) }
 
     func run() async throws {
         try await options.place.withClient(timeout: answer.duration()) { client in

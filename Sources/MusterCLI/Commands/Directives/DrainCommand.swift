@@ -53,7 +53,7 @@ struct DrainCommand: AsyncParsableCommand, WaitingCommand {
     @OptionGroup
     var options: DirectiveOptions
 
-    func validate() throws { try choice.require() }
+    func validate() throws { try choice.require(at: options.place) }
 
     func run() async throws {
         try await options.place.withClient { client in

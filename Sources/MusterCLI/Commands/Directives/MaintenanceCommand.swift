@@ -40,10 +40,13 @@ struct MaintenanceCommand: AsyncParsableCommand, WaitingCommand {
     @OptionGroup
     var waiting: WaitOptions
 
+    @Flag(help: "With --wait: succeed even if a stop would lose in-memory messages.")
+    var force = false
+
     @OptionGroup
     var options: DirectiveOptions
 
-    func validate() throws { try choice.require() }
+    func validate() throws { try choice.require(at: options.place) }
 
     func run() async throws {
         try await options.place.withClient { client in
@@ -75,17 +78,17 @@ struct MaintenanceCommand: AsyncParsableCommand, WaitingCommand {
     private func waitUntilSafe(_ names: [String], _ client: MusterClient, atMost limit: Duration) async throws {
         let question = StopQuestion(client: client, nodes: names, wait: limit, isTold: true, acceptsStalls: true)
         do {
-            for record in try await question.ask() { try Self.check(record) }
+            for record in try await question.ask() { try check(record) }
         } catch MusterClientError.refused(let problem) where problem.status == 404 && names.count == 1 {
             // An older agent does not know this question.
         }
     }
 
-    private static func check(_ record: StopRecord) throws {
+    private func check(_ record: StopRecord) throws {
         let name = record.node
-        if record.safe, let lost = record.loses {
+        if record.safe, !force, let lost = record.loses {
             throw CommandFailure(
-                "stopping \(name) would lose the messages of \(lost); to accept that, run 'muster ok-to-stop \(name) --accept-stalls'",
+                "stopping \(name) would lose the messages of \(lost); --force allows that",
                 status: Exit.refused)
         }
         if record.onlyStalls == true { Terminal.say(StopText.line(record)) }

@@ -25,8 +25,9 @@ struct NodeChoice: ParsableArguments {
         if node.contains("") { throw ValidationError("a node name must not be empty") }
     }
 
-    /// Refuses a command line that chooses no node.
-    func require() throws {
+    /// Refuses a command line that chooses no node, or no certain one.
+    func require(at place: SocketPath) throws {
+        if isSelf { try place.requireExplicitAgent() }
         if isEmpty { throw ValidationError("specify a node, --self or --rack") }
     }
 

@@ -30,7 +30,7 @@ struct UncordonCommand: AsyncParsableCommand {
     @OptionGroup
     var answer: AnswerTimeout
 
-    func validate() throws { try choice.require() }
+    func validate() throws { try choice.require(at: options.place) }
 
     func run() async throws {
         try await options.place.withClient(timeout: answer.duration()) { client in

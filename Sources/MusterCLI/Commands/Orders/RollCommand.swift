@@ -50,7 +50,7 @@ struct RollCommand: AsyncParsableCommand {
     @Flag(help: "Move on only once the node's host has rebooted.")
     var reboot = false
 
-    @Flag(help: "Restart even if partitions become unavailable or lose messages.")
+    @Flag(name: [.long, .customLong("force")], help: "Restart even if partitions become unavailable or lose messages.")
     var acceptStalls = false
 
     @Option(
@@ -81,6 +81,7 @@ struct RollCommand: AsyncParsableCommand {
     }
 
     func validate() throws {
+        if choice.isSelf { try options.place.requireExplicitAgent() }
         guard exec.contains("{node}") || choice.namesOneNode else {
             throw ValidationError("--exec must contain {node}, unless you specify a single node")
         }

@@ -43,13 +43,13 @@ extension SidecarCommand {
         private static let longestAnswer = Duration.seconds(10)
 
         func validate() throws {
-            if agent.remote.isGiven { throw ValidationError("the hook uses its own Pod's agent: omit --address") }
+            if !agent.address.isEmpty { throw ValidationError("the hook uses its own Pod's agent: omit --address") }
         }
 
         func run() async throws {
             // A hung agent must not hold the broker for the whole wait.
             let timeout = min(answer.duration(or: Self.longestAnswer), Self.longestAnswer)
-            Terminal.print(try await agent.withClient(timeout: timeout, hold))
+            Terminal.print(try await MusterClient.withClient(socketPath: agent.path, timeout: timeout, hold))
             guard let program = command.first else { return }
             fflush(nil)
             signal(SIGPIPE, SIG_DFL)

@@ -1,0 +1,75 @@
+import Glibc
+import Muster
+import MusterAPI
+import SWIM
+import SidecarConfiguration
+import SystemCalls
+
+/// The address of `api.listen`, and what protects it.
+struct ListenerConfiguration: Sendable {
+    var address: Endpoint
+    /// The token for the whole API. Without any token, other hosts only get health checks and metrics.
+    var token: APIToken?
+    var readToken: APIToken?
+    /// Nil for plain HTTP.
+    var certificate: ServerCertificate?
+
+    var access: APIAccess {
+        guard token == nil, readToken == nil else { return .tokens(full: token, readOnly: readToken) }
+        return address.isLoopback ? .loopback : .healthOnly
+    }
+
+    /// Nil unless tokens cross the network unencrypted.
+    var plaintextWarning: ReasonRecord? {
+        guard case .tokens = access, certificate == nil, !address.isLoopback else { return nil }
+        return ReasonRecord(
+            rule: "token-unencrypted",
+            text: "API tokens are accepted unencrypted at \(address): set api.tls_cert_file and api.tls_key_file")
+    }
+
+    /// Empty unless clients reject the certificate, or will soon.
+    var certificateWarnings: [ReasonRecord] {
+        guard let text = certificate?.validity.warning(at: time(nil)) else { return [] }
+        return [
+            ReasonRecord(
+                rule: "certificate-expiry", text: "the API's certificate \(text): renew it, and run 'muster reload'")
+        ]
+    }
+
+    /// The settings whose files have new contents.
+    ///
+    /// - Throws: if clients would reject a new certificate. At the start that is only a warning, because the agent has more
+    ///   to do than to serve this address.
+    func renewals(since former: ListenerConfiguration) throws(Problem) -> [String] {
+        let isRenewed = certificate?.chain != former.certificate?.chain
+        if isRenewed, let fault = certificate?.validity.fault(at: time(nil)) {
+            throw Problem(
+                type: "bad-configuration", title: "invalid configuration", status: 422,
+                detail: "the certificate in api.tls_cert_file \(fault)")
+        }
+        let files = [
+            ("api.token_file", token != former.token), ("api.read_token_file", readToken != former.readToken),
+            ("api.tls_cert_file", isRenewed),
+        ]
+        return files.filter(\.1).map(\.0)
+    }
+}
+
+extension ListenerConfiguration {
+    /// Reads the files.
+    init(_ settings: AgentSettings.Listener) throws(ConfigurationError) {
+        self.init(address: settings.address)
+        if let file = settings.tokenFile { token = try APIToken(contentsOf: file) }
+        if let file = settings.readTokenFile {
+            readToken = try APIToken(contentsOf: file)
+            guard readToken != token else {
+                throw ConfigurationError(
+                    file.origin, "the read-only token is the same as that in \"api.token_file\"",
+                    expected: "two different tokens")
+            }
+        }
+        if let chain = settings.certificateFile, let key = settings.keyFile {
+            certificate = try ServerCertificate(chainFile: chain, keyFile: key)
+        }
+    }
+}
