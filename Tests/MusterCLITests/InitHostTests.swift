@@ -231,7 +231,7 @@ import Testing
     {
         var draft = try ConfigurationDraft(arguments: ["--driver-kind", "kafka"] + arguments)
         try InitPlan(hosts: hosts, name: draft.value("node.name"), isHere: isHere)
-            .fill(&draft, broker: nil, rack: nil, hasToken: false, host: "x") { _, _ in "192.0.2.1:7946" }
+            .fill(&draft, broker: nil, rack: nil, host: "x") { _, _ in "192.0.2.1:7946" }
         return draft
     }
 
@@ -250,6 +250,13 @@ import Testing
             ["cluster.name", "cluster.voters", "cluster.expected_members"].map(second.value) == [
                 "shop", "one,k2,k3", "4",
             ])
+    }
+
+    @Test func theAdviceRepeatsTheOptionsThatSuitEveryHost() throws {
+        let shared = ["--driver-kafka-command-config", "/etc/kafka/admin.properties"]
+        let given = try ConfigurationDraft(arguments: shared + ["--node-domain", "r1", "--api-listen", "192.0.2.1"])
+        #expect(InitPlan.sharedOptions(of: given, given: given) == shared)
+        #expect(InitPlan.ownOptions(in: given) == ["--node-domain", "--api-listen"])
     }
 
     /// Several of the broker's hosts may lead to this one, or none.

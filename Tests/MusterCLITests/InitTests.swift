@@ -167,7 +167,7 @@ import Testing
     private func file(_ plan: InitPlan, _ arguments: [String] = [], rack: String? = nil) throws -> String {
         var draft = try ConfigurationDraft(arguments: arguments)
         draft.propose("driver.kind", "kafka", "the broker")
-        try plan.fill(&draft, broker: "Kafka 3.8.0", rack: rack, hasToken: true, host: "k1.example") { others, port in
+        try plan.fill(&draft, broker: "Kafka 3.8.0", rack: rack, host: "k1.example") { others, port in
             "192.0.2.\(others.count):\(port)"
         }
         return draft.text

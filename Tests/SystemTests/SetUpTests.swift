@@ -43,4 +43,39 @@ import Testing
         #expect(
             passed.status == 0 && passed.output.contains("the adapter conforms to the contract"), "\(passed.output)")
     }
+
+    @Test func thePrintedCommandGivesTheNextHostTheSameTokens() async throws {
+        let directory = try LocalDirectory(prefix: "muster-set-up")
+        let (root, etc) = (directory.path, directory.path + "/etc")
+        func read(_ path: String) throws -> String { try String(contentsOfFile: path, encoding: .utf8) }
+        func installPackage() throws {
+            mkdir(etc, 0o755)
+            for name in ["api.token", "api-read.token"] {
+                try UUID().uuidString.write(toFile: "\(etc)/\(name)", atomically: false, encoding: .utf8)
+                chmod("\(etc)/\(name)", 0o640)
+            }
+        }
+        try installPackage()
+        let first = try await Program.run(
+            "init", "--output", etc + "/m.yaml", "--node-name", "n1", "--node-seeds", "127.0.0.2", "--node-bind",
+            "127.0.0.1",
+            "--driver-kind", "none", "--api-listen", "0.0.0.0")
+        let lines = first.errors.components(separatedBy: "\n").filter { $0.contains("ssh root@") }
+        try #require(first.status == 0 && !lines.isEmpty, "\(first)")
+
+        // A mock of ssh records what the first host answers, and repeats that on the second.
+        let (command, answer) = (lines.joined(separator: "\n"), "\(root)/answer-$1")
+        let record = "ssh() { shift; sh -c \"$*\" >\(answer); }; tar() { :; }; muster() { :; }; \(command)"
+        #expect(try await Program.run(executable: "/bin/sh", ["-c", record]).status == 0)
+        rename(etc, root + "/first")
+        try installPackage()
+        let replay = "ssh() { shift; cat \(answer); }; muster() { \"$0\" \"$@\" --output \(etc)/m.yaml; }; \(command)"
+        let second = try await Program.run(executable: "/bin/sh", ["-c", replay, Program.path])
+        try #require(second.status == 0, "\(second)")
+        for name in ["api.token", "api-read.token", "keyring.json"] {
+            #expect(try read("\(etc)/\(name)") == read("\(root)/first/\(name)"))
+            #expect(try read(etc + "/m.yaml").contains(": \(name) "))
+        }
+        #expect(try read(etc + "/m.yaml").contains("listen: 0.0.0.0"))
+    }
 }

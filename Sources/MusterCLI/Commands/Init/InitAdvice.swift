@@ -16,6 +16,10 @@ struct InitAdvice {
     var others: [String]
     /// The options that give the other hosts the settings which must be the same everywhere. Their brokers may list other hosts by then.
     var sharedOptions: [String] = []
+    /// The given options that apply only to this host.
+    var ownOptions: [String] = []
+    /// The absolute paths of the API tokens.
+    var tokens: [String] = []
     /// Commands to run before the service is started.
     var preparations: [String] = []
     /// The other files that were written, and what each gives the agent.
@@ -53,6 +57,17 @@ struct InitAdvice {
         }
     }
 
+    /// Copies the tokens with their owners and modes, and then the key.
+    private var commandForOthers: String {
+        func line(_ words: [String]) -> String { words.map(ShellWord.quoted).joined(separator: " ") }
+        // The shell on the other end reads the words once more.
+        func remote(_ words: [String]) -> String { line(["ssh", "root@\(host)"] + words.map(ShellWord.quoted)) }
+        let setUp = remote(["cat", keyring]) + " | " + line(["muster", "init", "--key", "-"] + sharedOptions)
+        guard !tokens.isEmpty else { return setUp }
+        let copy = remote(["tar", "-chPf", "-"] + tokens) + " | " + line(["tar", "-xPf", "-"] + tokens)
+        return "\(copy) &&\n    \(setUp)"
+    }
+
     /// The lines.
     var text: String {
         var lines = [
@@ -76,10 +91,10 @@ struct InitAdvice {
                     "cluster.voters and cluster.expected_members. The last two must be the same on every host.",
                 ]).joined(separator: "\n")
         }
+        let note = ownOptions.isEmpty ? "" : " (add its own \(ownOptions.joined(separator: ", ")) as needed)"
         lines += [
-            "on \(others.prefix(5).joined(separator: ", "))\(others.count > 5 ? " and \(others.count - 5) more" : ""), each with Muster installed:",
-            "  ssh root@\(host) cat \(ShellWord.quoted(keyring)) | muster init --key -"
-                + sharedOptions.map { " " + ShellWord.quoted($0) }.joined(),
+            "on \(others.prefix(5).joined(separator: ", "))\(others.count > 5 ? " and \(others.count - 5) more" : ""), each with Muster installed\(note):",
+            "  " + commandForOthers,
             "  systemctl enable --now muster",
             "then, on any host:", "  muster plan wait --timeout 10m",
         ]

@@ -17,7 +17,8 @@ struct InitCommand: AsyncParsableCommand {
             needs environment variables or directories from this shell, it also writes adapter.env and a systemd drop-in. It does \
             not modify the broker, and overwrites files only with --force.
 
-            All hosts need the same key. The first host in name order generates it. The second example copies it from that host, mq1.
+            All hosts need the same key. The first host in name order generates it, and prints the command for the other \
+            hosts, which also copies the API tokens. The second example copies only the key from that host, mq1.
 
             EXAMPLES
               muster init
@@ -68,6 +69,7 @@ struct InitCommand: AsyncParsableCommand {
     func run() async throws {
         var draft = try ConfigurationDraft(
             arguments: InitCommand.absolute(settings, in: FileManager.default.currentDirectoryPath))
+        let given = draft
         guard isShown || force || !Files.exists(output) else {
             throw CommandFailure("\(output) exists; replace it with --force, or print the new one with --output -")
         }
@@ -86,11 +88,14 @@ struct InitCommand: AsyncParsableCommand {
         }
         let files = InitFiles(configuration: isShown ? AgentSockets.configuration : output, isReplacing: force)
         try plan.fill(
-            &draft, broker: description?.broker ?? kind?.title, rack: description?.rack, hasToken: files.hasToken,
+            &draft, broker: description?.broker ?? kind?.title, rack: description?.rack,
             host: ProcessInfo.processInfo.hostName, address: HostPlace.address)
+        // Printing the configuration needs no permission to read the tokens.
+        if !isShown { files.addTokens(to: &draft) }
         let configuration = try Self.parse(draft, file: file)
         let names = needs.variables.keys.sorted()
         guard !isShown else {
+            files.addTokens(to: &draft)
             if !names.isEmpty {
                 draft.suggest(Self.environmentFile, "adapter.env", "write it, with \(names.joined(separator: ", "))")
             }
@@ -112,10 +117,12 @@ struct InitCommand: AsyncParsableCommand {
             configuration: output, keyring: path, fingerprint: keyring.entries.first.map { "\($0.fingerprint)" } ?? "",
             name: configuration.name, broker: description?.broker ?? kind?.title ?? "its broker",
             host: plan.own?.host ?? ProcessInfo.processInfo.hostName,
-            others: others, sharedOptions: InitPlan.sharedOptions(of: draft))
+            others: others, sharedOptions: InitPlan.sharedOptions(of: draft, given: given),
+            ownOptions: InitPlan.ownOptions(in: given), tokens: files.tokenPaths(in: draft))
         let user = ServiceUser()
         if isNew { user.own(path) }
         var ownFiles = [path] + ((kind?.profile.ownFiles ?? []) + [Self.environmentFile]).compactMap(draft.value)
+        ownFiles += advice.tokens
         if !names.isEmpty {
             try files.write(variables: needs.variables)
             user.own(files.environment)
@@ -123,7 +130,7 @@ struct InitCommand: AsyncParsableCommand {
             draft.propose(Self.environmentFile, "adapter.env", "variables that the service would not have")
             advice.additions.append((files.environment, names))
         }
-        let shared = needs.files + needs.folders
+        let shared = needs.files + needs.folders + ["api.tls_cert_file", "api.tls_key_file"].compactMap(draft.value)
         if let kind, files.isForService {
             let unit = ServiceUnit(
                 kind: kind, paths: ownFiles + shared,

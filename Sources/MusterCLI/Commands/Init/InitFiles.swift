@@ -1,3 +1,4 @@
+import Foundation
 import Glibc
 import PacketSecurity
 import SidecarConfiguration
@@ -19,8 +20,28 @@ struct InitFiles {
     /// Whether existing files may be replaced.
     var isReplacing = false
 
-    /// Whether the package has installed a token for the HTTP interface over TCP.
-    var hasToken: Bool { Files.exists(Files.parent(of: configuration) + "/api.token") }
+    /// The API tokens that the package creates.
+    private static let tokens = [
+        (setting: "api.token_file", name: "api.token", comment: "for operators; the same on every host"),
+        (setting: "api.read_token_file", name: "api-read.token", comment: "only reads; for Prometheus"),
+    ]
+
+    /// Adds the tokens that lie beside the configuration, and an address for them.
+    func addTokens(to draft: inout ConfigurationDraft) {
+        for token in Self.tokens where Files.exists(beside(token.name)) {
+            draft.propose("api.listen", "127.0.0.1:7947", "the API, the status page and the metrics")
+            draft.propose(token.setting, token.name, token.comment)
+        }
+    }
+
+    /// The absolute paths of a draft's tokens.
+    func tokenPaths(in draft: ConfigurationDraft) -> [String] {
+        Self.tokens.compactMap { draft.value($0.setting) }.map { $0.hasPrefix("/") ? $0 : beside($0) }
+    }
+
+    private func beside(_ name: String) -> String {
+        URL(filePath: Files.parent(of: configuration) + "/" + name).standardizedFileURL.path
+    }
 
     /// Makes sure that there is a keyring. An existing one stays, unless the command line names a source.
     ///
@@ -42,7 +63,8 @@ struct InitFiles {
             case .expected(let first):
                 throw CommandFailure(
                     """
-                    this host needs the cluster key, which 'muster init' generates on \(first). Run it there first, then here:
+                    this host needs the cluster key, which 'muster init' generates on \(first). Run it there first, and then
+                    run here the command that it prints. That also copies the API tokens, whereas this copies only the key:
                       ssh root@\(first) cat \(path) | muster init --key -
                     If no host has a key yet and this is the first, add --new-key.
                     """)

@@ -70,23 +70,45 @@ struct InitPlan: Equatable {
 
 extension InitPlan {
     /// The options that give another host the same cluster as a draft that has been filled.
-    static func sharedOptions(of draft: ConfigurationDraft) -> [String] {
-        let name = draft.value("cluster.name").flatMap { $0 == draft.value("driver.kind") ? nil : $0 }
-        return [
-            ("--cluster-name", name), ("--cluster-voters", draft.value("cluster.voters")),
-            ("--cluster-expected-members", draft.value("cluster.expected_members")),
-        ].flatMap { option, value in value.map { [option, $0] } ?? [] }
+    ///
+    /// - Parameter given: the settings on this host's command line.
+    static func sharedOptions(of draft: ConfigurationDraft, given: ConfigurationDraft = ConfigurationDraft())
+        -> [String]
+    {
+        ConfigurationKey.all.flatMap { key -> [String] in
+            let value: String? =
+                switch key.path {
+                case "cluster.name": draft.value(key.path).flatMap { $0 == draft.value("driver.kind") ? nil : $0 }
+                case "cluster.voters", "cluster.expected_members": draft.value(key.path)
+                default: given.value(key.path).flatMap { isShared(key, $0) ? $0 : nil }
+                }
+            return value.map { [key.option, $0] } ?? []
+        }
+    }
+
+    /// The given options that apply only to this host.
+    static func ownOptions(in given: ConfigurationDraft) -> [String] {
+        ConfigurationKey.all.filter { key in given.value(key.path).map { !isShared(key, $0) } ?? false }.map(\.option)
+    }
+
+    private static func isShared(_ key: ConfigurationKey, _ value: String) -> Bool {
+        switch key.path {
+        case "api.listen", "node.bind", "driver.kafka.bootstrap":
+            ["0.0.0.0", "[::]", "::", "127.0.0.1", "[::1]", "localhost"].contains { "\(value):".hasPrefix("\($0):") }
+        case "node.state_directory", "node.on_sigterm": true
+        case "driver.rabbitmq.node", "security.token_file", "security.operator_key": false
+        default: !key.path.hasPrefix("node.")
+        }
     }
 
     /// Proposes a value for every setting that an agent needs and that no option gives.
     ///
     /// - Parameters:
     ///   - broker: the broker's name for people.
-    ///   - hasToken: whether there is a token for the HTTP interface over TCP.
     ///   - host: this host's own name.
     ///   - address: finds the address from which this host reaches others.
     func fill(
-        _ draft: inout ConfigurationDraft, broker: String?, rack: String?, hasToken: Bool, host: String,
+        _ draft: inout ConfigurationDraft, broker: String?, rack: String?, host: String,
         address: (_ others: [String], _ port: UInt16) throws -> String
     ) throws {
         guard members.isEmpty || own != nil || draft.has("node.name") else {
@@ -136,10 +158,6 @@ extension InitPlan {
         }
         draft.propose("node.state_directory", "/var/lib/muster", "")
         draft.propose("security.keyring", "keyring.json", "the same on every host")
-        if hasToken, !draft.has("api.listen") {
-            draft.propose("api.listen", "127.0.0.1:7947", "the status page and the metrics")
-            draft.propose("api.token_file", "api.token", "")
-        }
         draft.propose(
             "placement.act", "on-events", "repairs are automatic; rebalancing waits for 'muster plan approve'")
         draft.propose("placement.balance", "load", "balances disk usage and write throughput")
