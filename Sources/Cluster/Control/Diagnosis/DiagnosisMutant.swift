@@ -132,4 +132,6 @@ enum DiagnosisMutant: String, Mutant {
     case hidesArrivals = "hides-arrivals"
     /// A node keeps the leaderships that it has won from healthy leaders during its restart.
     case keepsStartersAsLeaders = "keeps-starters-as-leaders"
+    /// A replica that has all the data is rebuilt because its leader cannot reach it.
+    case rebuildsCompleteReplicas = "rebuilds-complete-replicas"
 }

@@ -45,8 +45,14 @@ extension Diagnoser {
         for (place, replica) in partition.voters.enumerated() where mayStall(replica, in: partition, standing) {
             let earlier = former?.stall(of: replica.id)
             guard let report = row.holder(replica.id)?.report else { continue }
-            guard partition.isLed, replica.condition != .unknown, self[replica.id].standing.state == .serving else {
-                // A failed poll or a suspicion says nothing about the replica.
+            // A complete replica lacks only its connection, and so would a new one.
+            if report.isCaughtUp, report.bytes >= partition.bytes, !DiagnosisMutant.rebuildsCompleteReplicas.isActive {
+                continue
+            }
+            guard partition.isLed, report.group.leader == leader, replica.condition != .unknown,
+                self[replica.id].standing.state == .serving
+            else {
+                // A failed poll, a suspicion or a broken link to the leader says nothing about the replica.
                 if let earlier { partition.stalls.append(earlier) }
                 continue
             }

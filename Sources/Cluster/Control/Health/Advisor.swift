@@ -189,7 +189,7 @@ private struct Advisor {
         Remedy(
             HoldCode.replicaStalled.rawValue,
             .manual(
-                "if this lasts, fix the cause in the broker's log, and restart the broker on \(node) once 'muster ok-to-stop' allows it"
+                "if this lasts, check the broker's log and its connection to the leader, and restart the broker on \(node) once 'muster ok-to-stop' allows it"
             ), on: node)
     }
 
