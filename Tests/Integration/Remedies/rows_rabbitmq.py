@@ -6,7 +6,7 @@ from set_up_rabbitmq import CLASSIC, STREAMS, Featured
 from trial import Trial
 
 # The printed commands have to quote this name.
-ORDERS, CLICKS, REPORTS = ("shop/eu", "-örders $(false) \"'; {1}"), STREAMS[1], next(iter(CLASSIC))
+ORDERS, CLICKS, REPORTS = ("/", "-örders $(false) \"'; {1}"), STREAMS[1], next(iter(CLASSIC))
 # Erlang: the members of RabbitMQ's own Raft groups that are not running nodes, and the reverse.
 QUORUM_DIFFERENCES = """
     Nodes = [node() | nodes()],
