@@ -74,6 +74,7 @@ def lose_isr(trial: Trial) -> None:
     wait_until("records that n2 lacks", lambda: trial.groups()[ORDERS].in_sync == ["n3"] and orders.confirmed - replicated, 60)
     trial.lose("n3")
     trial.restart("n2")
+    trial.forfeited = len(orders.confirmed - replicated) + len(logs.confirmed)
     orders.confirmed &= replicated
     logs.confirmed.clear()
 

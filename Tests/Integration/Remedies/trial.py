@@ -23,6 +23,8 @@ class Trial(Cluster):
         super().__init__(broker.hosts, broker, agents, Traffic(broker, 1_000, pause=0.4))
         self.lost: list[str] = []
         """The nodes that will not return."""
+        self.forfeited = 0
+        """How many acknowledged messages may have been only on them, and are not expected back."""
         self.victim = ""
         """A node that `status` has to name."""
         self.environment = dict(broker.environment)
@@ -108,4 +110,5 @@ class Trial(Cluster):
         lost, confirmed = self.traffic.read_back()[0], self.traffic.confirmed
         if lost:
             raise Failure(f"{lost} of {confirmed} acknowledged messages are lost")
-        return f"{len(self.traffic.applications)} {self.broker.kind} fully replicated and writable; all {confirmed} messages kept"
+        kept = f"{confirmed} messages kept, {self.forfeited} given up" if self.forfeited else f"all {confirmed} messages kept"
+        return f"{len(self.traffic.applications)} {self.broker.kind} fully replicated and writable; {kept}"
