@@ -112,6 +112,9 @@ class RabbitMQ(Broker):
     def full_name(self, name: str) -> str:
         return f"{name}@{self.hosts.hostname(name)}"
 
+    def node(self, name: str) -> str:
+        return next(node for node in self.names if self.full_name(node) == name)
+
     def configuration(self, name: str) -> str:
         """A node's rabbitmq.conf."""
         return f"""\
