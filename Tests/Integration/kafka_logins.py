@@ -93,8 +93,10 @@ def try_logins(muster: Path, broker: Broker) -> None:
     expect("1007  127.0.0.1", [*inspect, address, "--driver-kafka-command-config", client], **login)
     expect("is a controller listener", [*inspect, f"127.0.0.1:{broker.controller}"])
     print("muster inspect names a broker's host, and a controller's port", flush=True)
-    expect("requires a SASL login", [*inspect, address])
-    expect("requires TLS", [*inspect, f"127.0.0.1:{broker.tls}"])
+    # As from another host: with a broker's process in sight, `inspect` reads the listeners from its properties.
+    remotely: list[str | Path] = ["unshare", *["--map-root-user"] * bool(os.geteuid()), "--pid", "--kill-child", "--mount-proc", *inspect]
+    expect("requires a SASL login", [*remotely, address])
+    expect("requires TLS", [*remotely, f"127.0.0.1:{broker.tls}"])
     bob = login | {"AWS_USER": "bob"}
     expect("quorum, for lack of the Describe ACL", [*inspect, address, "--driver-kafka-command-config", client], **bob)
     grant = ["--add", "--allow-principal=User:bob", "--cluster", "--operation=Alter", "--operation=DescribeConfigs"]
