@@ -93,7 +93,7 @@ class FollowersCheck(Check):
 
     def finds_hung_processes(self) -> None:
         self.wait_until_in_sync()
-        groups = self.adapter({"do": "look", "contract": 6})["watched"]
+        groups = self.adapter({"do": "look", "contract": 7})["watched"]
         leader = next(group["leader"] for group in groups if group["key"] == [COORDINATOR])
         follower = "n2" if leader == "n3@localhost" else "n3"
         with self.hung(follower, ["whereis(rabbit_stream_coordinator)"]):
@@ -200,7 +200,7 @@ class FollowersCheck(Check):
         channel.connection.close()
 
     def poll(self, fresh: bool = False) -> dict[str, Lags]:
-        answer: dict[str, Any] = self.adapter({"do": "look", "contract": 6, "fresh": fresh})
+        answer: dict[str, Any] = self.adapter({"do": "look", "contract": 7, "fresh": fresh})
         return {
             group["key"][-1]: {node.partition("@")[0]: lag for node, lag in group["members"].items()}
             for group in answer["groups"] + answer["watched"]}
