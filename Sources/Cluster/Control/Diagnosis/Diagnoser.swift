@@ -42,7 +42,8 @@ struct Diagnoser: BrokerEvidence {
         guard partition.voting == .atOnce else { return partition }
         partition.elections = former?.elections ?? Elections()
         partition.elections.note(
-            group, isAsked: changing.contains(row.id), isWell: { self[$0].presence == .present },
+            group, isAsked: changing.contains(row.id), isStopping: { self[$0].isStopping },
+            isWell: { self[$0].presence == .present },
             pause: configuration.flapQuiet, at: now)
         partition.recheckAt = Instant.earlier(partition.recheckAt, partition.elections.deadline)
         return partition

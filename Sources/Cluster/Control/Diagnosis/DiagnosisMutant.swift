@@ -134,4 +134,6 @@ enum DiagnosisMutant: String, Mutant {
     case keepsStartersAsLeaders = "keeps-starters-as-leaders"
     /// A replica that has all the data is rebuilt because its leader cannot reach it.
     case rebuildsCompleteReplicas = "rebuilds-complete-replicas"
+    /// A transfer that is reported after the end of a node's restart counts as a vote against that node.
+    case takesLateTransfersForDefeats = "takes-late-transfers-for-defeats"
 }

@@ -19,7 +19,12 @@ struct Elections: Equatable, Codable {
     /// The pause after five defeats, which is more than the restarts of four followers explain.
     private static let repeatedPause: UInt64 = 16
 
+    /// How long a transfer may take to show in the reports after its step was withdrawn.
+    private static let transferTime: Nanoseconds = .seconds(5)
+
     private var leader: MemberID?
+    /// Until when Muster may be moving the leadership away from it.
+    private var handsOverUntil: Instant?
     private var defeats: [Defeat] = []
 
     /// The members that are not to lead now.
@@ -38,23 +43,32 @@ struct Elections: Equatable, Codable {
     ///
     /// - Parameters:
     ///   - isAsked: whether Muster is changing the group. Then a new leader is no vote against the former one.
+    ///   - isStopping: whether a member leads nothing because it is about to stop.
     ///   - isWell: whether a member's agent and broker are there. One that was gone may lead again.
     ///   - pause: how long a member is not to lead after its first defeat.
     mutating func note(
-        _ group: GroupConfiguration, isAsked: Bool, isWell: (MemberID) -> Bool, pause: Nanoseconds, at now: Instant
+        _ group: GroupConfiguration, isAsked: Bool, isStopping: (MemberID) -> Bool = { _ in false },
+        isWell: (MemberID) -> Bool, pause: Nanoseconds, at now: Instant
     ) {
+        let isHandingOver =
+            handsOverUntil.map { now < $0 } ?? false && !DiagnosisMutant.takesLateTransfersForDefeats.isActive
         defer {
+            handsOverUntil =
+                leader.map(isStopping) == true
+                ? Instant(nanoseconds: .max) : handsOverUntil.map { min($0, now + Self.transferTime) }
             defeats.removeAll { !group.voters.contains($0.member) || !isWell($0.member) || $0.until + $0.pause <= now }
             for index in defeats.indices { defeats[index].isInForce = defeats[index].until > now }
         }
         guard let winner = group.leader, winner != leader else { return }
         let former = leader
-        leader = winner
+        (leader, handsOverUntil) = (winner, nil)
         // The group's last decision counts.
         if let index = defeats.firstIndex(where: { $0.member == winner }) {
             defeats[index].until = min(defeats[index].until, now)
         }
-        guard let former, group.voters.contains(former), !isAsked, !DiagnosisMutant.overrulesElections.isActive else {
+        guard let former, group.voters.contains(former), !isAsked, !isHandingOver,
+            !DiagnosisMutant.overrulesElections.isActive
+        else {
             return
         }
         let doubled = defeats.first { $0.member == former }?.pause.multipliedSaturating(by: 2) ?? pause
