@@ -62,12 +62,12 @@ struct ModelCluster {
     /// Runs until nothing changes any more. Returns false if that does not happen.
     mutating func run() -> Bool {
         var idle = 0
-        // No move stalls in the last rounds, but a replica does in the first ones.
-        for _ in 0..<(symptom == .stalled ? 7 : 0) { round() }
         for _ in 0..<60 where idle < 3 {
             let before = (model, coordinator.target.generation, coordinator.publisher.lastStep)
             round()
             idle = before == (model, coordinator.target.generation, coordinator.publisher.lastStep) ? idle + 1 : 0
+            let isTimerRunning = coordinator.situation.diagnoses.withStalls.contains { $0.nextFailureAt != nil }
+            if symptom == .stalled, isTimerRunning { idle = 0 }
         }
         return idle == 3
     }

@@ -38,12 +38,14 @@ extension Diagnoser {
     func noteStalls(in partition: inout Diagnosis, _ row: ReplicaTable.Row, after former: Diagnosis?) {
         // Without a leader, no follower could make progress.
         guard partition.voters.contains(where: { $0.condition != .inSync }), let leader = partition.group.leader,
-            !self[leader].presence.isAway,
-            !DiagnosisMutant.judgesOnlyNodes.isActive
+            !self[leader].presence.isAway, !DiagnosisMutant.judgesOnlyNodes.isActive
         else { return }
         let standing = partition.standing
-        for (place, replica) in partition.voters.enumerated() where mayStall(replica, in: partition, standing) {
+        for (place, replica) in partition.voters.enumerated() where mayStall(replica, in: partition) {
             let earlier = former?.stall(of: replica.id)
+            // A move watches its own copy, and its throttle can keep other followers behind.
+            let isMoving = !standing.isUnderReplicated || !partition.upcomingVoters.isEmpty
+            if isMoving, earlier == nil, replica.condition == .catchingUp { continue }
             guard let report = row.holder(replica.id)?.report else { continue }
             // A complete replica lacks only its connection, and so would a new one.
             if report.isCaughtUp, report.bytes >= partition.bytes, !DiagnosisMutant.rebuildsCompleteReplicas.isActive {
@@ -61,24 +63,20 @@ extension Diagnoser {
             let failsAt = stall.failsAt(configuration)
             if failsAt > now {
                 partition.nextFailureAt = Instant.earlier(partition.nextFailureAt, failsAt)
-            } else if standing.canDecide {
-                // Otherwise it could not be replaced, and its data may be needed.
-                partition.replicas[place].condition = .failed
-                partition.replicas[place].isPlaced = false
+            } else {
+                // Without a quorum it cannot be replaced, and its data may be needed.
+                partition.replicas[place].condition = standing.canDecide ? .failed : .unreached
+                partition.replicas[place].isPlaced = !standing.canDecide
             }
         }
     }
 
-    private func mayStall(_ replica: Diagnosis.Replica, in partition: Diagnosis, _ standing: GroupStanding<MemberID>)
-        -> Bool
-    {
+    private func mayStall(_ replica: Diagnosis.Replica, in partition: Diagnosis) -> Bool {
         guard replica.condition != .inSync, replica.id != partition.group.leader, replica.presence == .present else {
             return false
         }
         // A broker may stop its replicas for maintenance.
-        if self[replica.id].state == .maintenance, !DiagnosisMutant.rebuildsInMaintenance.isActive { return false }
-        // A move watches its own copy, and its throttle can keep other followers behind.
-        return replica.condition != .catchingUp || (standing.isUnderReplicated && partition.upcomingVoters.isEmpty)
+        return self[replica.id].state != .maintenance || DiagnosisMutant.rebuildsInMaintenance.isActive
     }
 }
 
