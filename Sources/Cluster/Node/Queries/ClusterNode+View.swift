@@ -72,7 +72,7 @@ extension ClusterNode {
         let missed = view.members.map(\.member.id).filter { view.places.parts[$0]?.unreachedReplicas ?? 0 > 0 }
         guard !missed.isEmpty else { return [] }
         let evidence = nodeStandings
-        return missed.filter { replication.state.partitions.contacts.contact(of: $0, by: evidence) == .reached }
+        return missed.filter { replication.state.partitions.contacts.missesOnlyStoppedReplicas(of: $0, by: evidence) }
     }
 
     /// A plan may refuse groups that are whole again, deleted, or still being created. The next one waits until all has settled.

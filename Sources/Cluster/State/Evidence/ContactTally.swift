@@ -26,15 +26,21 @@ struct ContactTally: Codable {
     /// single replicas.
     func contact(of id: MemberID, by evidence: some BrokerEvidence) -> NodeStanding.Contact {
         var contact = NodeStanding.Contact.untold
-        var areAllStopped = !StateMutant.blamesBrokersForReplicas.isActive
         for count in counts[id] ?? [] where evidence.standing(of: count.reporter).isSpeaking {
             if count.reached > 0 { return .reached }
             contact = .unreached
-            if count.unreached > 0 { areAllStopped = false }
         }
-        guard contact == .unreached, areAllStopped else { return contact }
+        guard contact == .unreached, missesOnlyStoppedReplicas(of: id, by: evidence) else { return contact }
+        return evidence.standing(of: id).isAlarmed ? .unreached : .reached
+    }
+
+    /// Whether leaders miss only replicas of a member that its own broker reports as down. The last report of a host that
+    /// has just died says no such thing.
+    func missesOnlyStoppedReplicas(of id: MemberID, by evidence: some BrokerEvidence) -> Bool {
+        let told = (counts[id] ?? []).filter { evidence.standing(of: $0.reporter).isSpeaking }
         let node = evidence.standing(of: id)
-        return node.knowsItsGroups && !node.isAlarmed ? .reached : .unreached
+        return told.contains { $0.stopped > 0 } && told.allSatisfy { $0.unreached == 0 } && node.knowsItsGroups
+            && !StateMutant.blamesBrokersForReplicas.isActive
     }
 
     /// Adds a partition's reports to the counts, or subtracts them. Reports of a deposed leader do not count.
