@@ -6,7 +6,7 @@ public struct ConfigurationKey: Hashable, Sendable {
     /// The key's place in the file, for example `membership.probe_interval`.
     public let path: String
     /// What it may hold.
-    let kind: ConfigurationKind
+    package let kind: ConfigurationKind
     /// The default, in the format of the file; nil: there is none, or the key is required.
     public let fallback: String?
     /// Whether it must be given.

@@ -96,8 +96,8 @@ extension InitPlan {
         case "api.listen", "node.bind", "driver.kafka.bootstrap":
             ["0.0.0.0", "[::]", "::", "127.0.0.1", "[::1]", "localhost"].contains { "\(value):".hasPrefix("\($0):") }
         case "node.state_directory", "node.on_sigterm": true
-        case "driver.rabbitmq.node", "security.token_file", "security.operator_key": false
-        default: !key.path.hasPrefix("node.")
+        case "security.token_file", "security.operator_key": false
+        default: if case .brokerName = key.kind { false } else { !key.path.hasPrefix("node.") }
         }
     }
 
