@@ -82,13 +82,14 @@ import Testing
         #expect(failures.count == 2)
     }
 
-    /// The follower copies nothing during the warm-up, while those of another partition do.
-    @Test func aFollowerThatMakesNoProgressNeedsARemedy() throws {
+    /// The follower copies nothing during the warm-up, while those of another partition do. It gets its remedy
+    /// after `report_patience`.
+    @Test(arguments: [true, false]) func aFollowerThatMakesNoProgressNeedsARemedy(isLate: Bool) throws {
         let text = """
             format: 1
             name: stuck
             run: {warmup: 99s, until: 100s}
-            nodes: {count: 3}
+            nodes: {count: 3, config: {report_patience: \(isLate ? 200 : 60)s}}
             voters: [n1, n2, n3]
             topics: |
               logs/0 1MB n2 n1 n3
@@ -100,6 +101,7 @@ import Testing
             expect: {always: [remedies-work]}
             """
         let report = Simulation.run(try Scenario(parsing: text, file: "stuck.yaml"), seed: 1)
+        guard isLate else { return #expect(report.passed) }
         #expect(report.expectations.contains { !$0.passed && $0.detail.contains("no remedy for under-replicated") })
         #expect(report.expectations.contains { $0.detail.contains("(lagging on n1, n3)") })
     }
