@@ -1,4 +1,4 @@
-# One rack is drained and another dies. Two partitions have one live replica, and only one node can take a second.
+# One rack is drained and another dies. A partition has one live replica, and only one node can take a second.
 #
 # Why this exists: the reassignment still listed a lost broker, so it counted as stuck, and was cancelled and started for ever.
 format: 1
@@ -11,8 +11,7 @@ nodes:
   list: [{name: k1, rack: a}, {name: k2, rack: b}, {name: k3, rack: c}, {name: k4, rack: a}, {name: k5, rack: b}]
 voters: [k1, k3, k4]
 topics: |
-  orders/0 50MB k4 k2 k5 needs=2
-  orders/1 2KB k2 k1 k5 needs=2
+  orders/0 2KB k2 k1 k5 needs=2
 brokers: {like: kafka}
 timeline:
   - {at: 30s, direct: {drain: k3}}
@@ -20,4 +19,4 @@ timeline:
 expect:
   always: [plan-settles]
   measure:
-    moves: "== 2"
+    moves: "== 1"

@@ -46,7 +46,7 @@ extension Engine {
         settleBrokers()
         if !hosts[node].isBrokerUp {
             brokers.processes[node].starts += 1
-            brokers.processes[node].isCampaigning = scenario.brokers.campaigns
+            brokers.processes[node].isCampaigning = scenario.brokers.campaigns && now > 0
             placement.noteReturn(of: node, observer.views, at: now)
         }
         (hosts[node].isBrokerUp, hosts[node].brokerCrashedAt) = (true, nil)
