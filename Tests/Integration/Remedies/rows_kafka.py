@@ -53,6 +53,18 @@ def kafka(trial: Trial) -> Small:
 # Faults
 
 
+def describe_quorum(trial: Trial) -> dict[str, str]:
+    return dict(re.findall(r"(\w+):\s+(.*)", kafka(trial).tool("kafka-metadata-quorum.sh", "n1", "describe", "--status")))
+
+
+def lose_controllers(trial: Trial) -> None:
+    """The active controller is lost, and is the first that the operator tries to recreate."""
+    while (active := trial.broker.node(describe_quorum(trial)["LeaderId"])) == "n1":
+        trial.restart("n1")
+        wait_until("full replication", lambda: trial.is_healthy() and not any(trial.shortfalls()), 120)
+    trial.lose(active, *{"n2", "n3"} - {active})
+
+
 def kill_replica(trial: Trial) -> None:
     view = trial.groups()[ORDERS]
     trial.victim = next(node for node in view.members if node not in (view.leader, view.prefers))
@@ -89,8 +101,18 @@ def free_space_and_start(trial: Trial, node: str) -> None:
 
 def recreate(trial: Trial, *ids: str) -> None:
     """Starts new hosts with the addresses and IDs of lost ones, one at a time."""
-    for node in [trial.broker.node(each) for each in ids] or list(trial.lost):
-        trial.restart(node)
+    nodes = [trial.broker.node(each) for each in ids] or list(trial.lost)
+    for node in nodes:
+        try:
+            trial.restart(node)
+        except Failure:
+            if node == nodes[-1] or nodes.count(node) > 1:
+                raise
+            trial.tell(f"{node} has exited at its start, and comes last")
+            trial.end("broker", node)
+            trial.network.wipe(node)
+            nodes.append(node)
+            continue
         trial.start("agent", node)
         trial.lost.remove(node)
 
@@ -113,7 +135,7 @@ def membership(trial: Trial) -> str:
     """Fails unless the quorum has three running voters, and only running brokers are registered."""
     broker = kafka(trial)
     running = {broker.numbers[node] for node in trial.working("broker")}
-    quorum = dict(re.findall(r"(\w+):\s+(.*)", broker.tool("kafka-metadata-quorum.sh", "n1", "describe", "--status")))
+    quorum = describe_quorum(trial)
     voters = sorted(voter["id"] for voter in json.loads(quorum["CurrentVoters"]))
     if len(voters) != 3 or not running.issuperset(voters) or not 0 <= int(quorum["MaxFollowerLagTimeMs"]) < 5_000:
         raise Failure(f"the controller quorum is incomplete: {quorum}")
@@ -125,12 +147,12 @@ def membership(trial: Trial) -> str:
 
 
 START = r"the broker on (n\d) is not responding to polls: check its log and disk space and start it"
-RECREATE_QUORUM = {"recreate them one at a time": recreate}
+RECREATE_QUORUM = {"recreate them one at a time.*do it last": recreate}
 ADD_CONTROLLER = {r"start a controller .* with: (.* add-controller)": add_controller}
 
 ROWS = [
     Row("lost-host", Small, lambda trial: trial.lose("n4"), verify=membership),
-    Row("lost-majority", Small, lambda trial: trial.lose("n2", "n3"), nodes=3, manual=RECREATE_QUORUM, verify=membership),
+    Row("lost-majority", Small, lose_controllers, nodes=3, manual=RECREATE_QUORUM, verify=membership),
     Row("dead-replica", Small, kill_replica),
     Row("full-disk", Small, fill_disk, nodes=3, manual={START: free_space_and_start}, verify=membership),
     Row("lost-watched-member", Small, lambda trial: trial.lose("n3"), nodes=3, features=DYNAMIC, manual=ADD_CONTROLLER, verify=membership),

@@ -10,7 +10,7 @@ import org.apache.kafka.common.Node;
 final class Recovery {
     /** Polls fail without a controller, so their error has the advice. Two empty controllers could elect each other. */
     static final String WITHOUT_CONTROLLER = "start the controllers, or check the network. If most are permanently lost, recreate them"
-        + " one at a time with their former IDs; recent metadata changes may be lost";
+        + " one at a time with their former IDs (if one exits at its start, do it last); recent metadata changes may be lost";
 
     private Recovery() {}
 
