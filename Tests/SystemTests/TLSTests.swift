@@ -83,9 +83,15 @@ import Testing
                 let answer = await ask([urls[0].replacing("localhost", with: host)], caFile: ca)
                 #expect(answer.contains(cause), "\(certificate)")
             }
+            try install("strong", on: "n1", in: cluster)
+            _ = try await first.reload()
+            #expect(await ask([urls[0]], caFile: ca) == "n1")
             let variables = ["MUSTER_ADDRESS": urls[1], "MUSTER_CA_FILE": ca, "MUSTER_API_TOKEN": Self.token]
             let members = try await Program.run("members", environment: variables)
             #expect(members.status == 0 && members.output.contains("n2"), "\(members)")
+            let plain = try await Program.run(
+                ["members", "--address", urls[1].replacing("https://", with: "")], environment: variables)
+            #expect(plain.status == 2 && plain.errors.contains("would use plain HTTP"), "\(plain)")
         }
     }
 
@@ -120,6 +126,12 @@ import Testing
             try await agent.updateTags(set: ["still": "there"])
             #expect(try await lines.next()?.member?.tags?["still"] == "there")
             await subscriber.shutdown()
+
+            let settings = try String(contentsOfFile: cluster.path("n1.yaml"), encoding: .utf8)
+            try cluster.write(
+                settings.replacing(", tls_cert_file: n1.crt, tls_key_file: n1.key", with: ""), to: "n1.yaml")
+            let error = await #expect(throws: MusterClientError.self) { try await agent.reload() }
+            #expect(error?.description.contains("only a restart turns TLS off") == true)
         }
     }
 

@@ -41,7 +41,7 @@ struct RemoteOptions {
     func withClient<Result>(timeout: Duration, _ body: (MusterClient) async throws -> Result) async throws -> Result {
         try validate()
         let token = try token()
-        let caFile = caFile ?? environment[Self.caFileVariable].flatMap { usesTLS && !$0.isEmpty ? $0 : nil }
+        let caFile = caFile ?? environment[Self.caFileVariable].flatMap { $0.isEmpty ? nil : $0 }
         do {
             return try await MusterClient.withClient(
                 connectingTo: addresses, token: token, caFile: caFile, timeout: timeout, body)

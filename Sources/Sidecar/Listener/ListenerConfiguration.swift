@@ -38,9 +38,14 @@ struct ListenerConfiguration: Sendable {
 
     /// The settings whose files have new contents.
     ///
-    /// - Throws: if clients would reject a new certificate. At the start that is only a warning, because the agent has more
-    ///   to do than to serve this address.
+    /// - Throws: if the certificate is gone, or if clients would reject a new one. At the start that is only a warning, because
+    ///   the agent has more to do than to serve this address.
     func renewals(since former: ListenerConfiguration) throws(Problem) -> [String] {
+        guard certificate != nil || former.certificate == nil else {
+            throw Problem(
+                type: "bad-configuration", title: "invalid configuration", status: 422,
+                detail: "api.tls_cert_file is missing, and only a restart turns TLS off")
+        }
         let isRenewed = certificate?.chain != former.certificate?.chain
         if isRenewed, let fault = certificate?.validity.fault(at: time(nil)) {
             throw Problem(
