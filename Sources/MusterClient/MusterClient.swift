@@ -35,7 +35,7 @@ public final class MusterClient: Sendable {
 
     /// Creates a client for the agent on this host. Call ``shutdown()`` when done, or use ``withClient(timeout:_:)``.
     ///
-    /// It finds the agent as the command `muster` does: at `$MUSTER_SOCKET`, else at ``defaultSocketPath`` if this host has
+    /// It finds the agent on this host: at `$MUSTER_SOCKET`, else at ``defaultSocketPath`` if this host has
     /// such an agent, else the first `muster agent --dev` of this user. It searches with each request until there is an agent,
     /// and then stays with that one. Only when a `--dev` agent ends does it move on, to the next of them.
     ///

@@ -49,7 +49,7 @@ import Testing
                 let status = try await Program.run(["status", "--json"] + options, environment: variables)
                 #expect(try JSONDecoder().decode(Status.self, from: Data(status.output.utf8)).name == name)
             }
-            for command in [["leave"], ["ok-to-stop", "--self"]] {
+            for command in [["leave"], ["ok-to-stop", "--self"], ["tags", "set", "a=b"]] {
                 let unclear = try await Program.run(command, environment: variables)
                 #expect(unclear.status == 2 && unclear.errors.contains("MUSTER_ADDRESS is set"), "\(unclear)")
             }

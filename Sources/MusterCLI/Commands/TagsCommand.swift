@@ -72,7 +72,7 @@ struct TagsCommand: AsyncParsableCommand {
 
         func run() async throws {
             let values = try Self.values(in: tags)
-            try await TagsCommand.show(agent, output) { try await $0.updateTags(set: values) }
+            try await TagsCommand.change(agent, output) { try await $0.updateTags(set: values) }
         }
     }
 
@@ -91,7 +91,7 @@ struct TagsCommand: AsyncParsableCommand {
         var output: OutputOptions
 
         func run() async throws {
-            try await TagsCommand.show(agent, output) { try await $0.updateTags(delete: keys.splitAtCommas) }
+            try await TagsCommand.change(agent, output) { try await $0.updateTags(delete: keys.splitAtCommas) }
         }
     }
 
@@ -111,7 +111,7 @@ struct TagsCommand: AsyncParsableCommand {
         var output: OutputOptions
 
         func run() async throws {
-            try await TagsCommand.show(agent, output) { try await $0.updateTags(reset: keys.splitAtCommas) }
+            try await TagsCommand.change(agent, output) { try await $0.updateTags(reset: keys.splitAtCommas) }
         }
     }
 
@@ -125,6 +125,13 @@ struct TagsCommand: AsyncParsableCommand {
           1 no agent is listening, or it cannot save the change
           2 invalid tag; nothing has changed
         """
+    }
+
+    private static func change(
+        _ agent: SocketOptions, _ output: OutputOptions, _ ask: (MusterClient) async throws -> TagRecord
+    ) async throws {
+        try agent.place.requireExplicitAgent()
+        try await show(agent, output, ask)
     }
 
     private static func show(
