@@ -2,7 +2,7 @@
 # partition. The links carry 200 MB/s, but followers fall behind while copies take more than 40 MB/s.
 #
 # Why this exists: the repair must not keep to the drain's rate, and the drain must not go on at the repair's.
-# Nor may the drain count as stalled because its followers lag now and then.
+# Nor may the drain count as stalled because its followers lag now and then, or those followers be rebuilt.
 format: 1
 name: urgent-repair-amid-a-drain
 about: An urgent repair takes the whole link, and the copies after it yield again.

@@ -8,6 +8,8 @@ struct Diagnoser: BrokerEvidence {
     var configuration: ClusterConfiguration
     /// The partitions for which Muster has steps. Never iterated.
     var changing: Set<PartitionID> = []
+    /// The nodes that are sending copies for Muster's moves, in order.
+    var senders: [MemberID] = []
     var now: Instant
 
     subscript(id: MemberID) -> NodeDiagnosis { nodes[id] ?? NodeDiagnosis() }

@@ -22,6 +22,7 @@ struct Diagnoses: Codable {
     struct Update: Codable {
         var at: Instant
         var revision: UInt64
+        var senders: [MemberID]
     }
 
     /// By the number of the table's row.
@@ -74,6 +75,7 @@ struct Diagnoses: Codable {
             generation += 1
             stale.append(row)
         }
+        if diagnoser.senders != updated?.senders { stale += stalled }
         if !changed.isEmpty, !DiagnosisMutant.keepsDiagnosesOfChangedNodes.isActive {
             generation += 1
             stale += table.rows.indices.filter { row in
@@ -81,7 +83,7 @@ struct Diagnoses: Codable {
                 self[row]?.replicas.contains { changed.contains($0.id) } ?? !table.rows[row].holders.isEmpty
             }
         }
-        updated = Update(at: diagnoser.now, revision: table.revision)
+        updated = Update(at: diagnoser.now, revision: table.revision, senders: diagnoser.senders)
         for row in stale {
             let diagnosis = diagnoser.diagnosis(of: table.rows[row], after: self[row])
             let isLoss = diagnosis?.need == .repair && self[row]?.need != .repair

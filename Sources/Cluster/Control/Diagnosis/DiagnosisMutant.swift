@@ -136,4 +136,6 @@ enum DiagnosisMutant: String, Mutant {
     case rebuildsCompleteReplicas = "rebuilds-complete-replicas"
     /// A transfer that is reported after the end of a node's restart counts as a vote against that node.
     case takesLateTransfersForDefeats = "takes-late-transfers-for-defeats"
+    /// A follower that lags because its leader sends copies is rebuilt.
+    case blamesFollowersForCopies = "blames-followers-for-copies"
 }

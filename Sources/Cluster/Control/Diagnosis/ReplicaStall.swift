@@ -6,20 +6,28 @@ struct ReplicaStall: Equatable, Codable {
     let member: MemberID
     /// Whether it responds to its leader, and only stays behind.
     let isReached: Bool
+    /// Whether its leader has been sending copies ever since it fell behind. They may be the cause, so no timer runs.
+    private(set) var isExcused: Bool
     private(set) var since: Instant
     /// What it has reported last.
     private var bytes: UInt64
     private var totalBytes: UInt64
 
     /// Continues the former stall, unless the replica has made progress since.
-    init(of replica: Diagnosis.Replica, _ report: ReplicaReport, after former: ReplicaStall?, at now: Instant) {
+    init(
+        of replica: Diagnosis.Replica, _ report: ReplicaReport, isLeaderCopying: Bool, after former: ReplicaStall?,
+        at now: Instant
+    ) {
         member = replica.id
         isReached = replica.condition.isReached
+        isExcused = isReached && isLeaderCopying && !DiagnosisMutant.blamesFollowersForCopies.isActive
         (since, bytes, totalBytes) = (now, report.bytes, report.totalBytes)
         guard let former, former.isReached == isReached else { return }
         // When retention shortens the leader's log, the lag falls, and the replica may seem as large as the leader's.
         let hasGained = isReached && bytes > former.bytes && bytes < totalBytes && totalBytes >= former.totalBytes
-        if !hasGained || DiagnosisMutant.rebuildsSlowReplicas.isActive { since = former.since }
+        guard !hasGained || DiagnosisMutant.rebuildsSlowReplicas.isActive else { return }
+        isExcused = isExcused && former.isExcused
+        if isExcused == former.isExcused { since = former.since }
     }
 
     /// When `status` reports it.
@@ -58,8 +66,10 @@ extension Diagnoser {
                 if let earlier { partition.stalls.append(earlier) }
                 continue
             }
-            let stall = ReplicaStall(of: replica, report, after: earlier, at: now)
+            let stall = ReplicaStall(
+                of: replica, report, isLeaderCopying: senders.contains(leader), after: earlier, at: now)
             partition.stalls.append(stall)
+            guard !stall.isExcused else { continue }
             let failsAt = stall.failsAt(configuration)
             if failsAt > now {
                 partition.nextFailureAt = Instant.earlier(partition.nextFailureAt, failsAt)
@@ -85,7 +95,7 @@ extension Situation {
     var stalls: [Hold] {
         var found: [MemberID: (partitions: NameList, until: Instant?)] = [:]
         for partition in diagnoses.withStalls {
-            for stall in partition.stalls where stall.shownAt(configuration) <= now {
+            for stall in partition.stalls where !stall.isExcused && stall.shownAt(configuration) <= now {
                 guard roster.standing(of: stall.member).state == .serving else { continue }
                 let failsAt = stall.failsAt(configuration)
                 let isRebuilt =

@@ -39,6 +39,8 @@ struct Situation: Codable {
     var requirements: [TagRequirement] = []
     /// The broker's limits, with the broker's names for the nodes.
     var quotas: Quotas?
+    /// The nodes that are sending copies, in order.
+    var senders: [MemberID] = []
     /// How much may be done, by the most careful voter.
     private(set) var act: ClusterConfiguration.Act
     /// How far this node's own search for dead members is.
@@ -199,7 +201,7 @@ struct Situation: Codable {
     var diagnoser: Diagnoser {
         var nodes: [MemberID: NodeDiagnosis] = [:]
         for entry in roster.entries { nodes[entry.id] = diagnosis(of: entry) }
-        return Diagnoser(nodes: nodes, configuration: configuration, now: now)
+        return Diagnoser(nodes: nodes, configuration: configuration, senders: senders, now: now)
     }
 
     /// A voter that restarts still counts, or the others would act meanwhile.

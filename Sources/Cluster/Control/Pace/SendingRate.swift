@@ -52,6 +52,9 @@ struct SendingRate: Codable {
 
     var isReduced: Bool { backoff.isReduced }
 
+    /// Whether there is a copy, or only a pause between two.
+    func isCopying(at now: Instant) -> Bool { now - busyAt < Backoff.interval }
+
     /// The rate for a copy that is not urgent.
     var usual: UInt64 { max(floor, search.rate / 1_000 * backoff.share) }
 
@@ -129,7 +132,7 @@ struct SendingRate: Codable {
     }
 
     private mutating func noteIdleness(at now: Instant) {
-        if now - busyAt >= Backoff.interval { floor = Self.least }
+        if !isCopying(at: now) { floor = Self.least }
         // A rate that was measured during a stall would hold the next copy up for minutes.
         if !budget.hasRoom(in: .other), !isReduced, !StepMutant.waitsOutDebts.isActive {
             search.restart(above: usual, at: now)
@@ -137,6 +140,6 @@ struct SendingRate: Codable {
     }
 
     mutating func note(laggards: Int, at now: Instant) {
-        backoff.note(laggards: laggards, isCopying: now - busyAt < Backoff.interval, at: now)
+        backoff.note(laggards: laggards, isCopying: isCopying(at: now), at: now)
     }
 }
