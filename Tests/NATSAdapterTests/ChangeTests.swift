@@ -15,6 +15,17 @@ import Testing
 
     private func add() -> String { change(["add": "n2"], now: ["n1"], to: ["n2"]) }
 
+    @Test(arguments: [(7, "deferred"), (6, "failed")])
+    func changesForWhichNoTimeIsLeftAreDeferred(contract: Int, key: String) {
+        host.reports = [report("n2")]
+        host.answers[Self.move] = [[:]]
+        host.onRequest = { [unowned host] in if $0 == Self.move { host.now += .seconds(3) } }
+        let change: Object = ["key": ["APP", "s"], "next": ["add": "n2"], "now": ["n1"], "replicas": ["n2"]]
+        let response = host.ask(["do": "changes", "contract": contract, "changes": Array(repeating: change, count: 4)])
+        #expect((response["answers"] as? [Object])?.map(\.keys.first) == [nil, nil, nil, key])
+        #expect(host.orders.count == 3)
+    }
+
     @Test func aMoveNamesBothServersAndPassesOnARefusal() {
         host.reports = [report("n22"), report("n2")]
         host.answers[Self.move] = [["error": ["description": "no\n room"]]]

@@ -359,7 +359,7 @@ final class AdapterSession: Sendable {
             return Change(step: step, answer: .begun, failure: .reported(printable(reason)))
         }
         if let reason = answer.refused { return refused(step, "broker-refused", reason) }
-        return Change(step: step, answer: .begun)
+        return Change(step: step, answer: answer.isDeferred ? .unasked : .begun)
     }
 
     private static func refused(_ step: ReplicaStep, _ rule: String, _ text: String) -> Change {
@@ -381,7 +381,7 @@ final class AdapterSession: Sendable {
 extension AdapterSession.Change {
     /// The result as the API shows it; nil if it is not known.
     var word: BrokerWord? {
-        guard failure == nil else { return nil }
+        guard failure == nil, answer != .unasked else { return nil }
         let (result, reason): (BrokerWord.Result, ReasonRecord?) =
             switch answer {
             case .refused(let reason)?: (.refused, ReasonRecord(reason))

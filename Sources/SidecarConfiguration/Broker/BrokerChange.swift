@@ -223,9 +223,11 @@ package struct BrokerChangeAnswer: Hashable, Decodable, Sendable {
     package var refused: String?
     /// Why it is unknown whether the change was started; nil if it is known.
     package var failure: String?
+    /// Whether the adapter has run out of time before it tried the change.
+    package var isDeferred: Bool
 
     private enum CodingKeys: String, CodingKey, CaseIterable {
-        case refused, failed
+        case refused, failed, deferred
     }
 
     /// Decodes an answer; keys that it does not have are refused.
@@ -234,6 +236,7 @@ package struct BrokerChangeAnswer: Hashable, Decodable, Sendable {
         let container = try decoder.container(keyedBy: CodingKeys.self)
         refused = try container.decodeIfPresent(String.self, forKey: .refused)
         failure = try container.decodeIfPresent(String.self, forKey: .failed)
+        isDeferred = try container.decodeIfPresent(Bool.self, forKey: .deferred) ?? false
     }
 }
 

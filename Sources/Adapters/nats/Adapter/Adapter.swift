@@ -43,13 +43,15 @@ package struct Adapter {
         case "look" where request["overview"].isTrue: try Overview(servers, contract: contract).value
         case "look":
             try lookout.look(contract: contract, isFresh: request["fresh"].isTrue, known: request["known"].texts)
-        case "change": ChangeBatch(servers).begin([request])[0].value
-        case "changes": ["answers": .array(ChangeBatch(servers).begin(Array(request["changes"].elements)).map(\.value))]
-        case "hand-over": ["answers": .array(try HandOver(request, .away, servers: servers).begin().map(\.value))]
-        case "take-over": ["answers": .array(try HandOver(request, .back, servers: servers).begin().map(\.value))]
+        case "change": ChangeBatch(servers).begin([request], contract: contract)[0].value
+        case "changes": answers(ChangeBatch(servers).begin(Array(request["changes"].elements), contract: contract))
+        case "hand-over": answers(try HandOver(request, .away, servers: servers).begin())
+        case "take-over": answers(try HandOver(request, .back, servers: servers).begin())
         case "describe": try Description(servers).value
         case "check": ["problems": .texts(SetUpCheck(servers: servers).problems())]
         default: throw Failure("the NATS adapter does not support this request")
         }
     }
+
+    private func answers(_ outcomes: [Outcome]) -> JSONValue { ["answers": .array(outcomes.map(\.value))] }
 }

@@ -27,8 +27,9 @@ final class ChangeBatch {
     init(_ servers: Servers) { self.servers = servers }
 
     /// Begins changes. Returns one outcome for each, in their order.
-    func begin(_ requests: [JSON]) -> [Outcome] {
-        var outcomes = [Outcome](repeating: .failed("NATS took too long for the other changes"), count: requests.count)
+    func begin(_ requests: [JSON], contract: UInt64) -> [Outcome] {
+        let untried: Outcome = contract >= 7 ? .deferred : .failed("NATS took too long for the other changes")
+        var outcomes = [Outcome](repeating: untried, count: requests.count)
         var waiting: [(place: Int, election: Election, then: (Outcome?) throws(Failure) -> Outcome)] = []
         let began = servers.host.now
         names.meet(requests.flatMap { $0["now"].texts + $0["becomes"].texts })

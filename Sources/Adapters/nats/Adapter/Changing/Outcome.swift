@@ -5,6 +5,8 @@ enum Outcome: Equatable {
     case refused(String)
     /// It is not known whether the change has begun.
     case failed(String)
+    /// No time was left to try it. The agent asks again after its next poll, but only after 30 s for one that failed.
+    case deferred
 
     /// What a server's answer to a change means.
     init(_ answer: JSON) {
@@ -15,6 +17,7 @@ enum Outcome: Equatable {
     var value: JSONValue {
         switch self {
         case .begun: [:]
+        case .deferred: ["deferred": true]
         case .refused(let reason): ["refused": .text(reason.asOneLine)]
         case .failed(let reason): ["failed": .text(reason.asOneLine)]
         }
