@@ -319,11 +319,14 @@ import Testing
         #expect(kept.restored == memory)
     }
 
-    /// A slow change does not delay reading the broker's state, and its reason for a refusal is passed on.
-    @Test func looksGoOnDuringAChange() async throws {
+    /// A slow change does not delay reading the broker's state, and its reason for a refusal is passed on. A deferred
+    /// one is repeated.
+    @Test(arguments: [#"{"refused":"not today"}"#, #"{"deferred":true}"#])
+    func looksGoOnDuringAChange(firstAnswer: String) async throws {
         let look = #"{"node":"r1","groups":[{"key":["a"],"wants":1,"leader":"r1","members":{"r1":0}}]}"#
         let script = """
-            while read -r x; do case $x in *change*) sleep 0.5; echo '{"refused":"not today"}';; *) echo '\(look)';; esac; done
+            a='\(firstAnswer)'
+            while read -r x; do case $x in *change*) sleep 0.5; echo "$a"; a='{"refused":"not today"}';; *) echo '\(look)';; esac; done
             """
         let directory = try DirectoryBrokerTests.Directory()
         let node = Node()
