@@ -8,9 +8,22 @@ import SystemCalls
 /// too much, or prints something without a request. Every call blocks its thread. Writing to a program that has ended
 /// must not end this process, so SIGPIPE has to be ignored, as the agent does. ``stop()`` has to be the last call.
 struct AdapterProgram: ~Copyable {
+    /// Whether a program shares its process with another one.
+    enum Role {
+        case alone
+        /// It offers its process for changes.
+        case polls(SharedAdapter)
+        /// It starts a process only while none is offered.
+        case changes(SharedAdapter)
+    }
+
     /// The program, the timeout of an answer, and its largest size.
     private(set) var command: BrokerCommand
-    private var process: CommandProcess?
+    private let role: Role
+    /// The process that got the last request.
+    private var process: AdapterProcess?
+    /// Whether that process belongs to the program that polls.
+    private var isBorrowed = false
     /// Whether the process has already answered a request.
     private var hasAnswered = false
     /// How many times the timeout a new process gets for its first answer. On a busy host the start alone may take longer
@@ -18,8 +31,9 @@ struct AdapterProgram: ~Copyable {
     private var startFactor = 1
     private static let largestStartFactor = 4
 
-    init(command: BrokerCommand) {
+    init(command: BrokerCommand, role: Role = .alone) {
         self.command = command
+        self.role = role
     }
 
     /// The result of a request.
@@ -40,22 +54,23 @@ struct AdapterProgram: ~Copyable {
         let deadline = SuspendingClock().now + command.timeout * startFactor
         var errors = Collected(limit: BrokerCommand.errorLimit, isBounded: false)
         while true {
-            let child: CommandProcess
+            let running: AdapterProcess
             do throws(FileError) {
-                child = try takeProcess()
+                running = try beginRequest()
             } catch {
                 return BrokerCommand.Run(output: .failure(.notStarted(reason: error.description)), errors: [])
             }
-            switch converse(child, line, until: deadline, errors: &errors, isCancelled) {
+            switch converse(running, line, until: deadline, errors: &errors, isCancelled) {
             case .answer(let answer):
                 (hasAnswered, startFactor) = (true, 1)
-                process = consume child
+                running.endRequest(retiring: false)
+                if case .polls(let shared) = role { shared.offer(running) }
                 return BrokerCommand.Run(output: .success(answer), errors: errors.bytes)
             case .lastAnswer(let answer):
-                let failure = BrokerCommandFailure(status: child.killGroupAndReap())
+                let failure = running.endRequest(retiring: true).flatMap(BrokerCommandFailure.init(status:))
                 return BrokerCommand.Run(output: failure.map { .failure($0) } ?? .success(answer), errors: errors.bytes)
             case .silence:
-                let failure = BrokerCommandFailure(status: child.killGroupAndReap())
+                let failure = running.endRequest(retiring: true).flatMap(BrokerCommandFailure.init(status:))
                 if failure == nil, hasAnswered {
                     hasAnswered = false
                     continue
@@ -63,16 +78,21 @@ struct AdapterProgram: ~Copyable {
                 return BrokerCommand.Run(
                     output: .failure(failure ?? .badOutput("it exited without a response")), errors: errors.bytes)
             case .failure(let failure):
-                _ = child.killGroupAndReap()
+                running.endRequest(retiring: true)
                 if failure == .timedOut, !hasAnswered { startFactor = min(2 * startFactor, Self.largestStartFactor) }
                 return BrokerCommand.Run(output: .failure(failure), errors: errors.bytes)
             }
         }
     }
 
-    /// Kills the program, if it is running.
+    /// Kills the program, if it is running. A borrowed process is left to its owner.
     mutating func stop() {
-        if let process = process.take() { _ = process.killGroupAndReap() }
+        if isBorrowed { process = nil } else { discard() }
+    }
+
+    /// Kills the process that has given an invalid answer, because its next output might belong to the same request.
+    mutating func discard() {
+        process.take()?.retire()
     }
 
     /// Kills the program, and gives the next one other variables.
@@ -81,35 +101,41 @@ struct AdapterProgram: ~Copyable {
         command.environment = environment
     }
 
-    /// The running process, or a new one.
-    private mutating func takeProcess() throws(FileError) -> CommandProcess {
-        if let running = process.take() {
-            if !running.isOver { return running }
-            _ = running.killGroupAndReap()
+    /// Begins a request in the offered process, the running one, or a new one.
+    private mutating func beginRequest() throws(FileError) -> AdapterProcess {
+        if case .changes(let shared) = role, let offered = shared.borrow() {
+            stop()
+            (process, isBorrowed, hasAnswered) = (offered, true, true)
+            return offered
         }
-        hasAnswered = false
-        return try CommandProcess(
-            path: command.path, arguments: command.arguments, environment: command.environment, input: nil)
+        if let process, process.beginRequest() { return process }
+        (process, isBorrowed, hasAnswered) = (nil, false, false)
+        let isPolling = if case .polls = role { true } else { false }
+        let started = try AdapterProcess(command, hasChangePipes: isPolling)
+        if case .changes(let shared) = role { shared.noteSubstitute(started) }
+        process = started
+        return started
     }
 
     private func converse(
-        _ child: borrowing CommandProcess, _ line: [UInt8], until deadline: SuspendingClock.Instant,
+        _ running: AdapterProcess, _ line: [UInt8], until deadline: SuspendingClock.Instant,
         errors: inout Collected, _ isCancelled: () -> Bool
     ) -> Ending {
+        let pipes = (isBorrowed ? running.child.extra : nil) ?? running.child.standard
         let oneLine = BrokerCommandFailure.badOutput("expected exactly one line for each request")
         var answer = Collected(limit: command.outputLimit, isBounded: true)
         // Output after the last answer would be taken for the answer to this request.
-        if hasAnswered { answer.drain(child.output) }
+        if hasAnswered { answer.drain(pipes.output) }
         guard answer.bytes.isEmpty else { return .failure(oneLine) }
         var rest = line[...]
         var searched = 0
         while true {
             // This is checked before the pipes are read, because all output is in them by then.
-            let isOver = child.isOver
-            if !rest.isEmpty { rest = child.feed(rest) }
-            child.wait(milliseconds: isOver ? 0 : BrokerCommand.pollMilliseconds)
-            answer.drain(child.output)
-            errors.drain(child.errors)
+            let isOver = running.isOver
+            if !rest.isEmpty { rest = running.child.feed(rest, to: pipes) }
+            running.child.wait(for: pipes, milliseconds: isOver ? 0 : BrokerCommand.pollMilliseconds)
+            answer.drain(pipes.output)
+            errors.drain(running.child.errors)
             if let end = answer.lineEnd(from: searched) {
                 guard end == answer.bytes.count - 1 else { return .failure(oneLine) }
                 return isOver ? .lastAnswer(answer.bytes) : .answer(answer.bytes)

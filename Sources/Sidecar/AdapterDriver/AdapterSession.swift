@@ -53,7 +53,7 @@ final class AdapterSession: Sendable {
     /// After a longer answer, the memory that reading it has taken goes back to the system.
     private static let longAnswer = 1 << 20
 
-    /// How long a cancelled poll may go on if a throttle must be removed afterwards. A program that is killed has to start
+    /// How long a cancelled request may go on if a throttle must be removed afterwards. A program that is killed has to start
     /// again for that, which can take seconds.
     private static let cancellationGrace = Duration.seconds(2)
     /// How long the program may take to remove its throttles.
@@ -88,8 +88,9 @@ final class AdapterSession: Sendable {
         self.node = node
         self.expectedName = expectedName
         self.memory = memory
-        looker = Mutex(Looker(program: AdapterProgram(command: looks)))
-        changer = Mutex(AdapterProgram(command: changes))
+        let shared = SharedAdapter()
+        looker = Mutex(Looker(program: AdapterProgram(command: looks, role: .polls(shared))))
+        changer = Mutex(AdapterProgram(command: changes, role: .changes(shared)))
     }
 
     /// Saves the state, has the throttles removed, and ends both programs.
@@ -148,6 +149,19 @@ final class AdapterSession: Sendable {
         return output
     }
 
+    /// Sends a request, which gets ``cancellationGrace``.
+    private func send(_ line: [UInt8], to program: inout AdapterProgram, _ isCancelled: () -> Bool) -> BrokerCommand.Run
+    {
+        var deadline: ContinuousClock.Instant?
+        return program.ask(line) {
+            guard isCancelled() else { return false }
+            guard mayBeThrottled.load(ordering: .relaxed) else { return true }
+            let end = deadline ?? .now + Self.cancellationGrace
+            deadline = end
+            return .now >= end
+        }
+    }
+
     // MARK: - Looking
 
     /// Looks at the broker, and tells the node. Unless ``isWholeLookDue``, it asks only about the groups that move.
@@ -204,14 +218,7 @@ final class AdapterSession: Sendable {
             let line = request.line(
                 throttle: pace.throttle.map(BrokerThrottle.init), unthrottles: pace.removesThrottles,
                 since: looker.reader.mark, about: focus?.map(\.name), known: memory.brokers)
-            var deadline: ContinuousClock.Instant?
-            let run = looker.program.ask(line) {
-                guard isCancelled() else { return false }
-                guard mayBeThrottled.load(ordering: .relaxed) else { return true }
-                let end = deadline ?? .now + Self.cancellationGrace
-                deadline = end
-                return .now >= end
-            }
+            let run = send(line, to: &looker.program, isCancelled)
             do throws(BrokerCommandFailure) {
                 let text = try run.output.get()
                 do throws(ContractViolation) {
@@ -225,8 +232,7 @@ final class AdapterSession: Sendable {
                     if case .whole = reading { size = text.count }
                     return (.success(reading), run.errors)
                 } catch {
-                    // The program's next output might belong to this request.
-                    looker.program.stop()
+                    looker.program.discard()
                     throw .badOutput(error.description)
                 }
             } catch {
@@ -296,12 +302,12 @@ final class AdapterSession: Sendable {
         _ request: AdapterRequest, count: Int, throttle: Throttle? = nil, _ isCancelled: () -> Bool
     ) -> (Result<[BrokerChangeAnswer], BrokerCommandFailure>, [UInt8]) {
         changer.withLock { program in
-            let run = program.ask(request.line(throttle: throttle.map(BrokerThrottle.init)), isCancelled: isCancelled)
+            let run = send(request.line(throttle: throttle.map(BrokerThrottle.init)), to: &program, isCancelled)
             let answers = run.output.flatMap { output -> Result<[BrokerChangeAnswer], BrokerCommandFailure> in
                 do throws(ContractViolation) {
                     return .success(try request.answers(in: Data(output), count: count))
                 } catch {
-                    program.stop()
+                    program.discard()
                     return .failure(.badOutput(error.description))
                 }
             }

@@ -35,9 +35,9 @@ package struct AdapterTrial: Sendable {
     package func run() async -> [AdapterFinding] {
         signal(SIGPIPE, SIG_IGN)
         let findings = await DispatchQueue(label: "muster.trial").waiting { _ in
-            // An agent runs two instances side by side.
-            var looker = AdapterProgram(command: command)
-            var changer = AdapterProgram(command: command)
+            let shared = SharedAdapter()
+            var looker = AdapterProgram(command: command, role: .polls(shared))
+            var changer = AdapterProgram(command: command, role: .changes(shared))
             defer {
                 looker.stop()
                 changer.stop()
@@ -81,7 +81,9 @@ package struct AdapterTrial: Sendable {
         trying("earlier-agents") { () throws(Fault) in try lookAsEarlierAgents(&looker) }
         trying("names") { () throws(Fault) in try Self.checkNames(in: first) }
         trying("second-instance") { () throws(Fault) in
-            _ = try look(&changer, AdapterRequest.look.line)
+            var second = AdapterProgram(command: command)
+            defer { second.stop() }
+            _ = try look(&second, AdapterRequest.look.line)
             _ = try look(&looker, AdapterRequest.look.line)
             return "two instances can run concurrently"
         }

@@ -54,8 +54,8 @@ package struct BoundedCommand: Sendable {
             while failure == nil, !isOver {
                 // This is checked before the pipes are read, because all output is in them by then.
                 isOver = child.isOver
-                child.wait(milliseconds: isOver ? 0 : Self.pollMilliseconds)
-                output.drain(child.output)
+                child.wait(for: child.standard, milliseconds: isOver ? 0 : Self.pollMilliseconds)
+                output.drain(child.standard.output)
                 errors.drain(child.errors)
                 if output.isExceeded {
                     failure = .tooMuchOutput

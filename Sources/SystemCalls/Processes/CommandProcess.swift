@@ -2,23 +2,30 @@ import CProcess
 import Glibc
 
 /// A process in a process group of its own. The group is killed when this value goes away, or when this process ends.
-package struct CommandProcess: ~Copyable {
+package struct CommandProcess: ~Copyable, Sendable {
+    /// This process's ends of a pipe to the program, and of one from it. Neither writing nor reading waits.
+    package struct Pipes: Sendable {
+        /// Nil if the whole input was given at the start.
+        fileprivate let input: Int32?
+        package let output: Int32
+    }
+
     private let identifier: Int32
     private let leader: GroupLeader
-    /// This process's end of the pipe to standard input. Writing does not wait. Nil if the whole input was given at the
-    /// start.
-    private let input: Int32?
-    /// This process's end of the pipe from standard output. Reading does not wait.
-    package let output: Int32
+    /// Standard input and output.
+    package let standard: Pipes
+    /// The program's descriptors 3 and 4; nil unless they were asked for.
+    package let extra: Pipes?
     /// This process's end of the pipe from standard error. Reading does not wait.
     package let errors: Int32
 
     /// Starts a program.
     ///
     /// - Parameter whole: the whole input, which becomes a file without a name, so that the program can read it slowly
-    ///   or not at all. Nil: the input comes through ``feed(_:)``.
+    ///   or not at all. Nil: the input comes through ``feed(_:to:)``.
     package init(
-        path: String, arguments: [String], environment: [String: String], input whole: [UInt8]?
+        path: String, arguments: [String], environment: [String: String], input whole: [UInt8]?,
+        hasExtraPipes: Bool = false
     ) throws(FileError) {
         let leader = try GroupLeader()
         // This process's ends of the pipes. They belong to this value once the program runs.
@@ -40,31 +47,42 @@ package struct CommandProcess: ~Copyable {
         let (errors, errorsEnd) = try CommandProcess.pipe(waiting: .writing)
         own.append(errors)
         defer { close(errorsEnd) }
+        var extra: Pipes?
+        var extraEnds: [Int32] = []
+        defer { for end in extraEnds { close(end) } }
+        if hasExtraPipes {
+            let inward = try CommandProcess.pipe(waiting: .reading)
+            own.append(inward.writing)
+            extraEnds.append(inward.reading)
+            let outward = try CommandProcess.pipe(waiting: .writing)
+            own.append(outward.reading)
+            extraEnds.append(outward.writing)
+            extra = Pipes(input: inward.writing, output: outward.reading)
+        }
+        let inherited = [standardInput, outputEnd, errorsEnd] + extraEnds
 
         do throws(ProcessGroup.Failure) {
             identifier = try ProcessGroup.start(
                 path, arguments: arguments, environment: environment, group: leader.group
             ) { actions in
-                posix_spawn_file_actions_adddup2(&actions, standardInput, STDIN_FILENO)
-                posix_spawn_file_actions_adddup2(&actions, outputEnd, STDOUT_FILENO)
-                posix_spawn_file_actions_adddup2(&actions, errorsEnd, STDERR_FILENO)
+                for (number, end) in inherited.enumerated() {
+                    posix_spawn_file_actions_adddup2(&actions, end, Int32(number))
+                }
                 // The program inherits none of this process's other open files.
-                muster_spawn_close_from(&actions, STDERR_FILENO + 1)
+                muster_spawn_close_from(&actions, Int32(inherited.count))
             }
         } catch {
             throw FileError("start", path, code: error.code)
         }
         isStarted = true
         self.leader = leader
-        input = whole == nil ? own[0] : nil
-        self.output = output
+        standard = Pipes(input: whole == nil ? own[0] : nil, output: output)
+        self.extra = extra
         self.errors = errors
     }
 
     deinit {
-        if let input { close(input) }
-        close(output)
-        close(errors)
+        for case let end? in [standard.input, standard.output, extra?.input, extra?.output, errors] { close(end) }
     }
 
     /// Whether the process has ended. It is not reaped, so its number is not reused.
@@ -74,10 +92,10 @@ package struct CommandProcess: ~Copyable {
         return result == 0 ? information._sifields._sigchld.si_pid == identifier : errno == ECHILD
     }
 
-    /// Writes as many bytes to standard input as there is room for, without waiting. Returns the rest, or nothing if
+    /// Writes as many bytes to the program as there is room for, without waiting. Returns the rest, or nothing if
     /// the program has closed its input.
-    package func feed(_ bytes: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
-        guard let input else { return [] }
+    package func feed(_ bytes: ArraySlice<UInt8>, to pipes: Pipes) -> ArraySlice<UInt8> {
+        guard let input = pipes.input else { return [] }
         var rest = bytes
         while !rest.isEmpty {
             let count = rest.withUnsafeBytes { write(input, $0.baseAddress, $0.count) }
@@ -91,9 +109,9 @@ package struct CommandProcess: ~Copyable {
     }
 
     /// Waits until the program prints something, or until the time is over.
-    package func wait(milliseconds: Int32) {
+    package func wait(for pipes: Pipes, milliseconds: Int32) {
         var descriptors = [
-            pollfd(fd: output, events: Int16(POLLIN), revents: 0),
+            pollfd(fd: pipes.output, events: Int16(POLLIN), revents: 0),
             pollfd(fd: errors, events: Int16(POLLIN), revents: 0),
         ]
         poll(&descriptors, 2, milliseconds)
@@ -104,7 +122,9 @@ package struct CommandProcess: ~Copyable {
     }
 
     /// Kills all processes left in the group, and waits for the end of the program. Returns the status from `waitpid`.
-    package consuming func killGroupAndReap() -> Int32 {
+    ///
+    /// Call it only once, because the number may then belong to another process.
+    package func killGroupAndReap() -> Int32 {
         leader.killGroup()
         return Children.reap(identifier) ?? 0
     }

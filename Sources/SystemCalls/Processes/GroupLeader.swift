@@ -5,7 +5,7 @@ import Glibc
 ///
 /// The leader waits for the end of a pipe that only this process holds open. The leader belongs to the group, so the
 /// group's number cannot be reused before the leader kills it. The group ends with this value at the latest.
-struct GroupLeader: ~Copyable {
+struct GroupLeader: ~Copyable, Sendable {
     /// Ignores signals that the group may send to itself, and waits.
     private static let script = "trap '' HUP INT TERM; read -r line; kill -KILL 0"
 
