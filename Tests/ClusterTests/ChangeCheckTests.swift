@@ -196,6 +196,16 @@ import Testing
         return group
     }
 
+    @Test(arguments: [UInt64(1), 2], [false, true])
+    func onlyLargeCopiesNeedFrequentPolls(node: UInt64, isLarge: Bool) {
+        var bench = Bench(node)
+        bench.heading.throttles = true
+        var moving = group(["r1": 0, "r2": 5, "r3": 0], becomes: ["r1", "r2"])
+        moving.bytes = isLarge ? MoveTime.smallCopy + 1 : MoveTime.smallCopy
+        bench.look([moving])
+        #expect(bench.ledger.isPaced == isLarge)
+    }
+
     @Test func oneMemberIsEnoughWhereNoMemberVotes() {
         var bench = Bench()
         bench.look([group(["r1": 0, "r2": nil, "r4": nil])])

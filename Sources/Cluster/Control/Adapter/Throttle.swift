@@ -41,7 +41,10 @@ extension PolledBroker {
         guard isAnswering, let look, look.heading.throttles != nil else { return false }
         let node = look.heading.node
         return unsettled.lazy.filter { look.groups[$0].becomes != nil }.contains { place in
-            look.groups[place].leader == node || look.groups[place].member(node)?.lag ?? 0 > 0
+            let group = look.groups[place]
+            // A small copy has no throttle, unless the coordinator knows a later size.
+            guard group.bytes > MoveTime.smallCopy || pauses != nil else { return false }
+            return group.leader == node || group.member(node)?.lag ?? 0 > 0
         }
     }
 }
