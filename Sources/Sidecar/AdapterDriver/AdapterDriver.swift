@@ -100,18 +100,24 @@ struct AdapterDriver: BrokerDriver {
             group.addTask {
                 var log = AdapterLog(exchange: exchange, logger: logger)
                 for await _ in changeWishes {
+                    var hasBegun = false
                     while !Task.isCancelled {
                         let results = await session.change()
                         guard !Task.isCancelled else { return }
                         guard !results.isEmpty else { break }
                         for result in results { log.take(result) }
-                        if results.contains(where: { $0.answer == .begun }) { pause.yield(Self.pause) }
+                        if results.contains(where: { $0.answer == .begun }) { hasBegun = true }
                     }
+                    // An earlier poll would only take CPU time from the changes that are left.
+                    if hasBegun { pause.yield(Self.pause) }
                 }
             }
+            var known: Set<ReplicaStep> = []
             for await steps in context.desired {
                 exchange.desire(steps)
-                look.yield()
+                // A step that has ended leaves nothing to check.
+                if !known.isStrictSuperset(of: steps) { look.yield() }
+                known = Set(steps)
             }
             group.cancelAll()
         }

@@ -73,7 +73,8 @@ import Testing
     }
 
     private func driver(
-        _ command: [String], in directory: DirectoryBrokerTests.Directory, name: String? = nil
+        _ command: [String], in directory: DirectoryBrokerTests.Directory, name: String? = nil,
+        interval: Duration = .milliseconds(50)
     ) -> AdapterDriver {
         let command = BrokerCommand(
             path: command[0], arguments: Array(command.dropFirst()),
@@ -83,7 +84,7 @@ import Testing
         let logger = ContractFixture.logger
         return AdapterDriver(
             exchange: BrokerExchange(driver: "adapter", cluster: "c", settings: BrokerSettings(), logger: logger),
-            looks: command, changes: command, interval: .milliseconds(50), brokerName: name,
+            looks: command, changes: command, interval: interval, brokerName: name,
             file: AdapterMemoryFile(path: directory.path + "/adapter.json"), logger: logger)
     }
 
@@ -103,6 +104,27 @@ import Testing
             tasks.cancelAll()
             return record
         }
+    }
+
+    @Test func aNewStepCausesAPollAndItsEndDoesNot() async throws {
+        let directory = try DirectoryBrokerTests.Directory()
+        let script = #"while read -r x; do echo '{"node":"r1","groups":[]}'; done"#
+        let driver = driver(["/bin/sh", "-c", script], in: directory, interval: .seconds(3_600))
+        let context = Node().context
+        let step = ReplicaStep(
+            partition: PartitionID(topic: "a", index: 0), epoch: 1, generation: 1, action: .addLearner(Node.ids[1]),
+            expectedIndex: 1, expectedVoters: [Node.ids[0]], leader: Node.ids[0])
+        func polls() -> Int { Int(driver.exchange.record(isDetailed: false).counters["reports"] ?? 0) }
+        let run = Task { try await driver.run(context) }
+        defer { run.cancel() }
+        while polls() < 1 { try await Task.sleep(for: .milliseconds(10)) }
+        context.desired.replace(with: [step])
+        while polls() < 2 { try await Task.sleep(for: .milliseconds(10)) }
+        context.desired.replace(with: [])
+        try await Task.sleep(for: .milliseconds(300))
+        #expect(polls() == 2)
+        run.cancel()
+        try await run.value
     }
 
     @Test func anUnsoundVersionIsNamedUntilTheBrokerIsUpgraded() async throws {
