@@ -15,9 +15,10 @@ extension ScaleRecord {
     /// - Parameters:
     ///   - voters: the names of the configured voters.
     ///   - copyBudget: how many bytes all moves may copy per second; 0: no limit.
+    ///   - load: the view's load, if the caller has it already.
     /// - Complexity: O(members + replicas)
-    init(_ view: ClusterView, voters: [String], copyBudget: UInt64) {
-        let (content, load) = (Content(view), ClusterLoad(view))
+    init(_ view: ClusterView, voters: [String], copyBudget: UInt64, load: ClusterLoad? = nil) {
+        let (content, load) = (Content(view), load ?? ClusterLoad(view))
         let holders = view.members.filter { member in
             (member.member.state.isPresent || content.missing.contains(member.member.id) && view.awaits(member.member))
                 && member.attributes?.weight != 0
@@ -97,6 +98,7 @@ extension ScaleRecord {
         var groups: [(partition: PartitionID, bytes: UInt64, replicas: Int)] = []
 
         init(_ view: ClusterView) {
+            let hasQuotas = view.quotas != nil
             // By index, because copying each partition would cost more than reading it.
             for index in view.partitions.indices {
                 var (voters, size) = (0, UInt64(0))
@@ -108,7 +110,7 @@ extension ScaleRecord {
                 let factor = view.partitions[index].replicationFactor
                 let replicas = factor > 0 ? factor : voters
                 bytes += Double(replicas) * Double(size)
-                if view.quotas != nil { groups.append((view.partitions[index].id, size, replicas)) }
+                if hasQuotas { groups.append((view.partitions[index].id, size, replicas)) }
                 if replicas > most?.replicas ?? 0 { most = (view.partitions[index].id.topic, replicas) }
             }
         }

@@ -5,16 +5,9 @@ import Placement
 import SWIM
 
 extension AgentQueries {
-    /// How many partitions are named as the hottest.
-    private static let hottestCount = 5
-
     /// This member's load, and the cluster's hottest partitions.
-    ///
-    /// - Complexity: O(replicas)
-    func loadFamilies(_ view: ClusterView) -> [MetricFamily] {
-        let load = ClusterLoad(view)[source.localMember.id]
-        let written = view.partitions.compactMap { partition in partition.traffic.map { (partition.id, $0) } }
-        let hottest = written.filter { $0.1 > 0 }.sorted { $0.1 > $1.1 }.prefix(Self.hottestCount)
+    func loadFamilies(_ cluster: ClusterLoad) -> [MetricFamily] {
+        let load = cluster[source.localMember.id]
         return [
             MetricFamily("muster_node_bytes", "Total size of this member's replicas, in bytes.", load.bytes),
             MetricFamily(
@@ -25,7 +18,7 @@ extension AgentQueries {
             MetricFamily(
                 "muster_partition_write_bytes_per_second",
                 "Write throughput of the five hottest partitions, in bytes per second.",
-                by: "partition", hottest.map { ($0.description, $1) }),
+                by: "partition", cluster.hottest.map { ($0.description, $1) }),
         ]
     }
 

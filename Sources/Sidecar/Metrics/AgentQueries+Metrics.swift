@@ -11,10 +11,11 @@ extension AgentQueries {
     func metrics(_ registry: MetricsRegistry) -> String {
         let view = source.view
         let statistics = source.statistics
+        let load = ClusterLoad(view)
         return PrometheusText.encode(
             registry.families() + ProcessUsage.families(since: registry.startTime) + Self.members(view)
-                + [needed(view, statistics)] + Self.partitions(view)
-                + loadFamilies(view) + Self.moves(view) + Self.proposalFamilies(view) + coordinationFamilies(view)
+                + [needed(view, load, statistics)] + Self.partitions(view)
+                + loadFamilies(load) + Self.moves(view) + Self.proposalFamilies(view) + coordinationFamilies(view)
                 + agentFamilies(view, statistics))
     }
 
@@ -36,8 +37,8 @@ extension AgentQueries {
         return families
     }
 
-    private func needed(_ view: ClusterView, _ statistics: NodeStatistics) -> MetricFamily {
-        let record = ScaleRecord(view, voters: voters, copyBudget: statistics.copyBudget)
+    private func needed(_ view: ClusterView, _ load: ClusterLoad, _ statistics: NodeStatistics) -> MetricFamily {
+        let record = ScaleRecord(view, voters: voters, copyBudget: statistics.copyBudget, load: load)
         return MetricFamily(
             "muster_needed_members",
             "How many members the cluster needs, by reason; the largest value counts.",

@@ -55,14 +55,16 @@ enum InterfaceBenchmark {
             try await Task.sleep(for: .milliseconds(500))
         }
         try await Task.sleep(for: .seconds(10))
-        let scrapes = try await times(50) { _ in
-            _ = try await agent.client.metrics()
+        // Prometheus never starts a scrape before the last one has ended.
+        var scrapes: [Double] = []
+        for _ in 0..<50 {
+            scrapes += try await times(1) { _ in _ = try await agent.client.metrics() }
         }
         let count = Int(interval * 2 / pause)
         let lookups = try await times(count) { index in
             _ = try await agent.client.partition("q\(index * (partitions / count))", 0)
         }
-        return (scrapes, lookups)
+        return (scrapes.sorted(), lookups)
     }
 
     /// How long requests take that are due at equal intervals, in milliseconds. If a request has to wait for the one

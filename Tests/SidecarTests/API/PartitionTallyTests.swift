@@ -47,6 +47,18 @@ import Testing
         return view
     }()
 
+    @Test func replicasThatAreAllInSyncCanBeTooFew() {
+        var view = Self.view
+        view.partitions.removeAll {
+            $0.replicas.map(\.state) != [.inSync, .inSync] || $0.group?.leader != Self.ids[0]
+                || $0.replicationFactor > 0
+        }
+        view.partitions[0].minInSync = 3
+        #expect(PartitionTally(view).belowMinimum == 1)
+        (view.partitions[0].minInSync, view.partitions[0].brokerDemand) = (nil, 3)
+        #expect(PartitionTally(view).underReplicated == 1)
+    }
+
     /// The numbers equal those of the partitions' records.
     @Test func countsWhatTheRecordsSay() throws {
         let name = AgentQueries.names(Self.view)

@@ -71,6 +71,18 @@ import Testing
             metrics(of: view).filter { $0.hasPrefix(name) } == ["\(name){partition=\"\(view.partitions[0].id)\"} 4096"])
     }
 
+    @Test func onlyTheFiveHottestPartitionsAreListed() {
+        var view = FakeSource.twoMembers
+        var partition = view.partitions[0]
+        view.partitions = [3, 0, 9, 1, 3, 7, 2, 8, 3, 1].enumerated().map { index, traffic in
+            (partition.id, partition.traffic) = (PartitionID(topic: "t", index: index), UInt64(traffic))
+            return partition
+        }
+        let load = ClusterLoad(view)
+        #expect(load.hottest.map(\.partition.index) == [2, 7, 5, 0, 4])
+        #expect(view.members.contains { load.record(of: $0).hottest == "t/2" })
+    }
+
     @Test func nothingIsMadeUpBeforeTheNodeRuns() {
         let lines = metrics(of: ClusterView())
         #expect(lines.contains("muster_partitions 0"))

@@ -15,8 +15,17 @@ extension GroupStanding where Node == MemberID {
 extension PartitionView {
     /// How its group is.
     package var standing: GroupStanding<MemberID> {
-        let voters = replicas.compactMap { replica in
-            replica.isVoter ? GroupStanding.Voter(node: replica.member, condition: replica.condition) : nil
+        var voters: [GroupStanding<MemberID>.Voter] = []
+        return standing(using: &voters)
+    }
+
+    /// The same with a reusable buffer, which saves an allocation for each partition in a loop.
+    @inline(__always)
+    func standing(using voters: inout [GroupStanding<MemberID>.Voter]) -> GroupStanding<MemberID> {
+        voters.removeAll(keepingCapacity: true)
+        voters.reserveCapacity(replicas.count)
+        for replica in replicas where replica.isVoter {
+            voters.append(GroupStanding.Voter(node: replica.member, condition: replica.condition))
         }
         // There may be more voters than that, because some brokers make the new replicas beside all old ones.
         let factor = replicationFactor > 0 ? replicationFactor : brokerDemand ?? voters.count

@@ -39,11 +39,14 @@ package struct PartitionTally {
         let alive = view.members.lazy.filter { $0.member.state == .alive }.map(\.member.id)
         let accounted = Set(alive).union(view.strangers.map(\.member))
         total = view.partitions.count
+        var buffer: [GroupStanding<MemberID>.Voter] = []
         // By index, because copying each partition would be slow.
         for index in view.partitions.indices {
-            let (group, factor) = (view.partitions[index].standing, view.partitions[index].replicationFactor)
+            let factor = view.partitions[index].replicationFactor
             if factor > 0, (view.partitions[index].brokerDemand ?? 0) > factor { excessive += 1 }
             if view.partitions[index].isReassigning { reassigning += 1 }
+            if view.partitions[index].isFullyInSync(on: accounted) { continue }
+            let group = view.partitions[index].standing(using: &buffer)
             for voter in group.voters {
                 if !accounted.contains(voter.node) { away.insert(voter.node) }
                 if voter.condition == .unreached {
@@ -71,5 +74,20 @@ package struct PartitionTally {
         } else if group.reached < group.neededToDecide {
             withoutMajority += 1
         }
+    }
+}
+
+extension PartitionView {
+    /// A shortcut for nearly all partitions, whose ``standing`` would show nothing to count.
+    @inline(__always)
+    fileprivate func isFullyInSync(on members: Set<MemberID>) -> Bool {
+        var (count, isLed) = (0, false)
+        let leader = group?.leader
+        for replica in replicas {
+            guard replica.isVoter, replica.state == .inSync, members.contains(replica.member) else { return false }
+            count += 1
+            if replica.member == leader { isLed = true }
+        }
+        return isLed && count >= max(replicationFactor, max(brokerDemand ?? 0, minInSync ?? 0))
     }
 }
