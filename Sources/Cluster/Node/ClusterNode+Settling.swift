@@ -48,6 +48,9 @@ extension ClusterNode {
         if changes.contains(.directives) { adoptDirectives(at: now, into: &effects) }
         if !changes.isDisjoint(with: [.attributes, .directives]) { followVoters(at: now, into: &effects) }
         if changes.contains(.directives) { followRoll(at: now) }
+        if !changes.isDisjoint(with: [.presence, .attributes, .directives]), hasOldOrders(at: now) {
+            orders.reviewPages(at: now)
+        }
     }
 
     /// Finds out who coordinates, and then takes that node's steps for the local broker.

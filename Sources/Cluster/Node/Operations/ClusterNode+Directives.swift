@@ -67,10 +67,25 @@ extension ClusterNode {
             ProtocolVersion.topic,
         ]
         let version = versions.first { $0 <= needed && everybodyReads(version: $0) }
+        let dormancy = dormancy(at: now)
         let pages = orders.takePages(
             readableIn: version ?? NodeAttributes.firstProtocolVersion, lastVersion: replication.state.lastVersion,
-            force: force, at: now)
+            force: force, dormancy: dormancy, at: now)
         replication.publish(pages, at: now)
+    }
+
+    /// Whether any record is old enough to be dormant.
+    func hasOldOrders(at now: Instant) -> Bool {
+        let retention = configuration.membership.retention
+        return orders.directives.records.contains { $0.isUnchanged(for: retention, at: now) }
+    }
+
+    private func dormancy(at now: Instant) -> Dormancy? {
+        // New voters must save every record before they take over.
+        guard hasOldOrders(at: now), nextVoters == nil else { return nil }
+        return Dormancy(
+            members: membership.members, state: replication.state, retention: configuration.membership.retention,
+            at: now)
     }
 
     /// Publishes and saves how much time has passed for each order, if that is due.

@@ -3,7 +3,7 @@ import SWIM
 /// This node's directives, as entries of the replicated state and as it saves them.
 ///
 /// Voters publish all directives that they know, so a directive is safe as soon as one of them has heard of it. Other
-/// nodes publish only those that they took themselves.
+/// nodes publish only those that they took themselves. ``Dormancy`` has the exceptions.
 struct DirectivePages: Codable {
     /// The shortest and the longest interval at which elapsed times are published while any runs. A node that knows a
     /// directive only from others loses the time since the last publication. So the interval is a small part of the

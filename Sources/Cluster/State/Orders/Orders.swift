@@ -19,7 +19,7 @@ struct Orders: ~Copyable {
     private var pages = DirectivePages()
     /// The topics that this node's file declares.
     private(set) var declaredTopics: [TopicDeclaration]
-    /// When to check again whether all members can read all records.
+    /// When to check again which records the members can read, and which they need.
     private var readersAt: Instant?
     /// When orders that others took have to be made durable; nil if they are.
     private var saveAt: Instant?
@@ -136,9 +136,11 @@ struct Orders: ~Copyable {
     /// A member came, went or published its version. What this node publishes may have to change, because a member that
     /// cannot read one entry drops the whole packet.
     mutating func noteReaders(at now: Instant) {
-        guard directives.firstVersion > NodeAttributes.firstProtocolVersion, readersAt == nil else { return }
-        readersAt = now + .seconds(1)
+        if directives.firstVersion > NodeAttributes.firstProtocolVersion { reviewPages(at: now) }
     }
+
+    /// Checks soon whether other records have to be published.
+    mutating func reviewPages(at now: Instant) { readersAt = readersAt ?? now + .seconds(1) }
 
     // MARK: - Publishing and saving
 
@@ -172,7 +174,7 @@ struct Orders: ~Copyable {
         return isOwn
     }
 
-    /// The orders that this node publishes and remembers.
+    /// The orders that this node remembers, and publishes unless they are dormant.
     var kept: [DirectiveEntry] {
         let local = local
         return isVoter ? directives.records : directives.records.filter { $0.author == local }
@@ -184,11 +186,15 @@ struct Orders: ~Copyable {
     ///   - version: the protocol version that all members read.
     ///   - lastVersion: the highest version that this node has made.
     ///   - force: all pages, because others hold versions that this process did not make.
+    ///   - dormancy: nil if no record is dormant.
     ///   - now: nil before the first call.
     mutating func takePages(
-        readableIn version: Int, lastVersion: UInt64, force: Bool = false, at now: Instant?
+        readableIn version: Int, lastVersion: UInt64, force: Bool = false, dormancy: Dormancy? = nil, at now: Instant?
     ) -> [Publication] {
-        let told = kept.filter { $0.firstVersion <= version }
+        let (local, isVoter) = (local, isVoter)
+        let readable = directives.records.filter { $0.firstVersion <= version }
+        let isKept = { (record: DirectiveEntry) in isVoter || record.author == local }
+        let told = dormancy?.published(among: readable, isKept: isKept) ?? readable.filter(isKept)
         return pages.update(
             told, isTimed: now != nil && told.contains { $0.isActive && $0.directive?.duration != nil },
             lastVersion: lastVersion, force: force, at: now)
