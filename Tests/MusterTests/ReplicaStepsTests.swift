@@ -42,6 +42,16 @@ import Testing
         #expect(drain(&queue) == [step(0, epoch: 1, generation: 9)])
     }
 
+    @Test func stepsThatAreOverWaitOnlyForAConsumer() {
+        var queue = StepQueue<Int>()
+        for index in 0..<3 { _ = queue.offer(step(index)) }
+        queue.dropUnread(keeping: [step(1)])
+        #expect(drain(&queue) == [step(1)])
+        _ = queue.offer(step(0))
+        queue.dropUnread(keeping: [])
+        #expect(drain(&queue) == [step(0)])
+    }
+
     @Test func memoryIsBoundedByPartitions() {
         var queue = StepQueue<Int>()
         for generation in 0..<10_000 { _ = queue.offer(step(generation % 7, generation: UInt64(generation))) }

@@ -86,7 +86,9 @@ extension NodeEngine {
     func handOverDesired() {
         guard isDesiredStale, !durability.holdsSteps else { return }
         isDesiredStale = false
-        setup.desired.replace(with: node.desiredSteps)
+        let desired = node.desiredSteps
+        setup.steps.dropUnread(keeping: desired)
+        setup.desired.replace(with: desired)
     }
 
     /// Saves the addresses of some members, for a start at which no seed answers.

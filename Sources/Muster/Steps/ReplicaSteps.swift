@@ -25,6 +25,9 @@ public final class ReplicaSteps: AsyncSequence, Sendable {
         waiter?.resume(returning: step)
     }
 
+    /// Drops the steps that are over, as long as nothing has read the sequence.
+    func dropUnread(keeping desired: [ReplicaStep]) { queue.withLock { $0.dropUnread(keeping: desired) } }
+
     /// Ends the sequence.
     package func finish() {
         for waiter in queue.withLock({ $0.finish() }) { waiter.resume(returning: nil) }

@@ -44,6 +44,15 @@ struct StepQueue<Waiter> {
         return nil
     }
 
+    /// Drops the steps of partitions that need none any more, unless there is a consumer. Most drivers read only
+    /// ``DesiredSteps``, and their queue would keep a step for every partition that has ever moved.
+    mutating func dropUnread(keeping desired: [ReplicaStep]) {
+        guard lastTicket == 0 else { return }
+        let partitions = Set(desired.lazy.map(\.partition))
+        for partition in order where !partitions.contains(partition) { newest[partition] = nil }
+        order.removeAll { !partitions.contains($0) }
+    }
+
     mutating func makeTicket() -> Ticket {
         lastTicket += 1
         return lastTicket

@@ -105,6 +105,14 @@ struct BrokerAccount {
         guard wordOrder.count > BrokerAccount.wordLimit else { return }
         words[wordOrder.removeFirst()] = nil
     }
+
+    /// Forgets the answers about replicas that were deleted or have moved away. Refusals stay, because they explain
+    /// failed moves.
+    mutating func forgetFormerReplicas() {
+        let kept = words.filter { $0.value.result == .refused || reports.place(of: $0.key) != nil }
+        wordOrder.removeAll { kept[$0] == nil }
+        words = kept
+    }
 }
 
 extension ActualReplica {

@@ -72,7 +72,12 @@ struct BrokerMachine<Waiter> {
 
     /// Replaces the desired steps. Returns the waiter to resume.
     mutating func desire(_ steps: [ReplicaStep]) -> Waiter? {
-        desired.replace(with: steps) ? takeWaiter() : nil
+        let wasIdle = desired.count == 0
+        guard desired.replace(with: steps) else { return nil }
+        if wasIdle { account.forgetFormerReplicas() }
+        // Only watchers need withdrawals, and the first one begins with a snapshot.
+        if session == 0 { desired.forgetWithdrawals(beyond: 0) }
+        return takeWaiter()
     }
 
     /// Handles timeouts.

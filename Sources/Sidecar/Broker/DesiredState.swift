@@ -63,7 +63,7 @@ struct DesiredState {
         changes = kept
         for partition in withdrawn.sorted() { append(nil, of: partition) }
         for partition in wanted.keys.sorted() { append(wanted[partition], of: partition) }
-        forgetWithdrawals()
+        forgetWithdrawals(beyond: withdrawalLimit)
         return true
     }
 
@@ -72,8 +72,9 @@ struct DesiredState {
         changes.append(Change(revision: revision, partition: partition, step: step))
     }
 
-    private mutating func forgetWithdrawals() {
-        var excess = changes.count - steps.count - withdrawalLimit
+    /// Forgets the oldest withdrawals.
+    mutating func forgetWithdrawals(beyond limit: Int) {
+        var excess = changes.count - steps.count - limit
         guard excess > 0 else { return }
         changes.removeAll { change in
             guard excess > 0, change.step == nil else { return false }

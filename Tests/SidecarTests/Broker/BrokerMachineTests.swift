@@ -141,6 +141,18 @@ import Testing
         #expect(machine.counters["acks_refused"] == 1)
     }
 
+    @Test func formerReplicasAreForgotten() throws {
+        var machine = machine()
+        machine.account.replace(with: try F.read([F.replica(0)]), at: start)
+        for index in 0..<10 {
+            _ = machine.desire([F.step(index)])
+            machine.acknowledge(F.word(index, index == 1 ? .refused : .done), on: F.partition(index))
+            _ = machine.desire([])
+        }
+        #expect(machine.account.words.keys.sorted() == [F.partition(0), F.partition(1), F.partition(9)])
+        #expect(machine.desired.floor == machine.desired.revision)
+    }
+
     /// The other members learn of the refusal until the step is done or another one is desired.
     @Test func whatTheBrokerRefusesIsReported() throws {
         var machine = machine()
