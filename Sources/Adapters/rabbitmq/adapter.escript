@@ -38,6 +38,8 @@
 -define(FIGURES_FOR, 40000).
 %% How many changes one request may have.
 -define(BATCH, 16).
+%% A node with so many bytes above its limit cannot fill up within a second.
+-define(AMPLE_SPACE, (4 bsl 30)).
 %% The alarm of all nodes while Mnesia is split.
 -define(SPLIT, 'network partition in Mnesia').
 %% The alarm of a node whose Raft system has given up, as it does on a full disk. Only a restart brings it back.
@@ -1016,7 +1018,7 @@ view(_, _) -> [].
 hand_over(Node, Groups) ->
     Survey = survey(Node),
     Live = running(Survey, rabbit),
-    Able = [N || N <- Live, N =/= Node, element(2, objection(Node, <<"lead">>, N, Live)) =:= none],
+    Able = [N || N <- Live, N =/= Node, element(2, objection(Node, N, Live)) =:= none],
     Begun = [case succession(Survey, Kind, Key) of
         {#{leader := Node, nodes := Nodes, behind := Behind}, Begin} ->
             case [N || N <- lists:sort(Nodes -- Behind), lists:member(N, Able)] of
@@ -1079,44 +1081,70 @@ problems(Node) ->
 %% the other: a node that starts fifty replicas at once answers nobody for seconds. RabbitMQ refuses within a second, if at all; the end
 %% is not waited for.
 changes(Node, Changes) ->
-    Checks = [spawn_monitor(fun() -> exit({checked, catch check(Node, Change)}) end) || Change <- Changes],
-    Checked = [receive
-        {'DOWN', Monitor, process, Process, {checked, {lead, Arguments}}} ->
-            %% RabbitMQ's own function only wraps this one, and its answers differ between versions.
-            {request, erpc:send_request(Node, ra, transfer_leadership, Arguments), deadline(1000)};
-        {'DOWN', Monitor, process, Process, {checked, #{} = Map}} -> Map;
-        {'DOWN', Monitor, process, Process, Other} -> failed(Other)
-    end || {Process, Monitor} <- Checks],
-    [case Each of
-        {request, Request, Deadline} -> outcome(Request, Deadline);
-        #{target := _} -> try change_members(Node, Each) catch error:Reason -> failed(Reason) end;
-        Answer -> Answer
-    end || Each <- Checked].
+    Objections = objections(Node, Changes),
+    Checked = in_parallel(fun(Change) -> check(Node, Objections, Change) end, Changes),
+    {Answers, _} = lists:mapfoldl(fun
+        (#{target := _} = Change, Roomy) -> try change_members(Node, Change, Roomy) catch error:Reason -> {failed(Reason), Roomy} end;
+        (#{} = Answer, Roomy) -> {Answer, Roomy};
+        (Other, Roomy) -> {failed(Other), Roomy}
+    end, #{}, Checked),
+    Answers.
+
+%% The result of a function for each value, or its exception.
+in_parallel(Function, Values) ->
+    Calls = [spawn_monitor(fun() -> exit(catch Function(Value)) end) || Value <- Values],
+    [receive {'DOWN', Monitor, process, _, Result} -> Result end || {_, Monitor} <- Calls].
+
+%% The objection to each target, by its name and those of the members. Most changes of a request share them.
+objections(Node, Changes) ->
+    Cases = lists:usort([{Whom, lists:sort(Now)}
+        || #{<<"now">> := Now, <<"next">> := Next} <- Changes, {What, Whom} <- maps:to_list(Next), What =/= <<"drop">>]),
+    Find = fun({Whom, Now}) ->
+        Known = lists:usort(call(Node, rabbit_nodes, all, []) ++ call(Node, erlang, nodes, [])),
+        objection(Node, hd(named([Whom], Known)), named(Now, Known))
+    end,
+    maps:from_list(lists:zip(Cases, in_parallel(Find, Cases))).
+
+named(Names, Nodes) -> [N || N <- Nodes, lists:member(atom_to_binary(N), Names)].
 
 failed(Reason) -> #{failed => text("~0tP", [Reason, 12])}.
 
 %% The members are read again at the last moment: since the check, the agent of a former leader may have begun the same change.
 %% A process at the target may be that agent's new replica, which gets a second to become a member.
-change_members(Node, #{what := What, key := Key, leader := {Ra, _} = Leader, servers := Servers, target := Target}) ->
+change_members(Node, #{what := What, key := Key, leader := {Ra, _} = Leader, servers := Servers, target := Target}, Roomy) ->
     IsAdding = What =:= <<"add">>,
-    IsAdding andalso is_pid(catch call(Node, erpc, call, [Target, erlang, whereis, [Ra], 1000])) andalso timer:sleep(1000),
-    IsFull = IsAdding andalso (catch is_full(Node, Target)) =:= true,
+    Ask = fun(Module, Function, Arguments) -> call(Node, erpc, call, [Target, Module, Function, Arguments, 1000]) end,
+    Traces = [Trace || IsAdding,
+        Trace <- [catch Ask(erlang, whereis, [Ra]), catch Ask(ra_directory, uid_of, [quorum_queues, Ra])], Trace =/= undefined],
+    lists:any(fun is_pid/1, Traces) andalso timer:sleep(1000),
+    {IsFull, StillRoomy} = case IsAdding of true -> is_full(Ask, Target, Roomy); false -> {false, Roomy} end,
     {ok, Now, _} = call(Node, ra, members, [Leader, 1000]),
     Start = fun(Function, More) -> outcome(erpc:send_request(Node, rabbit_quorum_queue, Function, Key ++ [Target | More]), deadline(1000)) end,
-    case {lists:member({Ra, Target}, Now), lists:sort(Now) =:= lists:sort(Servers)} of
+    Answer = case {lists:member({Ra, Target}, Now), lists:sort(Now) =:= lists:sort(Servers)} of
         {IsAdding, _} -> #{};
         {_, false} -> #{refused => <<"its members have changed">>};
         {false, true} when IsFull -> #{refused => <<"the disk there is full">>};
-        {false, true} -> repair_record(Node, Key, Target, false), clear(Node, {Ra, Target}), Start(add_member, [5000]);
+        {false, true} ->
+            repair_record(Node, Key, Target, false),
+            Traces =:= [] orelse clear(Node, {Ra, Target}),
+            Start(add_member, [5000]);
         {true, true} -> repair_record(Node, Key, Target, true), Start(delete_member, [])
-    end.
+    end,
+    {Answer, StillRoomy}.
 
 %% Whether a node's free space is below its limit now. The plan may be some seconds old, RabbitMQ's alarm is later still, and a copy
 %% that fills the disk stops all queues of that node until it is restarted.
-is_full(Node, Target) ->
-    Ask = fun(Module, Function, Arguments) -> call(Node, erpc, call, [Target, Module, Function, Arguments, 1000]) end,
+%% `df` costs a quarter as much as a new replica, so `Roomy` has the time until which a node with ample space is not asked again.
+is_full(Ask, Target, Roomy) ->
+    Time = deadline(0),
+    case Time < maps:get(Target, Roomy, Time) orelse (catch headroom(Ask)) of
+        Bytes when is_integer(Bytes), Bytes >= ?AMPLE_SPACE -> {false, Roomy#{Target => Time + 1000}};
+        Bytes -> {is_integer(Bytes) andalso Bytes < 0, Roomy}
+    end.
+
+headroom(Ask) ->
     [#{free := Free}] = space(Ask(os, cmd, [df(Ask(ra_env, data_dir, []))])),
-    Free < number(Ask(rabbit_disk_monitor, get_disk_free_limit, [])).
+    Free - number(Ask(rabbit_disk_monitor, get_disk_free_limit, [])).
 
 %% After a change that has timed out, a queue's record can disagree with its Raft group. RabbitMQ goes by the record, and would answer
 %% `ok` without doing anything.
@@ -1124,8 +1152,8 @@ repair_record(Node, [Host, Name], Target, IsMember) ->
     {ok, Q} = lookup(Node, Host, Name),
     lists:member(Target, recorded_nodes(Q)) =:= IsMember orelse call(Node, rabbit_quorum_queue, repair_amqqueue_nodes, [Host, Name]).
 
-%% What is needed to start a change, or why it is refused.
-check(Node, #{<<"key">> := [Host, Name], <<"now">> := Now, <<"next">> := Next}) ->
+%% Checks a change, and starts it if it only moves the leader. Returns its answer, or what `change_members` needs.
+check(Node, Objections, #{<<"key">> := [Host, Name], <<"now">> := Now, <<"next">> := Next}) ->
     try
         [{What, Whom}] = maps:to_list(Next),
         {_, {ok, Q}} = {"there is no such queue", lookup(Node, Host, Name)},
@@ -1133,20 +1161,22 @@ check(Node, #{<<"key">> := [Host, Name], <<"now">> := Now, <<"next">> := Next}) 
         {_, {ok, Servers, Leader}} = {"no leader is responding", call(Node, ra, members, [Server, 1000])},
         %% A node that was reset or forgotten is no longer in the cluster, and still in its queues.
         Nodes = case What of <<"drop">> -> [N || {_, N} <- Servers]; _ -> call(Node, rabbit_nodes, all, []) end,
-        {_, [Target]} = {"there is no such node", [N || N <- Nodes, atom_to_binary(N) =:= Whom]},
+        {_, [Target]} = {"there is no such node", named([Whom], Nodes)},
         {_, true} = {"its members have changed", lists:sort([atom_to_binary(N) || {_, N} <- Servers]) =:= lists:sort(Now)},
-        {_, none} = objection(Node, What, Target, [N || {_, N} <- Servers]),
+        {_, none} = case What of <<"drop">> -> {"", none}; _ -> maps:get({Whom, lists:sort(Now)}, Objections) end,
         %% A leader that hands over to a stopped member takes no writes while it waits for that one.
         {_, false} = {"its replica there is not running",
             What =:= <<"lead">> andalso call(Node, erpc, call, [Target, erlang, whereis, [Ra], 2000]) =:= undefined},
         {_, none} = case What of <<"lead">> -> dissent(Node, {Ra, Target}, Leader); _ -> {"", none} end,
         {_, false} = {"it is already a member", What =:= <<"add">> andalso lists:member({Ra, Target}, Servers)},
         case What of
-            <<"lead">> -> {lead, [Server, {Ra, Target}]};
+            %% RabbitMQ's own function only wraps this one, and its answers differ between versions.
+            <<"lead">> -> outcome(erpc:send_request(Node, ra, transfer_leadership, [Server, {Ra, Target}]), deadline(1000));
             _ when What =:= <<"add">>; What =:= <<"drop">> ->
                 #{what => What, key => [Host, Name], leader => Server, servers => Servers, target => Target}
         end
     catch
+        error:{badmatch, {'EXIT', Reason}} -> failed(Reason);
         error:{badmatch, {Why, _}} -> #{refused => unicode:characters_to_binary(Why)}
     end.
 
@@ -1169,8 +1199,7 @@ outcome(Request, Deadline) ->
 
 %% Why a node gets neither a replica nor the lead now. If two nodes do not reach each other, RabbitMQ elects a leader that reaches
 %% both: a queue that is led by one of the two takes no writes for half a minute.
-objection(_, <<"drop">>, _, _) -> {"", none};
-objection(Node, _, Target, Members) ->
+objection(Node, Target, Members) ->
     ByNode = answering(fun(Module, Function, Arguments) -> call(Node, Module, Function, Arguments) end, [Target | Members]),
     Deadline = deadline(?TARGET_PATIENCE),
     Through = fun(Module, Function, Arguments) ->
