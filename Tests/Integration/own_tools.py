@@ -47,6 +47,9 @@ class Tools(ABC):
         reports = self.broker.reports(list(self.broker.children))
         return {key: view for node, report in reports.items() for key, view in report.views.items() if view.leader == node}
 
+    def wait_cheaply(self, keys: Collection[Key], is_done: Callable[[Key, View], bool]) -> None:  # noqa: B027
+        """May wait while a cheaper source than `groups` shows that the end has not come."""
+
     def wait(self, what: str, keys: Collection[Key], is_done: Callable[[Key, View], bool]) -> Placement:
         """Waits until each group was seen as it should be, and returns where they were then."""
         deadline, found = time.monotonic() + PATIENCE, Placement()

@@ -1,8 +1,15 @@
 """RabbitMQ's own tools: `rabbitmq-queues grow` and `shrink`. They cannot name places, so `rabbitmqctl eval` does that."""
-from broker import Key
+import json
+import time
+from collections.abc import Callable, Collection
+from contextlib import ExitStack
+from functools import cached_property
+
+from broker import Key, View
 from children import Failure
 from own_tools import PATIENCE, Placement, Tools
 from rabbitmq import RabbitMQ
+from rabbitmq_shell import Evaluate, shell
 
 # Erlang: calls `Work` for each term in a file, in 8 processes. Raft refuses a change until the one before it has ended.
 EACH = """
@@ -21,6 +28,12 @@ LEAD = """fun({Host, Name, Node}) ->
     {Ra, _} = amqqueue:get_pid(Queue),
     ra:transfer_leadership({Ra, Node}, {Ra, Node})
 end"""
+# Erlang: writes each queue's virtual host, name, leader and members to a file.
+RECORDS = """ok = file:write_file("%s", rabbit_json:encode([
+    [Host, Name, element(2, amqqueue:get_pid(Queue)), maps:get(nodes, amqqueue:get_type_state(Queue))]
+    || Queue <- rabbit_amqqueue:list(), {resource, Host, queue, Name} <- [amqqueue:get_name(Queue)]]))"""
+# After so many seconds without a change, the records may only disagree with their Raft groups.
+STANDSTILL = 15
 
 
 def binary(text: str) -> str:
@@ -38,6 +51,29 @@ def leave_files(broker: RabbitMQ, queue: Key, node: str) -> None:
 
 class RabbitMQTools(Tools):
     broker: RabbitMQ
+
+    @cached_property
+    def evaluate(self) -> Evaluate:
+        """The shell ends with this process."""
+        self.resources = ExitStack()
+        return self.resources.enter_context(shell(self.broker))
+
+    def records(self) -> dict[Key, View]:
+        """The queues according to the metadata store, which does not know who is in sync."""
+        path = self.broker.directory / "records.json"
+        self.evaluate(self.first, RECORDS % path)
+        return {
+            (host, name): View(self.broker.node(leader), members, members, wants=3, needs=2)
+            for host, name, leader, nodes in json.loads(path.read_text()) for members in [[self.broker.node(node) for node in nodes]]}
+
+    def wait_cheaply(self, keys: Collection[Key], is_done: Callable[[Key, View], bool]) -> None:
+        """Asking 1,000 queues takes a second of CPU time. Only Muster would pay for that, because the tools return when they are done."""
+        records, changed = self.records(), time.monotonic()
+        while (left := sum(not is_done(key, records[key]) for key in keys)) and time.monotonic() - changed < STANDSTILL:
+            time.sleep(min(3, 0.25 + left / 200))
+            earlier, records = records, self.records()
+            if records != earlier:
+                changed = time.monotonic()
 
     def each(self, work: str, nodes: dict[Key, list[str]]) -> None:
         """Calls an Erlang function with each queue's virtual host, name and nodes."""
