@@ -1,4 +1,5 @@
 """usage: rabbitmq_followers.py: checks that the adapter reports a hung follower within two polls, and no follower that is merely late.
+It also checks zones and changes, because starting another cluster would take longer than these checks.
 
 It starts three nodes of the RabbitMQ in PATH, and needs no build of Muster. All processes end with this one.
 """
@@ -13,6 +14,7 @@ from typing import Any
 
 # The first import says where the others are.
 from foreign_brokers import Check, Failure
+import rabbitmq_zones
 from children import wait_until
 from rabbitmq import RabbitMQ
 from rabbitmq_shell import shell
@@ -39,6 +41,7 @@ class FollowersCheck(Check):
     def __init__(self, directory: Path) -> None:
         directory.mkdir()
         self.broker = Cluster(directory, ["n1", "n2", "n3"])
+        self.broker.environment["MUSTER_RABBITMQ_RACK"] = rabbitmq_zones.HOST
 
     def start(self) -> None:
         self.broker.start_all(self.broker.names)
@@ -55,6 +58,7 @@ class FollowersCheck(Check):
     def run(self) -> None:
         with shell(self.broker) as self.evaluate, self.program("n1") as self.adapter:
             self.publish(QUEUES + STREAMS)
+            rabbitmq_zones.check(self.adapter, self.evaluate, QUEUES[0])
             self.finds_stalled_followers()
             self.finds_stalled_majority()
             self.finds_hung_wals()

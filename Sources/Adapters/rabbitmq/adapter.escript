@@ -7,6 +7,7 @@
 %% Without NODE, or if it is empty, it is the node that a package installs: rabbit@ and the host's short name.
 %% It stays connected to its node, as a hidden one without a port of its own, and loads no code into the node. The expressions that it
 %% has evaluated there are constant: the names of queues never become code. Its host needs Erlang, and none of RabbitMQ's files.
+%% MUSTER_RABBITMQ_RACK is the rack of a node that has no zone in RabbitMQ.
 %% Without +Q, Erlang would take memory for as many ports as the host allows open files.
 -mode(compile).
 -compile([no_copt, no_ssa_opt, no_postopt]).       % it is compiled at each start, and optimizing would double that time
@@ -374,17 +375,17 @@ overview(Node, Contract) ->
     Ask = fun(N, Module, Function, Arguments) -> erpc:send_request(Node, erpc, call, [N, Module, Function, Arguments, 2000]) end,
     Asked = [{N, Ask(N, ra_env, data_dir, []), Ask(N, rabbit_disk_monitor, get_disk_free_limit, [])} || N <- running(Survey, rabbit)],
     Deadline = deadline(2000),
+    Tags = maps:from_list([{N, Ask(N, application, get_env, [rabbit, node_tags, []])} || {N, _, _} <- Asked]),
     Measured = [{N, answer(Limit, Deadline), case answer(Directory, Deadline) of none -> none; Path -> Ask(N, os, cmd, [df(Path)]) end}
         || {N, Directory, Limit} <- Asked],
-    Look = case settled_look(Node, #{}, -1) of
-        {Settled, _} when Contract < 4 -> Settled;
-        {_, Memory} -> look_with_traffic(Node, Memory)
-    end,
+    {Settled, Memory} = settled_look(Node, #{}, -1),
+    Look = case Contract < 4 of true -> Settled; false -> look_with_traffic(Node, Memory) end,
     Alarms = [{N, Resource} || {{resource_limit, Resource, N}, _} <- call(Node, rabbit_alarm, get_alarms, [])]
         ++ [{N, ?SPLIT} || [_ | _] = SplitOff <- [split_off(Survey)], N <- SplitOff],
     Last = deadline(2000),
     Nodes = [{N, maps:from_list(
         [{drained, not lists:member(N, Up)}, {alarms, lists:usort(proplists:get_all_values(N, Alarms))}]
+        ++ [{rack, Zone} || Zone <- zone(answer(maps:get(N, Tags), Last), maps:get(settings, Memory), Memory)]
         ++ [{room, Space#{reserve => number(Limit)}}
             || Request =/= none, Output <- [answer(Request, Last)], Output =/= none, Space <- space(Output)])}
         || {N, Limit, Request} <- Measured],
@@ -550,7 +551,8 @@ take_stock(#{node := Node, up := Up, processes := Processes}, Queues, Contract, 
     %% Each poll sends them to their nodes, and encoding thousands of atoms is slow.
     Replicas = maps:map(fun(_, Its) -> {[Ra || {Ra, _} <- Its], term_to_binary(Its)} end,
         maps:groups_from_list(fun({_, N}) -> N end, Servers)),
-    Memory#{stock => Stock, groups => maps:from_list(Groups), others => Others, replicas => Replicas}.
+    Memory#{stock => Stock, groups => maps:from_list(Groups), others => Others, replicas => Replicas,
+        zone_tags => zone_tags(Managed)}.
 
 %% The nodes that run a replica of a queue.
 replica_nodes(Q, Sets, Up) ->
@@ -765,6 +767,7 @@ rules(#{node := Node, fresh := IsFresh, time := Time} = Survey, Queues, Memory) 
         ++ [text("the members of the quorum \"~ts\", none of which is responding", [Key]) || {Key, Seen} <- maps:to_list(Quorums), Seen =:= #{}]
         ++ [text("queues of the type ~ts", [Type]) || Type <- lists:usort(lists:map(fun amqqueue:get_type/1, Unknown))],
     Rules = [{checks, true}, {watched, [Group || #{group := Group} <- maps:values(Quorums) ++ maps:values(Watched)]}]
+        ++ [{rack, Rack} || Rack <- rack(Settings, Memory)]
         ++ [{cluster, Id} || #{cluster := Id} <- [Settings], is_binary(Id)]
         ++ [Key || #{nodes := [_ | _] = Nodes} <- [Settings], Key <- [{nodes, lists:sort(Nodes)}, {forget, forget(Node)}]]
         ++ [{room, Space#{reserve => number(maps:get(limit, Settings, 0))}}
@@ -814,6 +817,8 @@ settings(#{node := Node, time := Time} = Survey, Kept) ->
                 {nodes, rabbit_nodes, all, []},
                 {khepri, rabbit_feature_flags, is_enabled, [khepri_db, non_blocking]},
                 {limit, rabbit_disk_monitor, get_disk_free_limit, []},
+                {node_tags, application, get_env, [rabbit, node_tags, []]},
+                {zone_tag, application, get_env, [rabbit, quorum_queue_member_placement_tag, undefined]},
                 {directory, ra_env, data_dir, []},
                 {shrinks, erlang, function_exported, [rabbit_quorum_queue, force_shrink_member_to_current_member, 2]},
                 {size_policy, rabbit_registry, lookup_module, [operator_policy_validator, 'target-group-size']},
@@ -852,6 +857,39 @@ df(Directory) -> unicode:characters_to_list(["exec df -kP '", string:replace(Dir
 space(Output) ->
     [#{capacity => 1024 * number(Size), free => 1024 * number(Free)}
         || {match, [Size, Free]} <- [re:run(Output, " (\\d+) +\\d+ +(\\d+) +\\d+% ", [unicode, {capture, all_but_first, binary}])]].
+
+%% Zones
+
+%% This node's zone, or else the rack in the environment. Nothing while it is unknown whether it has a zone.
+rack(#{node_tags := Tags, zone_tag := _} = Settings, Memory) ->
+    case zone(Tags, Settings, Memory) of
+        [] -> rack_name(text("~ts", [os:getenv("MUSTER_RABBITMQ_RACK", "")]));
+        Zone -> Zone
+    end;
+rack(_, _) -> [].
+
+%% Since 4.4, RabbitMQ spreads a queue's members over the values of a node tag. A node has one rack for all queues, so the tag in the
+%% node's settings comes first: it does not change while queues come and go.
+zone(Tags, #{zone_tag := Default}, #{zone_tags := Named}) when is_list(Tags) ->
+    lists:sublist([Zone || Tag <- [Default | Named], Zone <- rack_name(proplists:get_value(Tag, Tags))], 1);
+zone(_, _, _) -> [].
+
+%% The node tags that queues name, the most frequent one first. A policy overrides an argument.
+zone_tags(Queues) ->
+    Named = [Tag || Q <- Queues, [Tag | _] <- [
+        [Value || Policy <- [amqqueue:get_operator_policy(Q), amqqueue:get_policy(Q)], is_list(Policy),
+            {<<"member-placement-tag">>, Value} <- proplists:get_value(definition, Policy, [])]
+        ++ [Value || {<<"x-member-placement-tag">>, _, Value} <- amqqueue:get_arguments(Q)]]],
+    Counts = [{-length(Uses), Tag} || {Tag, Uses} <- maps:to_list(maps:groups_from_list(fun(Tag) -> Tag end, Named))],
+    [Tag || {_, Tag} <- lists:sort(Counts)].
+
+%% The agent would reject the whole poll for a name that is too long or not printable, so that is replaced by its digest.
+rack_name(Text) when is_binary(Text), Text =/= <<>> ->
+    case byte_size(Text) =< 255 andalso (catch re:run(Text, "[\\p{C}\\p{Zl}\\p{Zp}]", [unicode])) of
+        nomatch -> [Text];
+        _ -> [binary:encode_hex(erlang:md5(Text))]
+    end;
+rack_name(_) -> [].
 
 %% Watched groups
 

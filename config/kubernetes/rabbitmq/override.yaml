@@ -24,6 +24,8 @@ spec:
                   keyring: keyring.json
                 driver:
                   kind: rabbitmq
+                  adapter:
+                    environment: [PATH, ERL_EPMD_PORT, MUSTER_RABBITMQ_RACK]
           spec:
             containers: []
             initContainers:
@@ -53,8 +55,8 @@ spec:
                   - {name: MUSTER_NODE_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
                   - {name: MUSTER_NODE_ADVERTISE, value: "$(POD_IP):7946"}
                   - {name: MUSTER_NODE_SEEDS, value: "$(CLUSTER)-nodes:7946"}
-                  # The rack is the host.
-                  - {name: MUSTER_NODE_DOMAIN, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
+                  # The rack is the host, unless RabbitMQ has zones.
+                  - {name: MUSTER_RABBITMQ_RACK, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
                   - {name: MUSTER_DRIVER_RABBITMQ_NODE, value: "rabbit@$(MUSTER_NODE_NAME).$(CLUSTER)-nodes.$(NAMESPACE)"}
                   - {name: MUSTER_API_LISTEN, value: "0.0.0.0:7947"}
                 ports:
