@@ -14,6 +14,7 @@ from typing import Any
 
 # The first import says where the others are.
 from foreign_brokers import Check, Failure
+import rabbitmq_changes
 import rabbitmq_zones
 from children import wait_until
 from rabbitmq import RabbitMQ
@@ -66,6 +67,7 @@ class FollowersCheck(Check):
             self.waits_for_data_in_flight()
             self.waits_for_new_leader()
             self.waits_for_deletion()
+            rabbitmq_changes.check(self.broker, self.evaluate, QUEUES)
             self.finds_stopped_raft_system()
             self.removes_stream_member()
 

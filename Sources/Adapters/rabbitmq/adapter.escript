@@ -71,6 +71,7 @@ main([Given, CookieFile]) ->
         load(Node, amqqueue),
         process_flag(min_heap_size, 1000000),       % words: a look at 1,000 queues then needs few collections
         ok = io:setopts([binary, {encoding, latin1}]),
+        has_change_pipes() andalso spawn_link(fun() -> serve_changes(Node) end),
         serve(Node, open_port({fd, 1, 1}, [out, binary]), 0, #{})       % `standard_io` would convert each answer twice
     catch
         throw:Reason -> io:format(standard_error, "~ts: ~ts~n", [Name, Reason]), halt(1);
@@ -87,18 +88,49 @@ serve(Node, Output, Turn, Memory) ->
             {Answer, Next} = case call(Node, rabbit_json, decode, [Line]) of
                 #{<<"do">> := <<"look">>, <<"overview">> := true} = Look -> {overview(Node, contract(Look)), Memory};
                 #{<<"do">> := <<"look">>} = Look -> look(Node, Look, Turn, Memory);
-                #{<<"do">> := <<"describe">>} -> {describe(Node), Memory};
-                #{<<"do">> := <<"change">>} = Change -> {hd(changes(Node, [Change])), Memory};
-                #{<<"do">> := <<"changes">>, <<"changes">> := Changes} -> {#{answers => changes(Node, Changes)}, Memory};
-                #{<<"do">> := <<"hand-over">>, <<"groups">> := Groups} -> {#{answers => hand_over(Node, Groups)}, Memory};
-                #{<<"do">> := <<"take-over">>, <<"groups">> := Groups} -> {#{answers => take_over(Node, Groups)}, Memory};
-                #{<<"do">> := <<"delete-leftovers">>, <<"groups">> := Groups} ->
-                    {#{answers => [delete_leftover(Node, Key) || #{<<"key">> := Key} <- Groups]}, Memory};
-                #{<<"do">> := <<"check">>} -> {#{problems => problems(Node)}, Memory};
-                _ -> {#{failed => <<"this version does not support the request">>}, Memory}
+                Request -> {respond(Node, Request), Memory}
             end,
             port_command(Output, [json(Answer), $\n]),
             serve(Node, Output, Turn + 1, Next)
+    end.
+
+%% If a wrapper has closed them, Erlang uses their numbers itself, possibly for the two ends of one pipe.
+has_change_pipes() ->
+    Pipes = [Inode || Number <- ["3", "4"], {ok, "pipe:" ++ Inode} <- [file:read_link("/proc/self/fd/" ++ Number)]],
+    os:getenv("MUSTER_CHANGE_PIPES") =:= "1" andalso length(lists:usort(Pipes)) =:= 2.
+
+%% Takes changes from the agent's second pair of pipes. A second instance would have to compile this file before the first change.
+serve_changes(Node) ->
+    Pipes = open_port({fd, 3, 4}, [binary, eof, {line, 65536}]),
+    port_command(Pipes, "ready\n"),
+    serve_changes(Node, Pipes, []).
+
+%% A failure must not end the program, because a poll may be running.
+serve_changes(Node, Pipes, Start) ->
+    receive
+        {Pipes, eof} -> ok;
+        {Pipes, {data, {noeol, Part}}} -> serve_changes(Node, Pipes, [Start, Part]);
+        {Pipes, {data, {eol, End}}} ->
+            [Result] = in_parallel(fun(Line) ->
+                runs(Node, 1) orelse throw(not_running),
+                respond(Node, call(Node, rabbit_json, decode, [Line]))
+            end, [iolist_to_binary([Start, End])]),
+            port_command(Pipes, [json(case Result of #{} -> Result; _ -> failed(Result) end), $\n]),
+            serve_changes(Node, Pipes, [])
+    end.
+
+%% The answer to any request but a poll.
+respond(Node, Request) ->
+    case Request of
+        #{<<"do">> := <<"describe">>} -> describe(Node);
+        #{<<"do">> := <<"change">>} -> hd(changes(Node, [Request]));
+        #{<<"do">> := <<"changes">>, <<"changes">> := Changes} -> #{answers => changes(Node, Changes)};
+        #{<<"do">> := <<"hand-over">>, <<"groups">> := Groups} -> #{answers => hand_over(Node, Groups)};
+        #{<<"do">> := <<"take-over">>, <<"groups">> := Groups} -> #{answers => take_over(Node, Groups)};
+        #{<<"do">> := <<"delete-leftovers">>, <<"groups">> := Groups} ->
+            #{answers => [delete_leftover(Node, Key) || #{<<"key">> := Key} <- Groups]};
+        #{<<"do">> := <<"check">>} -> #{problems => problems(Node)};
+        _ -> #{failed => <<"this version does not support the request">>}
     end.
 
 %% Takes a module from the node. Only RabbitMQ's own `amqqueue` can read its records of queues, which differ between versions.
