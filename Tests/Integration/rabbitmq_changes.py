@@ -52,9 +52,9 @@ def replace_followers(adapter: subprocess.Popen[str], ask: Callable[[str], dict[
         # The adapter reads a long line in parts.
         return ask(json.dumps({"do": "changes", "changes": changes, "padding": "x" * 70_000}))["answers"]
 
-    def have(nodes: list[str]) -> bool:
+    def have(nodes: list[str], fresh: bool = True) -> bool:
         assert adapter.stdout
-        print(json.dumps({"do": "look", "contract": 7, "fresh": True}), file=adapter.stdin, flush=True)
+        print(json.dumps({"do": "look", "contract": 7, "fresh": fresh}), file=adapter.stdin, flush=True)
         members = {group["key"][1]: group["members"] for group in json.loads(adapter.stdout.readline())["groups"]}
         return all(members[name] == dict.fromkeys(nodes, 0) for name in queues)
 
@@ -74,9 +74,19 @@ def replace_followers(adapter: subprocess.Popen[str], ask: Callable[[str], dict[
         evaluate("n3", f"""
             ok = ra:stop_server(quorum_queues, {{'%2F_{name}', node()}}),
             persistent_term:put('{name}', ra_env:server_data_dir(quorum_queues, ra_directory:uid_of(quorum_queues, '%2F_{name}'))),
-            {{ok, _, _}} = ra:remove_member({{'%2F_{name}', n1@localhost}}, {{'%2F_{name}', node()}}),
             true = filelib:is_dir(persistent_term:get('{name}'))""")
-    wait_until("the removals", lambda: have(NODES[:2]), 60)
+    expect("whether stopped replicas are in sync", have(NODES, fresh=False), False)
+
+    # Idle queues that lack a replica are seldom asked. Yet the next poll shows a removal, even if their records do not.
+    evaluate("n1", "1 = erlang:trace_pattern({sys, get_status, 2}, true, [call_count])")
+    expect("the same in later polls", any(have(NODES, fresh=False) for _ in range(8)), False)
+    evaluate("n1", "{call_count, Count} = erlang:trace_info({sys, get_status, 2}, call_count), Count < 8 orelse error({asked, Count})")
+    for name in queues:
+        evaluate("n1", f"""
+            {{ok, _, Leader}} = ra:remove_member({{'%2F_{name}', node()}}, {{'%2F_{name}', n3@localhost}}),
+            {{ok, _, _}} = ra:process_command(Leader, rabbit_fifo:make_purge())""")
+    expect("whether the next poll shows the removals", have(NODES[:2], fresh=False), True)
+
     expect("adds beside leftovers", change("add", NODES[:2]), [{}, {}])
     wait_until("the adds beside leftovers", lambda: have(NODES), 60)
     for name in queues:

@@ -94,7 +94,7 @@ serve(Node, Output, Turn, Memory) ->
             serve(Node, Output, Turn + 1, Next)
     end.
 
-%% If a wrapper has closed them, Erlang uses their numbers itself, possibly for the two ends of one pipe.
+%% If a wrapper has closed them, Erlang uses their numbers for its own files.
 has_change_pipes() ->
     Pipes = [Inode || Number <- ["3", "4"], {ok, "pipe:" ++ Inode} <- [file:read_link("/proc/self/fd/" ++ Number)]],
     os:getenv("MUSTER_CHANGE_PIPES") =:= "1" andalso length(lists:usort(Pipes)) =:= 2.
@@ -270,13 +270,17 @@ running(#{processes := Processes}, Name) -> [N || {N, Names} <- Processes, lists
 recall(Name, Now, Memory) ->
     case Memory of
         #{Name := #{now := Now} = Seen} -> Seen;
-        _ -> (maps:get(Name, Memory, #{}))#{now => Now, whole => false}
+        _ -> (outdated(maps:get(Name, Memory, #{})))#{now => Now}
     end.
 
+outdated(Seen) -> maps:remove(asked, Seen#{whole => false}).
+
 %% A fully replicated queue is asked again in every 16th poll, after a minute, or in a fresh poll. Until then its JSON stays.
-is_at_rest(#{fresh := false, turn := Turn, time := Time}, Name, #{whole := true, asked := Asked}) ->
+is_at_rest(Survey, Name, #{whole := IsWhole} = Seen) -> IsWhole andalso is_recent(Survey, Name, Seen).
+
+is_recent(#{fresh := false, turn := Turn, time := Time}, Name, #{asked := Asked}) ->
     Time - Asked < ?LONGEST_REST andalso (Turn + erlang:phash2(Name)) rem 16 > 0;
-is_at_rest(_, _, _) -> false.
+is_recent(_, _, _) -> false.
 
 %% An agent refuses the keys of a later contract than its own.
 contract(Request) -> maps:get(<<"contract">>, Request, 1).
@@ -435,7 +439,7 @@ settled_look(Node, Memory, Before) ->
 %% Asks the leaders again after a second, and gives each queue the bytes per second since their last answers.
 look_with_traffic(Node, #{groups := Before} = Memory) ->
     timer:sleep(1000),
-    {Look, #{groups := Groups}} = settled_look(Node, Memory#{groups => maps:map(fun(_, Seen) -> Seen#{whole => false} end, Before)}, -1),
+    {Look, #{groups := Groups}} = settled_look(Node, Memory#{groups => maps:map(fun(_, Seen) -> outdated(Seen) end, Before)}, -1),
     Look#{groups => [case {Before, Seen} of
         {#{Name := #{meter := #{total := First, time := Start}}}, #{meter := #{total := Last, time := End}}} when End > Start ->
             Facts#{traffic => (Last - First) * 1000 div (End - Start)};
@@ -594,8 +598,19 @@ replica_nodes(Q, Sets, Up) ->
 groups(#{node := Node} = Survey, Known) ->
     Sizes = {call(Node, application, get_env, [rabbit, quorum_cluster_size, 3]),
         call(Node, application, get_env, [rabbit, quorum_membership_reconciliation_target_group_size, 0])},
-    Due = maps:filter(fun(Name, Before) -> not (is_at_rest(Survey, Name, Before) andalso keeps_up(Survey, Before)) end, Known),
+    Due = maps:filter(fun(Name, Before) -> not (is_recent(Survey, Name, Before) andalso is_steady(Survey, Before)) end, Known),
     settled_queues(Survey, Known, Due, fun(Current, Attempts) -> ask_leaders(Survey, Sizes, Current, Attempts) end).
+
+%% Whether a queue's leader would answer as before. After the loss of a node, all its queues lack a replica for a long time. Such a queue
+%% is the same while its log is, because each election and each change of members adds an entry.
+is_steady(Survey, #{whole := true} = Before) -> keeps_up(Survey, Before);
+is_steady(#{node := Node, written := Written} = Survey, #{now := {Q, Running, _}, index := Index, facts := #{members := Members}}) ->
+    {Ra, _} = amqqueue:get_pid(Q),
+    hung(Survey, Running, [?QUEUE_WAL, Ra]) =:= [] andalso lists:all(fun
+        ({N, null}) -> N =/= Node;
+        ({N, Lag}) -> case Written of #{N := #{Ra := Index}} -> Lag =:= 0; _ -> false end
+    end, maps:to_list(Members));
+is_steady(_, _) -> false.
 
 %% Whether each replica of a fully replicated queue has written what any of them had at the previous poll. If the leader's node is late,
 %% its leaders would be late, too.
