@@ -73,6 +73,7 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
             try change.encode(to: encoder)
         case .changes(let changes):
             try container.encode("changes", forKey: .do)
+            try container.encode(Self.contract, forKey: .contract)
             try container.encode(changes, forKey: .changes)
         case .handOver(let groups):
             try container.encode("hand-over", forKey: .do)
