@@ -1,12 +1,11 @@
 """`measure-moves MUSTER kafka --rounds N`: what a large drain does to a producer, with Muster and with Kafka's own tool."""
 import argparse
+import os
 import random
-import statistics
 import sys
 import threading
 import time
 from collections.abc import Callable
-from dataclasses import asdict, dataclass
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -14,39 +13,45 @@ from typing import Any
 from confluent_kafka import KafkaError, Message, Producer
 
 from agents import Agents
-from broker import Key, View
-from children import stop
+from broker import Key
+from children import Failure, stop
 from kafka import Kafka
 from kafka_tools import KafkaTools
-from measuring import BODY, processor_seconds, start_agents
-from own_tools import Placement, is_whole
+from kafka_verdict import EARLIER, MUSTER, Drain, summary, table, turns
+from measuring import BODY, peak_mebibytes, processor_seconds, start_agents
+from own_tools import PATIENCE, Placement, is_whole
 
 NAMES = [f"n{number}" for number in range(1, 7)]
 DRAINED = NAMES[-1]
 WRITE_TIMEOUT = 30
-# Seconds between two calls of `muster health`, and the pause in which the brokers delete the last drain's files.
-HEALTH_INTERVAL, PAUSE = 2, 20
-# How many times as long as Kafka's tool Muster may take.
-MOST_RATIO = 2
-TOOL, MUSTER, EARLIER = "Kafka's tool", "Muster", "earlier Muster"
+# Seconds between two calls of `muster health`, and between two requests for the drain's progress.
+HEALTH_INTERVAL, PROGRESS_INTERVAL = 2, 0.5
+# Seconds in which the brokers delete the last drain's files, and in which the host's idle share is then measured.
+PAUSE, BASELINE = 10, 10
 
 
-@dataclass
-class Drain:
-    seconds: float
-    writes: int
-    failed_writes: int
-    slowest_write_seconds: float
-    false_alarms: int
-    broker_cpu_seconds: float
-    agent_cpu_seconds: float
-    adapter_cpu_seconds: float
+class Brokers(Kafka):
+    def configuration(self, name: str) -> dict[str, str]:
+        # By default, the files of one drain would be deleted a minute later, during the next one.
+        return super().configuration(name) | {"log.segment.delete.delay.ms": "1000", "log.initial.task.delay.ms": "1000"}
 
-    def __str__(self) -> str:
-        return (
-            f"{self.seconds:.0f} s, {self.failed_writes} of {self.writes} writes failed, the slowest took "
-            f"{self.slowest_write_seconds:.1f} s, {self.false_alarms} false alarms; CPU time: brokers {self.broker_cpu_seconds:.0f} s, "
-            f"agents {self.agent_cpu_seconds:.0f} s, adapters {self.adapter_cpu_seconds:.0f} s")
+
+class IdleMeter:
+    """Measures the idle share of the CPUs that this process may use."""
+
+    def __init__(self) -> None:
+        self.start = self.ticks()
+
+    @staticmethod
+    def ticks() -> tuple[int, int]:
+        """The idle ones, including those that wait for a disk, and all."""
+        cpus = {f"cpu{number}" for number in os.sched_getaffinity(0)}
+        rows = [list(map(int, row[1:9])) for row in map(str.split, Path("/proc/stat").read_text().splitlines()) if row[0] in cpus]
+        return sum(row[3] + row[4] for row in rows), sum(map(sum, rows))
+
+    def percent(self) -> float:
+        idle, total = self.ticks()
+        return 100 * (idle - self.start[0]) / (total - self.start[1])
 
 
 class Repeater:
@@ -72,7 +77,7 @@ class Comparison:
 
     def __init__(self, options: argparse.Namespace, directory: Path) -> None:
         self.options = options
-        self.broker = Kafka(directory, NAMES, options.muster, adapters=options.adapters)
+        self.broker = Brokers(directory, NAMES, options.muster, adapters=options.adapters)
         self.tools = KafkaTools(self.broker)
         self.agents = Agents(options.muster, directory, self.broker, {"cluster": {"expected_members": len(NAMES)}})
         self.keys: list[Key] = []
@@ -82,33 +87,36 @@ class Comparison:
         try:
             self.broker.start_all(NAMES)
             self.keys = self.broker.declare_many(self.options.groups)
-            start = self.tools.placement(self.keys)
-            for _ in range(self.options.rounds):
-                goal = self.by_muster(MUSTER, self.options.muster, self.broker.adapters)
+            self.tools.placement(self.keys)
+            # The brokers' first drain also loads and compiles their code.
+            start, goal = self.by_muster("warm-up", self.options.muster, self.broker.adapters)
+            self.drains.clear()
+            for who in turns(self.options.rounds, has_earlier=bool(self.options.against)):
                 self.restore(start)
-                # The same moves.
-                self.measure(TOOL, partial(self.tools.move, start, {key: goal[key] for key in start if DRAINED in start[key]}))
-                self.restore(start)
-                if self.options.against:
-                    self.by_muster(EARLIER, self.options.against, self.options.old_adapters)
-                    self.restore(start)
-            return self.figures()
+                if who == MUSTER:
+                    start, goal = self.by_muster(who, self.options.muster, self.broker.adapters)
+                elif who == EARLIER:
+                    self.by_muster(who, self.options.against, self.options.old_adapters)
+                else:       # the moves of Muster's last drain
+                    self.measure(who, partial(self.tools.move, start, {key: goal[key] for key in start if DRAINED in start[key]}))
+            return summary(self.drains)
         finally:
             stop([*self.agents.children.values(), *self.broker.everything()])
 
-    def by_muster(self, who: str, program: Path, adapters: Path) -> Placement:
-        """Each drain has new agents, because an earlier release may not read the state of a later one."""
+    def by_muster(self, who: str, program: Path, adapters: Path) -> tuple[Placement, Placement]:
+        """Returns the placements before and after. Each drain has new agents, because an earlier release may not read a later state."""
         self.agents.program, self.broker.environment["MUSTER_ADAPTERS"] = program, str(adapters)
         run = f"{who}-{len(self.drains.get(who, []))}"
         for name in NAMES:
             if (state := self.broker.hosts.state(name)).exists():
                 state.rename(state.with_name(f"{state.name}-before-{run}"))
         start_agents(self.agents, NAMES)
+        start = self.tools.placement(self.keys)     # the first plan may have rebalanced
         self.measure(who, lambda: self.agents.run("drain", DRAINED, at=NAMES[0]))
         self.agents.run("plan", "wait", "--timeout", "300s", at=NAMES[0])
         stop(list(self.agents.children.values()))
         self.agents.children.clear()
-        return self.tools.placement(self.keys)
+        return start, self.tools.placement(self.keys)
 
     def restore(self, start: Placement) -> None:
         self.tools.place(start)
@@ -119,13 +127,12 @@ class Comparison:
         for topic, index in self.keys[::10]:
             producer.produce(topic, BODY, partition=int(index))
         producer.flush()
-        time.sleep(PAUSE)
-        writes: list[tuple[float, bool]] = []
+        writes: list[tuple[float, float, bool]] = []
         alarms: list[str] = []
         chance = random.Random(0)
 
         def note(began: float, error: KafkaError | None, _: Message) -> None:
-            writes.append((time.monotonic() - began, error is None))
+            writes.append((began, time.monotonic(), error is None))
 
         def write() -> None:
             topic, index = chance.choice(self.keys)
@@ -136,22 +143,48 @@ class Comparison:
             if self.agents.children and (health := self.agents.attempt("health", at=NAMES[1])).returncode != 0:
                 alarms.append(health.stdout.strip())
 
-        def is_drained(_: Key, view: View) -> bool:
-            return DRAINED not in view.members and is_whole(view)
-
-        began, before = time.monotonic(), self.cpu_seconds()
         repeaters = [Repeater(write, 1 / self.options.writes_per_second), Repeater(ask, HEALTH_INTERVAL)]
         try:
-            begin()
-            self.tools.wait(f"the drain by {who}", self.keys, is_drained)
-            seconds, used = time.monotonic() - began, [last - first for first, last in zip(before, self.cpu_seconds(), strict=True)]
+            time.sleep(PAUSE)
+            meter = IdleMeter()
+            time.sleep(BASELINE)
+            idle_before, meter = meter.percent(), IdleMeter()
+            began, before = time.monotonic(), self.cpu_seconds()
+            first_move = self.follow(begin)
+            ended, idle, after = time.monotonic(), meter.percent(), self.cpu_seconds()
         finally:
             for repeater in repeaters:
                 repeater.stop()
         producer.flush()
-        drain = Drain(seconds, len(writes), sum(not ok for _, ok in writes), max(time for time, _ in writes), len(alarms), *used)
+        during = [(end - start, is_confirmed) for start, end, is_confirmed in writes if end >= began]
+        drain = Drain(
+            seconds=ended - began, first_move_seconds=first_move - began, writes=len(during), failed_writes=sum(not ok for _, ok in during),
+            slowest_write_seconds=max((seconds for seconds, _ in during), default=0), false_alarms=len(alarms),
+            idle_percent_before=idle_before, idle_percent=idle, broker_cpu_seconds=after[0] - before[0],
+            agent_cpu_seconds=after[1] - before[1], adapter_cpu_seconds=after[2] - before[2],
+            adapter_mib=max((peak_mebibytes(child.process.pid)[1] for child in self.agents.children.values()), default=0))
         self.drains.setdefault(who, []).append(drain)
         print(f"{who}: {drain}", *sorted(set(alarms)), sep="\n    ", file=sys.stderr, flush=True)
+
+    def follow(self, begin: Callable[[], object]) -> float:
+        """Runs a command, and waits until the broker is empty and all ISRs are full. Returns when the first reassignment showed."""
+        def held() -> dict[Key, list[str]]:
+            return {key: view.members for key, view in self.broker.report(DRAINED).views.items()}
+
+        start = now = held()
+        first_move = deadline = time.monotonic() + PATIENCE
+        command = self.broker.pool.submit(begin)
+        # Asking all brokers this often would slow the drain down.
+        while now:
+            time.sleep(PROGRESS_INTERVAL)
+            if (now := held()) != start:
+                first_move = min(first_move, time.monotonic())
+            if command.done():
+                command.result()
+            if time.monotonic() > deadline:
+                raise Failure(f"{DRAINED} still has {len(now)} replicas after {PATIENCE} s")
+        self.tools.wait("full ISRs", self.keys, lambda _, view: DRAINED not in view.members and is_whole(view))
+        return first_move
 
     def cpu_seconds(self) -> tuple[float, float, float]:
         """Of the brokers, the agents and the adapters."""
@@ -159,23 +192,6 @@ class Comparison:
         brokers = sum(processor_seconds(child.process.pid)[0] for child in self.broker.children.values())
         return brokers, sum(own for own, _ in agents), sum(children for _, children in agents)
 
-    def figures(self) -> dict[str, Any]:
-        medians = {
-            who: Drain(*(statistics.median_low(column) for column in zip(*(asdict(drain).values() for drain in drains), strict=True)))
-            for who, drains in self.drains.items()}
-        muster, tool = medians[MUSTER], medians[TOOL]
-        targets = {
-            f"more writes failed than with {TOOL}": muster.failed_writes <= tool.failed_writes,
-            "there were false alarms": muster.false_alarms == 0,
-            f"the drain took more than {MOST_RATIO} times as long as with {TOOL}": muster.seconds <= MOST_RATIO * tool.seconds}
-        return {
-            "medians": {who: asdict(drain) for who, drain in medians.items()}, "ratio": round(muster.seconds / tool.seconds, 2),
-            "missed": [text for text, is_met in targets.items() if not is_met]}
-
 
 def show(figures: dict[str, Any]) -> None:
-    for who, drain in figures["medians"].items():
-        print(f"{who}, median: {Drain(**drain)}")
-    print(f"{MUSTER} took {figures['ratio']} times as long as {TOOL}")
-    for miss in figures["missed"]:
-        print(f"MISSED  {miss}")
+    print(table(figures))
