@@ -2,7 +2,7 @@
 import subprocess
 from pathlib import Path
 
-from kafka_stand_in import ORDERS, Adapter, Cluster, Partition, expect
+from kafka_stand_in import CARTS, ORDERS, Adapter, Cluster, Partition, expect
 
 # Runs ahead by as many seconds as the file beside the cluster has bytes.
 CLOCK = """package muster.kafka;
@@ -96,4 +96,31 @@ def accepts_extra_replicas(cluster: Cluster, adapter: Adapter) -> None:
         expect("the replication factor", adapter.look()[ORDERS]["wants"], wanted)
 
 
-TESTS = [forgets_the_cluster, forgets_minimums, forgets_rights, forgets_sizes, forgets_counters, accepts_extra_replicas]
+def spares_brokers_during_small_copies(cluster: Cluster, adapter: Adapter) -> None:
+    """during small copies, leaders' sizes and other tools' throttles are read every 10 s, and narrow polls read no offsets"""
+    def poll(size: int, **request: object) -> tuple[int, bool]:
+        with cluster.change():
+            cluster.partitions = {ORDERS: Partition([2, 1], [2], 2, bytes=size), CARTS: Partition([1, 4, 3], [1, 3], 1, [4], [3])}
+        look = adapter.rules(contract=5, **request)
+        return look["groups"]["orders"]["bytes"], look["throttles"]
+
+    poll(1000)
+    expect("a fresh poll", poll(2000, fresh=True), (2000, True))
+    with cluster.change():
+        cluster.throttles = {"carts": "*"}
+    expect("the next poll", poll(3000), (2000, True))
+    skip(cluster, 10)
+    for size in (9_000_000, 9_000_001):
+        expect("a later poll", poll(size), (size, False))
+    mark, calls = adapter.rules(contract=5)["mark"], []
+    for seconds in (10, 30):
+        skip(cluster, seconds)
+        cluster.count()
+        mark = adapter.rules(contract=5, since=mark, about=[{"key": ["carts"], "partition": 0}])["mark"]
+        calls.append(cluster.count())
+    expect("the calls of a narrow poll when offsets are due", calls[1], calls[0])
+
+
+TESTS = [
+    forgets_the_cluster, forgets_minimums, forgets_rights, forgets_sizes, forgets_counters, accepts_extra_replicas,
+    spares_brokers_during_small_copies]

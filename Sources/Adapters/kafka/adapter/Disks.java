@@ -24,6 +24,8 @@ final class Disks {
     static final long PATIENCE = TimeUnit.SECONDS.toNanos(4);
     /** How long a leader's sizes are used while it does not answer. */
     private static final int GRACE_SECONDS = 30;
+    /** No throttle follows the progress of a copy up to this size. So its leader, which lists all of its logs, is asked less often. */
+    private static final int SMALL_BYTES = 8 << 20, SMALL_SECONDS = 10;
 
     private final Volumes volumes = new Volumes();
     private int own;
@@ -31,7 +33,6 @@ final class Disks {
     private Map<Integer, Map<TopicPartition, ReplicaInfo>> logs = Map.of();
     private final Map<Integer, Cached<Map<TopicPartition, ReplicaInfo>>> answered = new HashMap<>();
     private long last = Clock.now() - 2 * GOOD_FOR;
-    private boolean areNew;
 
     /**
      * Asks the own broker; and if it copies partitions, also their leaders, which know how large they get.
@@ -43,19 +44,22 @@ final class Disks {
         throws Exception {
         this.own = own;
         if (isFresh) answered.clear();
-        Set<Integer> brokers = new HashSet<>(Set.of(own));
-        for (TopicPartitionInfo info : partitions.values()) {
+        Set<Integer> brokers = new HashSet<>(Set.of(own)), due = new HashSet<>(brokers);
+        partitions.forEach((partition, info) -> {
             if (Looks.hasLeader(info) && !isIn(Looks.numbers(info.isr())) && isIn(Looks.numbers(info.replicas()))) {
                 brokers.add(info.leader().id());
+                if (!isSmall(partition, info.leader().id())) due.add(info.leader().id());
             }
-        }
+        });
         // A fresh poll has already waited for the brokers that do not respond.
         if (isFresh) brokers.removeIf(broker -> broker != own && !alive.contains(broker));
+        due.retainAll(brokers);
         long deadline = System.nanoTime() + PATIENCE;
-        Map<Integer, KafkaFuture<Map<String, LogDirDescription>>> answers = admin.describeLogDirs(brokers).descriptions();
+        Map<Integer, KafkaFuture<Map<String, LogDirDescription>>> answers = admin.describeLogDirs(due).descriptions();
         Map<Integer, Map<TopicPartition, ReplicaInfo>> logs = new HashMap<>();
         answered.keySet().retainAll(brokers);
-        for (int broker : brokers) {
+        answered.forEach((broker, answer) -> logs.put(broker, answer.value));
+        for (int broker : due) {
             try {
                 Map<String, LogDirDescription> directories = answers.get(broker).get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
                 logs.put(broker, replicas(directories));
@@ -70,10 +74,17 @@ final class Disks {
         }
         held = logs.get(own).keySet();
         boolean isCopying = logs.size() > 1 || this.logs.size() > 1;        // also once more after the end
-        areNew = isCopying || Clock.now() - last >= (held.size() > MANY ? 2 : 1) * GOOD_FOR;
+        boolean areNew = isCopying || Clock.now() - last >= (held.size() > MANY ? 2 : 1) * GOOD_FOR;
         if (areNew || isFresh) this.logs = logs;
         // A fresh poll does not postpone the next sample of the write throughput.
         if (areNew) last = Clock.now();
+    }
+
+    /** Whether the leader has recently reported a small size. */
+    private boolean isSmall(TopicPartition partition, int leader) {
+        Cached<Map<TopicPartition, ReplicaInfo>> answer = answered.get(leader);
+        ReplicaInfo log = answer != null && answer.isYoungerThan(SMALL_SECONDS) ? answer.value.get(partition) : null;
+        return log != null && log.size() <= SMALL_BYTES;
     }
 
     /** The replicas in a broker's log directories. Kafka leaves out the metadata log, and directories that are stray or deleted. */
@@ -89,9 +100,6 @@ final class Disks {
 
     /** The replicas that the own broker holds now. */
     Set<TopicPartition> held() { return held; }
-
-    /** Whether the last reading has renewed the sizes. */
-    boolean areNew() { return areNew; }
 
     /** When the sizes were renewed, by {@link Clock}. */
     long renewed() { return last; }

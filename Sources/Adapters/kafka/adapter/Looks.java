@@ -103,7 +103,8 @@ final class Looks {
             rules.minimums().read(admin, topics, alive, request.isFresh);
             rules.minimums().versions().retain(alive, partitions.values());
         }
-        if (contract >= 4) writes.read(admin, own, partitions, disks);
+        // A change may be waiting for a narrow poll.
+        if (contract >= 4 && asked == null) writes.read(admin, own, partitions, disks);
         throttles.allowance().read(admin, own, request.throttle, partitions, alive);
         // The last questions: without a controller, its broker answers nothing else on this connection until that has timed out.
         readReassignments(admin);

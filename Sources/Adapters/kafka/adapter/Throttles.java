@@ -16,13 +16,15 @@ import org.apache.kafka.common.config.ConfigResource;
 /** Gives the own broker the throttle that the agent asks for, and removes Muster's throttles that serve no copy. */
 final class Throttles {
     /**
-     * How long a throttle must have been idle before it is removed. A change sets it just before its reassignment, in another process.
+     * How long a throttle must have been idle before it is removed. A change sets it just before its reassignment, on another thread.
      * That of another broker is left to the agent there, if it has one.
      */
     private static final long OWN_GRACE = TimeUnit.SECONDS.toNanos(2), OTHERS_GRACE = TimeUnit.SECONDS.toNanos(20);
 
     /** For how many copies without a throttle a look asks whether another tool has set one. */
     private static final int MOST_ASKED = 50;
+    /** How often it asks. A poll that sets a throttle always reads its own topics first. */
+    private static final int SURVEY_SECONDS = 10;
 
     private final Connection connection;
     private final Versions versions;
@@ -34,6 +36,7 @@ final class Throttles {
     private final Map<Integer, Long> idleRates = new HashMap<>();
     /** The topics from whose lists this process has removed entries, until it has seen what is left. */
     private final Set<String> shortened = new HashSet<>();
+    private Cached<Boolean> survey = Cached.unknown();
     private int own;
     /** Why the own broker gets no throttle; null if it does. */
     private String obstacle = "Kafka has not responded yet";
@@ -109,7 +112,10 @@ final class Throttles {
         Set<Entry> entries = settings.entries();
         entries.removeIf(entry -> entry.broker != own && copies.contains(entry));
         // Small copies have no throttle, and there may be thousands.
-        copies.stream().filter(entry -> entry.broker == own).limit(MOST_ASKED).forEach(entries::add);
+        if (survey.hasExpired() && copies.stream().anyMatch(entry -> entry.broker == own)) {
+            copies.stream().filter(entry -> entry.broker == own).limit(MOST_ASKED).forEach(entries::add);
+            survey = new Cached<>(true, SURVEY_SECONDS);
+        }
         shortened.forEach(topic -> due.add(ThrottleSettings.topic(topic)));
         for (Entry entry : entries) {
             due.add(ThrottleSettings.topic(entry.partition.topic()));

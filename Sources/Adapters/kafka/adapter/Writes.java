@@ -36,7 +36,7 @@ final class Writes {
 
     /** Call it after the disks were read. It takes a sample when the sizes are new, but not more often during a copy. */
     void read(Admin admin, int own, Map<TopicPartition, TopicPartitionInfo> partitions, Disks disks) throws InterruptedException {
-        if (!disks.areNew() || disks.renewed() - last < Disks.GOOD_FOR) return;
+        if (disks.renewed() - last < Disks.GOOD_FOR) return;
         last = disks.renewed();
         Set<TopicPartition> whole = new HashSet<>();
         partitions.forEach((partition, info) -> {
