@@ -4,7 +4,7 @@ import json
 import os
 import subprocess
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -143,9 +143,9 @@ def text(brokers: list[int]) -> str:
 class Adapter:
     """The program as the agent runs it."""
 
-    def __init__(self, folder: Path, *arguments: str) -> None:
+    def __init__(self, folder: Path, *arguments: str, wrapper: Sequence[str] = (), descriptors: Sequence[int] = ()) -> None:
         self.process = subprocess.Popen(
-            [folder / "out/kafka", *arguments], text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+            [*wrapper, folder / "out/kafka", *arguments], text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE, pass_fds=descriptors,
             env={"PATH": os.environ["PATH"], "KAFKA_HOME": str(folder / "home"), "KAFKA_OPTS": f"-Dcluster={folder}/cluster"})
 
     def ask(self, request: Json) -> Json:

@@ -4,8 +4,9 @@ import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.PrintStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
@@ -29,7 +30,7 @@ public final class Adapter {
         changes = new Changes(connection);
     }
 
-    public static void main(String[] arguments) throws IOException {
+    public static void main(String[] arguments) {
         Adapter adapter = null;
         try {
             adapter = new Adapter(Connection.from(arguments));
@@ -38,15 +39,24 @@ public final class Adapter {
             System.exit(2);
         }
         // What a library prints must not stand among the answers.
-        PrintStream answers = new PrintStream(new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8);
         System.setOut(System.err);
-        BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        for (String line; (line = requests.readLine()) != null;) {
-            answers.write(Json.write(adapter.answer(line)).getBytes(StandardCharsets.UTF_8));
-            answers.write('\n');
-            answers.flush();
+        ChangePipes.serve(new Adapter(adapter.connection.forChanges()));
+        adapter.serve(System.in, new FileOutputStream(FileDescriptor.out));
+    }
+
+    /** Answers requests until the input ends. Then the process exits, so that the agent never waits for a thread that has died. */
+    void serve(InputStream input, OutputStream answers) {
+        try {
+            BufferedReader requests = new BufferedReader(new InputStreamReader(input, StandardCharsets.UTF_8));
+            for (String line; (line = requests.readLine()) != null;) {
+                answers.write(Json.write(answer(line)).getBytes(StandardCharsets.UTF_8));
+                answers.write('\n');
+            }
+            System.exit(0);
+        } catch (IOException | RuntimeException | Error problem) {
+            problem.printStackTrace();
+            System.exit(1);
         }
-        System.exit(0);
     }
 
     /** Answers one request. What goes wrong is an answer, too: a new process would cost the agent seconds. */

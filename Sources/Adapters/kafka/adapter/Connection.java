@@ -35,6 +35,8 @@ final class Connection {
     private final Path settings;
     /** The broker beside the agent; null: the one at the first address. */
     private final Integer broker;
+    /** Ends the default client ID. Kafka warns if two clients of one JVM have the same. */
+    private final String suffix;
     private Admin admin;
     /** Whether a broker has ever listed the cluster. The security settings are right then. */
     private boolean wasAdmitted;
@@ -42,10 +44,11 @@ final class Connection {
     /** The ID of the broker that was last found at the first address; null if none was. */
     private Integer lastFound;
 
-    private Connection(String bootstrap, Path settings, Integer broker) {
+    private Connection(String bootstrap, Path settings, Integer broker, String suffix) {
         this.bootstrap = bootstrap;
         this.settings = settings;
         this.broker = broker;
+        this.suffix = suffix;
     }
 
     static Connection from(String[] arguments) {
@@ -64,8 +67,11 @@ final class Connection {
         }
         if (bootstrap == null) throw new IllegalArgumentException("--bootstrap is missing");
         for (String address : bootstrap.split(",")) port(address);
-        return new Connection(bootstrap, settings, broker);
+        return new Connection(bootstrap, settings, broker, "");
     }
+
+    /** A second connection with the same settings. */
+    Connection forChanges() { return new Connection(bootstrap, settings, broker, "-changes"); }
 
     private static int number(String text) {
         try {
@@ -92,7 +98,7 @@ final class Connection {
             }
         }
         properties.put("bootstrap.servers", bootstrap);
-        properties.putIfAbsent("client.id", "muster");
+        properties.putIfAbsent("client.id", "muster" + suffix);
         // A look has to end before the agent gives up on it, also if the first broker that is asked hangs.
         properties.put("request.timeout.ms", "5000");
         properties.put("default.api.timeout.ms", "12000");

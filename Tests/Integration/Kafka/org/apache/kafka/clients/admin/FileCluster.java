@@ -5,6 +5,7 @@ import java.io.RandomAccessFile;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,7 +61,8 @@ import org.apache.kafka.common.security.JaasConfig;
  * rights that are `denied`; `version`, which is 3.1 for brokers that know no later request; `version.BROKER`, for the settings that
  * one broker knows; `offsets.TOPIC`, the first one and the end; a `policy` that refuses all changes of settings;
  * `size.TOPIC.BROKER`, for a log that differs from the others; the topics whose leaders have `recent` or `uncommitted` records;
- * `late`, if the questions for the registered brokers and for the rights on the cluster time out.
+ * `late`, if the questions for the registered brokers and for the rights on the cluster time out; a `gate`, which is a file that a
+ * reassignment creates, and for whose deletion it waits.
  */
 final class FileCluster implements Admin {
     /** Some settings, with the versions that introduced them. */
@@ -126,8 +128,26 @@ final class FileCluster implements Admin {
 
     // The file
 
-    /** Reads the cluster, asks it for something, and writes it again. No other process does so meanwhile. */
+    /** Blocks this client's other requests, too, as a broker does with those of one connection. */
+    private synchronized void passGate() {
+        if (!facts.containsKey("gate")) return;
+        try {
+            Path gate = Files.createFile(Path.of(facts.getProperty("gate")));
+            for (int step = 0; step < 1000 && Files.exists(gate); step++) Thread.sleep(20);
+        } catch (IOException | InterruptedException problem) {
+            throw new IllegalStateException(problem);
+        }
+    }
+
     private synchronized <T> KafkaFuture<T> ask(boolean needsController, Supplier<T> question) {
+        // A file lock does not exclude the other clients of this JVM.
+        synchronized (FileCluster.class) {
+            return askFile(needsController, question);
+        }
+    }
+
+    /** Reads the cluster, asks it for something, and writes it again. No other process does so meanwhile. */
+    private <T> KafkaFuture<T> askFile(boolean needsController, Supplier<T> question) {
         try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
             open.getChannel().lock();
             byte[] bytes = new byte[(int) open.length()];
@@ -379,6 +399,7 @@ final class FileCluster implements Admin {
 
     @Override
     public AlterPartitionReassignmentsResult alterPartitionReassignments(Map<TopicPartition, Optional<NewPartitionReassignment>> wishes) {
+        passGate();
         Map<TopicPartition, RuntimeException> problems = new HashMap<>();
         KafkaFuture<Void> answer = ask(true, () -> {
             authorize("Alter");
