@@ -6,35 +6,35 @@ extension Draft {
     /// Replica counts, spread and rules stay as they are. Each exchange lowers Σ count² / weight over topics and nodes,
     /// so the search ends when no single exchange helps.
     ///
-    /// O(replicas of a topic on a node + nodes) for most exchanges, and O(replicas of a node) for a pair of nodes
-    /// without an exchange.
+    /// O(nodes) for most exchanges, and O(replicas + topics × nodes) for each pass over the topics.
     mutating func balanceTopics() {
         guard !heldByTopic.isEmpty else { return }
         completeLists()
         var shelves = Shelves(self)
+        let topics = catalog.partitionsByTopic
         var hasImproved: Bool
         repeat {
             hasImproved = false
-            var first = 0
-            while first < catalog.count {
-                var end = first + 1
-                while end < catalog.count, catalog.topic[end] == catalog.topic[first] { end += 1 }
-                if balanceTopic(of: first..<end, &shelves) { hasImproved = true }
-                first = end
-            }
+            for partitions in topics where balanceTopic(of: partitions, &shelves) { hasImproved = true }
         } while hasImproved
     }
 
     /// Makes exchanges for one topic, which has these partitions, until none helps. Returns whether there were any.
     private mutating func balanceTopic(of partitions: Range<Int>, _ shelves: inout Shelves) -> Bool {
         let topic = Int(catalog.topic[partitions.lowerBound])
+        guard let most = topology.members.min(by: { hasMore(of: topic, $0, than: $1) }),
+            let least = topology.members.max(by: { hasMore(of: topic, $0, than: $1) }),
+            topicGain(topic, from: Int(most), to: Int(least)) > 0
+        else { return false }
         var order = topology.members.sorted { hasMore(of: topic, $0, than: $1) }
+        var offers = Offers(of: partitions, self)
         var hasImproved = false
-        while let exchange = exchange(of: partitions, topic, order, &shelves) {
+        while let exchange = exchange(of: topic, order, &offers, &shelves) {
             let (giver, taker) = (slots[exchange.offer], slots[exchange.answer])
             move(exchange.offer, to: taker)
             move(exchange.answer, to: giver)
             shelves.exchange(exchange.offer, exchange.answer)
+            offers.items.append(exchange.offer, on: taker)
             settle(giver, in: &order, of: topic)
             settle(taker, in: &order, of: topic)
             hasImproved = true
@@ -67,20 +67,20 @@ extension Draft {
 
     /// Finds an exchange for one topic, between the two nodes with the largest difference that allow one.
     private func exchange(
-        of partitions: Range<Int>, _ topic: Int, _ order: [Int32], _ shelves: inout Shelves
+        of topic: Int, _ order: [Int32], _ offers: inout Offers, _ shelves: inout Shelves
     ) -> (offer: Int, answer: Int)? {
-        for giver in order {
+        for giver in order where !offers.isSpent[Int(giver)] {
             // If the gain is 0 with the node that has least, it is 0 with all others.
             guard let last = order.last, topicGain(topic, from: Int(giver), to: Int(last)) > 0 else { return nil }
-            let offers = offers(of: partitions, on: giver, shelves)
-            if offers.isEmpty { continue }
-            for taker in order.reversed() {
+            for taker in order.reversed() where !offers.isRefused(from: giver, by: taker) {
                 let gain = topicGain(topic, from: Int(giver), to: Int(taker))
                 if gain <= 0 { break }
-                if let found = answer(to: offers, of: topic, from: giver, to: taker, gain: gain, &shelves) {
+                if let found = answer(to: &offers.items, of: topic, from: giver, to: taker, gain: gain, &shelves) {
                     return found
                 }
+                offers.noteRefusal(from: giver, by: taker)
             }
+            offers.isSpent[Int(giver)] = true
         }
         return nil
     }
@@ -91,97 +91,119 @@ extension Draft {
         return (2 * x - 1) * topology.weight[b] - (2 * y + 1) * topology.weight[a]
     }
 
-    /// The replicas of a topic that a node can give up. Those that have to be copied anyway come first.
-    private func offers(of partitions: Range<Int>, on giver: Int32, _ shelves: Shelves) -> [Int] {
-        var offers: [Int] = []
-        if partitions.count < Int(held[Int(giver)]) {
-            for partition in partitions {
-                guard let slot = range(partition).first(where: { slots[$0] == giver }) else { continue }
-                if !isFixed(partition, Int(giver)) { offers.append(slot) }
+    /// The replicas of a topic that each node can give up, and the searches that have failed. Those are not repeated
+    /// until the next pass.
+    private struct Offers {
+        /// Those that have to be copied anyway come first.
+        var items: TopicItems
+        /// Whether each node has found no exchange with any other.
+        var isSpent: [Bool]
+        /// By giver and taker; empty for a giver without a refusal.
+        private var refusals: [[Bool]]
+
+        init(of partitions: Range<Int>, _ draft: borrowing Draft) {
+            items = TopicItems(nodes: draft.topology.count)
+            isSpent = Array(repeating: false, count: draft.topology.count)
+            refusals = Array(repeating: [], count: draft.topology.count)
+            for isNew in [true, false] {
+                for slot in draft.range(of: partitions) where draft.slots[slot] >= 0 && draft.isNew[slot] == isNew {
+                    items.append(slot, on: draft.slots[slot])
+                }
             }
-        } else {
-            for slot in shelves.slots[Int(giver)] {
-                let partition = Int(slotPartition[Int(slot)])
-                if partitions.contains(partition), !isFixed(partition, Int(giver)) { offers.append(Int(slot)) }
-            }
-            offers.sort()
         }
-        return offers.filter { isNew[$0] } + offers.filter { !isNew[$0] }
+
+        func isRefused(from giver: Int32, by taker: Int32) -> Bool {
+            !refusals[Int(giver)].isEmpty && refusals[Int(giver)][Int(taker)]
+        }
+
+        mutating func noteRefusal(from giver: Int32, by taker: Int32) {
+            if refusals[Int(giver)].isEmpty { refusals[Int(giver)] = Array(repeating: false, count: refusals.count) }
+            refusals[Int(giver)][Int(taker)] = true
+        }
     }
 
-    /// How many suitable replicas are compared.
+    /// How many replicas are compared, from the first suitable one on.
     private static let enough = 256
 
     /// Finds a replica of another topic that can move the other way, and the offer that it is exchanged for.
     private func answer(
-        to offers: [Int], of topic: Int, from giver: Int32, to taker: Int32, gain: Int64, _ shelves: inout Shelves
+        to offers: inout TopicItems, of topic: Int, from giver: Int32, to taker: Int32, gain: Int64,
+        _ shelves: inout Shelves
     ) -> (offer: Int, answer: Int)? {
-        let shelf = shelves.slots[Int(taker)]
+        func isOffered(_ slot: Int) -> Bool { slots[slot] == giver && canMove(slot, to: taker) }
+        // Between two racks often no replica can move at all.
+        guard let first = offers.next(on: giver, where: isOffered) else { return nil }
+        let shelf = shelves.entries[Int(taker)]
         var best: (gain: Int64, offer: Int, answer: Int, position: Int)?
         var left = Self.enough
         var position = shelves.start[Int(taker)]
         for _ in shelf.indices {
+            if best != nil { left -= 1 }
+            if left == 0 { break }
             position = position + 1 < shelf.count ? position + 1 : 0
-            let slot = Int(shelf[position])
-            let partition = Int(slotPartition[slot])
-            if Int(catalog.topic[partition]) == topic || isFixed(partition, Int(taker)) { continue }
-            let back = topicGain(Int(catalog.topic[partition]), from: Int(taker), to: Int(giver))
+            let (slot, other) = (Int(shelf[position].slot), Int(shelf[position].topic))
+            if other == topic { continue }
+            let back = topicGain(other, from: Int(taker), to: Int(giver))
             if gain + back <= 0 { continue }
-            if left <= 0, best != nil { break }
-            left -= 1
             // A replica that has to be copied anyway is worth as much as the gain for the topic.
             let worth = isNew[slot] ? back + gain : back
-            if worth <= best?.gain ?? .min { continue }
-            guard let offer = offers.first(where: { isExchangeable($0, slot) }) else { continue }
-            best = (worth, offer, slot, position)
+            guard worth > best?.gain ?? .min, canMove(slot, to: giver) else { continue }
+            let offer =
+                haveCapacity(first, slot) ? first : offers.next(on: giver) { isOffered($0) && haveCapacity($0, slot) }
+            if let offer { best = (worth, offer, slot, position) }
         }
         guard let best else { return nil }
         shelves.start[Int(taker)] = best.position
         return (best.offer, best.answer)
     }
 
-    /// The replicas on each node. Unlike `lists`, their order does not depend on earlier plans.
+    /// The replicas on each node. Unlike `lists`, their order does not depend on earlier plans. They are shuffled, so
+    /// that a search need not pass a whole topic to reach the next one.
     private struct Shelves {
-        private(set) var slots: [[Int32]]
-        /// Where the last exchange was found on each node. The next one is mostly near.
+        private(set) var entries: [[(slot: Int32, topic: Int32)]]
+        /// Where the last exchange was found on each node. The next search begins there.
         var start: [Int]
         private var position: [Int32]
+        private var owner: [Int32]
 
         init(_ draft: borrowing Draft) {
-            slots = draft.held.map { count in
-                var shelf: [Int32] = []
-                shelf.reserveCapacity(Int(count))
-                return shelf
-            }
+            entries = Array(repeating: [], count: draft.held.count)
             start = [Int](repeating: 0, count: draft.held.count)
             position = [Int32](repeating: 0, count: draft.slots.count)
-            for slot in draft.slots.indices where draft.slots[slot] >= 0 {
-                let node = Int(draft.slots[slot])
-                position[slot] = Int32(truncatingIfNeeded: slots[node].count)
-                slots[node].append(Int32(truncatingIfNeeded: slot))
-            }
             owner = draft.slots
+            for slot in draft.slots.indices where draft.slots[slot] >= 0 {
+                let (node, partition) = (Int(draft.slots[slot]), Int(draft.slotPartition[slot]))
+                let last = entries[node].count
+                entries[node].append((Int32(slot), draft.catalog.topic[partition]))
+                entries[node].swapAt(last, Int(mix(partition, node) % UInt64(last + 1)))
+            }
+            for shelf in entries {
+                for (place, entry) in shelf.enumerated() { position[Int(entry.slot)] = Int32(place) }
+            }
         }
-
-        private var owner: [Int32]
 
         /// Exchanges two replicas.
         mutating func exchange(_ a: Int, _ b: Int) {
-            slots[Int(owner[a])][Int(position[a])] = Int32(truncatingIfNeeded: b)
-            slots[Int(owner[b])][Int(position[b])] = Int32(truncatingIfNeeded: a)
+            let entry = entries[Int(owner[a])][Int(position[a])]
+            entries[Int(owner[a])][Int(position[a])] = entries[Int(owner[b])][Int(position[b])]
+            entries[Int(owner[b])][Int(position[b])] = entry
             owner.swapAt(a, b)
             position.swapAt(a, b)
         }
     }
 
-    /// Whether the replicas in two slots can change places.
-    private func isExchangeable(_ a: Int, _ b: Int) -> Bool {
-        let (p, q) = (Int(slotPartition[a]), Int(slotPartition[b]))
-        guard p != q, !holds(p, slots[b]), !holds(q, slots[a]), permits(p, Int(slots[b])), permits(q, Int(slots[a])),
-            hasRoom(p, in: Int(topology.home[Int(slots[b])]), leaving: slots[a]),
-            hasRoom(q, in: Int(topology.home[Int(slots[a])]), leaving: slots[b])
-        else { return false }
+    /// Whether a replica can move to a node, whatever its size.
+    @inline(__always)
+    private func canMove(_ slot: Int, to node: Int32) -> Bool {
+        let partition = Int(slotPartition[slot])
+        return hasRoom(partition, in: Int(topology.home[Int(node)]), leaving: slots[slot]) && !holds(partition, node)
+            && permits(partition, Int(node)) && !isFixed(partition, Int(slots[slot]))
+    }
+
+    /// Whether the nodes of two slots have the capacity to exchange their replicas.
+    private func haveCapacity(_ a: Int, _ b: Int) -> Bool {
         guard topology.hasCapacities else { return true }
+        let (p, q) = (Int(slotPartition[a]), Int(slotPartition[b]))
         let (x, y) = (Int(slots[a]), Int(slots[b]))
         return used[x] - catalog.bytes[p] + catalog.bytes[q] <= topology.capacity[x]
             && used[y] - catalog.bytes[q] + catalog.bytes[p] <= topology.capacity[y]
