@@ -254,7 +254,8 @@ extension Draft {
     /// How many nodes of a domain are compared.
     private static let enough = 16
 
-    private mutating func bestNode(in group: Int, for partition: Int, below bound: Bound) -> Int32 {
+    /// The same within one domain, whether or not it has room.
+    mutating func bestNode(in group: Int, for partition: Int, below bound: Bound) -> Int32 {
         let start = Int(topology.memberStart[group])
         let listed = Int(shortCount[group])
         if bound == .none { return best(of: start..<start + listed, for: partition, below: bound) }

@@ -184,6 +184,7 @@ struct Draft {
 
     private mutating func solveOnce(_ policy: Policy) -> Bool {
         keep(begin())
+        placeInOwnDomains()
         var placed = place()
         guard purposes.balances else {
             lead()

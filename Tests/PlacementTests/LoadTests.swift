@@ -33,7 +33,7 @@ struct LoadTests {
         #expect(Portions(cluster).largest > 1060)
         let plan = try cluster.plan()
         let after = Portions(cluster.applying(plan))
-        #expect(after.largest <= 1052 && after.bytes.min() ?? 0 >= 900, "\(after)")
+        #expect(after.largest <= 1052 && after.bytes.min() ?? 0 >= 950, "\(after)")
         #expect((after.replicas + after.leaders).allSatisfy { $0 <= 1100 }, "\(after)")
         #expect(plan.after.spreadExcess == 0 && plan.moves.allSatisfy { $0.cause == .balance })
         #expect(try cluster.applying(plan).plan().isEmpty)
@@ -44,7 +44,7 @@ struct LoadTests {
         cluster = cluster.applying(try cluster.plan())
         cluster.nodes.append(Node(id: "new", domain: ["new"]))
         let plan = try cluster.plan()
-        #expect(Portions(cluster.applying(plan)).bytes[12] >= 900)
+        #expect(Portions(cluster.applying(plan)).bytes[12] >= 950)
         #expect(plan.bytesMoved * 13 <= cluster.partitions.reduce(0) { $0 + $1.bytes * 3 } * 11 / 10)
         cluster.policy.refinements = []
         #expect(try cluster.plan().bytesMoved < plan.bytesMoved)
@@ -177,7 +177,7 @@ struct LoadTests {
         #expect(try cluster.applying(plan).plan().isEmpty)
     }
 
-    @Test func onlySmallReplicasMoveForTheirTopic() throws {
+    @Test func smallAndLargeTopicsAreSpreadWithinTheTolerance() throws {
         var cluster = single([[], [], [], []])
         // Each node has all of one small topic, and all of one large one.
         for (node, bytes) in (0..<4).flatMap({ [($0, UInt64(1)), ($0, 1000)] }) {
@@ -188,12 +188,23 @@ struct LoadTests {
             }
         }
         let plan = try cluster.plan()
-        #expect(plan.moves.allSatisfy { $0.bytes == 1 && $0.reasons[0].rule == "topic-gathered" })
-        for node in 0..<4 {
-            #expect(plan.assignment.count { $0.id.topic == "t\(node)-1" && $0.replicas == ["n\(node)"] } == 5)
-        }
+        #expect(plan.moves.contains { $0.reasons[0].rule == "topic-gathered" })
+        let counts = Dictionary(grouping: plan.assignment) { [$0.id.topic] + $0.replicas }.values.map(\.count)
+        #expect(counts.count == 32 && counts.allSatisfy { $0 <= 5 }, "\(counts)")
+        #expect(Portions(cluster.applying(plan)).bytes.allSatisfy { (950...1050).contains($0) })
         cluster.policy.refinements = .lifting
         #expect(try cluster.plan().isEmpty)
+    }
+
+    @Test func theFinerTargetsCanWaitForAnUnevenLoad() throws {
+        func moves(_ counts: [Int], waits: Bool) throws -> Int {
+            var cluster = single(counts.map { Array(repeating: 10, count: $0) })
+            if waits { cluster.policy.refinements.insert(.onlyIfUneven) }
+            return try cluster.plan().moves.count
+        }
+        #expect(try moves([52, 52, 46], waits: false) == 2)
+        #expect(try moves([52, 52, 46], waits: true) == 0)
+        #expect(try moves([53, 52, 45], waits: true) == 3)
     }
 
     @Test(arguments: UInt64(0)..<4) func theBalanceIsTheLargestPortion(seed: UInt64) throws {

@@ -8,20 +8,29 @@ extension Draft {
         let loads = PartitionLoads(catalog, nodes: topology.count)
         loadReasons = LoadReasons(self, loads, tolerance: tolerance)
         keep(reductions)
+        let keepingDomains = placeInOwnDomains()
         place()
         if purposes.balances { relieve() }
         completeLists()
 
         var replicas = LoadSearch(self, loads, .replica, tolerance: tolerance, refinements: policy.refinements)
-        replicas.placeAgain(&self)
+        replicas.placeAgain(&self, preferring: keepingDomains)
         if !policy.takers.isEmpty { replicas.isTaker = topology.nodes.map { policy.takers.contains($0.id) } }
-        if purposes.balances { reserving(policy.balanceReserve) { replicas.balance(&$0) } }
+        var isDue = !policy.refinements.contains(.onlyIfUneven)
+        if purposes.balances {
+            reserving(policy.balanceReserve) { draft in
+                isDue = isDue || LoadSearch.findsCoarseStep(in: draft, loads, .replica, tolerance: tolerance)
+                if isDue { replicas.balance(&draft) }
+            }
+        }
         followReplicas()
 
         replaceLeaders()
         var leaders = LoadSearch(self, loads, .leader, tolerance: tolerance, refinements: policy.refinements)
         leaders.placeAgain(&self)
-        if purposes.leads { leaders.balance(&self) }
+        if purposes.leads, isDue || LoadSearch.findsCoarseStep(in: self, loads, .leader, tolerance: tolerance) {
+            leaders.balance(&self)
+        }
     }
 
     /// Removes the leaders whose replica has moved, and restores those whose replica has come back.

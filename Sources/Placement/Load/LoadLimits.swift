@@ -4,8 +4,10 @@
 /// from a node far above its limit to one just above. A shortfall strains in the same way, but less, so that it is not
 /// filled at the cost of an excess.
 struct LoadLimits {
-    /// How far a count may be above its share, and a node below its share, in thousandths.
+    /// How far a count may be from its share, in thousandths.
     static let band: Int64 = 100
+    /// How far bytes or traffic may be below their share after a plan, unless the tolerance is larger.
+    private static let narrowBand: Int64 = 50
     /// The bits after the point of a load divided by its share.
     private static let fractionBits: Int64 = 16
 
@@ -25,7 +27,11 @@ struct LoadLimits {
     ///   - tolerance: how far bytes and traffic may be above their shares, in thousandths. If a single partition has
     ///     more, that is the limit: no move could lower the peak further.
     ///   - lifted: the part with a lower limit.
-    init(of node: Int, in nodes: NodeLoads, _ loads: PartitionLoads, tolerance: UInt32, lifting lifted: Load.Part?) {
+    ///   - isCoarse: whether that part may be as far below its share as a count.
+    init(
+        of node: Int, in nodes: NodeLoads, _ loads: PartitionLoads, tolerance: UInt32, lifting lifted: Load.Part?,
+        isCoarse: Bool = false
+    ) {
         let (share, mean) = (nodes.shares[node], max(1, loads.mean))
         var (upper, lower, inverse) = (Load(), Load(), Load())
         for part in [Load.Part.bytes, .traffic] where nodes.largestShare[part] > 0 {
@@ -37,8 +43,9 @@ struct LoadLimits {
         let count = share.count + mean / 256
         upper.count = max(count * (1000 + Self.band) / 1000, count + mean * 63 / 64) / mean * mean
         if let lifted {
+            let band = isCoarse || lifted == .count ? Self.band : Self.narrowBand
             // The last bit of a shortfall is not worth a move, so the limit is slightly higher than the aim.
-            lower[lifted] = share[lifted] * max(0, 1002 - max(Self.band, Int64(tolerance))) / 1000
+            lower[lifted] = share[lifted] * max(0, 1002 - max(band, Int64(tolerance))) / 1000
             lower.count = lower.count / mean * mean
         }
         for part in Load.Part.allCases { inverse[part] = 1 << 42 / max(1 << 11, share[part]) }
@@ -60,6 +67,12 @@ struct LoadLimits {
     /// The strain of the part below its limit.
     @inline(__always)
     func shortfall(_ load: Load) -> Int64 { strain(beyond: lower - load) &>> leniency }
+
+    /// Whether giving up a part of a load adds no shortfall.
+    func canSpare(_ part: Load, of load: Load) -> Bool { shortfall(load - part) <= shortfall(load) }
+
+    /// Whether a further load adds no excess.
+    func canAdd(_ added: Load, to load: Load) -> Bool { excess(load + added) <= excess(load) }
 
     /// How much a load lacks to reach the lower limit.
     func lack(_ load: Load) -> Int64 {

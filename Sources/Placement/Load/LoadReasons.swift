@@ -28,11 +28,12 @@ struct LoadReasons {
     /// Whether anything has left for the sake of its topic.
     var hasGathered: Bool { !gathered.isEmpty }
 
-    /// Why a replica or a leadership leaves a node, if it does so for the sake of its topic.
+    /// Why a replica or a leadership leaves a node, if it does so only for the sake of its topic.
     func gathering(_ role: Load.Role, of partition: Int, on node: Int32, named id: String) -> Reason? {
-        gathered[Item(role: role, partition: partition, node: node)].map { count in
+        gathered[Item(role: role, partition: partition, node: node)].flatMap { count in
+            guard partsAboveLimit(role, on: Int(node)).isEmpty else { return nil }
             let has = role == .replica ? "holds \(count) replicas" : "leads \(count) partitions"
-            return Reason(rule: "topic-gathered", text: "\(id) \(has) of the topic, far more than its share")
+            return Reason(rule: "topic-gathered", text: "\(id) \(has) of the topic, which is spread unevenly")
         }
     }
 
@@ -40,8 +41,7 @@ struct LoadReasons {
     func giving(_ role: Load.Role, on node: Int, named id: String) -> Reason {
         let nodes = role == .replica ? replicas : leaders
         let (prefix, verb) = role == .replica ? ("", "has") : ("leader-", "leads")
-        let limits = LoadLimits(of: node, in: nodes, loads, tolerance: tolerance, lifting: nil)
-        let above = Load.Part.allCases.filter { nodes.amounts[node][$0] > limits.upper[$0] }
+        let above = partsAboveLimit(role, on: node)
         guard above.isEmpty else {
             return Reason(rule: prefix + "over-load", text: "\(id) \(verb) \(figures(above, on: node, nodes))")
         }
@@ -69,6 +69,12 @@ struct LoadReasons {
                 text: "\(partitions[largest].id) alone has \(Self.percent(ratio)) of a node's share of the \(name), "
                     + "so no plan can balance it")
         }
+    }
+
+    private func partsAboveLimit(_ role: Load.Role, on node: Int) -> [Load.Part] {
+        let nodes = role == .replica ? replicas : leaders
+        let limits = LoadLimits(of: node, in: nodes, loads, tolerance: tolerance, lifting: nil)
+        return Load.Part.allCases.filter { nodes.amounts[node][$0] > limits.upper[$0] }
     }
 
     /// The parts that any partition has.

@@ -12,7 +12,8 @@ extension LoadSearch {
     ///   - mayStay: whether the item's own node is a choice. Its amounts must be without the item then.
     ///   - barred: nodes that are no choice.
     func bestStep(for item: Int, in draft: borrowing Draft, mayStay: Bool = false, barred: [Int32] = []) -> Step? {
-        role == .replica
+        guard !isNeededForTopic(item, in: draft) else { return nil }
+        return role == .replica
             ? bestNode(for: item, in: draft, mayStay: mayStay, barred: barred)
             : bestLeader(of: item, in: draft, mayStay: mayStay, barred: barred)
     }
@@ -24,25 +25,30 @@ extension LoadSearch {
             role == .replica
             ? mayCopy(partition, to: target, in: draft) && draft.fits(partition, on: target, leaving: draft.slots[item])
             : draft.holds(partition, target) && draft.mayLead(partition, Int(target))
-        guard isPossible else { return nil }
-        return Step(
-            target: target, harm: harm(to: target, with: loads[partition, role]),
-            gathers: gathers(partition, on: target, adding: 1, in: draft))
+        guard isPossible, !isNeededForTopic(item, in: draft) else { return nil }
+        let gathers = gathers(partition, on: target, adding: 1, in: draft)
+        if gathers, respectsTopics { return nil }
+        return Step(target: target, harm: harm(to: target, with: loads[partition, role]), gathers: gathers)
     }
 
-    /// A replica may always go back to where it was, because that is no copy.
+    /// Going back to where a replica was is no copy.
     @inline(__always)
     private func mayCopy(_ partition: Int, to node: Int32, in draft: borrowing Draft) -> Bool {
-        isTaker.isEmpty || isTaker[Int(node)] || draft.hadReplica(of: partition, on: node)
+        isTaker.isEmpty || isTaker[Int(node)] || mayReturn && draft.hadReplica(of: partition, on: node)
     }
 
     private func bestNode(for slot: Int, in draft: borrowing Draft, mayStay: Bool, barred: [Int32]) -> Step? {
         let (partition, source) = (Int(draft.slotPartition[slot]), draft.slots[slot])
         let load = loads[partition, .replica]
-        var (best, target): ((harm: Int64, gathers: Int, fullness: Int64), Int32) = ((.max, 0, 0), Draft.none)
+        var (best, target) = ((harm: Int64.max, strays: 0, gathers: 0, fullness: Int64(0)), Draft.none)
+        let home = draft.topology.home[Int(source)]
+        let staysHome = !keepingDomains.isEmpty && keepingDomains[Int(home)] && draft.isDrained(partition, from: home)
+        // Only an excess is a reason to leave. An emptier node of another domain gets that domain's replicas.
+        func cost(on node: Int32) -> Int64 { harm(to: node, with: load) + (staysHome ? lift(of: node, with: load) : 0) }
         if mayStay {
             let gathers = gathers(partition, on: source, in: draft)
-            (best, target) = ((harm(to: source, with: load), gathers ? 1 : 0, fullness(of: source, with: load)), source)
+            best = (cost(on: source), 0, gathers ? 1 : 0, fullness(of: source, with: load))
+            target = source
         }
         // Which of the first 64 domains were examined, and which of them are full.
         var (examined, full): (UInt64, UInt64) = (0, 0)
@@ -50,10 +56,10 @@ extension LoadSearch {
         while position < ranking.count {
             let node = Int32(truncatingIfNeeded: ranking[position])
             position += 1
-            let home = Int(draft.topology.home[Int(node)])
-            let bit: UInt64 = 1 << home
+            let domain = Int(draft.topology.home[Int(node)])
+            let bit: UInt64 = 1 << domain
             if full & bit != 0 { continue }
-            if examined & bit == 0, !draft.hasRoom(partition, in: home, leaving: source) {
+            if examined & bit == 0, !draft.hasRoom(partition, in: domain, leaving: source) {
                 full |= bit
                 continue
             }
@@ -61,16 +67,20 @@ extension LoadSearch {
             guard !draft.holds(partition, node), draft.isOpen(partition, Int(node)), !barred.contains(node),
                 mayCopy(partition, to: node, in: draft)
             else { continue }
-            let harm = harm(to: node, with: load)
+            let harm = cost(on: node)
             if harm <= best.harm {
+                let strays = staysHome && domain != home ? 1 : 0
+                var found = (harm: harm, strays: strays, gathers: 0, fullness: fullness(of: node, with: load))
                 // The counts of topics are seldom in the caches, so they are read last.
-                var found = (harm: harm, gathers: 0, fullness: fullness(of: node, with: load))
-                if found < best, gathers(partition, on: node, adding: 1, in: draft) { found.gathers = 1 }
+                if found < best, gathers(partition, on: node, adding: 1, in: draft) {
+                    if respectsTopics { continue }
+                    found.gathers = 1
+                }
                 if found < best { (best, target) = (found, node) }
             }
             compared += 1
             guard compared >= Self.enough else { continue }
-            if best.harm <= 0 { break }
+            if best.harm <= 0, best.strays == 0 { break }
             // A fuller node may have room for just this kind of load.
             position += ranking.count / Self.samples
         }
@@ -88,6 +98,7 @@ extension LoadSearch {
                 !barred.contains(node)
             else { continue }
             let gathers = gathers(partition, on: node, adding: node == draft.leader[partition] ? 0 : 1, in: draft)
+            if gathers, respectsTopics { continue }
             // A hash decides between equal nodes, because the order of the slots differs in the next plan.
             let found = (
                 harm(to: node, with: load), gathers ? 1 : 0, fullness(of: node, with: load), mix(partition, Int(node))
@@ -103,7 +114,11 @@ extension LoadSearch {
     }
 
     /// Chooses the nodes again for all items that the plan has placed by counts, the largest item first.
-    mutating func placeAgain(_ draft: inout Draft) {
+    ///
+    /// - Parameter domains: the result of `Draft.placeInOwnDomains`.
+    mutating func placeAgain(_ draft: inout Draft, preferring domains: [Bool] = []) {
+        keepingDomains = domains
+        defer { keepingDomains = [] }
         let items = movedItems(in: draft)
         for item in items { add(Load() - load(of: item, in: draft), to: node(of: item, in: draft)) }
         for item in items {
@@ -124,6 +139,7 @@ extension LoadSearch {
             let relief = relief(of: source, without: load)
             let home = former.first { node in
                 node >= 0 && draft.topology.receives[Int(node)]
+                    && !skewsTopic(partition, from: source, to: node, in: draft)
                     && step(of: item, to: node, in: draft).map { $0.harm <= relief } == true
             }
             if let home { move(item, to: home, in: &draft) }

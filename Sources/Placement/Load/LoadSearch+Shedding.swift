@@ -25,11 +25,7 @@ extension LoadSearch {
     }
 
     /// Lets each node above a limit give up items, and again if others have burdened it since.
-    ///
-    /// - Returns: Whether anything has moved.
-    @discardableResult
-    mutating func relieve(_ draft: inout Draft) -> Bool {
-        let before = strain
+    mutating func relieve(_ draft: inout Draft) {
         var left = [Int64](repeating: 0, count: strains.count)
         while case let waiting = overloaded(in: draft).filter({ strains[Int($0)] > left[Int($0)] }), !waiting.isEmpty {
             for source in waiting {
@@ -37,7 +33,6 @@ extension LoadSearch {
                 left[Int(source)] = strains[Int(source)]
             }
         }
-        return strain < before
     }
 
     /// Lets a node give up items until it is within its limits.
@@ -50,16 +45,14 @@ extension LoadSearch {
 
     /// Fills the nodes below their lower limit.
     mutating func lift(_ draft: inout Draft) {
+        for target in underloaded(in: draft) { lift(target, in: &draft) }
+    }
+
+    /// Fills one node.
+    mutating func lift(_ target: Int32, in draft: inout Draft) {
         guard let lifted else { return }
-        for target in underloaded(in: draft) {
-            if role == .replica {
-                fill(target, with: lifted, in: &draft)
-            } else {
-                takeSteps(among: leaderships(for: target, in: draft), to: target, in: &draft) {
-                    $0.shortfall(of: target) > 0
-                }
-            }
-        }
+        guard role == .leader else { return fill(target, with: lifted, in: &draft) }
+        takeSteps(among: leaderships(for: target, in: draft), to: target, in: &draft) { $0.shortfall(of: target) > 0 }
     }
 
     /// Moves replicas to a node from the nodes that have most. At first these keep their share.

@@ -110,6 +110,24 @@ extension LoadSearch {
         return pays
     }
 
+    /// Takes a step, relieves its target and fills its source. Undoes everything if the strain has risen.
+    mutating func attemptWithoutStrain(_ item: Int, to target: Int32, in draft: inout Draft) -> Bool {
+        let source = node(of: item, in: draft)
+        let (before, excessBefore, shortfallBefore) = (strain, excess(of: target), shortfall(of: source))
+        trail = []
+        move(item, to: target, in: &draft)
+        if excess(of: target) > excessBefore {
+            takeSteps(among: offers(on: target, to: nil, keeping: item), to: nil, in: &draft) {
+                $0.strain > before && $0.excess(of: target) > 0
+            }
+        }
+        if strain > before, shortfall(of: source) > shortfallBefore { lift(source, in: &draft) }
+        let steps = trail.take() ?? []
+        guard strain > before else { return true }
+        for (item, source) in steps.reversed() { move(item, to: source, in: &draft) }
+        return false
+    }
+
     /// Whether the steps of an attempt have lowered the strain enough for their price.
     private func trailPays(since before: Int64, in draft: borrowing Draft) -> Bool {
         var price: Int64 = 0

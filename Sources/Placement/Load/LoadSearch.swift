@@ -4,6 +4,9 @@
 /// A copy costs its bytes plus one mean replica, so that many tiny copies are not cheaper than a large one. All changes
 /// of leader cost the same. The search moves *items*: the slots of replicas, or the partitions of leaders.
 ///
+/// The load comes before the spread of topics. A step for a topic adds no strain, and a step for the load breaks a
+/// topic's limits only if no other one helps.
+///
 /// It ends after a round without a step. That round depends only on which node holds or leads what, so the next plan
 /// makes the same round, and is empty.
 struct LoadSearch {
@@ -21,12 +24,9 @@ struct LoadSearch {
     let limits: [LoadLimits]
     /// The part of which no node should have too little.
     let lifted: Load.Part?
-    let spreadsTopics: Bool
+    let topicLimits: TopicLimits
     /// Whether every domain holds as many replicas of each partition as it may, so that none can go to another domain.
     let staysInDomain: Bool
-    /// The sum of the nodes' shares of the count, and the number of items of each topic.
-    let allCounts: Int64
-    let topicSizes: [Int64]
     /// Like `Draft.heldByTopic`, for the leaders; empty in a search for replicas.
     private(set) var ledByTopic: [Int32] = []
 
@@ -41,16 +41,24 @@ struct LoadSearch {
     private(set) var ranking: [Int64] = []
     /// Whether each node may get further replicas; empty if all may.
     var isTaker: [Bool] = []
+    /// Whether a replica may go back to a node that is no taker. The next plan cannot do that, so the last rounds don't.
+    private(set) var mayReturn = true
     /// Whether an item that the plan has moved costs less to move again.
     var prefersMoved = true
+    /// Whether steps have to keep within `topicLimits`.
+    private(set) var respectsTopics = false
+    /// During `placeAgain`, whether each domain should keep the replicas of its drained nodes; empty if none should.
+    var keepingDomains: [Bool] = []
     /// The partitions of the nodes that were offered leaderships. Each round reads them, and linked lists are slow.
     var heldPartitions: [[Int32]]
     /// The steps of an attempt that may be undone.
     var trail: [(item: Int, source: Int32)]?
 
     /// Prepares a search from the present state of a draft. O(replicas).
-    init(_ draft: Draft, _ loads: PartitionLoads, _ role: Load.Role, tolerance: UInt32, refinements: Policy.Refinements)
-    {
+    init(
+        _ draft: Draft, _ loads: PartitionLoads, _ role: Load.Role, tolerance: UInt32, refinements: Policy.Refinements,
+        isCoarse: Bool = false
+    ) {
         let nodes = NodeLoads(draft, loads, role)
         let parts: [Load.Part] = role == .replica ? Load.Part.allCases : [.count]
         let lifted = refinements.contains(.lifting) ? parts.first { loads.largest[$0] > 0 } : nil
@@ -58,27 +66,17 @@ struct LoadSearch {
         self.loads = loads
         self.lifted = lifted
         limits = nodes.amounts.indices.map {
-            LoadLimits(of: $0, in: nodes, loads, tolerance: tolerance, lifting: lifted)
+            LoadLimits(of: $0, in: nodes, loads, tolerance: tolerance, lifting: lifted, isCoarse: isCoarse)
         }
-        spreadsTopics = refinements.contains(.spreadingTopics) && !draft.heldByTopic.isEmpty
-        var isHome = [Bool](repeating: false, count: draft.topology.domains)
-        for node in nodes.amounts.indices where draft.topology.keeps[node] {
-            isHome[Int(draft.topology.home[node])] = true
+        let spreadsTopics = refinements.contains(.spreadingTopics) && !draft.heldByTopic.isEmpty
+        topicLimits = spreadsTopics ? TopicLimits(draft, loads, role) : TopicLimits()
+        staysInDomain = draft.catalog.classes.indices.allSatisfy(draft.fillsAllDomains)
+        if role == .leader, !topicLimits.topics.isEmpty {
+            ledByTopic = [Int32](repeating: 0, count: draft.heldByTopic.count)
+            for (topic, leader) in zip(draft.catalog.topic, draft.leader) where leader >= 0 {
+                ledByTopic[Int(topic) * draft.topology.count + Int(leader)] += 1
+            }
         }
-        staysInDomain = draft.catalog.classes.indices.allSatisfy { kind in
-            isHome.indices.reduce(0) { $0 + (isHome[$1] ? draft.limits.limit(kind, $1) : 0) }
-                <= draft.catalog.classes[kind].factor
-        }
-        allCounts = max(1, nodes.shares.reduce(0) { $0 + $1.count })
-        var topicSizes = [Int64](repeating: 0, count: draft.catalog.topics)
-        if role == .leader, spreadsTopics { ledByTopic = [Int32](repeating: 0, count: draft.heldByTopic.count) }
-        for partition in 0..<(spreadsTopics ? draft.catalog.count : 0) {
-            let (topic, leader) = (Int(draft.catalog.topic[partition]), Int(draft.leader[partition]))
-            topicSizes[topic] +=
-                role == .leader ? 1 : Int64(draft.catalog.classes[Int(draft.catalog.class[partition])].factor)
-            if role == .leader, leader >= 0 { ledByTopic[topic * draft.topology.count + leader] += 1 }
-        }
-        self.topicSizes = topicSizes
         heldPartitions = Array(repeating: [], count: nodes.amounts.count)
         amounts = nodes.amounts
         strains = [Int64](repeating: 0, count: amounts.count)
@@ -89,32 +87,57 @@ struct LoadSearch {
         if role == .replica { ranking = draft.topology.members.map { rank(Int($0)) }.sorted() }
     }
 
+    /// Whether a step lowers a peak, or fills a node that lacks more than a tenth of its share.
+    static func findsCoarseStep(in draft: Draft, _ loads: PartitionLoads, _ role: Load.Role, tolerance: UInt32) -> Bool
+    {
+        var search = LoadSearch(draft, loads, role, tolerance: tolerance, refinements: .lifting, isCoarse: true)
+        guard search.strain > 0 else { return false }
+        var draft = draft
+        search.listItems(in: draft)
+        return search.makeRound(&draft)
+    }
+
     /// Takes steps until none is worth its price.
     mutating func balance(_ draft: inout Draft) {
-        let count = role == .replica ? draft.slots.count : draft.catalog.count
-        items = NodeItems(counts: role == .replica ? draft.held : draft.led, items: count)
-        for item in 0..<count { list(item, in: draft) }
-        // With a node away the search would take other paths, and a rolling restart would cause copies.
-        guard role == .leader || !draft.topology.isLeaving.contains(true) else {
+        listItems(in: draft)
+        respectsTopics = !topicLimits.topics.isEmpty
+        guard !onlyRelieves(draft) else {
             prefersMoved = false
-            while relieve(&draft) {}
+            while improve(&draft) {}
             return
         }
         let before = strain
+        // First, while a new node still has room for its share of every topic.
+        spreadTopics(&draft)
         while improve(&draft) {}
         if strain < before { returnNeedless(&draft) }
-        prefersMoved = false
-        while spreadTopics(&draft) || !draft.journal.touched.isEmpty && improve(&draft) {}
+        (prefersMoved, mayReturn) = (false, false)
+        while !draft.journal.touched.isEmpty, spreadTopics(&draft) || improve(&draft) {}
     }
 
-    /// Makes one round.
+    /// With a node away the search would take other paths, and a rolling restart would cause copies.
+    private func onlyRelieves(_ draft: borrowing Draft) -> Bool {
+        role == .replica && draft.topology.isLeaving.contains(true)
+    }
+
+    /// Makes a round within the limits of the topics, and one without them if that finds no step.
     ///
     /// - Returns: Whether anything has moved.
     private mutating func improve(_ draft: inout Draft) -> Bool {
+        if makeRound(&draft) { return true }
+        guard respectsTopics else { return false }
+        respectsTopics = false
+        defer { respectsTopics = true }
+        return makeRound(&draft)
+    }
+
+    private mutating func makeRound(_ draft: inout Draft) -> Bool {
         let before = strain
         relieve(&draft)
-        lift(&draft)
-        if strain == before { unblock(&draft) }
+        if !onlyRelieves(draft) {
+            lift(&draft)
+            if strain == before { unblock(&draft) }
+        }
         return strain < before
     }
 
@@ -155,6 +178,12 @@ struct LoadSearch {
     @inline(__always)
     func load(of entry: NodeItems.Entry) -> Load {
         Load(bytes: Int64(entry.bytes), traffic: Int64(entry.traffic), count: loads.mean)
+    }
+
+    private mutating func listItems(in draft: borrowing Draft) {
+        let count = role == .replica ? draft.slots.count : draft.catalog.count
+        items = NodeItems(counts: role == .replica ? draft.held : draft.led, items: count)
+        for item in 0..<count { list(item, in: draft) }
     }
 
     /// Adds an item to those of its node, if it may move for balance.

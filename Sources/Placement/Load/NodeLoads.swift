@@ -14,10 +14,7 @@ struct NodeLoads {
     init(_ draft: Draft, _ loads: PartitionLoads, _ role: Load.Role) {
         let topology = draft.topology
         let (amounts, most) = role == .replica ? Self.replicas(draft, loads) : Self.leaders(draft, loads)
-        // A node in maintenance comes back. Because its share stays, so do the shares of the others.
-        let weights = topology.nodes.indices.map { node in
-            topology.receives[node] || role == .replica && topology.isLeaving[node] ? topology.weight[node] : 0
-        }
+        let weights = Self.weights(in: topology, role)
         var shares = [Load](repeating: Load(), count: topology.count)
         var largestShare = Load()
         for part in Load.Part.allCases {
@@ -51,6 +48,14 @@ struct NodeLoads {
         self.amounts = amounts
         self.shares = shares
         self.largestShare = largestShare
+    }
+
+    /// The weight of each node that has a share. A node in maintenance comes back. Because its share of the replicas
+    /// stays, so do the shares of the others.
+    static func weights(in topology: Topology, _ role: Load.Role) -> [Int64] {
+        topology.nodes.indices.map { node in
+            topology.receives[node] || role == .replica && topology.isLeaving[node] ? topology.weight[node] : 0
+        }
     }
 
     /// A node's amount divided by its share, in thousandths.

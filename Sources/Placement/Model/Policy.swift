@@ -22,10 +22,13 @@ public struct Policy: Hashable, Sendable {
 
         package init(rawValue: UInt8) { self.rawValue = rawValue }
 
-        /// Fills nodes that have less than nine tenths of their share of the bytes, or of the leaders.
+        /// Fills nodes that have less than 95 % of their share of the bytes, or 90 % of the leaders.
         package static let lifting: Refinements = Refinements(rawValue: 1)
-        /// Keeps the replicas of a topic from gathering on few nodes.
+        /// Gives each node about its share of the replicas and of the leaders of each topic.
         package static let spreadingTopics: Refinements = Refinements(rawValue: 2)
+        /// Balances only if a step lowers a peak, or fills a node that has less than 90 % of its share. The finer
+        /// targets then start no rebalance in a cluster whose peak no plan can lower.
+        package static let onlyIfUneven: Refinements = Refinements(rawValue: 4)
     }
 
     /// The rules for the nodes that may hold or lead partitions. Their order does not matter, because all of them
@@ -40,7 +43,7 @@ public struct Policy: Hashable, Sendable {
     public var loadTolerance: UInt32?
     /// Whether data may move only to spread each topic evenly over the nodes. The planner exchanges replicas one for
     /// one until nothing improves. Otherwise an even spread of topics only decides which replicas move if some have to.
-    /// Has no effect if `loadTolerance` is set: such a plan spreads topics only where this costs little.
+    /// Has no effect if `loadTolerance` is set: such a plan spreads topics as far as the load allows.
     public var balancesTopics: Bool
     /// The purposes of the plan. Everything else stays as it is: with `leader` alone no replica is copied, and with
     /// `recover` alone only missing replicas are replaced. A partition whose leader is gone gets another one in any

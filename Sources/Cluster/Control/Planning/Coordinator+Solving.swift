@@ -100,6 +100,7 @@ extension Coordinator {
     private static func solveByLoad(_ basis: PlanBasis, _ purposes: Set<Move.Class>) throws(PlacementError) -> Plan {
         var policy = policy(of: basis, purposes)
         (policy.loadTolerance, policy.takers) = (LoadTrigger.tolerance, basis.takers)
+        if basis.permissions.joiners.isEmpty { policy.refinements.insert(.onlyIfUneven) }
         let (nodes, partitions) = basis.weighed
         var plan = try Planner(policy: policy).plan(nodes: nodes, partitions: partitions)
         for index in plan.moves.indices {
