@@ -30,12 +30,12 @@ final class AdapterProcess: Sendable {
 
     var isOver: Bool { state.withLock { $0.status != nil || child.isOver } }
 
-    /// Whether the adapter has announced that it reads changes from the extra pipes.
+    /// Whether the adapter has announced that it reads changes from the extra pipes, and is not retired.
     var takesChanges: Bool {
         guard let pipes = child.extra else { return false }
         return state.withLock { state in
             if state.greeting.bytes != Self.greeting { state.greeting.drain(pipes.output) }
-            return state.greeting.bytes == Self.greeting
+            return !state.isRetired && state.greeting.bytes == Self.greeting
         }
     }
 

@@ -36,6 +36,8 @@ struct AdapterProgram: ~Copyable {
         self.role = role
     }
 
+    var isRunning: Bool { process?.isOver == false }
+
     /// The result of a request.
     private enum Ending {
         case answer([UInt8])

@@ -84,13 +84,14 @@ import Testing
         let (polls, changes) = makeLanes(timeouts: changeHangs ? (60, 2) : (2, 60))
         let (hanging, slow) = changeHangs ? (changes, polls) : (polls, changes)
         let first = try await polls.ask()
+        var after = first
         let responder = try await holding(slow) {
             let before = try await hanging.ask()
             await #expect(throws: BrokerCommandFailure.timedOut) { try await hanging.ask("hang") }
-            let after = try await hanging.ask()
+            after = try await hanging.ask()
             #expect(before == first && after != first)
         }
-        #expect(responder == first && !isRunning(first))
+        #expect(responder == first && !isRunning(first) && isRunning(after))
         let next = try await polls.ask()
         #expect(try await changes.ask() == next)
     }
