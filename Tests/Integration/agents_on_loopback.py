@@ -1,4 +1,5 @@
 """Agents on loopback that keep replicas in directories, for the checks that ask them over HTTP."""
+import secrets
 import socket
 import subprocess
 import sys
@@ -50,12 +51,17 @@ class Agents:
 
     def __init__(
             self, program: Path, folder: Path, voters: str = "n1, n2, n9", names: Sequence[str] = NAMES,
-            topics: Sequence[tuple[str, int]] = (("orders", 8),)) -> None:
+            topics: Sequence[tuple[str, int]] = (("orders", 8),), has_tokens: bool = False) -> None:
         # A voter that nobody knows is worth a warning, and the other two are a majority.
         self.voters: str = voters
         self.topics = topics
         self.ports = dict(zip(names, free_ports(socket.SOCK_DGRAM, len(names))))
         self.web = dict(zip(names, free_ports(socket.SOCK_STREAM, len(names))))
+        self.tokens = ", token_file: api.token, read_token_file: api-read.token" if has_tokens else ""
+        if has_tokens:
+            for file in (folder / "api.token", folder / "api-read.token"):
+                file.touch(mode=0o600)
+                file.write_text(secrets.token_hex())
         environment = plain_environment()
         subprocess.run(
             [program, "keys", "generate", folder / "keyring.json"], check=True, env=environment, stdout=subprocess.DEVNULL,
@@ -69,7 +75,7 @@ class Agents:
 cluster: {{name: check, voters: [{self.voters}], expected_members: {len(self.ports)}}}
 node: {{name: {name}, bind: "127.0.0.1:{self.ports[name]}", seeds: [{seeds}], state_directory: {name}.state}}
 security: {{keyring: keyring.json}}
-api: {{socket: {name}.sock, listen: "127.0.0.1:{self.web[name]}"}}
+api: {{socket: {name}.sock, listen: "127.0.0.1:{self.web[name]}"{self.tokens}}}
 topics: [{topics}]
 membership: {{probe_interval: 400ms, probe_timeout: 150ms}}
 placement: {{stabilize: 1s}}

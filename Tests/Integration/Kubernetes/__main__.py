@@ -14,6 +14,8 @@ import sys
 import time
 from pathlib import Path
 
+import yaml
+
 ROOT: Path = Path(__file__).resolve().parents[3]
 sys.path[1:1] = [str(ROOT / "Sources/Adapters/demo"), str(ROOT / "Tests/Integration")]
 
@@ -47,15 +49,14 @@ exec(source)
 
 
 def write_manifests(folder: Path) -> None:
-    """The demonstration with its Pods on different hosts, and with brokers that can lag."""
+    """The demonstration with its Pods on different hosts, as in `base`, and with brokers that can lag."""
     folder.mkdir()
-    spread: dict = {
-        "maxSkew": 1, "topologyKey": "kubernetes.io/hostname", "whenUnsatisfiable": "DoNotSchedule", "nodeTaintsPolicy": "Honor",
-        "labelSelector": {"matchLabels": {"app.kubernetes.io/name": "muster"}}}
+    base: dict = yaml.safe_load((ROOT / "config/kubernetes/base/statefulset.yaml").read_text())
+    spread: list = base["spec"]["template"]["spec"]["topologySpreadConstraints"]
     broker: dict = {"name": "broker", "command": ["python3", "-c", START, "/run/muster/api.sock", "/groups"], "env": [{"name": "LAGS", "value": ""}]}
     patch: dict = {
         "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "muster"},
-        "spec": {"template": {"spec": {"affinity": None, "topologySpreadConstraints": [spread], "containers": [broker]}}}}
+        "spec": {"template": {"spec": {"affinity": None, "topologySpreadConstraints": spread, "containers": [broker]}}}}
     demo: str = os.path.relpath(ROOT / "config/kubernetes/demo", folder)
     (folder / "kustomization.yaml").write_text(json.dumps({"resources": [demo], "patches": [{"patch": json.dumps(patch)}]}))
 

@@ -23,7 +23,7 @@ def scrape_job(cluster: Cluster) -> Json:
         {"targetLabel": "job", "replacement": f"default/{monitor['metadata']['name']}"}, *endpoint["relabelings"]]
     names = {"sourceLabels": "source_labels", "targetLabel": "target_label"}
     return {
-        "job_name": "podMonitor", "metrics_path": endpoint["path"], "scrape_interval": "2s",
+        "job_name": "podMonitor", "metrics_path": endpoint["path"], "scrape_interval": endpoint["interval"],
         "kubernetes_sd_configs": [{"role": "pod", "kubeconfig_file": str(cluster.folder / "admin.conf")}],
         "relabel_configs": [{names.get(key, key): value for key, value in step.items()} for step in steps]}
 
