@@ -47,7 +47,7 @@ WITH_NATS = $(if $(filter system,$(VERSION)),,nats=$$(python3 -B Tests/Integrati
 
 .PHONY: setup setup-lint setup-image setup-release build dist image demo test build-tests build-previous bench release-check \
 	release-table search check-agent-faults check-kubernetes check-rabbitmq check-nats check-pace check-rehearsal check-lint check-tools \
-	check-remedies torture soak mutants fuzz fuzz-corpus lint format docs clean
+	check-remedies publish torture soak mutants fuzz fuzz-corpus lint format docs clean
 
 # The long tests, and the checks that simulate much or time real brokers, need the core modules optimised.
 ifneq ($(filter-out 0 false,$(LONG)),)
@@ -91,6 +91,11 @@ dist: build
 # The agent's image, as an archive in .build/dist. Needs no registry.
 image: setup-image dist
 	@Sources/Packaging/image
+
+# Publishes what `make image` has written, with checksums, as the GitHub release of the commit's version tag. Needs GH_TOKEN.
+publish:
+	$(call install,gh)
+	@Sources/Packaging/publish
 
 demo: setup
 	$(TESTED) --product muster
