@@ -135,7 +135,7 @@ CHECKS = [
     # `ci` runs them unencrypted, with the seeds that they name.
     Check("sealed-scenarios", (SIMULATOR, SCENARIOS), uses=("package",), idle=f"{MUSTER} sim run Simulations --seed 1 --sealed"),
     Check("large-scenarios", (SIMULATOR, "Tests/Soak/*.yaml"), uses=("package",), idle=f"{MUSTER} sim run Tests/Soak --seed 1"),
-    installation("install-debian", "bookworm trixie"),
+    installation("install-debian", "bookworm trixie testing"),
     installation("install-ubuntu", "noble", UBUNTU),
     adapter("nats", "newest"),
     upgrade("nats"),
