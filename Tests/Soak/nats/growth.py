@@ -9,9 +9,9 @@ FEWEST_SAMPLES = 8
 # By how much each figure may rise: a share of its value, plus an amount. The allocator returns memory in steps, and a subscriber or a poll
 # may have a descriptor open during a sample.
 TOLERANCES = {
-    "agent memory, KiB": (0.05, 512), "agent descriptors": (0, 2), "agent threads": (0, 2),
+    "agent memory, KiB": (0, 256), "agent descriptors": (0, 2), "agent threads": (0, 2),
     "adapter memory, KiB": (0.05, 256), "adapter descriptors": (0, 2),
-    "other state, bytes": (0.05, 128), "gossip, bytes/s": (0.15, 0), "metric series": (0.02, 0), "operations, bytes": (0, 0),
+    "other state, bytes": (0.05, 128), "gossip, bytes/s": (0.1, 0), "metric series": (0.02, 0), "operations, bytes": (0, 0),
 }
 # Voters keep the last 4,096 ended operations, which a run of some hours does not reach. So their file grows with each replaced member.
 RISES_PER_CYCLE = {"operations, bytes": 200}

@@ -16,6 +16,10 @@ class GrowthTests(unittest.TestCase):
         for figure, start, step in (("agent memory, KiB", 7000, 60), ("adapter descriptors", 9, 0.2), ("other state, bytes", 2000, 20)):
             self.assertEqual(growing(figure, lambda cycle, start=start, step=step: start + step * cycle), [figure])
 
+    def test_a_slow_steady_rise_is_found(self) -> None:
+        self.assertEqual(growing("agent memory, KiB", lambda cycle: 7000 + 15 * cycle), ["agent memory, KiB"])
+        self.assertEqual(growing("gossip, bytes/s", lambda cycle: 8600 + 65 * cycle), ["gossip, bytes/s"])
+
     def test_operations_have_an_allowance_for_each_cycle(self) -> None:
         self.assertEqual(growing("operations, bytes", lambda cycle: 150 * cycle), [])
         self.assertEqual(growing("operations, bytes", lambda cycle: 250 * cycle), ["operations, bytes"])
