@@ -33,7 +33,11 @@ extension ClusterNode {
 
     /// Updates which formats the members read, and who is missing in the eyes of the voters.
     private mutating func followMembers(after changes: StateChanges, at now: Instant) {
-        if !changes.isDisjoint(with: [.presence, .attributes]) { orders.noteReaders(at: now) }
+        if !changes.isDisjoint(with: [.presence, .attributes]) {
+            orders.noteReaders(at: now)
+            let voters = election.electorate.compactMap { $0 }
+            orders.note(voters: voters, isInformed: replication.comparison.hasAgreed, at: now)
+        }
         if !changes.isDisjoint(with: [.presence, .observations]) {
             observer.lookForBrokers(in: replication.state, membership, at: now)
         }

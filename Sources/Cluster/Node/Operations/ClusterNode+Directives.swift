@@ -81,11 +81,11 @@ extension ClusterNode {
     }
 
     private func dormancy(at now: Instant) -> Dormancy? {
-        // New voters must save every record before they take over.
+        let retention = configuration.membership.retention
+        // New and rebuilt voters must save every record.
         guard hasOldOrders(at: now), nextVoters == nil else { return nil }
-        return Dormancy(
-            members: membership.members, state: replication.state, retention: configuration.membership.retention,
-            at: now)
+        if let since = orders.newVoterAt, now - since < retention { return nil }
+        return Dormancy(members: membership.members, state: replication.state, retention: retention, at: now)
     }
 
     /// Publishes and saves how much time has passed for each order, if that is due.

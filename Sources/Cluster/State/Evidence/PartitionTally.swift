@@ -80,11 +80,11 @@ package struct PartitionTally {
 extension PartitionView {
     /// A shortcut for nearly all partitions, whose ``standing`` would show nothing to count.
     @inline(__always)
-    fileprivate func isFullyInSync(on members: Set<MemberID>) -> Bool {
+    fileprivate func isFullyInSync(on accounted: Set<MemberID>) -> Bool {
         var (count, isLed) = (0, false)
         let leader = group?.leader
         for replica in replicas {
-            guard replica.isVoter, replica.state == .inSync, members.contains(replica.member) else { return false }
+            guard replica.isVoter, replica.state == .inSync, accounted.contains(replica.member) else { return false }
             count += 1
             if replica.member == leader { isLed = true }
         }

@@ -9,6 +9,8 @@ struct Orders: ~Copyable {
     /// The stamp of a committed request for other voters is a multiple of this. It is far below
     /// ``DirectiveRegister/largestJump``, so that a node can miss many changes.
     private static let commitStride: UInt64 = 1 << 11
+    /// How many identities of absent voters are remembered.
+    private static let mostAbsentVoters = 4
 
     private let inPlace = InPlace()
     private let local: MemberID
@@ -23,6 +25,10 @@ struct Orders: ~Copyable {
     private var readersAt: Instant?
     /// When orders that others took have to be made durable; nil if they are.
     private var saveAt: Instant?
+    /// The voters that this process has seen, the latest last.
+    private var knownVoters: [MemberID] = []
+    /// When a voter last appeared that may lack the dormant records, for example with an empty disk.
+    private(set) var newVoterAt: Instant?
 
     /// - Parameter restored: ``kept`` of an earlier run, as ``RunningTimes`` has saved it.
     init(local: MemberID, isVoter: Bool, declaredTopics: [TopicDeclaration], restored: [UInt8]) {
@@ -52,6 +58,8 @@ struct Orders: ~Copyable {
         try parts.exchange(&readersAt)
         try parts.exchange(&saveAt)
         try parts.exchange(&isVoter)
+        try parts.exchange(&knownVoters)
+        try parts.exchange(&newVoterAt)
     }
 
     // MARK: - What happens
@@ -137,6 +145,13 @@ struct Orders: ~Copyable {
     /// cannot read one entry drops the whole packet.
     mutating func noteReaders(at now: Instant) {
         if directives.firstVersion > NodeAttributes.firstProtocolVersion { reviewPages(at: now) }
+    }
+
+    /// Notes the identities of the voters. Those that this node finds while it catches up are not new.
+    mutating func note(voters: [MemberID], isInformed: Bool, at now: Instant) {
+        guard !voters.allSatisfy(knownVoters.contains) else { return }
+        knownVoters = Array(knownVoters.filter { !voters.contains($0) }.suffix(Self.mostAbsentVoters)) + voters
+        if isInformed { newVoterAt = now }
     }
 
     /// Checks soon whether other records have to be published.
