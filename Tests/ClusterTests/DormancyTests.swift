@@ -61,7 +61,41 @@ import Testing
         harness.run(for: .seconds(15))
         #expect(harness.view(of: 3).voters == ["a", "b", "d"] && harness.view(of: 3).nextVoters == nil)
         #expect(DirectivePages.restored(harness.nodes[3].persisted.directives).contains { $0.subject == .node("f") })
+        // Records become dormant with the next change.
+        harness.command(.direct(.uncordon(node: "b")), 0)
+        harness.run(for: .seconds(3))
         #expect(!isPublished(harness))
+    }
+
+    @Test func aRebuiltVoterSavesDormantRecords() {
+        let harness = cluster()
+        harness.crash(2)
+        harness.run(for: .seconds(15))
+        harness.restart(2, isRebuilt: true)
+        harness.run(for: .seconds(8))
+        #expect(DirectivePages.restored(harness.nodes[2].persisted.directives).contains { $0.subject == .node("f") })
+    }
+
+    @Test func aRestartedVoterWakesNothing() {
+        let harness = cluster()
+        harness.restart(2)
+        #expect(!harness.run(atMost: .seconds(8)) { isPublished(harness) })
+    }
+
+    @Test func gossipLevelsOffWhileMembersAreReplaced() {
+        let harness = Harness(count: 4) { $1.membership.retention = .seconds(10) }
+        harness.start()
+        var sizes: [Int] = []
+        for _ in 0..<10 {
+            harness.run(for: .seconds(4))
+            harness.crash(3)
+            harness.run(for: .seconds(6))
+            harness.command(.direct(.confirm), 0)
+            harness.restart(3, isRebuilt: true)
+            let pages = harness.nodes[0].brain.replication.state.owners.flatMap { $0.pages(.directivePages) }
+            sizes.append(pages.reduce(0) { $0 + $1.value.count })
+        }
+        #expect(sizes[3] > 0 && sizes[9] <= sizes[3] * 5 / 4, "\(sizes)")
     }
 
     @Test func aNewMemberLearnsTheHighestStamp() {

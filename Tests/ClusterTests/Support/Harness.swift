@@ -331,13 +331,15 @@ final class Harness {
         command(.report(brokers.reports(of: nodes[index].id)), index)
     }
 
-    func restart(_ index: Int) {
+    /// - Parameter isRebuilt: whether it starts with an empty disk, and so with a new identity.
+    func restart(_ index: Int, isRebuilt: Bool = false) {
         let old = nodes[index]
         var local = old.local
         local.bootEpoch = old.local.bootEpoch + 1
+        if isRebuilt { local.id.high &+= 1 }
         nodes[index] = Node(
             local, old.configuration, seed: seed &* 1000 &+ UInt64(index) &+ 500 &* local.bootEpoch,
-            persisted: old.persisted)
+            persisted: isRebuilt ? PersistedState() : old.persisted)
         let seeds = nodes.filter { $0.id != local.id }.map(\.local.endpoint)
         command(.join(seeds: seeds), index)
         if hasBrokers { command(.report(brokers.reports(of: local.id)), index) }
