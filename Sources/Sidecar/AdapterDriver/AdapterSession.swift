@@ -56,7 +56,7 @@ final class AdapterSession: Sendable {
     /// How long a cancelled request may go on if a throttle must be removed afterwards. A program that is killed has to start
     /// again for that, which can take seconds.
     private static let cancellationGrace = Duration.seconds(2)
-    /// How long the program may take to remove its throttles. One that has to start first gets twice as long.
+    /// How long the program may take to remove its throttles. One that has to start first gets half as much again.
     private static let unthrottleTimeout = Duration.seconds(5)
 
     private let node: @Sendable (AdapterInput) async -> AdapterOutput?
@@ -124,7 +124,7 @@ final class AdapterSession: Sendable {
     /// Sends the last poll, which removes all throttles. Nobody would end a pause or raise a low rate afterwards.
     private func unthrottle(_ program: inout AdapterProgram) -> BrokerCommandFailure? {
         guard mayBeThrottled.load(ordering: .relaxed) else { return nil }
-        let deadline = ContinuousClock.now + Self.unthrottleTimeout * (program.isRunning ? 1 : 2)
+        let deadline = ContinuousClock.now + Self.unthrottleTimeout * (program.isRunning ? 2 : 3) / 2
         let line = AdapterRequest.lastLook.line(throttle: nil, unthrottles: true)
         switch program.ask(line, isCancelled: { .now >= deadline }).output {
         case .success(let response):
