@@ -78,6 +78,7 @@ struct DriftBenchmark {
             guard due > .none else { continue }
             var policy = Self.policy
             policy.purposes = due.purposes
+            policy.refinements.insert(.onlyIfUneven)
             let plan = try Planner(policy: policy).plan(nodes: cluster.nodes, partitions: cluster.partitions)
             guard plan.bytesMoved > 0 || due == .leaders || !trigger.isPausing(at: now) else { continue }
             if !plan.moves.isEmpty { trigger.notePlan(settlesLeaders: true, at: now) }

@@ -47,8 +47,7 @@ enum LoadBenchmark {
         }
         let counts = planned.flatMap { [Spread($0) { _, _ in 1 }.peak, Spread($0) { $1 == 0 ? 1 : 0 }.peak] }
         table.add("\(shape), replicas and leaders, worst node ÷ mean", counts.max() ?? 0, "", "budget 1.10")
-        let least = planned.map { Spread($0, loads[0].amount).least }
-        table.add("\(shape), bytes, emptiest node of all ÷ mean", least.min() ?? 0, "", "at least 0.90")
+        evenness(of: planned, named: "\(shape)", into: &table)
 
         let stages: [(name: String, refinements: Policy.Refinements)] = [
             ("for the three loads", []), ("and for the emptiest nodes", .lifting),
@@ -69,14 +68,47 @@ enum LoadBenchmark {
         table.add("\(shape), copies in all rolling restarts", Double(restarts), "", "budget 0")
     }
 
+    /// Scores the emptiest node and the spread of topics.
+    private static func evenness(of planned: [SkewedCluster], named name: String, into table: inout BenchTable) {
+        let least = planned.map { Spread($0) { partition, _ in partition.bytes }.least }
+        table.add(
+            "\(name), bytes, emptiest node ÷ mean", median(least), "",
+            "at least 0.95, as Cruise Control; worst \(decimals(least.min() ?? 0))")
+        for (items, first) in [("replicas", Int.max), ("leaders", 1)] {
+            let gaps = planned.map { Double(topicGap(in: $0, amongFirst: first)) }
+            table.add(
+                "\(name), \(items) of a topic on a node, largest gap to the mean", median(gaps), items,
+                "budget 2, Cruise Control's minimum gap for replicas; worst \(Int(gaps.max() ?? 0))",
+                details: ["budget": 2, "worst": gaps.max() ?? 0])
+        }
+    }
+
+    /// The most by which a node's count of a topic is above the mean rounded up, or below the mean rounded down.
+    private static func topicGap(in cluster: SkewedCluster, amongFirst first: Int) -> Int {
+        var (gap, nodes) = (0, cluster.nodes.count)
+        for partitions in Dictionary(grouping: cluster.partitions, by: \.id.topic).values {
+            let holders = partitions.flatMap { $0.replicas.prefix(first) }
+            let (low, high) = (holders.count / nodes, (holders.count + nodes - 1) / nodes)
+            for node in cluster.nodes {
+                let count = holders.count { $0 == node.id }
+                gap = max(gap, count - high, low - count)
+            }
+        }
+        return gap
+    }
+
     private static func compare(
         _ shape: SkewedCluster.Shape, with reference: ReferencePlanner, into table: inout BenchTable
     ) throws {
         var plain = policy
         plain.refinements = []
-        let ratios = try seeds.map { seed in
-            let cluster = try SkewedCluster(shape, seed: seed)
-            let (own, other) = (try cluster.applying(plain).plan.bytesMoved, try reference.bytesMoved(in: cluster))
+        let clusters = try seeds.map { try SkewedCluster(shape, seed: $0) }
+        let plans = try clusters.map(reference.plan)
+        evenness(of: plans.map(\.cluster), named: "\(shape), the reference", into: &table)
+        let moved = zip(clusters, plans).map { Double($1.bytesMoved) / Double($0.bytes) }
+        table.add("\(shape), the reference, bytes moved", median(moved) * 100, "%")
+        let ratios = try zip(clusters, plans).map { cluster, plan in
+            let (own, other) = (try cluster.applying(plain).plan.bytesMoved, plan.bytesMoved)
             return own == other ? 1 : Double(own) / Double(max(1, other))
         }
         let worst = ratios.max() ?? 0

@@ -22,6 +22,7 @@ enum PlannerBenchmark {
         try large(into: &table)
         try medium(into: &table)
         try small(into: &table)
+        try TopicBenchmark.run(into: &table)
         tellCoreSpeed(in: &table)
         return table
     }

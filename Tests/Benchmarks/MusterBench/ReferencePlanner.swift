@@ -12,8 +12,8 @@ struct ReferencePlanner {
 
     let command: String
 
-    /// The bytes that its plan copies.
-    func bytesMoved(in cluster: SkewedCluster) throws -> UInt64 {
+    /// The cluster after its plan, and the bytes that the plan copies.
+    func plan(_ cluster: SkewedCluster) throws -> (cluster: SkewedCluster, bytesMoved: UInt64) {
         let directory = try LocalDirectory(prefix: "muster-reference")
         let file = "\(directory.path)/cluster.json"
         try Data(ClusterFile(nodes: cluster.nodes, partitions: cluster.partitions).json.utf8)
@@ -21,11 +21,14 @@ struct ReferencePlanner {
         let run = try OtherProgram(["sh", "-c", "\(command) \"$1\"", "sh", file], in: directory)
         guard run.status == 0 else { throw LocalClusterError("the reference has failed: \(run.complaint)") }
         let assignment = try JSONDecoder().decode(Answer.self, from: run.output).assignment
-        return try cluster.partitions.reduce(0) { sum, partition in
+        var (planned, bytes) = (cluster, UInt64(0))
+        for (index, partition) in cluster.partitions.enumerated() {
             guard let replicas = assignment[partition.id.description] else {
                 throw LocalClusterError("the reference's plan lacks \(partition.id)")
             }
-            return sum + partition.bytes * UInt64(replicas.count { !partition.replicas.contains($0) })
+            planned.partitions[index].replicas = replicas
+            bytes += partition.bytes * UInt64(replicas.count { !partition.replicas.contains($0) })
         }
+        return (planned, bytes)
     }
 }
