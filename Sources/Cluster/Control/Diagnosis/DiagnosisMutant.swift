@@ -138,4 +138,6 @@ enum DiagnosisMutant: String, Mutant {
     case takesLateTransfersForDefeats = "takes-late-transfers-for-defeats"
     /// A follower that lags because its leader sends copies is rebuilt.
     case blamesFollowersForCopies = "blames-followers-for-copies"
+    /// A copy that waits for a stalled follower counts as the reason for its lag.
+    case excusesForWaitingCopies = "excuses-for-waiting-copies"
 }

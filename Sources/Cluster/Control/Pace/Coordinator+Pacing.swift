@@ -90,7 +90,9 @@ extension Coordinator {
                 sample.achieved = min(speed + (sample.achieved ?? 0), 1 << 62)
             }
             if transfer.flow.isUnderWay, transfer.flow.bytesPerSecond == nil { unmeasured.insert(source.id) }
-            if begun > 0 || transfer.step != nil || lacking == 0 { sending.insert(source.id) }
+            let hasStarted = begun > 0 || transfer.step != nil
+            if hasStarted || lacking == 0 { sending.insert(source.id) }
+            if hasStarted, lacking > 0 { sample.isSending = true }
             if begun > 0, let gainedAt = transfer.flow.gainedAt, source.isThrottled {
                 sample.gainedAt = max(sample.gainedAt ?? gainedAt, gainedAt)
             }

@@ -16,6 +16,8 @@ struct SendingRate: Codable {
         var gainedAt: Instant?
         /// Whether one of them repairs a partition that cannot tolerate another failure.
         var isUrgent = false
+        /// Whether one of them has started, and is not complete.
+        var isSending = false
 
         mutating func add(_ bytes: UInt64, lane: MoveLane, isUrgent: Bool) {
             lacking = min(lacking + min(bytes, 1 << 60), 1 << 62)
@@ -40,6 +42,8 @@ struct SendingRate: Codable {
     private var flooredAt = Instant(nanoseconds: 0)
     /// When there was a copy last.
     private(set) var busyAt: Instant
+    /// The same without the copies that wait for their start.
+    private var sentAt: Instant?
     private var sample = Sample()
     /// Staggers the copies that the broker cannot throttle.
     private var budget: ByteBudget
@@ -52,8 +56,8 @@ struct SendingRate: Codable {
 
     var isReduced: Bool { backoff.isReduced }
 
-    /// Whether there is a copy, or only a pause between two.
-    func isCopying(at now: Instant) -> Bool { now - busyAt < Backoff.interval }
+    /// Whether a copy is using the link, or has just done so.
+    func isSending(at now: Instant) -> Bool { sentAt.map { now - $0 < Backoff.interval } ?? false }
 
     /// The rate for a copy that is not urgent.
     var usual: UInt64 { max(floor, search.rate / 1_000 * backoff.share) }
@@ -116,6 +120,7 @@ struct SendingRate: Codable {
 
     private mutating func noteCopies(at now: Instant) {
         busyAt = now
+        if sample.isSending || DiagnosisMutant.excusesForWaitingCopies.isActive { sentAt = now }
         if let gainedAt = sample.gainedAt, now - max(gainedAt, flooredAt) >= Self.starvation,
             !StepMutant.starvesCopies.isActive
         {
@@ -132,7 +137,7 @@ struct SendingRate: Codable {
     }
 
     private mutating func noteIdleness(at now: Instant) {
-        if !isCopying(at: now) { floor = Self.least }
+        if now - busyAt >= Backoff.interval { floor = Self.least }
         // A rate that was measured during a stall would hold the next copy up for minutes.
         if !budget.hasRoom(in: .other), !isReduced, !StepMutant.waitsOutDebts.isActive {
             search.restart(above: usual, at: now)
@@ -140,6 +145,6 @@ struct SendingRate: Codable {
     }
 
     mutating func note(laggards: Int, at now: Instant) {
-        backoff.note(laggards: laggards, isCopying: isCopying(at: now), at: now)
+        backoff.note(laggards: laggards, isCopying: now - busyAt < Backoff.interval, at: now)
     }
 }
