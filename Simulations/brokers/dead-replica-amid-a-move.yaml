@@ -1,6 +1,9 @@
-# A replica that a move keeps is given up. NATS replaces it with the move's next target, whatever its rack.
+# A follower falls behind during a rebalance, and recovers.
+#
+# Why this exists: if it is given up meanwhile, NATS replaces it with the move's next target, whatever its rack.
 format: 1
 name: dead-replica-amid-a-move
+about: A follower that lags during a move leaves the racks distinct.
 seeds: [103001471]
 nodes:
   count: 9
