@@ -2,6 +2,9 @@ import Placement
 import SWIM
 
 /// How fast a broker may send the copies that Muster has asked for.
+///
+/// Unthrottled copies starve producers. While Kafka drained 700 MB over 100 Mbit/s links, their p99 latency was 20 to
+/// 31 s. Throttles cut it to under 2 s, and the drain took up to 1.5 times as long (`make check-pace`).
 package struct Throttle: Hashable, Sendable {
     /// For all of them together.
     package var bytesPerSecond: UInt64
