@@ -47,7 +47,7 @@ WITH_NATS = $(if $(filter system,$(VERSION)),,nats=$$(python3 -B Tests/Integrati
 
 .PHONY: setup setup-lint setup-image setup-release build dist image demo test build-tests build-previous bench release-check \
 	release-table search check-agent-faults check-kubernetes check-rabbitmq check-nats check-pace check-rehearsal check-lint check-tools \
-	check-remedies publish torture soak mutants fuzz fuzz-corpus lint format docs clean
+	check-remedies publish torture soak mutants fuzz fuzz-corpus lint format docs screenshot clean
 
 # The long tests, and the checks that simulate much or time real brokers, need the core modules optimised.
 ifneq ($(filter-out 0 false,$(LONG)),)
@@ -261,6 +261,12 @@ docs: setup
 	done
 	@$(DOCC) merge $(DOCUMENTED:%=.build/docc/%.doccarchive) --synthesized-landing-page-name Muster \
 		--synthesized-landing-page-topics-style list --output-path docs
+
+# Renews the README's picture of the status page, from real agents.
+screenshot: setup
+	$(call install,chromium fonts-dejavu-core)
+	$(TESTED) --product muster
+	@Tests/Tools/screenshot .build/debug/muster
 
 # Keeps the results of `make release-check`, which are in .release-check.
 clean:
