@@ -13,9 +13,11 @@ enum AgentBenchmark {
     /// How long the agents may take to find each other.
     static let patience = Duration.seconds(60)
 
-    /// A cluster that runs the agent built by `make bench`.
-    static func makeCluster() throws -> LocalCluster {
-        try LocalCluster(executable: try MusterBench.program(), directory: LocalDirectory(prefix: "muster-bench"))
+    /// A cluster that runs a program, by default the one built by `make bench`.
+    static func makeCluster(of program: String? = nil, namespace: String? = nil) throws -> LocalCluster {
+        try LocalCluster(
+            executable: program ?? MusterBench.program(), directory: LocalDirectory(prefix: "muster-bench"),
+            namespace: namespace)
     }
 
     static func run() async throws -> BenchTable {

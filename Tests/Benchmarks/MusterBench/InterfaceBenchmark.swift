@@ -14,26 +14,35 @@ enum InterfaceBenchmark {
     /// agents' work.
     static let pause = Duration.milliseconds(20)
 
-    static func run() async throws -> BenchTable {
+    /// - Parameter earlier: the program of an earlier release, which then runs the larger size, too.
+    static func run(against earlier: String?) async throws -> BenchTable {
         var table = BenchTable(title: "Local interface: one question after the other, three replicas per partition")
-        for (partitions, name) in [(10_000, "10,000"), (100_000, "100,000")] {
-            let cluster = try AgentBenchmark.makeCluster()
-            do {
-                let (scrapes, lookups) = try await Interruption.ending { try await measure(cluster, partitions) }
-                table.add(
-                    "/metrics, \(name) partitions, median", scrapes[scrapes.count / 2], "ms",
-                    partitions == 10_000 ? "budget 5" : "")
-                table.add(
-                    "a partition of \(name), 99th percentile", lookups[lookups.count * 99 / 100], "ms",
-                    partitions == 100_000 ? "budget 1" : "")
-                table.add("a partition of \(name), median", lookups[lookups.count / 2], "ms")
-                await cluster.stop()
-            } catch {
-                await cluster.stopAtOnce()
-                throw error
-            }
-        }
+        try await add(10_000, named: "10,000 partitions", budgets: ("budget 5", ""), to: &table)
+        let scrape = try await add(100_000, named: "100,000 partitions", budgets: ("", "budget 1"), to: &table)
+        guard let earlier else { return table }
+        let former = try await add(100_000, of: earlier, named: "earlier release, 100,000 partitions", to: &table)
+        table.add("100,000 partitions: /metrics ÷ the earlier release's", scrape / former, "×")
         return table
+    }
+
+    /// Returns the median time of a scrape.
+    @discardableResult
+    private static func add(
+        _ partitions: Int, of program: String? = nil, named name: String,
+        budgets: (scrape: String, lookup: String) = ("", ""), to table: inout BenchTable
+    ) async throws -> Double {
+        let cluster = try AgentBenchmark.makeCluster(of: program)
+        do {
+            let (scrapes, lookups) = try await Interruption.ending { try await measure(cluster, partitions) }
+            await cluster.stop()
+            table.add("\(name): /metrics, median", scrapes[scrapes.count / 2], "ms", budgets.scrape)
+            table.add("\(name): lookup, 99th percentile", lookups[lookups.count * 99 / 100], "ms", budgets.lookup)
+            table.add("\(name): lookup, median", lookups[lookups.count / 2], "ms")
+            return scrapes[scrapes.count / 2]
+        } catch {
+            await cluster.stopAtOnce()
+            throw error
+        }
     }
 
     /// The sorted times of some scrapes and look-ups in milliseconds. Each request has its own connection.

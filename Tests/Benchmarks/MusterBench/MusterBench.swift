@@ -28,7 +28,7 @@ struct MusterBench: AsyncParsableCommand {
     @Option(help: "A command that plans by load, to compare with. It gets a cluster file, and prints an assignment.")
     var reference: String?
 
-    @Option(help: "The program of an earlier release, to compare with in the section size.")
+    @Option(help: "The program of an earlier release, to compare with in the sections simulator, interface and size.")
     var against: String?
 
     @Argument(
@@ -59,7 +59,7 @@ struct MusterBench: AsyncParsableCommand {
                 case .load: try LoadBenchmark.run(against: reference.map(ReferencePlanner.init))
                 case .simulator: try SimulatorBenchmark.run(against: against)
                 case .agent: try await AgentBenchmark.run()
-                case .interface: try await InterfaceBenchmark.run()
+                case .interface: try await InterfaceBenchmark.run(against: against)
                 case .detection: try await DetectionBenchmark.run()
                 case .brokers: try BrokerCostBenchmark.run()
                 case .size: try SizeBenchmark.run(against: against)

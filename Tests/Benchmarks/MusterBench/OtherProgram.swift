@@ -22,4 +22,16 @@ struct OtherProgram {
         let errors = String(decoding: FileManager.default.contents(atPath: errorFile) ?? Data(), as: UTF8.self)
         complaint = String(errors.split(separator: "\n").last ?? "")
     }
+
+    /// Runs a command that must succeed, and returns its trimmed output.
+    @discardableResult
+    static func output(of command: [String], environment: [String: String] = [:]) throws -> String {
+        let directory = try LocalDirectory(prefix: "muster-run")
+        defer { directory.remove() }
+        let run = try OtherProgram(command, in: directory, environment: environment)
+        guard run.status == 0 else {
+            throw LocalClusterError("\(command.joined(separator: " ")) has failed: \(run.complaint)")
+        }
+        return String(decoding: run.output, as: UTF8.self).trimmingCharacters(in: .whitespacesAndNewlines)
+    }
 }
