@@ -121,6 +121,9 @@ CHECKS = [
     packaged(
         "image", (scripts("check-image"),),
         f'{RESTORE_DIST}; Sources/Packaging/image; Tests/Integration/check-image; mv .build/dist/*-image.tar "$OUT"', NAMESPACES),
+    Check(
+        "publish", (PROGRAM, scripts("check-publish"), "config/manual/changelog.md"),
+        'Tests/Integration/check-publish "$PACKAGE"/dist/* "$IMAGE"/*-image.tar', uses=("package", "image"), requires=(NAMESPACES,)),
     packaged(
         "prometheus", (scripts("check-prometheus"), LOOPBACK, "config/prometheus config/grafana config/manual/monitoring.md"),
         f"Tests/Integration/check-prometheus {MUSTER}"),
