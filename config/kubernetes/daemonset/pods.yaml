@@ -9,11 +9,19 @@ spec:
         broker: "yes"
       topologySpreadConstraints: null
       initContainers:
-        # Kubernetes creates the directories on the host as root's.
+        # Kubernetes creates the directories on the host as root's, and does not apply fsGroup to them.
         - name: directories
           image: busybox:stable
-          command: [install, -d, -o, "7946", -g, "7946", -m, "700", /var/lib/muster/state]
+          command:
+            - sh
+            - -ec
+            - |
+              mkdir -p -m 700 /var/lib/muster/state
+              chown 7946:7946 /var/lib/muster/state
+              chgrp 7946 /data
+              chmod g+rwx /data
           securityContext:
+            runAsNonRoot: false
             runAsUser: 0
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -23,6 +31,8 @@ spec:
           volumeMounts:
             - name: state
               mountPath: /var/lib/muster
+            - name: data
+              mountPath: /data
         - name: muster
           env:
             - name: MUSTER_NODE_NAME
