@@ -1,20 +1,18 @@
 """Runs the manifests and the agent's image on a real Kubernetes on this machine.
 
-Without --broker, Pods of the example broker on three hosts are deleted, updated, drained and lost; meanwhile it is measured how long
-partitions are without a leader. With --broker, Muster is added to a real broker on one host, and removed again, while applications publish.
+Without --broker, `demo`, `daemonset` and `base` run with the example broker on three hosts. Pods are deleted, updated, drained and lost;
+meanwhile it is measured how long partitions are without a leader. With --broker, Muster is added to a real broker on one host, and removed
+again, while applications publish.
 Needs root, Debian and micromamba. Nothing that it starts or changes on this machine remains, but for Debian's packages.
 """
 import argparse
 import importlib
-import json
 import os
 import shutil
 import signal
 import sys
 import time
 from pathlib import Path
-
-import yaml
 
 ROOT: Path = Path(__file__).resolve().parents[3]
 sys.path[1:1] = [str(ROOT / "Sources/Adapters/demo"), str(ROOT / "Tests/Integration")]
@@ -23,8 +21,9 @@ import images
 import machine
 from broker_trial import BrokerTrial, new_keyring
 from cluster import Cluster, install_from_conda, until
-from deployment import Deployment
+from deployment import MANIFESTS, Deployment
 from monitor import Monitor
+from overlays import host_paths, write_overlay
 
 BUILD: Path = ROOT / ".build"
 NEWEST: str = "1.34"
@@ -32,33 +31,9 @@ NEWEST: str = "1.34"
 DEPLOYMENTS: dict[str, tuple[str, str]] = {
     "nats": ("nats_chart", "Chart"), "rabbitmq": ("rabbitmq_operator", "Operator"), "kafka": ("kafka_set", "KafkaSet"),
     "kafka-apart": ("kafka_set", "KafkaApart")}
-HOSTS: list[str] = ["h1", "h2", "h3"]
+# The voters of `daemonset`.
+HOSTS: list[str] = ["host-a", "host-b", "host-c"]
 PODS: list[str] = ["muster-0", "muster-1", "muster-2"]
-# The example broker. Where LAGS is set, it has lost what it had when it comes back, and copies for 16 s.
-START: str = """
-import os
-source = open("/example/broker.py").read()
-if os.environ["LAGS"]:
-    for text, other in (
-        ("160 << 10", "8 << 10"), ("ROOT.mkdir(exist_ok=True)", "[os.truncate(file, 0) for file in ROOT.glob('*/*/' + me)]"),
-    ):
-        assert text in source
-        source = source.replace(text, other)
-exec(source)
-"""
-
-
-def write_manifests(folder: Path) -> None:
-    """The demonstration with its Pods on different hosts, as in `base`, and with brokers that can lag."""
-    folder.mkdir()
-    base: dict = yaml.safe_load((ROOT / "config/kubernetes/base/statefulset.yaml").read_text())
-    spread: list = base["spec"]["template"]["spec"]["topologySpreadConstraints"]
-    broker: dict = {"name": "broker", "command": ["python3", "-c", START, "/run/muster/api.sock", "/groups"], "env": [{"name": "LAGS", "value": ""}]}
-    patch: dict = {
-        "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "muster"},
-        "spec": {"template": {"spec": {"affinity": None, "topologySpreadConstraints": spread, "containers": [broker]}}}}
-    demo: str = os.path.relpath(ROOT / "config/kubernetes/demo", folder)
-    (folder / "kustomization.yaml").write_text(json.dumps({"resources": [demo], "patches": [{"patch": json.dumps(patch)}]}))
 
 
 def make_disks(cluster: Cluster, count: int) -> None:
@@ -74,7 +49,7 @@ def make_disks(cluster: Cluster, count: int) -> None:
         path.mkdir()
         objects.append({
             "apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": name}, "spec": {
-                "capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "disk",
+                "capacity": {"storage": "10Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "disk",
                 "local": {"path": str(path)}, "nodeAffinity": {"required": {"nodeSelectorTerms": [anywhere]}}}})
     cluster.apply(objects)
 
@@ -88,10 +63,20 @@ def set_key(cluster: Cluster) -> None:
 class Trial:
     """What happens to three Pods with brokers."""
 
-    def __init__(self, cluster: Cluster) -> None:
+    def __init__(self, cluster: Cluster, manifests: Path, kind: str, claim: str) -> None:
+        """Applies the manifests. `claim` holds the brokers' files."""
         self.cluster: Cluster = cluster
+        self.manifests: Path = manifests
+        self.kind: str = kind
+        start: float = time.monotonic()
+        cluster.kubectl("apply", "--kustomize", manifests)
+        self.settle()
+        print(f"\n{manifests.name}: all partitions are placed {time.monotonic() - start:.0f} s after 'kubectl apply'")
+        print("\n| event | took | a partition had no leader for | … no majority in sync for |\n|---|---|---|---|", flush=True)
+        self.monitor: Monitor = Monitor(cluster.folder / cluster.kubectl("get", "pvc", claim, "--output", "jsonpath={.spec.volumeName}"))
+        self.monitor.start()
 
-    def muster(self, *words: str, pod: str = PODS[0]) -> str:
+    def muster(self, *words: str, pod: str) -> str:
         return self.cluster.kubectl("exec", pod, "--container", "muster", "--", "muster", *words)
 
     def ready(self) -> set[str]:
@@ -102,13 +87,22 @@ class Trial:
 
     def settle(self) -> None:
         """Waits until all Pods are ready and everything is placed. The command fails until then."""
-        until(lambda: self.ready() == set(PODS) and "healthy" in self.muster("health"), "three Pods are ready and all is well")
+        until(lambda: len(pods := self.ready()) == 3 and "healthy" in self.muster("health", pod=min(pods)), "three Pods are healthy")
 
     def update(self, *change: str) -> None:
         """A rolling update."""
         self.cluster.kubectl(*change)
-        self.cluster.kubectl("rollout", "status", "statefulset", "muster", "--timeout=10m")
+        self.cluster.kubectl("rollout", "status", self.kind, "muster", "--timeout=10m")
         self.settle()
+
+    def restart_and_delete(self) -> None:
+        with self.monitor.watch("rolling restart"):
+            self.update("rollout", "restart", self.kind, "muster")
+        # Otherwise the last Pods would wait for the first to return.
+        for pod in self.ready():
+            self.cluster.kubectl("exec", pod, "--container", "muster", "--", "touch", "/run/muster/broker-may-stop")
+        self.cluster.kubectl("delete", "--kustomize", self.manifests, "--wait=false")
+        until(lambda: not self.cluster.get("pods,pvc"), "the Pods and their claims are gone")
 
     def refuse_key(self) -> None:
         """A rolling update with another key ends at its first Pod."""
@@ -187,20 +181,18 @@ def try_broker(deployment: Deployment, archive: Path, is_quick: bool) -> None:
 
 def try_example(cluster: Cluster, archive: Path) -> None:
     images.write_python(cluster.folder / "python.tar", "docker.io/library/python:3-slim")
-    start_hosts(cluster, HOSTS, [cluster.folder / "python.tar", archive], disks=4)
-    cluster.kubectl("label", "namespace", "default", "pod-security.kubernetes.io/enforce=restricted")
-    write_manifests(cluster.folder / "manifests")
-    trial: Trial = Trial(cluster)
+    images.write_system(cluster.folder / "busybox.tar", "docker.io/library/busybox:stable", [], ["sh"])
+    start_hosts(cluster, HOSTS, [cluster.folder / "python.tar", cluster.folder / "busybox.tar", archive], disks=12)
     set_key(cluster)
-    start: float = time.monotonic()
-    cluster.kubectl("apply", "--kustomize", cluster.folder / "manifests")
-    trial.settle()
-    print(f"all partitions are placed {time.monotonic() - start:.0f} s after 'kubectl apply'", flush=True)
+    cluster.kubectl("label", "nodes", "--all", "broker=yes")
+    overlay: Path = write_overlay(cluster.folder / "daemonset", "daemonset", "DaemonSet", host_paths(cluster.folder))
+    Trial(cluster, overlay, "daemonset", claim="daemonset").restart_and_delete()
 
-    volume: str = cluster.kubectl("get", "pvc", "groups", "--output", "jsonpath={.spec.volumeName}")
-    monitor: Monitor = Monitor(cluster.folder / volume)
-    monitor.start()
-    print("\n| event | took | a partition had no leader for | … no majority in sync for |\n|---|---|---|---|")
+    cluster.kubectl("label", "namespace", "default", "pod-security.kubernetes.io/enforce=restricted")
+    Trial(cluster, MANIFESTS / "demo", "statefulset", claim="groups").restart_and_delete()
+
+    trial: Trial = Trial(cluster, write_overlay(cluster.folder / "base", "base", "StatefulSet"), "statefulset", claim="base")
+    monitor: Monitor = trial.monitor
     for brokers, lag in (("", ""), (", brokers lag behind", "1")):
         with monitor.watch(f"rolling update{brokers}"):
             trial.update("set", "env", "statefulset/muster", "--containers=broker", f"LAGS={lag}", f"ROUND={brokers}")

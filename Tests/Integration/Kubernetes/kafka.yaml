@@ -30,13 +30,13 @@ spec:
             - sh
             - -c
             - |
-              id=$((INDEX + 1)) roles=broker listeners=PLAINTEXT://:9092
-              [ $id -gt 3 ] || roles=$roles,controller listeners=$listeners,CONTROLLER://:9093
-              [ $id -le 3 ] || id=$((id + 3))
+              id=$INDEX roles=broker listeners=PLAINTEXT://:9092
+              [ $id -gt 2 ] || roles=$roles,controller listeners=$listeners,CONTROLLER://:9093
+              [ $id -le 2 ] || id=$((id + 3))
               cat >$LOG_DIR/server.properties <<END
               process.roles=$roles
               node.id=$id
-              controller.quorum.voters=1@kafka-0.kafka:9093,2@kafka-1.kafka:9093,3@kafka-2.kafka:9093
+              controller.quorum.voters=0@kafka-0.kafka:9093,1@kafka-1.kafka:9093,2@kafka-2.kafka:9093
               controller.listener.names=CONTROLLER
               listeners=$listeners
               advertised.listeners=PLAINTEXT://$POD_IP:9092

@@ -14,7 +14,7 @@ PLAIN = Path(__file__).with_name("kafka.yaml")
 
 
 class Client(Kafka):
-    numbers = {f"kafka-{index}": number for index, number in enumerate([1, 2, 3, 7, 8])}
+    numbers = {f"kafka-{index}": number for index, number in enumerate([0, 1, 2, 6, 7])}
     controllers, offsets = {}, {}
     # With `min.insync.replicas` 1, a lost volume could lose confirmed messages whatever Muster does.
     two_replicas = set()
@@ -55,7 +55,7 @@ class KafkaSet(Deployment):
     def forget(self, pod: str) -> None:
         if not self.has_muster and not self.is_whole():     # Kafka replaces no replica by itself
             for topic, index in self.client.queues:
-                self.reassign(topic, int(index), [1 + (int(index) + step) % 3 for step in range(3)])
+                self.reassign(topic, int(index), [(int(index) + step) % 3 for step in range(3)])
         self.client.forget(pod, at=self.names[0])
 
     def reassign(self, topic: str, index: int, replicas: list[int]) -> None:
@@ -71,12 +71,8 @@ class KafkaApart(KafkaSet):
         return f"muster-{Client.numbers[pod]}"
 
     def render(self) -> str:
-        folder = self.cluster.folder / "manifests"
-        shutil.copytree(MANIFESTS / "kafka-apart", folder, dirs_exist_ok=True)
-        # The marked lines: the brokers' ids begin with 1.
+        folder = MANIFESTS / "kafka-apart"
         agents = (folder / "agents.yaml").read_text()
-        agents = agents.replace("[muster-0, muster-1, muster-2]", "[muster-1, muster-2, muster-3]").replace("{start: 0}", "{start: 1}")
-        (folder / "agents.yaml").write_text(agents)
         for index, pod in enumerate(self.names[3:], 3):
             further = subprocess.check_output([folder / "agents-for", str(Client.numbers[pod])], text=True)
             if self.has_muster and index < self.replicas:
