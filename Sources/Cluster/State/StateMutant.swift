@@ -108,4 +108,8 @@ enum StateMutant: String, Mutant {
     case forgetsOmittedFollowers = "forgets-omitted-followers"
     /// A broker whose only replica has stopped counts as unreachable.
     case blamesBrokersForReplicas = "blames-brokers-for-replicas"
+    /// The ended operations of former members stay in gossip.
+    case gossipsEndedOrders = "gossips-ended-orders"
+    /// A node that has missed the end of a dormant operation never learns of it.
+    case ignoresStaleOrders = "ignores-stale-orders"
 }

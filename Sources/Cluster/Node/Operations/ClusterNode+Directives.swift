@@ -83,7 +83,7 @@ extension ClusterNode {
     private func dormancy(at now: Instant) -> Dormancy? {
         let retention = configuration.membership.retention
         // New and rebuilt voters must save every record.
-        guard hasOldOrders(at: now), nextVoters == nil else { return nil }
+        guard hasOldOrders(at: now), nextVoters == nil, !StateMutant.gossipsEndedOrders.isActive else { return nil }
         if let since = orders.newVoterAt, now - since < retention { return nil }
         return Dormancy(members: membership.members, state: replication.state, retention: retention, at: now)
     }
