@@ -34,6 +34,13 @@ extension Engine {
         scheduleAdapter(node)
     }
 
+    /// Polls after a change of the node's steps, unless some have only ended.
+    mutating func pollForNewSteps(at node: Int) {
+        let steps = Set(nodes[node].desiredSteps)
+        if !adapters[node].knownSteps.isStrictSuperset(of: steps) { wantLook(node, isWhole: false) }
+        adapters[node].knownSteps = steps
+    }
+
     private mutating func scheduleAdapter(_ node: Int) {
         adapters[node].number &+= 1
         let time = max(now, hosts[node].pausedUntil, adapters[node].deadline)
@@ -173,8 +180,12 @@ extension Engine {
         }
         afterBrokers()
         tell(.answers(turns.map(\.step), answers), node)
-        if answers.contains(.begun) { wantLook(node, after: Engine.lookPause, isWhole: false) }
+        if answers.contains(.begun) { adapters[node].hasBegun = true }
         takeTurns(at: node)
+        if adapters[node].hasBegun, adapters[node].changing == nil {
+            adapters[node].hasBegun = false
+            wantLook(node, after: Engine.lookPause, isWhole: false)
+        }
     }
 
     @discardableResult

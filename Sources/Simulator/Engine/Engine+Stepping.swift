@@ -122,7 +122,7 @@ extension Engine {
             if node == promises.subscriber?.node { deliverRoutes() }
         }
         if !adapters.isEmpty {
-            if effects.desiredChanged { wantLook(node, isWhole: false) }
+            if effects.desiredChanged { pollForNewSteps(at: node) }
         } else if !effects.steps.isEmpty {
             for step in effects.steps { perform(step, at: node) }
         }

@@ -35,6 +35,10 @@ struct SimulatedAdapter {
     var leaderless: Set<PartitionID> = []
     /// The changes that the adapter has been given, and when the broker gets them.
     var changing: (turns: [Turn], at: UInt64)?
+    /// Whether the broker has begun a change of the current series of batches.
+    var hasBegun = false
+    /// The node's steps when they last changed.
+    var knownSteps: Set<ReplicaStep> = []
     /// The changes that the broker has begun since the last look began.
     var unseen: [(change: RequestedChange, at: UInt64)] = []
     /// A question whether the node can stop that waits for a look, and the brokers' own objection at that time.
