@@ -21,7 +21,10 @@ end"""
 def check(ask: Callable[[dict[str, object]], dict[str, Any]], evaluate: Evaluate, queue: str) -> None:
     """Needs the adapter of n1, among three nodes."""
     def expect(what: str, wanted: str | None, contract: int = 7) -> None:
-        if (rack := ask({"do": "look", "contract": contract, "fresh": True}).get("rack")) != wanted:
+        answer = ask({"do": "look", "contract": contract, "fresh": True})
+        if answer.get("rackInferred", False) != (contract >= 7 and wanted != HOST):
+            raise Failure(f"with {what}, rackInferred is {answer.get('rackInferred')}")
+        if (rack := answer.get("rack")) != wanted:
             raise Failure(f"with {what}, the rack is {rack!r} instead of {wanted!r}")
 
     def tag(node: str, zone: str) -> None:
@@ -36,6 +39,7 @@ def check(ask: Callable[[dict[str, object]], dict[str, Any]], evaluate: Evaluate
     expect("a policy and the setting", "a")
     evaluate("n1", SET_POLICY % (queue, "undefined"))
     expect("the setting", "a")
+    expect("contract 6", "a", contract=6)
     expect("contract 2", None, contract=2)
 
     nodes = ask({"do": "look", "contract": 3, "overview": True})["overview"]["nodes"]

@@ -814,7 +814,7 @@ rules(#{node := Node, fresh := IsFresh, time := Time} = Survey, Queues, Memory) 
         ++ [text("the members of the quorum \"~ts\", none of which is responding", [Key]) || {Key, Seen} <- maps:to_list(Quorums), Seen =:= #{}]
         ++ [text("queues of the type ~ts", [Type]) || Type <- lists:usort(lists:map(fun amqqueue:get_type/1, Unknown))],
     Rules = [{checks, true}, {watched, [Group || #{group := Group} <- maps:values(Quorums) ++ maps:values(Watched)]}]
-        ++ [{rack, Rack} || Rack <- rack(Settings, Memory)]
+        ++ rack(Settings, Memory, maps:get(contract, Survey))
         ++ [{cluster, Id} || #{cluster := Id} <- [Settings], is_binary(Id)]
         ++ [Key || #{nodes := [_ | _] = Nodes} <- [Settings], Key <- [{nodes, lists:sort(Nodes)}, {forget, forget(Node)}]]
         ++ [{room, Space#{reserve => number(maps:get(limit, Settings, 0))}}
@@ -908,12 +908,12 @@ space(Output) ->
 %% Zones
 
 %% This node's zone, or else the rack in the environment. Nothing while it is unknown whether it has a zone.
-rack(#{node_tags := Tags, zone_tag := _} = Settings, Memory) ->
+rack(#{node_tags := Tags, zone_tag := _} = Settings, Memory, Contract) ->
     case zone(Tags, Settings, Memory) of
-        [] -> rack_name(text("~ts", [os:getenv("MUSTER_RABBITMQ_RACK", "")]));
-        Zone -> Zone
+        [] -> [{rack, Rack} || Rack <- rack_name(text("~ts", [os:getenv("MUSTER_RABBITMQ_RACK", "")]))];
+        [Zone] -> [{rack, Zone} | [{rackInferred, true} || Contract >= 7]]
     end;
-rack(_, _) -> [].
+rack(_, _, _) -> [].
 
 %% Since 4.4, RabbitMQ spreads a queue's members over the values of a node tag. A node has one rack for all queues, so the tag in the
 %% node's settings comes first: it does not change while queues come and go.

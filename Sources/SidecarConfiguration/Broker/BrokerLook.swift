@@ -151,6 +151,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         case node, groups, drained, batch, hidden, cancels, relays, failed, takesOver, tool
         case checks, watched, cluster, nodes, forget, forgetEach, rack, tags, room, alarms, failedDisks, unseen
         case overview, throttles, showsAll, remedies, flow, limits, mark, since, gone, run, recovery, resize
+        case rackInferred
     }
 
     /// Decodes a look; keys that it does not have are refused.
@@ -192,6 +193,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         rules.tool = try container.decodeIfPresent(String.self, forKey: .tool)
         rules.resize = try container.decodeIfPresent(String.self, forKey: .resize)
         rules.rack = try container.decodeIfPresent(String.self, forKey: .rack)
+        rules.isRackInferred = try container.decodeIfPresent(Bool.self, forKey: .rackInferred) ?? false
         rules.tags = try container.decodeSetIfPresent(forKey: .tags)
         rules.room = try container.decodeIfPresent(BrokerCondition.Room.self, forKey: .room).map(BrokerRules.Room.init)
         rules.alarms = try container.decodeSetIfPresent(forKey: .alarms) ?? []

@@ -14,6 +14,7 @@ extension SimulatedBrokers {
         (rules.nodes, rules.forget) = (zip(names, processes).filter(\.1.hasJoined).map(\.0).sorted(), "forget {node}")
         // A broker that shuts down may be missing from the list in which it finds its rack.
         if model.tellsRacks, processes[node].drainedSince == nil { rules.rack = racks[node] }
+        rules.isRackInferred = model.infersRacks
         if !model.taggedTopics.isEmpty || !model.confinements.isEmpty { rules.tags = tags(of: node) }
         if !model.journal.isEmpty {
             rules.remedies = [BrokerRules.Remedy(kind: "stream", command: "drop-replica {1} {node}")]

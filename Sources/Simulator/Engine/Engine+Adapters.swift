@@ -19,6 +19,7 @@ extension Engine {
     mutating func startAdapter(_ node: Int, keepsState: Bool) {
         let former = adapters[node]
         adapters[node] = SimulatedAdapter(lookAt: now, number: former.number)
+        adapters[node].isRestarted = former.isRestarted || former.polledStarts != nil
         if keepsState { (adapters[node].memory, adapters[node].epoch) = (former.memory, former.epoch) }
         tell(.attach(adapters[node].memory, changeTimeout: Engine.changeTimeout), node)
         scheduleAdapter(node)
@@ -91,9 +92,10 @@ extension Engine {
         let focus = isNarrow ? tell(.focus, node).focus?.map(\.partition) : nil
         let isHung = hosts[node].isBrokerUp && brokers.processes[node].faults.contains(.hung)
         let reach = brokerReach
-        let look =
+        var look =
             hosts[node].isBrokerUp && !isHung
             ? brokers.look(from: node, about: focus, after: &adapters[node].accounts, at: now, reach) : nil
+        if brokers.model.infersRacks, !adapters[node].isRestarted { look?.rules.rack = nil }
         adapters[node].looking = SimulatedAdapter.Looking(
             look: look,
             focus: focus, beganAt: now, endsAt: now + (isHung ? Engine.lookTimeout : adapterDelay(of: node)),

@@ -43,6 +43,8 @@ struct SimulatedAdapter {
     var unseen: [(change: RequestedChange, at: UInt64)] = []
     /// A question whether the node can stop that waits for a look, and the brokers' own objection at that time.
     var question: (fault: Int, askedAt: UInt64, objection: String?)?
+    /// Whether an earlier run of the agent has polled.
+    var isRestarted = false
     var memory = SavedBrokerState()
     /// The highest epoch from which a change was begun.
     var epoch: UInt64 = 0

@@ -219,6 +219,8 @@ public struct Scenario: Sendable {
         var disk: UInt64?
         /// Whether the brokers tell their racks, and the agents' settings have none.
         var tellsRacks = false
+        /// Whether those racks are inferred, and only by agents that have restarted.
+        var infersRacks = false
         /// The topics that require a tag, and the nodes that have it.
         var taggedTopics: [String] = []
         var taggedNodes: [Int] = []

@@ -3,7 +3,8 @@ import Cluster
 /// The keys of `brokers` that describe foreign brokers and their adapters.
 extension ScenarioParser {
     static let foreignKeys = [
-        "like", "cancels", "agentless", "hidden", "stray_steps", "needs", "quorum", "disk", "tell_racks", "tag",
+        "like", "cancels", "agentless", "hidden", "stray_steps", "needs", "quorum", "disk", "tell_racks", "infer_racks",
+        "tag",
         "throttles", "spare", "journal", "consumers", "shows_all", "relays", "spread", "in_memory", "declared",
         "account", "tell_runs", "reserves", "needs_quorum", "caps_needs", "campaigns",
     ]
@@ -66,7 +67,8 @@ extension ScenarioParser {
                 each: try reserves.size("each") ?? 0, limit: try reserves.size("of") ?? 0,
                 nodes: nodes.fixedNodes ?? [])
         }
-        scenario.brokers.tellsRacks = try reader.flag("tell_racks") ?? false
+        scenario.brokers.infersRacks = try reader.flag("infer_racks") ?? false
+        scenario.brokers.tellsRacks = try reader.flag("tell_racks") ?? scenario.brokers.infersRacks
         if let node = reader["tag"] {
             let tag = try MappingReader(node, name: "tag", allowed: ["nodes", "topics"], file: file)
             let nodes = try selector(try tag.required("nodes"), name: "nodes", allowing: .fixed)

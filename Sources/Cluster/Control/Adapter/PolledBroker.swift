@@ -129,6 +129,11 @@ struct PolledBroker: Codable {
         rack = AdapterMutant.forgetsRacks.isActive ? nil : memory.rack?.printable(atMost: BrokerFacts.longestText)
     }
 
+    /// Whether a poll infers another rack than the last one, which may be of an earlier run.
+    func infersNewRack(_ rules: BrokerRules) -> Bool {
+        rules.isRackInferred && rules.rack != nil && rules.rack != rack && (look != nil || !restored.identities.isEmpty)
+    }
+
     /// What has to survive a restart.
     var memory: SavedBrokerState {
         var memory = restored
@@ -234,7 +239,7 @@ struct PolledBroker: Codable {
         let look = apply(changes, known: cluster.table, at: now)
         // A broker that is shutting down may not tell its rack any more.
         let keepsRack = heading.isDrained && !AdapterMutant.forgetsRacksAtShutdown.isActive
-        let rack = look.rules.rack ?? (keepsRack ? self.rack : nil)
+        let rack = cluster.defersRack ? self.rack : look.rules.rack ?? (keepsRack ? self.rack : nil)
         if names != self.names || rack != self.rack { saveAtOnce() }
         (self.rack, self.names, self.speaking, isAnswering, restored) = (
             rack, names, speaking, true, SavedBrokerState()

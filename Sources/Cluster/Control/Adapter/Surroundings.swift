@@ -23,6 +23,8 @@ extension PolledBroker {
         var resizes = Resizes()
         /// How long dead members stay in the member list.
         var retention = Nanoseconds.max
+        /// Whether a newly inferred rack has to wait, because the node cannot ask for its approval yet.
+        var defersRack = false
 
         /// Whether a member may get another replica.
         func acceptsReplicas(_ id: MemberID) -> Bool {

@@ -22,6 +22,7 @@ extension Coordinator {
         (permissions.failbacks, permissions.returnedNodes) = (situation.directives.failbacks.count, returnedNodes)
         permissions.approval = situation.directives.active(.approval)?.approval
         permissions.backfills = dueBackfills()
+        permissions.areNewRacksKnown = areNewRacksKnown(basis)
         let isFrozen =
             PlanningMutant.keepsOldLeaderCounts.isActive
             && situation.directives.records.contains { $0.isActive && $0.backfill != nil }
@@ -86,6 +87,7 @@ extension Coordinator {
             basis.permissions.wanted == .relief && target.isReached && !PlanningMutant.proposesReliefLate.isActive
         let isSettled = isIdle && (basis.permissions.isCalm || isUrgent)
         if isSettled { try propose() } else { approvals.proposal = nil }
+        if isSettled, approvals.proposal == nil { endWaitForRacks() }
         let planned = Set(plan.moves.map(\.partition))
         let approved = approvedMoves(isSettled: isSettled).filter { !planned.contains($0.partition) }
         if !basis.isByLoad { plan.lowerBound += approved.reduce(0) { $0 + $1.add.count } }

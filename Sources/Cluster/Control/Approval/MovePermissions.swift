@@ -19,6 +19,8 @@ struct MovePermissions: Equatable, Codable {
     var isLeaderPause = false
     /// Whether nothing moves and no node is away. Only then is a proposal worth reading.
     var isCalm = false
+    /// Whether new racks await approval, and the proposal has all moves that they call for.
+    var areNewRacksKnown = false
 
     /// The nodes that are to get their share of the replicas.
     var joiners: [String] { backfills.filter(\.isForReplicas).map(\.node) }

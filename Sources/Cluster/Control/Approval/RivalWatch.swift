@@ -69,6 +69,6 @@ struct RivalWatch: Codable {
 }
 
 extension Situation {
-    /// Whether another balancer is at work. Then Muster only repairs, and obeys orders.
+    /// Whether another balancer is at work, or a new rack awaits approval. Then Muster only repairs, and obeys orders.
     var isContested: Bool { directives.active(.rivalry) != nil }
 }

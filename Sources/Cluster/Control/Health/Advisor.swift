@@ -198,7 +198,8 @@ private struct Advisor {
         case .anotherBalancer: Remedy(warning.rule, .resume, if: .otherBalancerOff)
         case .votersShareARack: voters.remedy(warning.rule)
         // Their texts say what to do.
-        case .copiesUnthrottled, .diskFull, .shutdownScheduled, .nodeStillCounted, .racksDiffer, .rackLossStopsWrites,
+        case .copiesUnthrottled, .diskFull, .shutdownScheduled, .nodeStillCounted, .racksChanged, .racksDiffer,
+            .rackLossStopsWrites,
             .votersDiffer, .topicsDiffer, .placementDiffers, nil:
             nil
         }

@@ -164,4 +164,6 @@ enum PlanningMutant: String, Mutant {
     case blamesTargetsForPauses = "blames-targets-for-pauses"
     /// Noise moves the leaders again soon after a plan with copies has rebalanced them.
     case leadsAgainAfterCopies = "leads-again-after-copies"
+    /// Rebalancing still needs approval once the replicas fit the new racks.
+    case waitsForRacksForever = "waits-for-racks-forever"
 }

@@ -29,7 +29,7 @@ extension ClusterNode {
             polledBroker?.fail(lookBeganAt: beganAt)
             noteLook(at: now, &output)
         case .changes(let changes, let beganAt, let clock):
-            take(changes, beganAt: beganAt, clock: clock, at: now, &output)
+            take(changes, beganAt: beganAt, clock: clock, at: now, &output, into: &effects)
             var patience = polledBroker?.patience ?? PollPatience()
             patience.note(now - min(now, beganAt), isNarrow: changes.isNarrow)
             polledBroker?.patience = patience
@@ -70,7 +70,8 @@ extension ClusterNode {
     }
 
     private mutating func take(
-        _ changes: LookChanges, beganAt: Instant, clock: UInt64, at now: Instant, _ output: inout AdapterOutput
+        _ changes: LookChanges, beganAt: Instant, clock: UInt64, at now: Instant, _ output: inout AdapterOutput,
+        into effects: inout ClusterEffects
     ) {
         let shown = (polledBroker?.look?.rules.nodes, polledBroker?.unmoved?.text, polledBroker?.recovery ?? [])
         let rules = changes.rules ?? polledBroker?.look?.rules ?? BrokerRules()
@@ -79,12 +80,16 @@ extension ClusterNode {
             roomWatch = RoomWatch()
         }
         let isOwnCluster = !isOfOtherCluster(rules)
+        let isNewRack = polledBroker?.infersNewRack(rules) == true
         do {
-            let (cluster, former) = (surroundings(at: now), isOwnCluster ? nil : polledBroker?.look)
+            var cluster = surroundings(at: now)
+            cluster.defersRack = isNewRack && (isSilent || !replication.comparison.hasAgreed)
+            let former = isOwnCluster ? nil : polledBroker?.look
             let taken =
                 isOwnCluster ? changes : LookChanges(from: former, to: changes.applied(to: former).ofOtherCluster)
             output.rival = polledBroker?.take(taken, beganAt: beganAt, clock: clock, in: cluster, at: now)
         }
+        if isNewRack, polledBroker?.rack == rules.rack { requireApprovalForRack(at: now, into: &effects) }
         output.isLookTaken = isOwnCluster && output.rival == nil && polledBroker != nil
         // The view shows these from the look itself.
         if shown != (polledBroker?.look?.rules.nodes, polledBroker?.unmoved?.text, polledBroker?.recovery ?? []) {

@@ -4,9 +4,12 @@ package import SWIM
 extension ClusterNode {
     /// How much the coordinator may do, by the most careful voter that is present.
     package var act: ClusterConfiguration.Act {
+        orders.directives.active(.rivalry) == nil ? configuredAct : min(configuredAct, .onEvents)
+    }
+
+    private var configuredAct: ClusterConfiguration.Act {
         let voters = election.ownElectorate.compactMap { $0.flatMap(replication.state.attributes(of:)) }
-        let act = voters.map { $0.shared.act ?? .always }.min() ?? configuration.act
-        return orders.directives.active(.rivalry) == nil ? act : min(act, .onEvents)
+        return voters.map { $0.shared.act ?? .always }.min() ?? configuration.act
     }
 
     /// Why an order that would change something is refused; nil if it is not.
@@ -58,9 +61,20 @@ extension ClusterNode {
         return nil
     }
 
-    /// Why Muster does not balance, and how to go on; nil if no other balancer was found.
+    /// Keeps a rack that no operator has changed from starting moves. Call it before that rack is published.
+    mutating func requireApprovalForRack(at now: Instant, into effects: inout ClusterEffects) {
+        guard configuredAct == .always, !NodeMutant.movesForInferredRacks.isActive else { return }
+        if case .rivalry? = orders.directives.active(.rivalry)?.content { return }
+        orders.take([.newRack], isInformed: true, at: now)
+        keepDirectives(isOwn: true, at: now, into: &effects)
+    }
+
+    /// Why Muster has stopped rebalancing, and how to go on; nil if it has not.
     var rivalryWarning: Reason? {
-        guard case .rivalry(let partition)? = orders.directives.active(.rivalry)?.content else { return nil }
-        return ClusterWarning.anotherBalancer(partition).reason
+        switch orders.directives.active(.rivalry)?.content {
+        case .rivalry(let partition)?: ClusterWarning.anotherBalancer(partition).reason
+        case .newRack?: ClusterWarning.racksChanged.reason
+        default: nil
+        }
     }
 }

@@ -64,6 +64,8 @@ package struct BrokerRules: Hashable, Codable, Sendable {
     /// Changes exactly when the node's broker restarts. It is only compared, and need not be printable.
     package var run: String?
     package var rack: String?
+    /// Whether ``rack`` can appear or change without an operator's action on this node.
+    package var isRackInferred = false
     /// The node's tags, which groups can require. Nil: the look does not tell; empty: the node has none.
     package var tags: [String]?
     package var room: Room?

@@ -2,6 +2,9 @@ import Placement
 import SWIM
 
 extension DirectiveEntry {
+    /// A new rack is sent as a rivalry for this partition, so that a coordinator of 0.5.0 obeys it during an upgrade.
+    private static let newRackMark = PartitionID(topic: "muster.new-rack", index: 0)
+
     /// The kind of a record on the wire and on disk.
     private enum Kind: UInt8 {
         case drain = 0
@@ -60,6 +63,7 @@ extension DirectiveEntry {
         case .failback(let failback): failback.write(to: &writer, isOver: !isActive)
         case .resize(let resize): resize.write(to: &writer)
         case .rivalry(let partition): writer.write(partition)
+        case .newRack: writer.write(Self.newRackMark)
         case .restart(let record): record.write(to: &writer)
         }
         return writer.bytes
@@ -108,7 +112,7 @@ extension DirectiveEntry {
         case .roll(let roll): roll.needsReboot ? .rebootingRoll : .roll
         case .failback: .failback
         case .resize: .resize
-        case .rivalry: .rivalry
+        case .rivalry, .newRack: .rivalry
         case .restart(let record): record.hostBoot == nil ? .restart : .reboot
         }
     }
@@ -170,7 +174,8 @@ extension DirectiveEntry {
         case .resize:
             return .resize(try Resize(from: &reader))
         case .rivalry:
-            return .rivalry(try reader.readPartition())
+            let partition = try reader.readPartition()
+            return partition == newRackMark ? .newRack : .rivalry(partition)
         case .restart, .reboot:
             return .restart(try RestartRecord(from: &reader, isOfReboot: kind == .reboot))
         }

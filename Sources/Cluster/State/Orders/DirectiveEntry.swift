@@ -24,6 +24,8 @@ struct DirectiveEntry: Hashable, Codable {
         case resize(Resize)
         /// Another balancer undoes Muster's moves, such as that of this partition.
         case rivalry(PartitionID)
+        /// The author's adapter has inferred another rack. Like a rivalry, it makes rebalancing wait for approval.
+        case newRack
         /// A node's last restart by a roll. That node makes such records. They order nothing, so they end at once.
         case restart(RestartRecord)
     }
@@ -55,7 +57,7 @@ struct DirectiveEntry: Hashable, Codable {
         switch content {
         case .directive(let directive): directive
         case .loss: .confirm
-        case .topic, .backfill, .approval, .voters, .roll, .failback, .resize, .rivalry, .restart: nil
+        case .topic, .backfill, .approval, .voters, .roll, .failback, .resize, .rivalry, .newRack, .restart: nil
         }
     }
 
@@ -65,7 +67,7 @@ struct DirectiveEntry: Hashable, Codable {
         case .directive, .loss: NodeAttributes.firstProtocolVersion
         case .topic: ProtocolVersion.topic
         case .backfill, .approval: ProtocolVersion.evidence
-        case .voters, .failback, .resize, .rivalry: ProtocolVersion.standing
+        case .voters, .failback, .resize, .rivalry, .newRack: ProtocolVersion.standing
         case .roll(let roll): roll.needsReboot ? ProtocolVersion.reboot : ProtocolVersion.standing
         case .restart(let record): record.hostBoot == nil ? ProtocolVersion.restart : ProtocolVersion.reboot
         }
@@ -117,7 +119,7 @@ struct DirectiveEntry: Hashable, Codable {
         case .roll: .roll
         case .failback(let failback): .failback(failback.node, page: failback.page)
         case .resize(let resize): .resize(resize.pattern)
-        case .rivalry: .rivalry
+        case .rivalry, .newRack: .rivalry
         case .restart(let record): .restart(record.node)
         }
     }

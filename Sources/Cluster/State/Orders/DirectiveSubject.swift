@@ -28,7 +28,7 @@ enum DirectiveSubject: Hashable {
     case failback(String, page: Int)
     /// The number of replicas of the topics that fit a pattern.
     case resize(String)
-    /// Whether another balancer is at work.
+    /// Whether rebalancing is suspended, because of another balancer or a new rack.
     case rivalry
     /// The last restart of a node by a roll.
     case restart(String)

@@ -9,6 +9,7 @@ enum ClusterWarning {
         case diskFull = "disk-full"
         case shutdownScheduled = "shutdown-scheduled"
         case nodeStillCounted = "node-still-counted"
+        case racksChanged = "racks-changed"
         case racksDiffer = "racks-differ"
         case rackLossStopsWrites = "rack-loss-stops-writes"
         case votersShareARack = "voters-share-a-rack"
@@ -24,6 +25,7 @@ enum ClusterWarning {
     case shutdownScheduled(on: NameList)
     /// The broker's cluster lists a node whose agent is gone.
     case nodeStillCounted(String, agent: String?, keeping: String?, command: String?)
+    case racksChanged
     case racksDiffer(String, remedy: String)
     /// The text says which rack and which partitions.
     case rackLossStopsWrites(String)
@@ -60,6 +62,10 @@ enum ClusterWarning {
             return Code.nodeStillCounted.reason(
                 "the broker's cluster still lists the node \(node), whose \(agent) is gone. If that node is to "
                     + "stay, start its agent. If you can do without that node\(replicas), stop it and \(removal)")
+        case .racksChanged:
+            return Code.racksChanged.reason(
+                "brokers report new racks, so rebalancing waits for your approval: once all agents run this release, "
+                    + "review it with 'muster plan show'")
         case .racksDiffer(let text, let remedy):
             return Code.racksDiffer.reason("\(text), so rebalancing is off: \(remedy)")
         case .rackLossStopsWrites(let text):
