@@ -71,6 +71,16 @@ import Testing
         #expect(PlanVerdict(status(holds: [flapping], plan: plan([.done], isInfeasible: true))) == .infeasible)
     }
 
+    @Test func aQuorumThatAwaitsABrokerIsNotInfeasible() {
+        var state = status()
+        state.refused = [.init(partition: "t/0", count: 1, reason: .init(rule: "group-without-majority", text: ""))]
+        #expect(PlanVerdict(state) == .infeasible)
+        state.faults = [FaultRecord(rule: "broker-silent", text: "", subject: "broker")]
+        #expect(PlanVerdict(state) == .movesToMake)
+        state.refused.append(.init(partition: "t/1", count: 1, reason: .init(rule: "no-node", text: "")))
+        #expect(PlanVerdict(state) == .infeasible)
+    }
+
     /// A wait for an impossible drain ends with the reason, once it is certain that nothing more will happen.
     @Test func anImpossibleDrainIsNotWaitedFor() {
         let request = DirectiveRequest(.drain, node: "n2")

@@ -24,6 +24,9 @@ enum PlanVerdict: Int32 {
         let isAsked = status.directives.contains {
             $0.state == .active && $0.left > 0 && $0.request.action != .maintenance
         }
+        // A broker that is starting may restore a quorum with its first report.
+        let awaitsBroker = status.dataFaults.contains { $0.rule == "broker-silent" }
+        let isRefused = status.refused.contains { !awaitsBroker || $0.reason.rule != "group-without-majority" }
         self =
             if status.coordination.coordinator == nil || status.unreadyReason != nil {
                 .stale
@@ -33,7 +36,7 @@ enum PlanVerdict: Int32 {
                 .held
             } else if !holds.isEmpty {
                 .movesToMake
-            } else if !status.refused.isEmpty {
+            } else if isRefused {
                 .infeasible
             } else if isAsked || status.dataFaults.contains(where: { $0.needsOperator != true }) {
                 .movesToMake
