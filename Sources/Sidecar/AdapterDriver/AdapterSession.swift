@@ -73,6 +73,8 @@ final class AdapterSession: Sendable {
     private let mayBeThrottled = Atomic(false)
     /// Whether the program remembers its last look, so that it can be asked about some groups.
     private let remembers = Atomic(false)
+    /// Whether the next poll has to start the program after a reload.
+    private let isRestarting = Atomic(false)
     /// How long the next poll may take until the node is told that it is overdue.
     private let patience = Mutex<Nanoseconds?>(nil)
     /// Whether the next look has to be about all groups, and soon.
@@ -112,6 +114,7 @@ final class AdapterSession: Sendable {
     /// Ends both programs after their present requests. The next requests start them again, so that they read their
     /// credentials again. Throttles are removed first, because the new credentials may not allow that.
     func restart(with environment: [String: String]) {
+        isRestarting.store(true, ordering: .relaxed)
         lookQueue.async {
             self.looker.withLock { looker in
                 _ = self.unthrottle(&looker.program)
@@ -203,7 +206,10 @@ final class AdapterSession: Sendable {
 
     /// Tells the node once a poll takes too long. The end of the poll cancels this.
     private func reportOverduePoll(beganAt: Instant) async {
-        guard let limit = patience.withLock({ $0 }), (try? await Task.sleep(for: .nanoseconds(limit))) != nil else {
+        // The program gets as much time to start as the broker gets to respond.
+        let factor: Nanoseconds = isRestarting.exchange(false, ordering: .relaxed) ? 2 : 1
+        guard let limit = patience.withLock({ $0 }), (try? await Task.sleep(for: .nanoseconds(limit * factor))) != nil
+        else {
             return
         }
         _ = await node(.overdue(beganAt: beganAt))

@@ -246,20 +246,23 @@ import Testing
         #expect(adapter.variables(inheriting: own) == ["PATH": "/bin", "AWS_REGION": "a"])
     }
 
-    @Test func theNodeIsToldOfAPollThatIsOverdue() async throws {
+    @Test(arguments: [false, true]) func theNodeIsToldOfAPollThatIsOverdue(isReloaded: Bool) async throws {
         let directory = try DirectoryBrokerTests.Directory()
         let told = directory.path + "/told"
         let script = """
             import os, sys, time
             for number, line in enumerate(sys.stdin):
-                while number and not os.path.exists(sys.argv[1]):
+                while (number or "RELOADED" in os.environ) and not os.path.exists(sys.argv[1]):
                     time.sleep(0.01)
                 print('{"contract": 1, "node": "a", "groups": []}', flush=True)
             """
         let driver = driver(["/usr/bin/env", "python3", "-c", script, told], in: directory)
         let session = AdapterSession(
             node: { input in
-                if case .overdue = input { _ = FileManager.default.createFile(atPath: told, contents: nil) }
+                if case .overdue(let beganAt) = input {
+                    #expect(Instant.now() - beganAt >= .milliseconds(isReloaded ? 100 : 50))
+                    _ = FileManager.default.createFile(atPath: told, contents: nil)
+                }
                 var output = AdapterOutput()
                 output.patience = .milliseconds(50)
                 return output
@@ -267,6 +270,7 @@ import Testing
             memory: AdapterMemoryKeeper(file: driver.file, saved: AdapterMemory()))
         _ = await session.look(isFresh: false)
         #expect(!FileManager.default.fileExists(atPath: told))
+        if isReloaded { session.restart(with: driver.looks.environment.merging(["RELOADED": "1"]) { $1 }) }
         _ = await session.look(isFresh: false)
         await session.stop()
         #expect(FileManager.default.fileExists(atPath: told))
