@@ -10,6 +10,8 @@ struct Diagnoser: BrokerEvidence {
     var changing: Set<PartitionID> = []
     /// The nodes that are sending copies for Muster's moves, in order.
     var senders: [MemberID] = []
+    /// ``Diagnoses/catchUps``
+    var catchUps: [MemberID: Instant] = [:]
     var now: Instant
 
     subscript(id: MemberID) -> NodeDiagnosis { nodes[id] ?? NodeDiagnosis() }

@@ -30,6 +30,8 @@ struct Diagnoses: Codable {
     /// Never iterated.
     private(set) var nodes: [MemberID: NodeDiagnosis] = [:]
     private var shares: [MemberID: Share] = [:]
+    /// By leader: when a follower that was behind last made progress. Never iterated.
+    private(set) var catchUps: [MemberID: Instant] = [:]
     /// The members that groups name, sorted.
     private(set) var named: [MemberID] = []
     /// The rows that need a leader, are stranded, have a deadline, or have stalls; each list is sorted.
@@ -106,6 +108,10 @@ struct Diagnoses: Codable {
         stranded.include(row, if: diagnosis?.isStranded == true)
         timed.include(row, if: diagnosis?.recheckAt != nil)
         stalled.include(row, if: diagnosis?.stalls.isEmpty == false)
+        guard let diagnosis, let leader = diagnosis.group.leader else { return }
+        for stall in diagnosis.stalls where stall.hasGained {
+            catchUps[leader] = max(catchUps[leader] ?? stall.since, stall.since)
+        }
     }
 
     private mutating func count(_ partition: Diagnosis, _ change: Int) {
@@ -122,6 +128,7 @@ struct Diagnoses: Codable {
             }
             assert(share.leaders >= 0 && share.replaceable <= share.replicas, "only what was counted is subtracted")
             shares[replica.id] = share == Share() ? nil : share
+            if share.leaders == 0, !catchUps.isEmpty { catchUps[replica.id] = nil }
             if share.replicas <= 1 { named.include(replica.id, if: share.replicas > 0) }
         }
     }

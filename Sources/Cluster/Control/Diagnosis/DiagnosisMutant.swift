@@ -140,4 +140,6 @@ enum DiagnosisMutant: String, Mutant {
     case blamesFollowersForCopies = "blames-followers-for-copies"
     /// A copy that waits for a stalled follower counts as the reason for its lag.
     case excusesForWaitingCopies = "excuses-for-waiting-copies"
+    /// A follower that lags because of another one's catch-up is rebuilt.
+    case blamesFollowersForCatchUps = "blames-followers-for-catch-ups"
 }

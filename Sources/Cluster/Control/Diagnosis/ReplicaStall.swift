@@ -9,6 +9,11 @@ struct ReplicaStall: Equatable, Codable {
     /// Whether its leader has been sending copies ever since it fell behind. They may be the cause, so no timer runs.
     private(set) var isExcused: Bool
     private(set) var since: Instant
+    /// Whether it made progress at ``since``.
+    private(set) var hasGained = false
+    /// When the delay until its loss began.
+    private var timedFrom: Instant
+    private var isLost = false
     /// What it has reported last.
     private var bytes: UInt64
     private var totalBytes: UInt64
@@ -21,13 +26,25 @@ struct ReplicaStall: Equatable, Codable {
         member = replica.id
         isReached = replica.condition.isReached
         isExcused = isReached && isLeaderCopying && !DiagnosisMutant.blamesFollowersForCopies.isActive
-        (since, bytes, totalBytes) = (now, report.bytes, report.totalBytes)
+        (since, timedFrom, bytes, totalBytes) = (now, now, report.bytes, report.totalBytes)
         guard let former, former.isReached == isReached else { return }
         // When retention shortens the leader's log, the lag falls, and the replica may seem as large as the leader's.
-        let hasGained = isReached && bytes > former.bytes && bytes < totalBytes && totalBytes >= former.totalBytes
+        hasGained = isReached && bytes > former.bytes && bytes < totalBytes && totalBytes >= former.totalBytes
         guard !hasGained || DiagnosisMutant.rebuildsSlowReplicas.isActive else { return }
         isExcused = isExcused && former.isExcused
-        if isExcused == former.isExcused { since = former.since }
+        if isExcused == former.isExcused {
+            (since, timedFrom, isLost, hasGained) = (former.since, former.timedFrom, former.isLost, former.hasGained)
+        }
+    }
+
+    /// Extends a delay that is over if another follower of its leader has made progress meanwhile. That one's catch-up
+    /// may take the whole link, and would starve a new replica too.
+    mutating func extendDelay(lastCatchUp: Instant?, _ configuration: ClusterConfiguration, at now: Instant) {
+        guard isReached, !isExcused, !isLost, failsAt(configuration) <= now else { return }
+        if let lastCatchUp, !DiagnosisMutant.blamesFollowersForCatchUps.isActive {
+            timedFrom = max(timedFrom, lastCatchUp)
+        }
+        isLost = failsAt(configuration) <= now
     }
 
     /// When `status` reports it.
@@ -37,7 +54,7 @@ struct ReplicaStall: Equatable, Codable {
 
     /// When it counts as lost. A snapshot shows no progress until it is complete, so it gets as long as any other copy.
     func failsAt(_ configuration: ClusterConfiguration) -> Instant {
-        since + max(configuration.lossDelay(of: .voter), isReached ? configuration.stallAfter : 0)
+        timedFrom + max(configuration.lossDelay(of: .voter), isReached ? configuration.stallAfter : 0)
     }
 }
 
@@ -66,8 +83,9 @@ extension Diagnoser {
                 if let earlier { partition.stalls.append(earlier) }
                 continue
             }
-            let stall = ReplicaStall(
+            var stall = ReplicaStall(
                 of: replica, report, isLeaderCopying: senders.contains(leader), after: earlier, at: now)
+            stall.extendDelay(lastCatchUp: catchUps[leader], configuration, at: now)
             partition.stalls.append(stall)
             guard !stall.isExcused else { continue }
             let failsAt = stall.failsAt(configuration)

@@ -201,7 +201,8 @@ struct Situation: Codable {
     var diagnoser: Diagnoser {
         var nodes: [MemberID: NodeDiagnosis] = [:]
         for entry in roster.entries { nodes[entry.id] = diagnosis(of: entry) }
-        return Diagnoser(nodes: nodes, configuration: configuration, senders: senders, now: now)
+        return Diagnoser(
+            nodes: nodes, configuration: configuration, senders: senders, catchUps: diagnoses.catchUps, now: now)
     }
 
     /// A voter that restarts still counts, or the others would act meanwhile.
