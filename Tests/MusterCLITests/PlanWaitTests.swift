@@ -81,6 +81,13 @@ import Testing
         #expect(PlanVerdict(state) == .infeasible)
     }
 
+    @Test func anAgentThatIsNotReadyGivesNoAdviceDuringTheWait() {
+        var state = status(coordinator: nil, holds: [HoldRecord(rule: "no-quorum", text: "force the voters")])
+        #expect(PlanCommand.Wait.progress(state).contains { $0.text.contains("force the voters") })
+        state.unreadyReason = "no packets"
+        #expect(PlanCommand.Wait.progress(state).map(\.text) == ["not ready: no packets"])
+    }
+
     /// A wait for an impossible drain ends with the reason, once it is certain that nothing more will happen.
     @Test func anImpossibleDrainIsNotWaitedFor() {
         let request = DirectiveRequest(.drain, node: "n2")

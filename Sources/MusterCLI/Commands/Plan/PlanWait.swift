@@ -59,17 +59,22 @@ extension PlanCommand {
                 settled = verdict == .nothingToDo || verdict == .infeasible ? settled + 1 : 0
                 let isLate = deadline.map { clock.now >= $0 } ?? false
                 if settled >= Wait.settledCount || isLate { return (verdict, status) }
-                watch.show({ Wait.frame(status) }, lines: { Wait.lines(status) })
+                watch.show({ Wait.frame(status) }, lines: { Wait.progress(status) })
                 try await Task.sleep(for: Directing.interval)
             }
             throw CancellationError()
         }
 
         private static func frame(_ status: Status) -> String {
-            let reason = status.unreadyReason.map { [[Table.Cell("ready", .plain), .init("no: \($0)", .red)]] } ?? []
+            let reason = status.unreadyReason.map { [[Table.Cell("ready", .plain), .init("no: \($0)", .red)]] }
             return Notes.render(
-                reason + StatusTable.coordination(status), isColoured: Terminal.hasColour(STDERR_FILENO),
+                reason ?? StatusTable.coordination(status), isColoured: Terminal.hasColour(STDERR_FILENO),
                 width: Terminal.size(STDERR_FILENO).columns)
+        }
+
+        /// An agent that has not caught up misses the other voters, so its advice could do harm.
+        static func progress(_ status: Status) -> [WatchedLine] {
+            status.unreadyReason == nil ? lines(status) : StatusTable.readiness(status)
         }
 
         private static func lines(_ status: Status) -> [WatchedLine] {
