@@ -12,6 +12,7 @@ struct Release: Sendable, CustomTestStringConvertible {
         Release(commit: "23ddc0e9", version: "0.3.0", protocolVersion: 5),
         Release(commit: "c860b594", version: "0.4.0", protocolVersion: 6),
         Release(commit: "v0.5.0", version: "0.5.0", protocolVersion: 7),
+        Release(commit: "v0.6.0", version: "0.6.0", protocolVersion: 8),
     ]
 
     static let clusterName = "recorded"
