@@ -108,6 +108,7 @@ import Testing
             .appending(path: "../../config/\(broker.rawValue)/muster.yaml").standardized.path
         let settings = try AgentSettings(contentsOf: path, namedBy: .option("--config"))
         #expect(settings.broker == broker && settings.warnings == [])
+        #expect(settings.cluster.act == .onEvents && settings.cluster.balance == .load)
     }
 
     /// An agent keeps the limits of the driver that it was started with.

@@ -22,6 +22,8 @@ api:
   socket: /run/muster/api.sock
 
 placement:
+  act: on-events                    # repairs are automatic; rebalancing waits for `muster plan approve`
+  balance: load                     # balances disk usage and write throughput
   recover_after: 15m                # a broker that returns within this time keeps its replicas
 
 driver:

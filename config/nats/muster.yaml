@@ -21,6 +21,11 @@ security:
 api:
   socket: /run/muster/api.sock
 
+placement:
+  act: on-events                    # repairs are automatic; rebalancing waits for `muster plan approve`
+  balance: load                     # balances disk usage and write throughput
+  recover_after: 15m                # a server that returns within this time keeps its replicas
+
 driver:
   kind: nats
   nats:
