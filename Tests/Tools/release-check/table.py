@@ -64,6 +64,7 @@ def with_broker(broker: str, name: str, inputs: str, command: str, uses_previous
 
 def adapter(broker: str, version: str = "") -> Check:
     inputs = scripts(f"check-{broker}", "check-read-only", "written_bytes.py", "own_tools.py", *["Kafka"] * (broker == "kafka"))
+    inputs += f" {scripts('example_agents.py')} config/{broker}"
     return with_broker(broker, "adapter", inputs, f"Tests/Integration/check-{broker} {MUSTER} {version}")
 
 
@@ -88,7 +89,7 @@ def upgrade(broker: str) -> Check:
 
 
 def installation(name: str, releases: str, *requires: Requirement) -> Check:
-    inputs = (scripts("check-dist"), "config/*.example.yaml Simulations/single-crash.yaml")
+    inputs = (scripts("check-dist"), "config/*.example.yaml config/examples/cluster.json Simulations/single-crash.yaml")
     return packaged(name, inputs, f"{RESTORE_DIST}; Tests/Integration/check-dist {releases}", NAMESPACES, *requires)
 
 
