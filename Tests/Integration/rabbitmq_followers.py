@@ -1,5 +1,5 @@
 """usage: rabbitmq_followers.py: checks that the adapter reports a hung follower within two polls, and no follower that is merely late.
-It also checks zones and changes, because starting another cluster would take longer than these checks.
+It also checks zones, sizes and changes, because starting another cluster would take longer than these checks.
 
 It starts three nodes of the RabbitMQ in PATH, and needs no build of Muster. All processes end with this one.
 """
@@ -15,6 +15,7 @@ from typing import Any
 # The first import says where the others are.
 from foreign_brokers import Check, Failure
 import rabbitmq_changes
+import rabbitmq_sizes
 import rabbitmq_zones
 from children import wait_until
 from rabbitmq import RabbitMQ
@@ -67,6 +68,7 @@ class FollowersCheck(Check):
             self.waits_for_data_in_flight()
             self.waits_for_new_leader()
             self.waits_for_deletion()
+            rabbitmq_sizes.check(self.broker, self.adapter)
             rabbitmq_changes.check(self.broker, self.evaluate, QUEUES)
             self.finds_stopped_raft_system()
             self.removes_stream_member()

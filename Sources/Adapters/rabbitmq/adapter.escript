@@ -599,7 +599,8 @@ groups(#{node := Node} = Survey, Known) ->
     Sizes = {call(Node, application, get_env, [rabbit, quorum_cluster_size, 3]),
         call(Node, application, get_env, [rabbit, quorum_membership_reconciliation_target_group_size, 0])},
     Due = maps:filter(fun(Name, Before) -> not (is_recent(Survey, Name, Before) andalso is_steady(Survey, Before)) end, Known),
-    settled_queues(Survey, Known, Due, fun(Current, Attempts) -> ask_leaders(Survey, Sizes, Current, Attempts) end).
+    AreMany = map_size(Known) > ?MANY_QUEUES,
+    settled_queues(Survey, Known, Due, fun(Current, Attempts) -> ask_leaders(Survey, Sizes, AreMany, Current, Attempts) end).
 
 %% Whether a queue's leader would answer as before. After the loss of a node, all its queues lack a replica for a long time. Such a queue
 %% is the same while its log is, because each election and each change of members adds an entry.
@@ -626,7 +627,7 @@ highest_before(#{previous := Previous}, Ra, Nodes, Least) ->
     lists:foldl(fun(N, Most) -> case Previous of #{N := #{Ra := Index}} -> max(Index, Most); _ -> Most end end, Least, Nodes).
 
 %% The leaders are asked all at once, and have 1.5 s together. A queue's record names a new leader later than its former leader does.
-ask_leaders(#{node := Node, fresh := IsFresh, time := Time, up := Up} = Survey, Sizes, Known, Attempts) ->
+ask_leaders(#{node := Node, fresh := IsFresh, time := Time, up := Up} = Survey, Sizes, AreMany, Known, Attempts) ->
     Serving = [N || N <- running(Survey, rabbit), lists:member(N, Up)],
     Due = [{Name, Before, Attempt, maps:get(server, Attempt, amqqueue:get_pid(Q))}
         || {Name, Attempt} <- maps:to_list(Attempts), #{now := {Q, _, _}} = Before <- [maps:get(Name, Known)]],
@@ -646,7 +647,7 @@ ask_leaders(#{node := Node, fresh := IsFresh, time := Time, up := Up} = Survey, 
         Group = maps:merge(Facts, maps:from_list(
             [{written, Total} || Contract >= 4, is_map(State)] ++ [{leftover, true} || IsLeftover]
             ++ [{failed, [Node]} || Contract >= 3, has_crashed(Survey, Facts)])),
-        Text = case not IsFresh andalso map_size(Known) > ?MANY_QUEUES andalso has_only_grown(Before, Seen) of
+        Text = case not IsFresh andalso AreMany andalso has_only_grown(Before, Seen) of
             true -> maps:get(group, Before);
             false -> encoded(Group)
         end,
