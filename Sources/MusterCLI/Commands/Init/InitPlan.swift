@@ -142,7 +142,7 @@ extension InitPlan {
         if given == nil {
             do {
                 let own = try address(others.map(\.host), port)
-                draft.propose("node.advertise", own, "where the other agents reach this one, by UDP and TCP")
+                draft.propose("node.advertise", own, "where the other agents reach this one, by UDP")
             } catch {
                 throw CommandFailure("\(error), for example --node-advertise 192.0.2.11:\(port)")
             }
