@@ -54,8 +54,9 @@ def packaged(name: str, inputs: tuple[str, ...], command: str, *requires: Requir
 
 def with_broker(broker: str, name: str, inputs: str, command: str, uses_previous: bool = False) -> Check:
     others = " ".join(f":!*/{other}*.py :!*/set_up_{other}.py :!*/rows_{other}.py" for other in WITH_BROKER if other != broker)
+    program = PROGRAM + "".join(f" :!Sources/Adapters/{other}" for other in WITH_BROKER if other != broker)
     return Check(
-        f"{broker}-{name}", (PROGRAM, f"{DEMO} {scripts('foreign_brokers.py', f'{broker}_*')} {inputs} {others} :!*/test_judge.py"),
+        f"{broker}-{name}", (program, f"{DEMO} {scripts('foreign_brokers.py', f'{broker}_*')} {inputs} {others} :!*/test_judge.py"),
         f"{WITH_BROKER[broker]}; {command}" + f" # from {PREVIOUS_COMMIT}" * uses_previous,
         uses=("package", "previous") if uses_previous else ("package",),
         requires=(NAMESPACES, *{"kafka": [KAFKA], "rabbitmq": [MICROMAMBA]}.get(broker, [])),

@@ -177,6 +177,11 @@ class TableTests(unittest.TestCase):
     def test_a_page_of_the_manual_repeats_only_the_package_and_ci(self) -> None:
         self.assertEqual([name for name, files in self.results.files.items() if "config/manual/tasks.md" in files], ["package", "ci"])
 
+    def test_an_adapter_is_an_input_for_its_own_broker_only(self) -> None:
+        adapter = "Sources/Adapters/rabbitmq/adapter.escript"
+        brokers = [broker for broker in ("kafka", "nats", "rabbitmq") if adapter in self.results.files[f"{broker}-faults"]]
+        self.assertEqual(brokers, ["rabbitmq"])
+
     def test_the_core_is_an_input_of_every_check(self) -> None:
         core = "Sources/Cluster/Node/ClusterNode.swift"
         self.assertEqual([name for name, files in self.results.files.items() if core not in files], ["previous"])
