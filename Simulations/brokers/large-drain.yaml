@@ -21,7 +21,7 @@ timeline:
   - {at: 36s, direct: {drain: n4}}
 expect:
   eventually:
-    - {replicas: 0, at: n4, within: 10s, after: 36s}
+    - {replicas: 0, at: n4, within: 4s, after: 36s}
   measure:
     false_deaths: "== 0"
     unhealthy: "== 0"

@@ -6,18 +6,19 @@ name: streams-born-amid-maintenance
 about: A new stream has the usual time to elect its second leader.
 seeds: {count: 3, first: 1}
 run: {warmup: 20s, until: 65s}
-nodes: {count: 4, config: {act: on-events}}
+nodes: {count: 5, config: {act: on-events}}
 voters: [n1]
 topics:
-  - {name: s1, partitions: 1, replicas: 3, size: 0B}
-  - {name: s2, partitions: 1, replicas: 3, size: 0B}
-  - {name: s3, partitions: 1, replicas: 3, size: 0B}
-  - {name: s4, partitions: 1, replicas: 3, size: 0B}
-  - {name: s5, partitions: 1, replicas: 3, size: 0B}
-  - {name: s6, partitions: 1, replicas: 3, size: 0B}
-  - {name: s7, partitions: 1, replicas: 3, size: 0B}
-  - {name: s8, partitions: 1, replicas: 3, size: 0B}
-brokers: {like: nats}
+  - {name: s1, partitions: 1, replicas: 5, size: 0B}
+  - {name: s2, partitions: 1, replicas: 5, size: 0B}
+  - {name: s3, partitions: 1, replicas: 5, size: 0B}
+  - {name: s4, partitions: 1, replicas: 5, size: 0B}
+  - {name: s5, partitions: 1, replicas: 5, size: 0B}
+  - {name: s6, partitions: 1, replicas: 5, size: 0B}
+  - {name: s7, partitions: 1, replicas: 5, size: 0B}
+  - {name: s8, partitions: 1, replicas: 5, size: 0B}
+# Two polls are just over the 1.5 s apart that an election may take, so followers often see the birth and then the transfer.
+brokers: {like: nats, report: 1600ms}
 timeline:
   - {at: 21s, direct: {maintenance: n1, lasts: 10m}}
   # Each one at another phase of the polls.
