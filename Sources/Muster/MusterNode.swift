@@ -45,7 +45,7 @@ public final class MusterNode: Service {
     let gateway: NodeGateway
     private let disk: Workplace
     private let credentials: Workplace
-    private let published: PublishedState
+    let published: PublishedState
     private let heartbeat = Heartbeat()
     /// The process's backend for metrics, or the one that the task has set.
     private let metrics = MetricsSystem.factory

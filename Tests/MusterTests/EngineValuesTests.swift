@@ -40,6 +40,31 @@ import Testing
         #expect(pace.areStatisticsDue(at: seconds(11)))
     }
 
+    @Test func anExpiredViewIsPublishedAgain() {
+        var pace = PublishingPace()
+        pace.noteView(from: seconds(9), to: seconds(10))
+        pace.viewExpiry = seconds(60)
+        #expect(pace.deadline == seconds(60) && pace.isViewDue(at: seconds(60)) && !pace.isViewDue(at: seconds(59)))
+        pace.viewExpiry = seconds(11)
+        #expect(pace.deadline == seconds(20))
+    }
+
+    @Test func aViewExpiresWhenAMissingMemberCountsAsGone() {
+        let member = Member(
+            id: MemberID(high: 1, low: 1), name: "a", endpoint: Endpoint(ipv4: 0x7F00_0001, port: 1),
+            incarnation: Incarnation(bootEpoch: 1))
+        let young = MemberView(member: member, stateAge: .seconds(10), attributes: nil, replicas: 0, leaders: 0)
+        let settings = ClusterConfiguration()
+        var view = ClusterView()
+        view.members = [young, young]
+        view.members[1].member.state = .dead
+        #expect(view.lifetime(with: settings) == .seconds(50))
+        view.age(by: .seconds(50))
+        #expect(view.lifetime(with: settings) == .seconds(14 * 60))
+        view.age(by: .seconds(14 * 60))
+        #expect(view.lifetime(with: settings) == nil)
+    }
+
     /// Publishing all counters costs as much as several packets.
     @Test func theCountersOfPacketsArePublishedAlone() {
         var pace = PublishingPace()

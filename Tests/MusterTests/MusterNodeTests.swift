@@ -25,6 +25,17 @@ import Testing
         fixture = try NodeFixture()
     }
 
+    /// Only from then on does it warn about a broker whose agent has been removed.
+    @Test func anIdleNodePublishesAViewAfterTheReportPatience() async throws {
+        let node = try fixture.node("idle") { $0.reportPatience = .seconds(2) }
+        try await fixture.running(node) {
+            // Unlike `view`, an edition keeps the ages with which it was made.
+            func age() -> Nanoseconds { node.published.edition.view.members.first?.stateAge ?? 0 }
+            for _ in 0..<600 where age() < .seconds(2) { try await Task.sleep(for: .milliseconds(50)) }
+            #expect(age() >= .seconds(2))
+        }
+    }
+
     @Test func threeNodesFindEachOtherAndOneLeaves() async throws {
         let first = try fixture.node("first")
         try await fixture.running(first) {

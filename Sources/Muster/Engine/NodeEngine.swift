@@ -508,6 +508,7 @@ extension NodeEngine {
         let survey = node.partitionSurvey
         if !survey.isLarge { partitions = survey.views(after: partitions) }
         var view = node.view(at: now, showing: partitions)
+        publishing.viewExpiry = view.lifetime(with: settings).map { now + $0 }
         // Before it joins, the logic does not know when it started.
         view.limitOwnAges(to: now - min(now, startTime))
         log(coordinationLog.note(view, at: now))

@@ -109,6 +109,17 @@ final class PublishedState: Sendable {
 }
 
 extension ClusterView {
+    /// The time until a missing member counts as gone, which changes the warnings and holds without any event.
+    func lifetime(with settings: ClusterConfiguration) -> Nanoseconds? {
+        func remaining(_ member: MemberView, of limit: Nanoseconds) -> Nanoseconds? {
+            member.stateAge < limit ? limit - member.stateAge : nil
+        }
+        // A node that has just started does not miss the members that it has not heard of.
+        let own = members.prefix(1).compactMap { remaining($0, of: settings.reportPatience) }
+        let dead = members.filter { $0.member.state == .dead }.compactMap { remaining($0, of: settings.recoverAfter) }
+        return (own + dead).min()
+    }
+
     /// Limits the ages of this node's own states to the age of the node.
     mutating func limitOwnAges(to age: Nanoseconds) {
         if !members.isEmpty { members[0].stateAge = min(members[0].stateAge, age) }

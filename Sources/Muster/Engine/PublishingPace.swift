@@ -15,6 +15,8 @@ struct PublishingPace {
 
     /// Whether the state has changed since the last view.
     var isViewStale = false
+    /// When the last view becomes outdated even if the state stays the same.
+    var viewExpiry: Instant?
     /// Whether another thread is making a part of the next view.
     var isSurveying = false
     /// Whether anything but the counters of ordinary packets has changed since they were published.
@@ -31,12 +33,17 @@ struct PublishingPace {
         // Counters are published together with other work. Only an idle node wakes up for them.
         let areStale = areStatisticsStale || isTrafficStale
         let statistics = areStale ? trafficTime + 2 * PublishingPace.statisticsInterval : nil
-        guard isViewStale, !isSurveying else { return statistics }
-        let view = viewTime + viewInterval
+        guard let view = viewDeadline else { return statistics }
         return statistics.map { min($0, view) } ?? view
     }
 
-    func isViewDue(at now: Instant) -> Bool { isViewStale && !isSurveying && now - viewTime >= viewInterval }
+    private var viewDeadline: Instant? {
+        guard !isSurveying else { return nil }
+        let earliest = viewTime + viewInterval
+        return isViewStale ? earliest : viewExpiry.map { max($0, earliest) }
+    }
+
+    func isViewDue(at now: Instant) -> Bool { viewDeadline.map { $0 <= now } ?? false }
 
     func areStatisticsDue(at now: Instant) -> Bool {
         let age = now - statisticsTime
