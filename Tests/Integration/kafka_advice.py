@@ -41,6 +41,13 @@ def recovers_partitions(cluster: Cluster, adapter: Adapter) -> None:
     expect("later keys in contract 6", ("recovery" in earlier, "wants" in earlier["watched"][0]), (False, False))
 
 
+def elects_replica_on_new_disk(cluster: Cluster, adapter: Adapter) -> None:
+    """a partition that stays leaderless on running brokers gets an election, but no unclean one"""
+    expect(
+        "the commands", [each.get("command") for each in procedures(adapter, "no-leader")],
+        [f"kafka-leader-election.sh {SERVER} --election-type preferred --topic={{1}} --partition {{partition}}"])
+
+
 def names_missing_access(cluster: Cluster, adapter: Adapter) -> None:
     """a missing login, TLS setting or ACL is named, and not taken for a broker that does not respond"""
     with cluster.change():
@@ -71,4 +78,4 @@ def names_missing_access(cluster: Cluster, adapter: Adapter) -> None:
         expect(f"the check without {denied}", adapter.ask(check), {"problems": [], "warnings": [warning]})
 
 
-TESTS = [replaces_controllers, recovers_partitions, names_missing_access]
+TESTS = [replaces_controllers, recovers_partitions, elects_replica_on_new_disk, names_missing_access]

@@ -36,10 +36,10 @@ final class Installation {
         return quote(QUORUM_TOOL) + access(own, "", null) + " --command-config \"$CONTROLLER_PROPERTIES\" add-controller";
     }
 
-    /** The command that elects a replica outside the ISR for {partition} of the topic {1}. */
-    static String uncleanElection(Node own, Path settings) {
+    /** The command that elects a leader for {partition} of the topic {1}. `type` is preferred or unclean. */
+    static String election(String type, Node own, Path settings) {
         String option = VERSION.matches("([2367]\\.\\d+|[48]\\.[01])\\..*") ? "--admin.config" : "--command-config";
-        return quote(ELECTION_TOOL) + access(own, option, settings) + " --election-type unclean --topic={1} --partition {partition}";
+        return quote(ELECTION_TOOL) + access(own, option, settings) + " --election-type " + type + " --topic={1} --partition {partition}";
     }
 
     /** The beginning of a command that creates or changes a topic. */

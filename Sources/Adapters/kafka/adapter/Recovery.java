@@ -34,13 +34,15 @@ final class Recovery {
         procedures.add(forQuorum("member-stopped", "check the controller listener of node {node}, and restart Kafka", "on", "node"));
         procedures.add(Json.object(
             "when", "quorum-lost", "action", "elect an out-of-sync replica", "risk", "the records that it lacks are lost",
-            "command", Installation.uncleanElection(own, settings)));
+            "command", Installation.election("unclean", own, settings)));
         procedures.add(Json.object(
             "when", "all-lost", "action", "start a new broker with the ID {node}", "risk", "the partition comes back empty"));
-        // No command, because only the operator knows whether a disk is lost.
+        // A replica on a new disk cannot lead until the controller knows its directory. If the broker is unfenced before that, no
+        // election follows. A preferred one chooses only from the ISR, the ELR and the last leader, so it is safe with a failed disk, too.
         procedures.add(Json.object(
-            "when", "no-leader", "action", "repair or replace the failed log directory of its last leader, and restart that broker",
-            "risk", "with a new disk, its records may be lost"));
+            "when", "no-leader",
+            "action", "if a log directory of its last leader has failed, repair or replace it and restart that broker; then elect a leader",
+            "risk", "with a new disk, its records may be lost", "command", Installation.election("preferred", own, settings)));
         return procedures;
     }
 
