@@ -15,6 +15,7 @@ from typing import Any
 # The first import says where the others are.
 from foreign_brokers import Check, Failure
 import rabbitmq_changes
+import rabbitmq_late_peer
 import rabbitmq_sizes
 import rabbitmq_zones
 from children import wait_until
@@ -233,6 +234,7 @@ class FollowersCheck(Check):
 
 
 def check(directory: Path) -> None:
+    rabbitmq_late_peer.check()
     with FollowersCheck(directory / "followers").running() as nodes:
         nodes.run()
 

@@ -29,6 +29,8 @@
 -define(LONGEST_REST, 60000).
 %% After how many milliseconds a poll stops waiting for data in flight. The agent gives it 10 s.
 -define(LONGEST_WAIT, 4000).
+%% Since contract 7, the agent counts a poll as overdue after this time, or after twice the time of a recent poll.
+-define(OVERDUE_AFTER, 3000).
 %% How many milliseconds the target of a change has for its answers. They can wait behind the copy of a queue.
 -define(TARGET_PATIENCE, 8000).
 %% The size of a message, in bytes, until its queue shows one.
@@ -260,7 +262,7 @@ survey(Node, IsFresh, Turn, Earlier) ->
     Connected = lists:sort([Node | call(Node, erlang, nodes, [])]),
     {Time, Up} = {deadline(0), working(Node, Connected)},
     Answers = processes(Node, Connected, Time, [Each || not IsFresh, {_, _, At} = Each <- Earlier, Time - At < ?PROCESSES_GRACE]),
-    #{node => Node, fresh => IsFresh, turn => Turn, time => Time, up => Up, answers => Answers,
+    #{node => Node, fresh => IsFresh, turn => Turn, time => Time, until => infinity, up => Up, answers => Answers,
       processes => [{N, Names} || {N, Names, _} <- Answers], silent => #{}, hung => #{}}.
 
 %% The nodes that run a process of this name.
@@ -289,11 +291,11 @@ contract(Request) -> maps:get(<<"contract">>, Request, 1).
 look(Node, Look, Turn, Earlier) ->
     Run = run(Node),        % first, so that a new run never comes with the queues of the former one
     IsFresh = maps:get(<<"fresh">>, Look, false) orelse Earlier =:= #{},
-    #{up := Up, answers := Answers} = Nodes = survey(Node, IsFresh, Turn, maps:get(answers, Earlier, [])),
+    #{up := Up, answers := Answers, time := Time} = Nodes = survey(Node, IsFresh, Turn, maps:get(answers, Earlier, [])),
     {_, Queues} = Records = all_queues(Node, maps:get(records, Earlier, {none, []})),
     #{groups := Known, others := Others} = Stock =
         take_stock(Nodes, Queues, contract(Look), Earlier#{records => Records, answers => Answers}),
-    Survey = with_progress(Nodes#{records => Records}, Stock),
+    Survey = with_progress(Nodes#{records => Records, until => wait_limit(Nodes, contract(Look), Earlier)}, Stock),
     Found = groups(Survey, Known),
     IsOutdated = map_size(Found) < map_size(Known)
         orelse lists:any(fun({Name, #{now := Now}}) -> maps:get(now, maps:get(Name, Known)) =/= Now end, maps:to_list(Found)),
@@ -308,8 +310,19 @@ look(Node, Look, Turn, Earlier) ->
             Later = [Key || Contract >= 5, Key <- [{showsAll, true}, {remedies, remedies(Node, SplitOff, Contract)}, {batch, ?BATCH}]]
                 ++ [Key || Contract >= 6, Key <- [{takesOver, true}, {tool, tool("rabbitmqctl", Node)} | Run]]
                 ++ [Key || Contract >= 7, Key <- [{recovery, recovery(Node, Next)} | resize(Settings)]],
-            {maps:merge(Answer#{relays => true}, maps:merge(Rules, maps:from_list(Later))), Next}
+            {maps:merge(Answer#{relays => true}, maps:merge(Rules, maps:from_list(Later))), Next#{took => deadline(0) - Time}}
     end.
+
+%% When a regular poll stops waiting for other nodes. Their responses can queue behind the copy of a queue, and the waits of all stages
+%% together must not make the poll overdue. The limit grows from poll to poll, so a node that stays slow is heard again.
+wait_limit(#{fresh := false, time := Time}, Contract, #{took := Took}) when Contract >= 7 -> Time + max(?OVERDUE_AFTER, 2 * Took) - 1000;
+wait_limit(_, _, _) -> infinity.
+
+%% The deadline of one stage of a poll, as a function of the node that has to respond. Prompt nodes are heard even after the limit.
+deadlines(#{node := Node, until := Until}, Milliseconds) ->
+    Own = deadline(Milliseconds),
+    Others = min(Own, max(Until, deadline(100))),
+    fun(N) when N =:= Node -> Own; (_) -> Others end.
 
 %% RabbitMQ gets a new supervisor at each start, also by `start_app`. A process id contains a number that is new in each Erlang node.
 run(Node) ->
@@ -488,9 +501,9 @@ with_progress(#{node := Node, fresh := IsFresh, time := Time, answers := Answers
         {N, Names, Evaluate(N, ?WRITTEN, [{'Encoded', Encoded}]),
             Evaluate(N, ?SILENT, [{'Names', Always ++ Queues}, {'Streams', Streams}, {'Time', Patience}])}
     end || {N, Registered, At} <- Answers, At =:= Time, lists:member(rabbit, Registered)],
-    Deadline = deadline(Patience + 1000),
-    Written = [{N, indexes(Names, Value)} || {N, Names, Request, _} <- Asked, Value <- [answer(Request, Deadline)], Value =/= none],
-    Told = maps:from_list([{N, Ids} || {N, _, _, Request} <- Asked, Ids <- [answer(Request, Deadline)], Ids =/= none]),
+    Deadline = deadlines(Survey, Patience + 1000),
+    Written = [{N, indexes(Names, Value)} || {N, Names, Request, _} <- Asked, Value <- [answer(Request, Deadline(N))], Value =/= none],
+    Told = maps:from_list([{N, Ids} || {N, _, _, Request} <- Asked, Ids <- [answer(Request, Deadline(N))], Ids =/= none]),
     %% A late answer may only have waited behind the copy of a queue. It changes nothing, except that a fresh poll needs good news.
     Silent = maps:from_keys([{N, Id} || {N, _, _} <- Answers, Id <- case Told of
         #{N := Ids} -> Ids;
@@ -521,8 +534,8 @@ due(_, _, _, Index) -> Index.
 
 %% Asks groups, and asks again for a moment while a member that is not known to lag may only be waiting for data in flight, or for a new
 %% leader to hear from it. `Ask` gets the last attempt for each group that it is to ask.
-settled(#{fresh := IsFresh, time := Time} = Survey, Known, Ask) ->
-    Latest = max(Time + ?LONGEST_WAIT, deadline(250)),
+settled(#{fresh := IsFresh, time := Time, until := Until} = Survey, Known, Ask) ->
+    Latest = max(min(Time + ?LONGEST_WAIT, Until), deadline(250)),
     First = Ask(maps:map(fun(_, _) -> #{} end, Known)),
     IsOpen = fun(Name, Seen) ->
         maps:get(awaited, Seen, []) -- [N || not IsFresh, N <- maps:get(behind, maps:get(Name, Known), [])] =/= []
@@ -631,15 +644,16 @@ ask_leaders(#{node := Node, fresh := IsFresh, time := Time, up := Up} = Survey, 
     Serving = [N || N <- running(Survey, rabbit), lists:member(N, Up)],
     Due = [{Name, Before, Attempt, maps:get(server, Attempt, amqqueue:get_pid(Q))}
         || {Name, Attempt} <- maps:to_list(Attempts), #{now := {Q, _, _}} = Before <- [maps:get(Name, Known)]],
-    Statuses = statuses(Node, [Server || not IsFresh, {_, #{whole := true}, _, Server} <- Due]),
+    Statuses = statuses(Survey, [Server || not IsFresh, {_, #{whole := true}, _, Server} <- Due]),
     Asked = [{Name, Before, Attempt#{server => Server}, case Statuses of
         #{Server := Status} -> {status, Status};
         _ ->
             lists:member(Leader, Running -- hung(Survey, Running, [Ra]))
                 andalso {request, erpc:send_request(Node, sys, get_status, [Server, 1500])}
     end} || {Name, #{now := {_, Running, _}} = Before, Attempt, {Ra, Leader} = Server} <- Due],
-    Deadline = deadline(1500),
+    Deadlines = deadlines(Survey, 1500),
     maps:from_list([begin
+        Deadline = Deadlines(element(2, maps:get(server, Attempt))),
         State = with_majority(state(Request, Deadline), Node, Running),
         #{facts := Facts} = Seen = doubted(group(Survey, wants(Q, Sizes), State, Before, Attempt), Serving, Deadline),
         #{total := Total} = Meter = meter(State, Time, maps:get(meter, Before, #{total => 0, size => ?NOMINAL_SIZE})),
@@ -679,11 +693,11 @@ renew_figures(#{turn := Turn, time := Time}, Groups, Memory) ->
 
 %% The statuses of leaders that are likely to answer, with one request for each node, which costs less than one for each queue. If one
 %% leader fails or is slow, all leaders on its node are left out.
-statuses(Node, Servers) ->
-    Asked = [{Its, erpc:send_request(Node, erpc, call, [N, lists, zipwith, [fun sys:get_status/2, Its, [300 || _ <- Its]], 300])}
+statuses(#{node := Node} = Survey, Servers) ->
+    Asked = [{N, Its, erpc:send_request(Node, erpc, call, [N, lists, zipwith, [fun sys:get_status/2, Its, [300 || _ <- Its]], 300])}
         || {N, Its} <- maps:to_list(maps:groups_from_list(fun({_, Leader}) -> Leader end, Servers))],
-    Deadline = deadline(300),
-    maps:from_list([Pair || {Its, Request} <- Asked, [_ | _] = All <- [answer(Request, Deadline)], Pair <- lists:zip(Its, All)]).
+    Deadline = deadlines(Survey, 300),
+    maps:from_list([Pair || {N, Its, Request} <- Asked, [_ | _] = All <- [answer(Request, Deadline(N))], Pair <- lists:zip(Its, All)]).
 
 %% What a leader knows of its group; none if it does not answer. One that does not lead may know who does.
 state(false, _) -> none;
@@ -962,8 +976,8 @@ quorum(#{node := Node, fresh := IsFresh, time := Time, silent := Silent} = Surve
     Able = Running -- hung(Survey, Running, [?QUORUM_WAL, Ra]),
     Asked = [{N, erpc:send_request(Node, ra, local_query, [{Ra, N}, {erlang, is_atom, []}, 1000])}
         || N <- Running, not is_map_key({N, Ra}, Silent)],
-    Deadline = deadline(1000),
-    Views = [{N, Index, Leader} || {N, Request} <- Asked, {ok, {{Index, _}, _}, Leader} <- [answer(Request, Deadline)]],
+    Deadline = deadlines(Survey, 1000),
+    Views = [{N, Index, Leader} || {N, Request} <- Asked, {ok, {{Index, _}, _}, Leader} <- [answer(Request, Deadline(N))]],
     Stands = case Before of
         #{whole := true, nodes := Nodes, listed := At} ->
             length(Views) < length(Running) andalso Time - At < ?QUORUM_GRACE andalso not IsFresh andalso Nodes -- Able =:= [];
@@ -976,7 +990,8 @@ quorum(#{node := Node, fresh := IsFresh, time := Time} = Survey, Key, Views, Bef
     Ra = maps:get(Key, ?QUORUMS),
     Leaders = [N || {N, _, {_, N}} <- Views],
     Witness = hd(Leaders ++ [N || {N, _, _} <- Views] ++ [Node]),
-    {Nodes, Listed} = case answer(erpc:send_request(Node, ra, members, [{local, {Ra, Witness}}, 1000]), deadline(1000)) of
+    Deadline = deadlines(Survey, 1000),
+    {Nodes, Listed} = case answer(erpc:send_request(Node, ra, members, [{local, {Ra, Witness}}, 1000]), Deadline(Witness)) of
         {ok, Servers, _} -> {[N || {_, N} <- Servers], Time};
         _ -> {maps:get(nodes, Before, []), maps:get(listed, Before, Time)}
     end,
@@ -1029,9 +1044,9 @@ ask_members(#{node := Node, fresh := IsFresh, time := Time} = Survey, Restarts, 
     Live = running(Survey, rabbit),
     Asked = [{N, Arguments, erpc:send_request(Node, erpc, call, [N, lists, map, [Function, Arguments], 1500])}
         || {{N, Function}, Arguments} <- maps:to_list(Batches), lists:member(N, Live)],
-    Deadline = deadline(1500),
+    Deadline = deadlines(Survey, 1500),
     Answers = maps:from_list([{{N, Argument}, Answer} || {N, Arguments, Request} <- Asked,
-        [_ | _] = All <- [answer(Request, Deadline)], {Argument, Answer} <- lists:zip(Arguments, All)]),
+        [_ | _] = All <- [answer(Request, Deadline(N))], {Argument, Answer} <- lists:zip(Arguments, All)]),
     maps:from_list([begin
         Nodes = [N || {N, _, _, _} <- Questions],
         Answered = [{N, view(Role, Answer)} || {N, Role, _, Argument} <- Questions, #{{N, Argument} := Answer} <- [Answers]],
@@ -1045,7 +1060,7 @@ ask_members(#{node := Node, fresh := IsFresh, time := Time} = Survey, Restarts, 
             _ ->
                 Led = writer([{N, View} || {N, [View]} <- Answered]),
                 Seen = watched(Survey, heading(Survey#{live => Live}, Q, Restarts, Nodes, Before), Members, Led, Before, Attempt),
-                {Name, doubted(Seen#{now => Now, asked => Time}, Live, Deadline)}
+                {Name, doubted(Seen#{now => Now, asked => Time}, Live, Deadline(Node))}
         end
     end || {Name, #{now := {Q, _} = Now} = Before, Attempt, Questions} <- Due]).
 
