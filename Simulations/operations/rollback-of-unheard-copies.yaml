@@ -20,7 +20,7 @@ links:
   default: {latency: {uniform: {min: 200ms, max: 400ms}}}
 timeline:
   - {at: 80s, join: 1}
-  - {at: 84500ms, direct: rollback}
+  - {at: 80s, when: {after: add-learner}, direct: rollback}
 expect:
   always: [quorum-kept, replacement-first, one-change-per-partition, everything-explained]
   never:
