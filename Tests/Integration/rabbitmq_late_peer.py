@@ -1,4 +1,4 @@
-"""Tests of rabbitmq_followers.py: a node whose responses queue behind a copy makes no poll overdue.
+"""Tests of rabbitmq_followers.py: a node whose responses queue behind a copy raises no false alarm.
 
 It runs the stages of a poll that query other nodes, with mock calls. Each response from n1 is delayed, and its packets keep coming.
 """
@@ -12,20 +12,22 @@ from foreign_brokers import Failure
 
 ADAPTER = Path(__file__).parents[2] / "Sources/Adapters/rabbitmq/adapter.escript"
 HOOKS = """
-main([Delay]) ->
-    put(delay, 0),
-    First = test_poll(#{answers => [], quorums => #{}}),
-    put(delay, list_to_integer(Delay)),
+main([Delay, Leader]) ->
+    Members = lists:usort([n4, list_to_atom(Leader)]),
+    [put(Key, Value) || {Key, Value} <- [{delay, 0}, {leader, list_to_atom(Leader)}, {members, Members}]],
+    First = test_poll(#{answers => [], quorums => #{}, groups => #{q => #{whole => false, now => {q, Members, {7, false}}}}}),
+    timer:sleep(10),
+    [put(Key, Value) || {Key, Value} <- [{delay, list_to_integer(Delay)}, {members, [n1, n4]}]],
     test_poll(test_poll(test_poll(First))).
 
-test_poll(#{answers := Earlier, quorums := Before} = Memory) ->
+test_poll(#{answers := Earlier, quorums := Before, groups := #{q := Known}} = Memory) ->
     #{answers := Answers, time := Time} = Nodes = survey(n4, false, 1, Earlier),
     Survey = with_progress(Nodes#{until => wait_limit(Nodes, 7, Memory)}, #{replicas => #{}}),
-    #{q := #{facts := #{leader := Leader}}} = groups(Survey, #{q => #{whole => false, now => {q, [n1, n4], {7, false}}}}),
+    #{q := #{facts := #{leader := Leader, members := Members}} = Seen} = Groups = groups(Survey, #{q => outdated(Known)}),
     Quorums = quorums(Survey, [<<"Khepri">>], Before),
     Took = deadline(0) - Time,
-    io:format("poll ~b ~s~n", [Took, Leader]),
-    #{answers => Answers, quorums => Quorums, took => Took}.
+    io:format("poll ~b leader ~s, lag ~w~s~n", [Took, Leader, maps:get(n1, Members, none), [", kept" || not is_map_key(asked, Seen)]]),
+    #{answers => Answers, quorums => Quorums, groups => Groups, took => Took}.
 
 test_call(_, erlang, nodes, _, _) -> [n1];
 test_call(_, rabbit_maintenance, _, [Nodes], _) -> Nodes;
@@ -40,35 +42,45 @@ test_request(_, _, Function, Arguments) ->
         {node_info, _} -> {n4, {ok, deadline(0)}};
         {local_query, [{_, N} | _]} -> {N, {ok, {{1, 1}, false}, {rabbitmq_metadata, n1}}};
         {members, [{local, {Ra, N}}, _]} -> {N, {ok, [{Ra, n1}, {Ra, n4}], {Ra, n1}}};
-        {get_status, [Id, _]} -> {n1, {status, 0, 0, [0, 0, 0, 0, [{ra_server_state, #{id => Id, leader_id => Id, commit_index => 1,
-            cluster => maps:from_keys([Id, {q, n4}], #{match_index => 1}), log => #{last_index => 1, last_written_index_term => {1, 1}},
+        {get_status, [{_, N} = Id, _]} -> {N, {status, 0, 0, [0, 0, 0, 0, [{ra_server_state, #{id => Id, leader_id => Id, commit_index => 1,
+            cluster => maps:from_list([{{q, Member}, test_peer(Member, N)} || Member <- get(members)]),
+            log => #{last_index => 1, last_written_index_term => {1, 1}},
             machine => #{enqueue_message_bytes => 0, checkout_message_bytes => 0}}}]]}}
     end,
     Delay = case From of n1 -> get(delay); n4 -> 0 end,
     erpc:send_request(node(), fun() -> timer:sleep(Delay), Value end).
 
-test_queue(pid) -> {q, n1};
+test_peer(n1, n4) -> #{match_index => 0, voter_status => #{membership => promotable}};
+test_peer(_, _) -> #{match_index => 1}.
+
+test_queue(pid) -> {q, get(leader)};
 test_queue(name) -> {resource, <<"/">>, queue, <<"q">>};
 test_queue(type_state) -> #{nodes => [n1, n4]};
 test_queue(_) -> [].
 """
 
 
-def polls(delay: int) -> list[tuple[int, str]]:
-    """The milliseconds of four polls, and the leader that each has found. The delay begins after the first."""
+def polls(delay: int, leader: str) -> list[tuple[int, str]]:
+    """The milliseconds of four polls, and what each has found. After the first, the delay begins and n1 has a replica."""
     text = ADAPTER.read_text().replace("main(", "unused_main(").replace("-mode(compile).", "-mode(compile).\n-export([unused_main/1]).")
     text = text.replace("erpc:send_request(Node,", "test_request(Node,").replace("erpc:call(Node,", "test_call(Node,")
     for field in ["pid", "name", "type_state", "arguments", "policy", "operator_policy"]:
         text = text.replace(f"amqqueue:get_{field}(Q)", f"(begin _ = Q, test_queue({field}) end)")
     with tempfile.TemporaryDirectory() as directory:
         (copy := Path(directory) / "late.escript").write_text(text + HOOKS)
-        printed = subprocess.check_output(["escript", copy, str(delay)], text=True, timeout=90)
-    return [(int(took), leader) for took, leader in re.findall(r"^poll (\d+) (\w+)$", printed, re.MULTILINE)]
+        printed = subprocess.check_output(["escript", copy, str(delay), leader], text=True, timeout=90)
+    return [(int(took), text) for took, text in re.findall(r"^poll (\d+) (.*)$", printed, re.MULTILINE)]
+
+
+def check_case(delay: int, leader: str, last: str) -> None:
+    found = polls(delay, leader)
+    is_overdue = any(took >= max(3000, 2 * before) for (before, _), (took, _) in pairwise(found))
+    if is_overdue or any("null" in text for _, text in found) or found[-1][1] != last:
+        raise Failure(f"with responses after {delay} ms and the leader on {leader}, the polls are {found}")
 
 
 def check() -> None:
-    for delay, last_leader in ((700, "n1"), (2600, "null")):
-        found = polls(delay)
-        if any(took >= max(3000, 2 * before) for (before, _), (took, _) in pairwise(found)) or found[-1][1] != last_leader:
-            raise Failure(f"with responses after {delay} ms, the polls' times and leaders are {found}")
-    print("a slow node makes no poll overdue, and is heard again", flush=True)
+    check_case(700, "n1", "leader n1, lag 0")
+    check_case(2600, "n1", "leader n1, lag 0, kept")
+    check_case(2600, "n4", "leader n4, lag 1")
+    print("a slow node makes no poll overdue, no queue leaderless, and no new replica missing", flush=True)

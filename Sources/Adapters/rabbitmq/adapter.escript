@@ -653,7 +653,9 @@ ask_leaders(#{node := Node, fresh := IsFresh, time := Time, up := Up} = Survey, 
     end} || {Name, #{now := {_, Running, _}} = Before, Attempt, {Ra, Leader} = Server} <- Due],
     Deadlines = deadlines(Survey, 1500),
     maps:from_list([begin
-        Deadline = Deadlines(element(2, maps:get(server, Attempt))),
+        #{server := {_, Leader} = Server} = Attempt,
+        Deadline = Deadlines(Leader),
+        IsLate = Leader =/= Node andalso (Deadline < Deadlines(Node) orelse not is_map_key(Leader, maps:get(written, Survey))),
         State = with_majority(state(Request, Deadline), Node, Running),
         #{facts := Facts} = Seen = doubted(group(Survey, wants(Q, Sizes), State, Before, Attempt), Serving, Deadline),
         #{total := Total} = Meter = meter(State, Time, maps:get(meter, Before, #{total => 0, size => ?NOMINAL_SIZE})),
@@ -665,8 +667,18 @@ ask_leaders(#{node := Node, fresh := IsFresh, time := Time, up := Up} = Survey, 
             true -> maps:get(group, Before);
             false -> encoded(Group)
         end,
-        {Name, Seen#{now => Now, asked => Time, meter => Meter, latest => Group, group => Text}}
+        {Name, case State =:= none andalso IsLate andalso may_stand(Survey, Server, Before) of
+            true -> (outdated(Before))#{awaited => [], late_since => maps:get(late_since, Before, Time)};
+            false -> Seen#{now => Now, asked => Time, meter => Meter, latest => Group, group => Text}
+        end}
     end || {Name, #{now := {Q, Running, {Contract, IsStopped}} = Now} = Before, Attempt, Request} <- Asked]).
+
+%% Whether a leader's last answer still counts while its node is late but sends packets: for a while, if no member has stopped or hangs.
+may_stand(#{fresh := false, time := Time} = Survey, {Ra, Leader}, #{facts := #{leader := Leader, members := Members}} = Before) ->
+    #{now := {_, Running, _}} = Before,
+    Time - maps:get(late_since, Before, Time) < ?PROCESSES_GRACE andalso hung(Survey, Running, [?QUEUE_WAL, Ra]) =:= []
+        andalso [N || {N, Lag} <- maps:to_list(Members), Lag =/= null] -- Running =:= [];
+may_stand(_, _, _) -> false.
 
 %% Also awaits the members that are missing on `Serving` nodes, unless this attempt has used up its time.
 doubted(#{facts := #{members := Members}, awaited := Awaited} = Seen, Serving, Deadline) ->
@@ -751,12 +763,9 @@ group(Survey, Wants, State, #{now := {Q, Running, _}} = Before, #{server := {Ra,
     case State of
         #{cluster := Cluster, leader_id := {_, Leader}, machine := Machine, log := Log} ->
             #{last_index := Index, last_written_index_term := {Written, _}} = Log,
-            Servers = maps:keys(Cluster),
+            {Servers, New} = newcomers(Survey, Cluster, Running, Before),
             Previous = case highest_before(Survey, Ra, Running, maps:get(index, Before, -1)) of -1 -> none; Highest -> Highest end,
             Due = due(Survey, Attempt, Previous, Index),
-            %% A new member may have started after the processes were listed, so this one poll shows it as behind. It needs all that
-            %% the leader has now.
-            New = [N || {_, N} <- Servers -- maps:get(servers, Before, Servers)],
             Able = [N || {{_, N}, Peer} <- maps:to_list(Cluster), N =:= Leader orelse votes(Peer), lists:member(N, Running -- Hung)],
             Members = maps:from_list([begin
                 Needs = case lists:member(N, New) of true -> Index; false -> Due end,
@@ -774,6 +783,14 @@ group(Survey, Wants, State, #{now := {Q, Running, _}} = Before, #{server := {Ra,
             {Next, Able} = case State of {follows, Other} -> {#{server => Other}, Running -- Hung}; none -> {#{}, []} end,
             maps:merge(standing(Members, Able), Next#{facts => Group#{leader => null, members => Members}})
     end.
+
+%% Since which poll each member is known, and the nodes of the new ones. A new member may have started after its node's processes were
+%% listed, and its own copy can delay the next list. Until then it shows as behind, and needs all that the leader has now.
+newcomers(#{time := Time, answers := Answers}, Cluster, Running, #{servers := Known}) ->
+    Servers = maps:map(fun(Server, _) -> maps:get(Server, Known, Time) end, Cluster),
+    IsUnlisted = fun(N, Since) -> not lists:member(N, Running) andalso [At || {Its, _, At} <- Answers, Its =:= N, At =< Since] =/= [] end,
+    {Servers, [N || {{_, N} = Server, Since} <- maps:to_list(Servers), not is_map_key(Server, Known) orelse IsUnlisted(N, Since)]};
+newcomers(#{time := Time}, Cluster, _, _) -> {maps:map(fun(_, _) -> Time - ?PROCESSES_GRACE end, Cluster), []}.
 
 recorded_nodes(Q) ->
     case amqqueue:get_type_state(Q) of
