@@ -315,6 +315,8 @@ look(Node, Look, Turn, Earlier) ->
 
 %% When a regular poll stops waiting for other nodes. Their responses can queue behind the copy of a queue, and the waits of all stages
 %% together must not make the poll overdue. The limit grows from poll to poll, so a node that stays slow is heard again.
+%% The poll that loses a node has spent its time on that one, and needs the answers of the others.
+wait_limit(#{answers := Now}, _, #{answers := Earlier}) when length(Now) < length(Earlier) -> infinity;
 wait_limit(#{fresh := false, time := Time}, Contract, #{took := Took}) when Contract >= 7 -> Time + max(?OVERDUE_AFTER, 2 * Took) - 1000;
 wait_limit(_, _, _) -> infinity.
 
@@ -667,17 +669,22 @@ ask_leaders(#{node := Node, fresh := IsFresh, time := Time, up := Up} = Survey, 
             true -> maps:get(group, Before);
             false -> encoded(Group)
         end,
-        {Name, case State =:= none andalso IsLate andalso may_stand(Survey, Server, Before) of
+        IsMissed = IsLate andalso State =:= none andalso Request =/= false,
+        {Name, case IsMissed andalso may_stand(Survey, Server, Before) of
+            _ when IsMissed, not IsFresh, is_map_key(facts, Attempt) -> Attempt#{awaited => []};        % this poll's earlier answer
             true -> (outdated(Before))#{awaited => [], late_since => maps:get(late_since, Before, Time)};
             false -> Seen#{now => Now, asked => Time, meter => Meter, latest => Group, group => Text}
         end}
     end || {Name, #{now := {Q, Running, {Contract, IsStopped}} = Now} = Before, Attempt, Request} <- Asked]).
 
-%% Whether a leader's last answer still counts while its node is late but sends packets: for a while, if no member has stopped or hangs.
+%% Whether a leader's last answer still counts while its node is late but sends packets: for a while, if no member has stopped, hangs,
+%% or is behind by its own counters.
 may_stand(#{fresh := false, time := Time} = Survey, {Ra, Leader}, #{facts := #{leader := Leader, members := Members}} = Before) ->
-    #{now := {_, Running, _}} = Before,
+    {#{now := {_, Running, _}}, #{written := Written}} = {Before, Survey},
+    InSync = [N || {N, 0} <- maps:to_list(Members)],
+    Behind = [N || N <- InSync, #{N := #{Ra := Has}} <- [Written], Has < highest_before(Survey, Ra, Running, 0)],
     Time - maps:get(late_since, Before, Time) < ?PROCESSES_GRACE andalso hung(Survey, Running, [?QUEUE_WAL, Ra]) =:= []
-        andalso [N || {N, Lag} <- maps:to_list(Members), Lag =/= null] -- Running =:= [];
+        andalso InSync -- Running =:= [] andalso Behind =:= [];
 may_stand(_, _, _) -> false.
 
 %% Also awaits the members that are missing on `Serving` nodes, unless this attempt has used up its time.
