@@ -19,7 +19,8 @@ from observer import Observer
 from traffic import Traffic
 
 NODES = ["n1", "n2", "n3", "n4", "n5"]
-LATE, KILLED, EMPTIED = "n5", "n3", "n4"
+# The first three are Kafka's controllers, and Muster cannot replace a lost one.
+LATE, KILLED, EMPTIED = "n5", "n4", "n3"
 # Seconds that each part may take. A machine that is busy needs many times what it usually takes.
 PATIENCE = 300
 SETTINGS: Settings = {
