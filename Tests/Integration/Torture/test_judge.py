@@ -21,6 +21,7 @@ from broker import Report, View  # noqa: E402
 from history import Answer, Chore, Damage, Event, Fault, Habits, History, Look, Messages, Stop, Subscription  # noqa: E402
 from judge import ALARM, CAN_STOP, ENDS, GREEN, HARM, LOST, ROUTES, TRACE, breaches, is_conclusive  # noqa: E402
 from witness import merge  # noqa: E402
+from witness import Witness  # noqa: E402
 
 WHOLE = View("n1", ["n1", "n2", "n3"], ["n1", "n2", "n3"], wants=3, needs=2)
 
@@ -548,6 +549,13 @@ class OrdinaryDay(Day):
         self.expect((ALARM, 60, None))
         self.group(52, 53, in_sync=["n1", "n2"])
         self.expect()
+
+    def test_the_witness_records_an_alarm_with_the_names_of_nodes(self):
+        witness = mock.Mock(history=self.history)
+        witness.get.return_value = 200, '{"healthy": false, "headline": "lagging on host-4"}'
+        witness.cluster.shortened = lambda text: text.replace("host-4", "n4")
+        Witness.question(witness)
+        self.assertEqual(self.history.answers[-2].text, "lagging on n4")
 
     def test_a_move_that_may_have_ended_early_excuses_only_under_replication(self):
         self.chore.moves = True

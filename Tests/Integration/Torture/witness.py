@@ -162,7 +162,8 @@ class Witness:
             status: dict[str, Any] = json.loads(body) if code == 200 else {"healthy": False}
             if "healthy" in status:
                 verdict = 0 if status["healthy"] else 5 if code else 1
-                self.history.answers.append(Answer("health", node, begin, cluster.now(), verdict, status.get("headline", "")))
+                headline = cluster.shortened(status.get("headline", ""))
+                self.history.answers.append(Answer("health", node, begin, cluster.now(), verdict, headline))
             else:       # up to 0.2.0
                 self.history.answers.append(cluster.ask("health", node))
                 time.sleep(2)
