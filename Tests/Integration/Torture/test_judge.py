@@ -20,8 +20,7 @@ import restarts  # noqa: E402
 from broker import Report, View  # noqa: E402
 from history import Answer, Chore, Damage, Event, Fault, Habits, History, Look, Messages, Stop, Subscription  # noqa: E402
 from judge import ALARM, CAN_STOP, ENDS, GREEN, HARM, LOST, ROUTES, TRACE, breaches, is_conclusive  # noqa: E402
-from witness import merge  # noqa: E402
-from witness import Witness  # noqa: E402
+from witness import Witness, merge  # noqa: E402
 
 WHOLE = View("n1", ["n1", "n2", "n3"], ["n1", "n2", "n3"], wants=3, needs=2)
 
