@@ -1,5 +1,6 @@
 """Tests of check-kafka: the adapter beside broker 1 sets and removes Muster's throttles, and no others."""
 import time
+from concurrent.futures import ThreadPoolExecutor
 
 from kafka_stand_in import CARTS, ORDERS, Adapter, Cluster, Json, Partition, expect, move, wait
 
@@ -20,6 +21,11 @@ def look(cluster: Cluster, adapter: Adapter, request: Json | None = None) -> tup
     with cluster.change():
         changes, cluster.changes = cluster.changes, []
         return answer["throttles"], cluster.throttles, changes
+
+
+def throttles(cluster: Cluster) -> dict[str, str]:
+    with cluster.change():
+        return cluster.throttles
 
 
 def settle(cluster: Cluster, adapter: Adapter, request: Json | None = None) -> dict[str, str]:
@@ -180,6 +186,35 @@ def removes_all_at_the_end(cluster: Cluster, adapter: Adapter) -> None:
     expect("the response if the broker hangs", adapter.ask(LAST_POLL), {"failed": "Kafka did not confirm that the throttles are removed"})
 
 
+def removes_before_reading(cluster: Cluster, adapter: Adapter) -> None:
+    """the last poll removes the entries that it knows even if no read is answered, but no rate that it could not read"""
+    with cluster.change():
+        cluster.partitions[ORDERS] = copying()
+    expect("the throttles", look(cluster, adapter, throttle())[1], OWN)
+    with cluster.change():      # an operator takes over
+        cluster.throttles, cluster.facts = {"1": "1000000", "orders": "0:001,0:1"}, {"delays": 60_000}
+    with ThreadPoolExecutor(1) as pool:
+        response = pool.submit(adapter.ask, LAST_POLL)
+        wait("the entry to go", lambda: throttles(cluster)["orders"] == "0:1")
+        expect("whether it has waited for the reads", response.done(), False)
+        expect("the response", response.result(), {"failed": "Kafka did not confirm that the throttles are removed"})
+    expect("the throttles", throttles(cluster), {"1": "1000000", "orders": "0:1"})
+
+
+def tolerates_slow_reads(cluster: Cluster, adapter: Adapter) -> None:
+    """the last poll repeats any read that hangs, and also removes the throttles that no poll has seen"""
+    adapter.look()
+    for earlier in range(7):
+        with cluster.change():
+            cluster.throttles, cluster.facts = dict(OWN), {"delays": ",".join(["0"] * earlier + ["60000", "0"])}
+        expect(f"the response if read {earlier + 1} hangs", adapter.ask(LAST_POLL), {})
+        expect("the throttles", throttles(cluster), {})
+    with cluster.change():      # the repeats are no faster
+        cluster.throttles, cluster.facts = dict(OWN), {"delays": "0,0,0,2100"}
+    adapter.ask(LAST_POLL)
+    expect("the throttles if the reads of configs take over 2 s", set(throttles(cluster).values()) - {""}, set())
+
+
 def removes_lists_of_stopped_broker(cluster: Cluster, adapter: Adapter) -> None:
     """if the local broker has stopped first, the last poll removes its entries, so that its rate limits nothing"""
     look(cluster, adapter)
@@ -228,4 +263,4 @@ def does_without(cluster: Cluster, adapter: Adapter) -> None:
 
 TESTS = [
     sets_throttles, evens_out, pauses_if_asked, removes_own, removes_only_if_asked, removes_orphans, ends_pauses, respects_foreign,
-    removes_all_at_the_end, removes_lists_of_stopped_broker, does_without]
+    removes_all_at_the_end, removes_before_reading, tolerates_slow_reads, removes_lists_of_stopped_broker, does_without]

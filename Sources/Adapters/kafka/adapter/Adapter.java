@@ -67,7 +67,7 @@ public final class Adapter {
                 case "look":
                     Request look = new Request(request);
                     if (look.isLast) {
-                        ThrottleRemoval.run(connection);
+                        new ThrottleRemoval(connection).run(looks.throttles());
                         return Map.of();
                     }
                     return Boolean.TRUE.equals(request.get("overview")) ? new Overview(connection).look(look.contract) : looks.look(look);

@@ -76,6 +76,8 @@ final class Looks {
         rules.minimums().share(throttles.settings()::take);
     }
 
+    Throttles throttles() { return throttles; }
+
     /** Answers a look. */
     Map<String, Object> look(Request request) throws Exception {
         long contract = request.contract;

@@ -1,12 +1,15 @@
 package muster.kafka;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import muster.kafka.ThrottleSettings.Entry;
 import org.apache.kafka.clients.admin.Admin;
@@ -19,49 +22,104 @@ import org.apache.kafka.common.config.ConfigResource;
  * Removes all of Muster's throttles for the local broker, because the agent is about to stop adjusting them.
  *
  * <p>No rate is safe to leave behind: it outlives the reassignment, and then limits every follower that has dropped out of the ISR.
+ *
+ * <p>The known entries go first, without any read: Kafka removes only these very texts, and the rate limits nothing without them. The
+ * rate is deleted only after a read, because another tool may have replaced it since the last poll.
  */
 final class ThrottleRemoval {
+    /** The agent waits 5 s for the response. */
+    private static final long TIMEOUT = TimeUnit.MILLISECONDS.toNanos(4700);
     /** How long a config change may take to reach the broker that describes it. */
     private static final long PROPAGATION_MILLISECONDS = 100;
     private static final int MOST_ATTEMPTS = 10;
     /** How many topics one request names. This bounds the memory for its response. */
     private static final int BATCH = 1000;
+    private static final String UNCONFIRMED = "Kafka did not confirm that the throttles are removed";
 
-    private ThrottleRemoval() {}
+    private final long deadline = System.nanoTime() + TIMEOUT;
+    private final Connection connection;
+    private final Admin admin;
 
-    /** Reads the configs of all topics, because another process of the adapter may have set the throttles. */
-    static void run(Connection connection) throws Exception {
-        Admin admin = connection.admin();
-        List<Node> brokers = connection.brokers();
-        int own = connection.ownId(brokers);
-        // The rate goes first, because the lists have no effect without it. A stopped broker's configs cannot be changed.
-        boolean isDone = !Looks.numbers(brokers).contains(own) || remove(admin, own, Set.of(ThrottleSettings.broker(own)));
-        Iterator<String> topics = admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get().iterator();
-        while (topics.hasNext()) {
-            Set<ConfigResource> batch = new HashSet<>();
-            while (topics.hasNext() && batch.size() < BATCH) batch.add(ThrottleSettings.topic(topics.next()));
-            isDone &= remove(admin, own, batch);
-        }
-        if (!isDone) throw new IOException("Kafka did not confirm that the throttles are removed");
+    ThrottleRemoval(Connection connection) throws IOException {
+        this.connection = connection;
+        admin = connection.admin();
     }
 
-    /** Returns whether Kafka shows the removal. It keeps a list whose last entry was removed, so that takes a second change. */
-    private static boolean remove(Admin admin, int own, Set<ConfigResource> resources) throws InterruptedException, ExecutionException {
+    void run(Throttles throttles) throws Exception {
+        // Only the local broker answers for its rate, so that must not wait for the lists, nor they for it.
+        FutureTask<Boolean> rate = new FutureTask<>(this::removeRate);
+        new Thread(rate, "rate removal").start();
+        boolean isDone = false;
+        try {
+            isDone = removeEntries(throttles.ownEntries(), throttles.shortenedTopics());
+        } finally {
+            isDone &= rate.get();
+        }
+        if (!isDone) throw new IOException(UNCONFIRMED);
+    }
+
+    private boolean removeRate() throws InterruptedException, ExecutionException {
+        try {
+            List<Node> brokers = brokers();
+            int own = connection.ownId(brokers);
+            // A stopped broker's configs cannot be changed.
+            return !Looks.numbers(brokers).contains(own) || remove(own, Set.of(ThrottleSettings.broker(own)), new HashSet<>());
+        } catch (TimeoutException late) {
+            return false;
+        }
+    }
+
+    /** Ends with the configs of all topics, because a change or another process of the adapter may have added entries. */
+    private boolean removeEntries(Set<Entry> known, Set<String> shortenedTopics) throws InterruptedException, ExecutionException {
+        Set<ConfigResource> shortened = shortenedTopics.stream().map(ThrottleSettings::topic).collect(Collectors.toSet());
+        ThrottleSettings.Edits edits = new ThrottleSettings.Edits();
+        edits.change(known, AlterConfigOp.OpType.SUBTRACT);
+        shortened.addAll(edits.resources());
+        edits.send(admin, shortened);       // if Kafka refuses, it does so again below
+        try {
+            int own = connection.ownId(brokers());
+            Set<String> names = Retry.get(() -> admin.listTopics(new ListTopicsOptions().listInternal(true)).names(), deadline);
+            Iterator<ConfigResource> topics = names.stream().map(ThrottleSettings::topic)
+                .sorted((one, other) -> Boolean.compare(shortened.contains(other), shortened.contains(one))).iterator();
+            boolean isDone = true;
+            while (topics.hasNext()) {
+                Set<ConfigResource> batch = new HashSet<>();
+                while (topics.hasNext() && batch.size() < BATCH) batch.add(topics.next());
+                isDone &= remove(own, batch, shortened);
+            }
+            return isDone;
+        } catch (TimeoutException late) {
+            return false;
+        }
+    }
+
+    private List<Node> brokers() throws InterruptedException, ExecutionException, TimeoutException {
+        return new ArrayList<>(Retry.get(() -> admin.describeCluster().nodes(), deadline));
+    }
+
+    /**
+     * Returns whether Kafka shows the removal. It keeps a list whose last entry was removed, so that takes a second change.
+     *
+     * @param shortened the topics from whose lists Muster has removed entries. Any other empty list belongs to another tool.
+     */
+    private boolean remove(int own, Set<ConfigResource> resources, Set<ConfigResource> shortened)
+        throws InterruptedException, ExecutionException, TimeoutException {
         Set<ConfigResource> due = resources;
         for (int attempt = 0; attempt < MOST_ATTEMPTS && !due.isEmpty(); attempt++) {
             TimeUnit.MILLISECONDS.sleep(PROPAGATION_MILLISECONDS);
             ThrottleSettings settings = new ThrottleSettings();
-            Set<ConfigResource> known = settings.read(admin, due);
-            if (known.isEmpty()) return false;
+            Set<ConfigResource> asked = due;
+            Set<ConfigResource> known = settings.take(Retry.getAll(() -> admin.describeConfigs(asked).values(), deadline), deadline);
+            if (known.isEmpty()) continue;
             ThrottleSettings.Edits edits = new ThrottleSettings.Edits();
             if (settings.rates().containsKey(own)) edits.removeRate(own);
             List<Entry> entries = settings.entries().stream().filter(entry -> entry.broker == own).collect(Collectors.toList());
             edits.change(entries, AlterConfigOp.OpType.SUBTRACT);
-            // A list that is empty at the first attempt belongs to another tool.
-            if (attempt > 0) due.stream().map(ConfigResource::name).filter(settings::hasEmptyList).forEach(edits::removeList);
+            due.stream().filter(shortened::contains).map(ConfigResource::name).filter(settings::hasEmptyList).forEach(edits::removeList);
             Throwable refusal = edits.send(admin, known);
             if (refusal != null) throw new ExecutionException(refusal);
             due = edits.resources();
+            shortened.addAll(due);
         }
         return due.isEmpty();
     }

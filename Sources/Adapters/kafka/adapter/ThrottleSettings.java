@@ -140,10 +140,13 @@ final class ThrottleSettings {
 
     /** Reads these again. Returns those that Kafka has answered for: only they may be written. */
     Set<ConfigResource> read(Admin admin, Set<ConfigResource> resources) throws InterruptedException {
+        return take(resources.isEmpty() ? Map.of() : admin.describeConfigs(resources).values(), Looks.deadline(Looks.PATIENCE_SECONDS));
+    }
+
+    /** Notes the responses that come by the deadline, and returns their brokers and topics. */
+    Set<ConfigResource> take(Map<ConfigResource, KafkaFuture<Config>> responses, long deadline) throws InterruptedException {
         Set<ConfigResource> answered = new HashSet<>();
-        if (resources.isEmpty()) return answered;
-        long deadline = Looks.deadline(Looks.PATIENCE_SECONDS);
-        for (Map.Entry<ConfigResource, KafkaFuture<Config>> answer : admin.describeConfigs(resources).values().entrySet()) {
+        for (Map.Entry<ConfigResource, KafkaFuture<Config>> answer : responses.entrySet()) {
             try {
                 take(answer.getKey(), answer.getValue().get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
                 answered.add(answer.getKey());

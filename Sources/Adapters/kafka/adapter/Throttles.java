@@ -36,6 +36,8 @@ final class Throttles {
     private final Map<Integer, Long> idleRates = new HashMap<>();
     /** The topics from whose lists this process has removed entries, until it has seen what is left. */
     private final Set<String> shortened = new HashSet<>();
+    /** The entries that the last poll has asked Kafka to set. The next one reads them back. */
+    private Set<Entry> requested = Set.of();
     private Cached<Boolean> survey = Cached.unknown();
     private int own;
     /** Why the own broker gets no throttle; null if it does. */
@@ -52,6 +54,15 @@ final class Throttles {
     Allowance allowance() { return allowance; }
 
     boolean arePossible() { return obstacle == null; }
+
+    /** The own broker's entries, as far as the polls know them. */
+    Set<Entry> ownEntries() {
+        Set<Entry> entries = new HashSet<>(requested);
+        settings.entries().stream().filter(entry -> entry.broker == own).forEach(entries::add);
+        return entries;
+    }
+
+    Set<String> shortenedTopics() { return shortened; }
 
     /**
      * Reads the throttles and the rights, and changes nothing. Returns the brokers and topics whose settings are known.
@@ -75,7 +86,9 @@ final class Throttles {
         if (wish != null || settings.foreign(own) != null) needed.removeIf(entry -> entry.broker == own);
         ThrottleSettings.Edits edits = new ThrottleSettings.Edits();
         if (wish != null && settings.foreign(own) == null) needed.addAll(wish.entries(own));
+        requested = Set.of();
         if (wish != null && arePossible() && known.contains(ThrottleSettings.broker(own))) {
+            requested = wish.entries(own);
             wish.add(edits, settings, own, wish.isPaused ? 0 : allowance.value(wish.rate));
         }
         Set<Entry> idle = overdue(idleEntries, settings.entries(), needed, entry -> entry.broker);

@@ -62,7 +62,8 @@ import org.apache.kafka.common.security.JaasConfig;
  * one broker knows; `offsets.TOPIC`, the first one and the end; a `policy` that refuses all changes of settings;
  * `size.TOPIC.BROKER`, for a log that differs from the others; the topics whose leaders have `recent` or `uncommitted` records;
  * `late`, if the questions for the registered brokers and for the rights on the cluster time out; a `gate`, which is a file that a
- * reassignment creates, and for whose deletion it waits.
+ * reassignment creates, and for whose deletion it waits; `delays`, the milliseconds that the responses to the next reads of the brokers,
+ * the topics or any configs take, of which the last one repeats; `delay.BROKER`, those that its list of logs takes.
  */
 final class FileCluster implements Admin {
     /** Some settings, with the versions that introduced them. */
@@ -75,6 +76,9 @@ final class FileCluster implements Admin {
     private boolean hasController;
     private int calls;
     private String factsLine, changes;
+    /** The `delays` that were last used, and how many of them. */
+    private String delays = "";
+    private int delayed;
     private FileThrottles throttles;
     private final Properties facts = new Properties();
     private final Map<TopicPartition, Partition> partitions = new HashMap<>();
@@ -231,19 +235,27 @@ final class FileCluster implements Admin {
         if (facts.containsKey("version")) throw new UnsupportedVersionException("the broker does not know this request");
     }
 
+    /** Makes the response to a read take the next of the `delays`. */
+    private synchronized <T> Result<T> delayed(KafkaFuture<T> response) {
+        if (!delays.equals(facts.getProperty("delays", "0"))) delayed = 0;
+        delays = facts.getProperty("delays", "0");
+        List<Integer> all = numbers(delays);
+        return ((Result<T>) response).after(all.get(Math.min(delayed++, all.size() - 1)));
+    }
+
     // Questions
 
     @Override
     public DescribeClusterResult describeCluster() { return describeCluster(new DescribeClusterOptions()); }
 
     @Override
-    public DescribeClusterResult describeCluster(DescribeClusterOptions options) {
-        Result<Collection<Node>> answer = (Result<Collection<Node>>) this.<Collection<Node>>ask(false, () -> {
+    public synchronized DescribeClusterResult describeCluster(DescribeClusterOptions options) {
+        Result<Collection<Node>> answer = delayed(this.<Collection<Node>>ask(false, () -> {
             if (options.includesFenced) needLaterVersion();
             boolean isLate = facts.containsKey("late") && (options.includesFenced || options.includesOperations);
             if (isLate) throw new TimeoutException("no answer");
             return nodes(options.includesFenced ? registered() : brokers);
-        });
+        }));
         Set<AclOperation> rights = new HashSet<>(Set.of(AclOperation.values()));
         if (isDenied("Alter")) rights.remove(AclOperation.ALTER);
         if (isDenied("AlterConfigs")) rights.remove(AclOperation.ALTER_CONFIGS);
@@ -276,8 +288,8 @@ final class FileCluster implements Admin {
 
     /** The first broker answers for topics, with its own number for those that have none. */
     @Override
-    public DescribeConfigsResult describeConfigs(Collection<ConfigResource> resources) {
-        Result<Void> answer = (Result<Void>) this.<Void>ask(false, () -> null);
+    public synchronized DescribeConfigsResult describeConfigs(Collection<ConfigResource> resources) {
+        Result<Void> answer = delayed(this.<Void>ask(false, () -> null));
         return new DescribeConfigsResult(each(resources, resource -> {
             boolean isTopic = resource.type() == ConfigResource.Type.TOPIC;
             if (isTopic && isDenied("DescribeConfigs")) return answer.then(null, new TopicAuthorizationException(resource.name()));
@@ -327,7 +339,7 @@ final class FileCluster implements Admin {
 
     @Override
     public ListTopicsResult listTopics(ListTopicsOptions options) {
-        return new ListTopicsResult(ask(false, () -> topics("listed")));
+        return new ListTopicsResult(delayed(ask(false, () -> topics("listed"))));
     }
 
     private Set<String> topics(String state) {
@@ -358,7 +370,7 @@ final class FileCluster implements Admin {
 
     @Override
     public DescribeLogDirsResult describeLogDirs(Collection<Integer> asked) {
-        return new DescribeLogDirsResult(each(asked, broker -> ask(false, () -> {
+        return new DescribeLogDirsResult(each(asked, broker -> delayed(broker, ask(false, () -> {
             if (silent.contains(broker)) throw new TimeoutException("no answer");
             authorize("Describe");
             Map<TopicPartition, ReplicaInfo> logs = new HashMap<>();
@@ -380,7 +392,11 @@ final class FileCluster implements Admin {
                     disk[1].equals("failed") ? Map.of() : held, disk[1], Long.parseLong(disk[2]), Long.parseLong(disk[3])));
             }
             return directories;
-        })));
+        }))));
+    }
+
+    private <T> KafkaFuture<T> delayed(int broker, KafkaFuture<T> response) {
+        return ((Result<T>) response).after(Integer.parseInt(facts.getProperty("delay." + broker, "0")));
     }
 
     @Override
@@ -473,30 +489,41 @@ final class FileCluster implements Admin {
         return answers;
     }
 
-    /** An answer that is there at once. A broker that would not answer needs no time to do so. */
+    /** An answer that is there at once, unless it is delayed. A broker that would not answer needs no time to do so. */
     private static final class Result<T> extends KafkaFuture<T> {
         private final T value;
         private final RuntimeException problem;
+        private long arrival = System.nanoTime();
 
         Result(T value, RuntimeException problem) {
             this.value = value;
             this.problem = problem;
         }
 
+        Result<T> after(int milliseconds) {
+            arrival += TimeUnit.MILLISECONDS.toNanos(milliseconds);
+            return this;
+        }
+
         /** The answer for a part of what was asked. */
         <Part> KafkaFuture<Part> then(Part value, RuntimeException reason) {
-            return problem != null ? new Result<>(null, problem) : new Result<>(value, value == null ? reason : null);
+            Result<Part> part = problem != null ? new Result<>(null, problem) : new Result<>(value, value == null ? reason : null);
+            part.arrival = arrival;
+            return part;
         }
 
         @Override
-        public T get() throws ExecutionException {
+        public T get() throws InterruptedException, ExecutionException {
+            TimeUnit.NANOSECONDS.sleep(arrival - System.nanoTime());
             if (problem != null) throw new ExecutionException(problem);
             return value;
         }
 
         @Override
-        public T get(long timeout, TimeUnit unit) throws ExecutionException, java.util.concurrent.TimeoutException {
-            if (problem instanceof TimeoutException) throw new java.util.concurrent.TimeoutException();
+        public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, java.util.concurrent.TimeoutException {
+            boolean isLate = arrival - System.nanoTime() > Math.max(0, unit.toNanos(timeout));
+            if (isLate) unit.sleep(timeout);
+            if (isLate || problem instanceof TimeoutException) throw new java.util.concurrent.TimeoutException();
             return get();
         }
 
@@ -507,6 +534,6 @@ final class FileCluster implements Admin {
         public boolean isCancelled() { return false; }
 
         @Override
-        public boolean isDone() { return true; }
+        public boolean isDone() { return System.nanoTime() - arrival >= 0; }
     }
 }
