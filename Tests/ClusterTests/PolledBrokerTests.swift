@@ -84,13 +84,6 @@ import Testing
         #expect(bench.look(["r1": 0, "r2": 0], second: 2)?.group.index == 501)
     }
 
-    @Test(arguments: [true, false]) func onlyFullPollsLowerThePatience(isNarrow: Bool) {
-        var patience = PollPatience()
-        patience.note(.seconds(4), isNarrow: false)
-        for _ in 0..<500 { patience.note(.milliseconds(20), isNarrow: isNarrow) }
-        #expect(patience.limit == .seconds(isNarrow ? 8 : 3))
-    }
-
     @Test func aCopyShowsHowFarItIs() {
         var bench = LedgerBench(3)
         let shares = [800, 400, 1600, 0].map { (lag: UInt64) in

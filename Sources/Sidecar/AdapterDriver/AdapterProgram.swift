@@ -26,10 +26,6 @@ struct AdapterProgram: ~Copyable {
     private var isBorrowed = false
     /// Whether the process has already answered a request.
     private var hasAnswered = false
-    /// How many times the timeout a new process gets for its first answer. On a busy host the start alone may take longer
-    /// than the timeout, so this doubles with each process that is killed before it has answered.
-    private var startFactor = 1
-    private static let largestStartFactor = 4
 
     init(command: BrokerCommand, role: Role = .alone) {
         self.command = command
@@ -52,8 +48,10 @@ struct AdapterProgram: ~Copyable {
     ///
     /// A program may end after an answer. If it ends during the next request, it is started again with the same
     /// request.
-    mutating func ask(_ line: [UInt8], isCancelled: () -> Bool) -> BrokerCommand.Run {
-        let deadline = SuspendingClock().now + command.timeout * startFactor
+    ///
+    /// - Parameter timeout: by default that of the command.
+    mutating func ask(_ line: [UInt8], timeout: Duration? = nil, isCancelled: () -> Bool) -> BrokerCommand.Run {
+        let deadline = SuspendingClock().now + (timeout ?? command.timeout)
         var errors = Collected(limit: BrokerCommand.errorLimit, isBounded: false)
         while true {
             let running: AdapterProcess
@@ -64,7 +62,7 @@ struct AdapterProgram: ~Copyable {
             }
             switch converse(running, line, until: deadline, errors: &errors, isCancelled) {
             case .answer(let answer):
-                (hasAnswered, startFactor) = (true, 1)
+                hasAnswered = true
                 running.endRequest(retiring: false)
                 if case .polls(let shared) = role { shared.offer(running) }
                 return BrokerCommand.Run(output: .success(answer), errors: errors.bytes)
@@ -81,7 +79,6 @@ struct AdapterProgram: ~Copyable {
                     output: .failure(failure ?? .badOutput("it exited without a response")), errors: errors.bytes)
             case .failure(let failure):
                 running.endRequest(retiring: true)
-                if failure == .timedOut, !hasAnswered { startFactor = min(2 * startFactor, Self.largestStartFactor) }
                 return BrokerCommand.Run(output: .failure(failure), errors: errors.bytes)
             }
         }

@@ -12,15 +12,27 @@ import SystemCalls
 /// One run of the adapter driver. It carries looks from the adapter to the node, and changes from the node to the
 /// adapter. The node decides.
 ///
-/// ``look(isFresh:)`` and ``change()`` use a program and a thread each, so that a slow change does not delay looks.
+/// ``poll(_:)`` and ``change(timeout:)`` use a program and a thread each, so that a slow change does not delay looks.
 final class AdapterSession: Sendable {
     /// The result of a look.
     struct Sight: Sendable {
         var output: Result<AdapterOutput, BrokerCommandFailure>
         /// How many replicas the broker holds that the adapter cannot see.
         var hidden = 0
+        /// Whether the adapter has asked only about some groups.
+        var isNarrow: Bool = false
         /// The beginning of the program's standard error.
         var errors: [UInt8]
+
+        /// Whether the agent has interrupted it. The broker has not failed then.
+        var isCancelled: Bool { if case .failure(.cancelled) = output { true } else { false } }
+
+        var outcome: Poll.Outcome {
+            switch output {
+            case .success(let output): .answered(Poll.Answer(output, isNarrow: isNarrow))
+            case .failure(let failure): failure == .timedOut ? .timedOut : .failed
+            }
+        }
     }
 
     /// The result of a step.
@@ -50,14 +62,17 @@ final class AdapterSession: Sendable {
         var reader = LookReader()
     }
 
+    private struct Capabilities {
+        /// Whether the program takes several changes in one request.
+        var takesBatches: Bool = false
+        /// Whether the broker could slow its copies down.
+        var throttles: Bool = false
+        /// Whether the program remembers its last look, so that it can be asked about some groups.
+        var remembers: Bool = false
+    }
+
     /// After a longer answer, the memory that reading it has taken goes back to the system.
     private static let longAnswer = 1 << 20
-
-    /// How long a cancelled request may go on if a throttle must be removed afterwards. A program that is killed has to start
-    /// again for that, which can take seconds.
-    private static let cancellationGrace = Duration.seconds(2)
-    /// How long the program may take to remove its throttles. One that has to start first gets half as much again.
-    private static let unthrottleTimeout = Duration.seconds(5)
 
     private let node: @Sendable (AdapterInput) async -> AdapterOutput?
     /// The expected name of the broker; nil if `node.broker` is not set.
@@ -65,28 +80,19 @@ final class AdapterSession: Sendable {
     private let memory: AdapterMemoryKeeper
     private let looker: Mutex<Looker>
     private let changer: Mutex<AdapterProgram>
-    /// Whether the program takes several changes in one request.
-    private let takesBatches = Atomic(false)
-    /// Whether the broker could slow its copies down.
-    private let throttles = Atomic(false)
-    /// Whether the broker may have a throttle that this agent has set or inherited, and is allowed to remove.
-    private let mayBeThrottled = Atomic(false)
-    /// Whether the program remembers its last look, so that it can be asked about some groups.
-    private let remembers = Atomic(false)
-    /// Whether the next poll has to start the program after a reload.
-    private let isRestarting = Atomic(false)
-    /// How long the next poll may take until the node is told that it is overdue.
-    private let patience = Mutex<Nanoseconds?>(nil)
-    /// Whether the next look has to be about all groups, and soon.
-    let isWholeLookDue = Atomic(true)
+    /// What the last poll has said about the program.
+    private let capabilities = Mutex(Capabilities())
+    /// Is called before a request sets a throttle.
+    private let willThrottle: @Sendable () -> Void
     private let lookQueue = DispatchQueue(label: "muster.adapter.looks")
     private let changeQueue = DispatchQueue(label: "muster.adapter.changes")
 
     /// Creates a session. The programs are started by the first request.
     init(
         node: @escaping @Sendable (AdapterInput) async -> AdapterOutput?, expectedName: String?, looks: BrokerCommand,
-        changes: BrokerCommand, memory: AdapterMemoryKeeper
+        changes: BrokerCommand, memory: AdapterMemoryKeeper, willThrottle: @escaping @Sendable () -> Void = {}
     ) {
+        self.willThrottle = willThrottle
         self.node = node
         self.expectedName = expectedName
         self.memory = memory
@@ -95,45 +101,42 @@ final class AdapterSession: Sendable {
         changer = Mutex(AdapterProgram(command: changes, role: .changes(shared)))
     }
 
-    /// Saves the state, has the throttles removed, and ends both programs.
+    /// Saves the state, and ends both programs.
     ///
     /// - Returns: why a throttle may remain; nil if the program has responded, or was not asked.
     @discardableResult
-    func stop() async -> BrokerCommandFailure? {
+    func stop(removesThrottles: Bool = false) async -> BrokerCommandFailure? {
         await lookQueue.waiting { _ in
             self.changer.withLock { $0.stop() }
             try? self.memory.save()
             return self.looker.withLock { looker in
-                let failure = self.unthrottle(&looker.program)
+                let failure = removesThrottles ? Self.unthrottle(&looker.program) : nil
                 looker.program.stop()
                 return failure
             }
         }
     }
 
-    /// Ends both programs after their present requests. The next requests start them again, so that they read their
-    /// credentials again. Throttles are removed first, because the new credentials may not allow that.
-    func restart(with environment: [String: String]) {
-        isRestarting.store(true, ordering: .relaxed)
-        lookQueue.async {
+    /// Ends both programs, the one for changes after its present request. Later requests go to their successor.
+    func replaceAdapter(by successor: AdapterSuccessor, removesThrottles: Bool) async {
+        changeQueue.async { self.changer.withLock { $0.renew(successor.environment) } }
+        await lookQueue.waiting { _ in
             self.looker.withLock { looker in
-                _ = self.unthrottle(&looker.program)
-                looker.program.renew(environment)
+                if removesThrottles { _ = Self.unthrottle(&looker.program) }
+                looker.program.renew(successor.environment)
             }
         }
-        changeQueue.async { self.changer.withLock { $0.renew(environment) } }
     }
 
-    /// Sends the last poll, which removes all throttles. Nobody would end a pause or raise a low rate afterwards.
-    private func unthrottle(_ program: inout AdapterProgram) -> BrokerCommandFailure? {
-        guard mayBeThrottled.load(ordering: .relaxed) else { return nil }
-        let deadline = ContinuousClock.now + Self.unthrottleTimeout * (program.isRunning ? 2 : 3) / 2
+    /// Sends the last poll, which removes all throttles. A program that has to start first gets half as much time again.
+    private static func unthrottle(_ program: inout AdapterProgram) -> BrokerCommandFailure? {
+        let timeout = PollScheduler.unthrottleTimeout * (program.isRunning ? 2 : 3) / 2
         let line = AdapterRequest.lastLook.line(throttle: nil, unthrottles: true)
-        switch program.ask(line, isCancelled: { .now >= deadline }).output {
+        switch program.ask(line, timeout: .nanoseconds(timeout), isCancelled: { false }).output {
         case .success(let response):
             let answer = try? ContractMessage.read(BrokerChangeAnswer.self, from: Data(response))
             return answer?.failure.map { .reported(Self.printable($0)) }
-        case .failure(let failure): return failure == .cancelled ? .timedOut : failure
+        case .failure(let failure): return failure
         }
     }
 
@@ -148,49 +151,25 @@ final class AdapterSession: Sendable {
     private func tell(_ input: AdapterInput) async -> AdapterOutput {
         let output = await node(input) ?? AdapterOutput()
         if let changed = output.memory { memory.note(changed) }
-        if output.throttle != nil { mayBeThrottled.store(true, ordering: .relaxed) }
+        if output.throttle != nil { willThrottle() }
         return output
     }
 
-    /// Sends a request, which gets ``cancellationGrace``.
-    private func send(_ line: [UInt8], to program: inout AdapterProgram, _ isCancelled: () -> Bool) -> BrokerCommand.Run
-    {
-        var deadline: ContinuousClock.Instant?
-        return program.ask(line) {
-            guard isCancelled() else { return false }
-            guard mayBeThrottled.load(ordering: .relaxed) else { return true }
-            let end = deadline ?? .now + Self.cancellationGrace
-            deadline = end
-            return .now >= end
-        }
-    }
+    // MARK: - Polling
 
-    // MARK: - Looking
-
-    /// Looks at the broker, and tells the node. Unless ``isWholeLookDue``, it asks only about the groups that move.
-    ///
-    /// - Parameter isFresh: whether a question waits for this look, so that the adapter must use nothing that it has
-    ///   kept.
-    func look(isFresh: Bool) async -> Sight {
-        let isWhole = isWholeLookDue.exchange(false, ordering: .relaxed) || isFresh
-        let focus = isWhole || !remembers.load(ordering: .relaxed) ? nil : await tell(.focus).focus
-        let pace = throttles.load(ordering: .relaxed) ? await tell(.throttle) : AdapterOutput()
-        let beganAt = Instant.now()
-        async let _ = reportOverduePoll(beganAt: beganAt)
-        let (result, errors) = await lookQueue.waiting {
-            self.read(isFresh ? .freshLook : .look, pace, about: focus, $0)
-        }
-        // The agent is stopping, and has ended the program. The broker has not failed.
-        guard !Task.isCancelled else { return Sight(output: result.map { _ in AdapterOutput() }, errors: errors) }
+    /// Polls the broker, and tells the node.
+    func poll(_ poll: Poll) async -> Sight {
+        let known = capabilities.withLock { $0 }
+        let focus = poll.scope == .narrow && known.remembers ? await tell(.focus).focus : nil
+        let pace = known.throttles ? await tell(.throttle) : AdapterOutput()
+        let (result, errors) = await lookQueue.waiting { self.read(poll, pace, about: focus, $0) }
+        guard !Task.isCancelled else { return Sight(output: .failure(.cancelled), errors: errors) }
         let clock = UInt64(max(1, Date().timeIntervalSince1970 * 1000))
         let reading = try? result.get()
         let output = await tell(
-            reading?.input(beganAt: beganAt, clock: clock) ?? .look(nil, beganAt: beganAt, clock: clock))
-        patience.withLock { $0 = output.patience }
-        // A running copy may still have the throttle of an agent that was killed.
-        if output.isPaced, pace.removesThrottles { mayBeThrottled.store(true, ordering: .relaxed) }
+            reading?.input(beganAt: poll.beganAt, clock: clock) ?? .look(nil, beganAt: poll.beganAt, clock: clock))
         if !output.isLookTaken {
-            remembers.store(false, ordering: .relaxed)
+            capabilities.withLock { $0.remembers = false }
             await lookQueue.waiting { _ in self.looker.withLock { $0.reader = LookReader() } }
         }
         // If the numbers are not saved, they are created again after a restart. That is harmless.
@@ -201,30 +180,23 @@ final class AdapterSession: Sendable {
                 "\(look.heading.node) is already the broker on \(rival.name); every agent needs its own \"node.broker\""
             return .failure(.badOutput(ContractViolation("node", problem).description))
         }
-        return Sight(output: checked, hidden: reading?.heading.hidden ?? 0, errors: errors)
+        return Sight(
+            output: checked, hidden: reading?.heading.hidden ?? 0, isNarrow: reading?.isNarrow ?? false, errors: errors)
     }
 
-    /// Tells the node once a poll takes too long. The end of the poll cancels this.
-    private func reportOverduePoll(beganAt: Instant) async {
-        // The program gets as much time to start as the broker gets to respond.
-        let factor: Nanoseconds = isRestarting.exchange(false, ordering: .relaxed) ? 2 : 1
-        guard let limit = patience.withLock({ $0 }), (try? await Task.sleep(for: .nanoseconds(limit * factor))) != nil
-        else {
-            return
-        }
-        _ = await node(.overdue(beganAt: beganAt))
-    }
+    func reportOverduePoll(beganAt: Instant) async { _ = await tell(.overdue(beganAt: beganAt)) }
 
     private func read(
-        _ request: AdapterRequest, _ pace: AdapterOutput, about focus: [Look.Group]?, _ isCancelled: () -> Bool
+        _ poll: Poll, _ pace: AdapterOutput, about focus: [Look.Group]?, _ isCancelled: () -> Bool
     ) -> (Result<LookReader.Reading, BrokerCommandFailure>, [UInt8]) {
         var size = 0
         defer { if size > Self.longAnswer { Heap.trim() } }
         return looker.withLock { looker in
+            let request: AdapterRequest = poll.scope == .fresh ? .freshLook : .look
             let line = request.line(
                 throttle: pace.throttle.map(BrokerThrottle.init), unthrottles: pace.removesThrottles,
                 since: looker.reader.mark, about: focus?.map(\.name), known: memory.brokers)
-            let run = send(line, to: &looker.program, isCancelled)
+            let run = looker.program.ask(line, timeout: .nanoseconds(poll.timeout), isCancelled: isCancelled)
             do throws(BrokerCommandFailure) {
                 let text = try run.output.get()
                 do throws(ContractViolation) {
@@ -233,8 +205,7 @@ final class AdapterSession: Sendable {
                     case .failure(let reason): return (.failure(.reported(reason.text)), run.errors)
                     case .success(let read): reading = read
                     }
-                    try note(reading.heading)
-                    remembers.store(looker.reader.mark != nil, ordering: .relaxed)
+                    try note(reading.heading, remembers: looker.reader.mark != nil)
                     if case .whole = reading { size = text.count }
                     return (.success(reading), run.errors)
                 } catch {
@@ -247,13 +218,15 @@ final class AdapterSession: Sendable {
         }
     }
 
-    private func note(_ heading: Look.Heading) throws(ContractViolation) {
+    private func note(_ heading: Look.Heading, remembers: Bool) throws(ContractViolation) {
         if let expectedName, heading.node != expectedName {
             throw ContractViolation(
                 "node", "the broker's name is \"\(heading.node)\", but \"node.broker\" is \"\(expectedName)\"")
         }
-        takesBatches.store(heading.batch > 1, ordering: .relaxed)
-        throttles.store(heading.throttles != nil, ordering: .relaxed)
+        capabilities.withLock {
+            $0 = Capabilities(
+                takesBatches: heading.batch > 1, throttles: heading.throttles != nil, remembers: remembers)
+        }
     }
 
     // MARK: - Changing
@@ -262,7 +235,7 @@ final class AdapterSession: Sendable {
 
     /// Carries out the next steps that the node allows, as many as the program takes at once. Returns nothing if there
     /// are no more until the next look.
-    func change() async -> [Change] {
+    func change(timeout: Nanoseconds) async -> [Change] {
         var (outcomes, wishes): ([Change], [Wish]) = ([], [])
         let output = await tell(.ready)
         // The next looks show whether it has worked, and the answer to `ok-to-stop` names what has not.
@@ -277,13 +250,16 @@ final class AdapterSession: Sendable {
             }
         }
         guard !wishes.isEmpty else { return outcomes }
-        let answered = await changeQueue.waiting { [wishes] in self.begin(wishes, throttle: output.throttle, $0) }
+        let answered = await changeQueue.waiting { [wishes] in
+            self.begin(wishes, throttle: output.throttle, timeout: .nanoseconds(timeout), $0)
+        }
         _ = await tell(.answers(answered.map(\.step), answered.map { $0.answer ?? .unasked }))
         return outcomes + answered
     }
 
     /// Asks the program to begin changes. Returns the result of each.
-    private func begin(_ wishes: [Wish], throttle: Throttle?, _ isCancelled: () -> Bool) -> [Change] {
+    private func begin(_ wishes: [Wish], throttle: Throttle?, timeout: Duration, _ isCancelled: () -> Bool) -> [Change]
+    {
         do throws(FileError) {
             // So steps of lower epochs are refused even after a crash of this process.
             try memory.save(epoch: wishes.map(\.step.epoch).max() ?? 0)
@@ -291,9 +267,9 @@ final class AdapterSession: Sendable {
             return wishes.map { Self.refused($0.step, "not-durable", "the epoch cannot be saved: \(error)") }
         }
         let changes = wishes.map { BrokerChange($0.change) }
-        let isBatch = changes.count > 1 || takesBatches.load(ordering: .relaxed)
+        let isBatch = changes.count > 1 || capabilities.withLock(\.takesBatches)
         let request: AdapterRequest = isBatch ? .changes(changes) : .change(changes[0])
-        let (result, errors) = ask(request, count: wishes.count, throttle: throttle, isCancelled)
+        let (result, errors) = ask(request, count: wishes.count, throttle: throttle, timeout: timeout, isCancelled)
         switch result {
         case .success(let answers): return zip(wishes, answers).map { Self.outcome(of: $0.step, $1) }
         case .failure(let failure):
@@ -305,10 +281,12 @@ final class AdapterSession: Sendable {
 
     /// Asks the program that begins changes. Returns its `count` answers, and the beginning of its standard error.
     private func ask(
-        _ request: AdapterRequest, count: Int, throttle: Throttle? = nil, _ isCancelled: () -> Bool
+        _ request: AdapterRequest, count: Int, throttle: Throttle? = nil, timeout: Duration? = nil,
+        _ isCancelled: () -> Bool
     ) -> (Result<[BrokerChangeAnswer], BrokerCommandFailure>, [UInt8]) {
         changer.withLock { program in
-            let run = send(request.line(throttle: throttle.map(BrokerThrottle.init)), to: &program, isCancelled)
+            let line = request.line(throttle: throttle.map(BrokerThrottle.init))
+            let run = program.ask(line, timeout: timeout, isCancelled: isCancelled)
             let answers = run.output.flatMap { output -> Result<[BrokerChangeAnswer], BrokerCommandFailure> in
                 do throws(ContractViolation) {
                     return .success(try request.answers(in: Data(output), count: count))
@@ -403,5 +381,17 @@ extension AdapterSession.Change {
         return BrokerWord(
             partition: step.partition.description, epoch: step.epoch, generation: step.generation,
             op: DesiredRecord.Step(step) { $0.description }.operation, result: result, reason: reason)
+    }
+}
+
+extension ChangeOutcome {
+    init(_ changes: [AdapterSession.Change]) {
+        if changes.contains(where: { $0.failure == .timedOut }) {
+            self = .timedOut
+        } else if changes.contains(where: { $0.answer == .begun }) {
+            self = .begun
+        } else {
+            self = changes.isEmpty ? .nothingToDo : .notBegun
+        }
     }
 }

@@ -22,6 +22,8 @@ struct LookReader {
             }
         }
 
+        var isNarrow: Bool { if case .changes(let changes) = self { changes.isNarrow } else { false } }
+
         /// The same for the node.
         func input(beganAt: Instant, clock: UInt64) -> AdapterInput {
             switch self {

@@ -30,7 +30,8 @@ extension Agent {
             }
             let driver = AdapterDriver(
                 exchange: exchange, looks: command(adapter.lookTimeout), changes: command(adapter.changeTimeout),
-                interval: adapter.interval, brokerName: configuration.node.cluster.attributes.brokerName,
+                interval: adapter.interval, expireAfter: adapter.expireAfter,
+                brokerName: configuration.node.cluster.attributes.brokerName,
                 file: AdapterMemoryFile(path: configuration.node.stateDirectory + "/adapter.json"), logger: logger,
                 kind: configuration.broker)
             return (driver, exchange)

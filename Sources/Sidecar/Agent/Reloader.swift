@@ -122,7 +122,7 @@ actor Reloader {
         var record = ReloadRecord(applied: applied, needRestart: postponed, warnings: next.warnings)
         // Credentials lie in files that only the adapter knows, so it cannot be told whether they have changed.
         if let adapter = next.adapter, let restart = broker?.restartAdapter.withLock({ $0 }) {
-            restart(adapter.variables(inheriting: ProcessInfo.processInfo.environment))
+            restart(AdapterSuccessor(environment: adapter.variables(inheriting: ProcessInfo.processInfo.environment)))
             record.restartsAdapter = true
         }
         return record

@@ -94,9 +94,11 @@ struct BrokerAccount {
     /// Handles the timeout. Returns whether the last report has just expired.
     mutating func advance(to now: Time) -> Bool {
         guard state != .expired, silentSince.duration(to: now) >= expireAfter else { return false }
-        state = .expired
+        expire()
         return true
     }
+
+    mutating func expire() { state = .expired }
 
     /// Remembers an answer as the last one for its partition. If there are too many, the oldest is forgotten.
     mutating func remember(_ word: BrokerWord, on partition: PartitionID) {

@@ -89,8 +89,8 @@ final class BrokerExchange: Sendable {
     let cluster: String
     /// Questions that wait for the adapter's next look.
     let freshLooks = FreshLooks()
-    /// Starts the adapter's programs again, with these variables; nil while no adapter runs.
-    let restartAdapter = Mutex<(@Sendable ([String: String]) -> Void)?>(nil)
+    /// Replaces the adapter's programs; nil while no adapter runs.
+    let restartAdapter = Mutex<(@Sendable (AdapterSuccessor) -> Void)?>(nil)
     /// Asks the running adapter what would make a move fail; nil while no adapter runs.
     let checkAdapter = Mutex<(@Sendable () async -> [String]?)?>(nil)
     /// Why Muster's promises do not hold with the broker's version; nil if they do, or if it is unknown.
@@ -148,11 +148,22 @@ final class BrokerExchange: Sendable {
             return outcome
         }
         waiter?.resume()
-        if hasExpired {
-            logger.warning(
-                "the broker is not responding; its last report has expired",
-                metadata: ["event": "broker-silent"])
+        if hasExpired { logExpiry() }
+    }
+
+    /// Makes the last report expire now. An adapter's driver calls this in place of ``keepTime()``.
+    func expire() {
+        state.withLock { state in
+            state.machine.account.expire()
+            state.machine.count("expirations")
+            state.node?.context.reportAbsence()
         }
+        logExpiry()
+    }
+
+    private func logExpiry() {
+        logger.warning(
+            "the broker is not responding; its last report has expired", metadata: ["event": "broker-silent"])
     }
 
     /// Ends all streams, and refuses further requests.

@@ -86,6 +86,11 @@ extension SimulatedBrokers {
         processes[node].throttle = (throttle?.bytesPerSecond ?? processes[node].throttle.rate, moving.union(named))
     }
 
+    /// Removes a broker's throttle, also from the copies that go on.
+    mutating func removeThrottles(at node: Int) {
+        (processes[node].throttle, processes[node].pausedSince) = ((.max, []), nil)
+    }
+
     private mutating func noteSent(_ rates: [UInt64], for time: UInt64) {
         guard let spare = model.spare else { return }
         for (node, rate) in rates.enumerated() {

@@ -3,75 +3,88 @@ import Cluster
 import Placement
 import SWIM
 
-/// Agents beside foreign brokers. Like the real driver, this only carries looks to the node and changes to the broker.
+/// Agents beside foreign brokers. Like the real driver, this only runs the ``PollScheduler``, and carries polls to the
+/// node and changes to the broker.
 extension Engine {
-    /// The defaults of real agents, in nanoseconds: how long a look and a change may take, and how long after a change
-    /// the broker is looked at again.
+    /// The default of real agents for how long a poll may take, in nanoseconds.
     static let lookTimeout: UInt64 = 10_000_000_000
-    private static let changeTimeout: UInt64 = 30_000_000_000
-    private static let lookPause: UInt64 = 200_000_000
-    /// How long the next look waits while the rate of a copy follows its progress, in nanoseconds.
-    private static let pacedPause: UInt64 = 500_000_000
     /// The longest time that a look or a change takes if the broker answers, in nanoseconds.
     static let adapterTime: UInt64 = 150_000_000
+
+    private var pollSettings: PollScheduler.Settings {
+        PollScheduler.Settings(
+            interval: scenario.brokers.reportInterval, pollTimeout: Engine.lookTimeout, changeTimeout: .seconds(30),
+            expireAfter: max(Engine.reportExpiry, scenario.brokers.reportInterval.multipliedSaturating(by: 2)))
+    }
 
     /// Starts the driver of an agent that has just started.
     mutating func startAdapter(_ node: Int, keepsState: Bool) {
         let former = adapters[node]
-        adapters[node] = SimulatedAdapter(lookAt: now, number: former.number)
+        adapters[node] = SimulatedAdapter(number: former.number)
+        adapters[node].scheduler = PollScheduler(pollSettings, at: hosts[node].clock(at: now))
         adapters[node].isRestarted = former.isRestarted || former.polledStarts != nil
         if keepsState { (adapters[node].memory, adapters[node].epoch) = (former.memory, former.epoch) }
-        tell(.attach(adapters[node].memory, changeTimeout: Engine.changeTimeout), node)
-        scheduleAdapter(node)
+        tell(.attach(adapters[node].memory, changeTimeout: pollSettings.changeTimeout), node)
+        scheduleAdapter(node, at: now)
     }
 
-    /// Makes an agent look at its broker soon, or after the look that is under way.
-    ///
-    /// - Parameter isWhole: whether it has to ask about all groups, also those that do not move.
-    mutating func wantLook(_ node: Int, after pause: UInt64 = 0, isWhole: Bool = true) {
-        if isWhole { adapters[node].wholeLookAt = min(adapters[node].wholeLookAt, now + pause) }
-        guard now + pause < adapters[node].lookAt else { return }
-        adapters[node].lookAt = now + pause
-        scheduleAdapter(node)
+    /// Ends the driver of an agent that stops gracefully. Its running requests get no time to end.
+    mutating func stopAdapter(_ node: Int) {
+        let time = hosts[node].clock(at: now)
+        adapters[node].scheduler?.stop(at: time)
+        if adapters[node].looking.take() != nil { adapters[node].scheduler?.pollEnded(.failed, at: time) }
+        if adapters[node].changing.take() != nil { adapters[node].scheduler?.changeEnded(.notBegun, at: time) }
+        runScheduler(of: node)
     }
 
-    /// Polls after a change of the node's steps, unless some have only ended.
-    mutating func pollForNewSteps(at node: Int) {
-        let steps = Set(nodes[node].desiredSteps)
-        if !adapters[node].knownSteps.isStrictSuperset(of: steps) { wantLook(node, isWhole: false) }
-        adapters[node].knownSteps = steps
+    /// Gives an input to a node's scheduler. Its actions follow in an event of their own.
+    mutating func tellScheduler(of node: Int, _ input: (inout PollScheduler, Instant) -> Void) {
+        guard var scheduler = adapters[node].scheduler.take() else { return }
+        input(&scheduler, hosts[node].clock(at: now))
+        adapters[node].scheduler = scheduler
+        scheduleAdapter(node, at: now)
     }
 
-    private mutating func scheduleAdapter(_ node: Int) {
+    private mutating func scheduleAdapter(_ node: Int, at time: UInt64) {
         adapters[node].number &+= 1
-        let time = max(now, hosts[node].pausedUntil, adapters[node].deadline)
-        queue.push(at: time, .adapter, node: node, payload: adapters[node].number)
+        queue.push(at: max(now, hosts[node].pausedUntil, time), .adapter, node: node, payload: adapters[node].number)
     }
 
     /// Does what is due in a node's driver.
     mutating func tickAdapter(_ node: Int, number: UInt32) {
         guard number == adapters[node].number, hosts[node].isUp else { return }
-        defer { scheduleAdapter(node) }
-        guard hosts[node].pausedUntil <= now else { return }
-        if let changing = adapters[node].changing, changing.at <= now { return begin(changing.turns, at: node) }
-        if let looking = adapters[node].looking {
-            guard looking.endsAt <= now else {
-                guard looking.overdueAt ?? .max <= now else { return }
-                adapters[node].looking?.overdueAt = nil
-                tell(.overdue(beganAt: hosts[node].clock(at: looking.beganAt)), node)
-                return
-            }
-            adapters[node].looking = nil
-            // A look that a pause of the whole host has interrupted has timed out.
-            if hosts[node].pausedUntil > looking.beganAt {
-                (adapters[node].lookAt, adapters[node].wholeLookAt) = (now, now)
-                adapters[node].isLookTaken = false
-            } else {
-                end(looking, at: node)
-            }
-        } else if adapters[node].lookAt <= now {
-            beginLook(at: node)
+        if hosts[node].pausedUntil <= now {
+            if let changing = adapters[node].changing, changing.at <= now { begin(changing.turns, at: node) }
+            if let looking = adapters[node].looking, looking.endsAt <= now, isRunning(node) { end(looking, at: node) }
+            if isRunning(node) { runScheduler(of: node) }
         }
+        let deadline = adapters[node].scheduler?.deadline.map(hosts[node].time(of:))
+        let ends = min(adapters[node].looking?.endsAt ?? .max, adapters[node].changing?.at ?? .max)
+        if hosts[node].isUp { scheduleAdapter(node, at: min(deadline ?? .max, ends)) }
+    }
+
+    private func isRunning(_ node: Int) -> Bool { hosts[node].isUp && hosts[node].pausedUntil <= now }
+
+    private mutating func runScheduler(of node: Int) {
+        let time = hosts[node].clock(at: now)
+        while hosts[node].isUp, let action = adapters[node].scheduler?.next(at: time) {
+            switch action {
+            case .poll(let poll): begin(poll, at: node)
+            case .change: takeTurns(at: node)
+            case .reportOverdue(let beganAt): tell(.overdue(beganAt: beganAt), node)
+            case .expire: command(.brokerAbsent, node: node)
+            case .replaceAdapter(let removesThrottles):
+                if removesThrottles { removeThrottles(at: node) }
+                adapters[node].scheduler?.adapterReplaced()
+            case .stop(let removesThrottles): if removesThrottles { removeThrottles(at: node) }
+            case .cancelRequests: break
+            }
+        }
+    }
+
+    private mutating func removeThrottles(at node: Int) {
+        settleBrokers()
+        brokers.removeThrottles(at: node)
     }
 
     private func adapterDelay(of node: Int) -> UInt64 {
@@ -79,16 +92,17 @@ extension Engine {
         return 1 + word % Engine.adapterTime
     }
 
-    private mutating func beginLook(at node: Int) {
+    // MARK: - Polls
+
+    private mutating func begin(_ poll: Poll, at node: Int) {
         settleBrokers()
         if brokers.model.throttles == true, hosts[node].isBrokerUp {
             let throttle = tell(.throttle, node).throttle
-            if throttle != nil { observer.evidence.add(.throttles) }
             if let throttle, throttle.isPaused { watchPause(throttle, at: node) }
-            brokers.set(throttle, at: node)
+            set(throttle, at: node)
         }
         // Like the real one, only Kafka's adapter can be asked about some groups.
-        let isNarrow = brokers.model.kind == .kafka && now < adapters[node].wholeLookAt && adapters[node].isLookTaken
+        let isNarrow = brokers.model.kind == .kafka && poll.scope == .narrow && adapters[node].isLookTaken
         let focus = isNarrow ? tell(.focus, node).focus?.map(\.partition) : nil
         let isHung = hosts[node].isBrokerUp && brokers.processes[node].faults.contains(.hung)
         let reach = brokerReach
@@ -97,18 +111,23 @@ extension Engine {
             ? brokers.look(from: node, about: focus, after: &adapters[node].accounts, at: now, reach) : nil
         if brokers.model.infersRacks, !adapters[node].isRestarted { look?.rules.rack = nil }
         adapters[node].looking = SimulatedAdapter.Looking(
-            look: look,
-            focus: focus, beganAt: now, endsAt: now + (isHung ? Engine.lookTimeout : adapterDelay(of: node)),
-            overdueAt: adapters[node].patience.map { now + $0 }, isHung: isHung,
+            poll: poll, look: look, focus: focus, beganAt: now,
+            endsAt: now + (isHung ? Engine.lookTimeout : adapterDelay(of: node)), isHung: isHung,
             brokerStarts: brokers.processes[node].starts)
-        if focus == nil { adapters[node].wholeLookAt = now + scenario.brokers.reportInterval }
-        adapters[node].lookAt = adapters[node].wholeLookAt
+    }
+
+    private mutating func set(_ throttle: Throttle?, at node: Int) {
+        if throttle != nil {
+            observer.evidence.add(.throttles)
+            adapters[node].scheduler?.willThrottle()
+        }
+        brokers.set(throttle, at: node)
     }
 
     /// What the driver tells its node of a look.
     private func input(after looking: SimulatedAdapter.Looking, at node: Int) -> AdapterInput {
         let clock = UInt64(max(1, (1_700_000_000 + hosts[node].wallOffset) * 1_000 + Int(now / 1_000_000)))
-        let beganAt = hosts[node].clock(at: looking.beganAt)
+        let beganAt = looking.poll.beganAt
         let changed = adapters[node].isLookTaken ? adapters[node].accounts.changed : nil
         guard let look = looking.look, changed != nil || looking.focus != nil else {
             return .look(looking.look, beganAt: beganAt, clock: clock)
@@ -126,11 +145,19 @@ extension Engine {
     }
 
     private mutating func end(_ looking: SimulatedAdapter.Looking, at node: Int) {
+        adapters[node].looking = nil
+        // The broker responds only after a pause of the whole host.
+        if hosts[node].pausedUntil > looking.beganAt {
+            adapters[node].isLookTaken = false
+            return begin(looking.poll, at: node)
+        }
         let output = tell(input(after: looking, at: node), node)
-        (adapters[node].isLookTaken, adapters[node].patience) = (output.isLookTaken, output.patience)
+        let answer = Poll.Answer(output, isNarrow: looking.focus != nil)
+        let time = hosts[node].clock(at: now)
+        adapters[node].scheduler?.pollEnded(
+            looking.look == nil || output.rival != nil ? .failed : .answered(answer), at: time)
+        adapters[node].isLookTaken = output.isLookTaken
         if looking.look != nil { adapters[node].polledStarts = looking.brokerStarts }
-        if output.isPaced { wantLook(node, after: Engine.pacedPause, isWhole: false) }
-        if output.needsFreshLook { wantLook(node) }
         adapters[node].unseen.removeAll { $0.at <= looking.beganAt }
         if let look = looking.look, looking.focus == nil {
             watchStopAnswers(after: look, askedAt: looking.beganAt, at: node)
@@ -141,21 +168,20 @@ extension Engine {
             adapters[node].question = nil
             answerStop(node, of: question.fault, askedAt: question.askedAt, objection: question.objection)
         }
-        if looking.look != nil, hosts[node].isUp { takeTurns(at: node) }
     }
 
-    /// Asks the node for changes, unless the adapter is busy.
+    // MARK: - Changes
+
+    /// Asks the node for changes.
     private mutating func takeTurns(at node: Int) {
-        guard adapters[node].changing == nil else { return }
         let output = tell(.ready, node)
         if !output.handOvers.isEmpty { brokers.handOver(output.handOvers, at: node) }
         if !output.takeOvers.isEmpty { brokers.takeOver(output.takeOvers, at: node) }
         if !output.leftovers.isEmpty { deleteLeftovers(of: output.leftovers, at: node) }
         let turns = output.turns.filter { if case .change = $0.outcome { true } else { false } }
-        guard !turns.isEmpty else { return }
+        guard !turns.isEmpty else { return endChange(output.turns.isEmpty ? .nothingToDo : .notBegun, at: node) }
         for turn in turns { watch(turn, at: node) }
-        if output.throttle != nil { observer.evidence.add(.throttles) }
-        brokers.set(output.throttle, at: node)
+        set(output.throttle, at: node)
         adapters[node].changing = (turns, now + adapterDelay(of: node))
     }
 
@@ -182,12 +208,12 @@ extension Engine {
         }
         afterBrokers()
         tell(.answers(turns.map(\.step), answers), node)
-        if answers.contains(.begun) { adapters[node].hasBegun = true }
-        takeTurns(at: node)
-        if adapters[node].hasBegun, adapters[node].changing == nil {
-            adapters[node].hasBegun = false
-            wantLook(node, after: Engine.lookPause, isWhole: false)
-        }
+        endChange(answers.contains(.begun) ? .begun : .notBegun, at: node)
+    }
+
+    private mutating func endChange(_ outcome: ChangeOutcome, at node: Int) {
+        let time = hosts[node].clock(at: now)
+        adapters[node].scheduler?.changeEnded(outcome, at: time)
     }
 
     @discardableResult

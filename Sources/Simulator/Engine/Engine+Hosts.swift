@@ -99,6 +99,7 @@ extension Engine {
 
     /// Stops a node's process and, unless `keepsBroker` is set, its broker.
     mutating func stop(_ node: Int, as state: SimulatedHost.State, keepsBroker: Bool = false) {
+        if state == .left, !adapters.isEmpty { stopAdapter(node) }
         if !keepsBroker {
             stopBroker(node, isControlled: state == .left)
             hosts[node].startsBroker = true

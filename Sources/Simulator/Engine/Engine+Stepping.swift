@@ -122,7 +122,9 @@ extension Engine {
             if node == promises.subscriber?.node { deliverRoutes() }
         }
         if !adapters.isEmpty {
-            if effects.desiredChanged { pollForNewSteps(at: node) }
+            if effects.desiredChanged {
+                tellScheduler(of: node) { [steps = nodes[node].desiredSteps] in $0.stepsChanged(to: steps, at: $1) }
+            }
         } else if !effects.steps.isEmpty {
             for step in effects.steps { perform(step, at: node) }
         }

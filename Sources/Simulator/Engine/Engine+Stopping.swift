@@ -32,7 +32,7 @@ extension Engine {
         drain(node)
         if answer?.needsLook == true {
             adapters[node].question = (fault, askedAt, objection)
-            return wantLook(node)
+            return tellScheduler(of: node) { scheduler, _ in scheduler.requestFreshPoll() }
         }
         if answer?.isYes != true, podStops.contains(where: { $0.node == node }) {
             return holdPod(node, of: fault, after: answer)

@@ -6,25 +6,20 @@ import SWIM
 struct SimulatedAdapter {
     /// A look that has begun. It shows the broker as it was then.
     struct Looking {
+        var poll: Poll
         var look: Look?
         /// The partitions that it has asked about; nil: all.
         var focus: [PartitionID]?
         var beganAt: UInt64
         var endsAt: UInt64
-        /// When the node is told that it takes long; nil if it was, or need not be.
-        var overdueAt: UInt64?
         /// Whether the broker never answers it.
         var isHung: Bool
         /// How often the broker had started.
         var brokerStarts: UInt64
     }
 
-    /// How long the next look may take until it is overdue.
-    var patience: UInt64?
-    /// When the next look begins.
-    var lookAt: UInt64 = 0
-    /// When the next look at all groups is due.
-    var wholeLookAt: UInt64 = 0
+    /// Nil on a node without a broker.
+    var scheduler: PollScheduler?
     /// Whether the node has taken the last look as it was.
     var isLookTaken = false
     /// How often the broker had started at the last poll that succeeded.
@@ -35,10 +30,6 @@ struct SimulatedAdapter {
     var leaderless: Set<PartitionID> = []
     /// The changes that the adapter has been given, and when the broker gets them.
     var changing: (turns: [Turn], at: UInt64)?
-    /// Whether the broker has begun a change of the current series of batches.
-    var hasBegun = false
-    /// The node's steps when they last changed.
-    var knownSteps: Set<ReplicaStep> = []
     /// The changes that the broker has begun since the last look began.
     var unseen: [(change: RequestedChange, at: UInt64)] = []
     /// A question whether the node can stop that waits for a look, and the brokers' own objection at that time.
@@ -50,7 +41,4 @@ struct SimulatedAdapter {
     var epoch: UInt64 = 0
     /// The number of the valid event.
     var number: UInt32 = 0
-
-    /// When something is due next.
-    var deadline: UInt64 { min(looking?.endsAt ?? lookAt, looking?.overdueAt ?? .max, changing?.at ?? .max) }
 }

@@ -28,6 +28,8 @@ import Testing
         private let ledger = Mutex<PolledBroker?>(nil)
         let steps: [ReplicaStep]
         let failures = Atomic(0)
+        let overduePolls = Atomic(0)
+        let absences = Atomic(0)
 
         init(steps: [ReplicaStep] = []) { self.steps = steps }
 
@@ -36,7 +38,8 @@ import Testing
         var context: BrokerContext {
             BrokerContext(
                 member: LocalMember(id: Self.ids[0], name: "n1", endpoint: Endpoint(ipv4: 1, port: 1), bootEpoch: 7),
-                steps: ReplicaSteps(), desired: DesiredSteps(), report: { _ in }, reportAbsence: {}, name: { _ in nil },
+                steps: ReplicaSteps(), desired: DesiredSteps(), report: { _ in },
+                reportAbsence: { self.absences.add(1, ordering: .relaxed) }, name: { _ in nil },
                 adapterInput: { input in self.ledger.withLock { self.take(input, &$0) } })
         }
 
@@ -62,7 +65,8 @@ import Testing
                 (output.reports, output.isLookTaken) = (ledger?.reports, true)
             case .look: failures.add(1, ordering: .relaxed)
             case .focus: output.focus = ledger?.focus(on: steps.map(\.partition))
-            case .throttle, .overdue: break
+            case .overdue: overduePolls.add(1, ordering: .relaxed)
+            case .throttle: break
             case .ready: output.turns = ledger?.turns(for: steps, in: cluster, at: .now()) ?? []
             case .answers(let steps, let answers):
                 for (step, answer) in zip(steps, answers) { ledger?.end(step, answer, at: .now()) }
@@ -74,7 +78,7 @@ import Testing
 
     private func driver(
         _ command: [String], in directory: DirectoryBrokerTests.Directory, name: String? = nil,
-        interval: Duration = .milliseconds(50)
+        interval: Duration = .milliseconds(50), expireAfter: Duration = .seconds(30)
     ) -> AdapterDriver {
         let command = BrokerCommand(
             path: command[0], arguments: Array(command.dropFirst()),
@@ -84,7 +88,7 @@ import Testing
         let logger = ContractFixture.logger
         return AdapterDriver(
             exchange: BrokerExchange(driver: "adapter", cluster: "c", settings: BrokerSettings(), logger: logger),
-            looks: command, changes: command, interval: interval, brokerName: name,
+            looks: command, changes: command, interval: interval, expireAfter: expireAfter, brokerName: name,
             file: AdapterMemoryFile(path: directory.path + "/adapter.json"), logger: logger)
     }
 
@@ -233,7 +237,7 @@ import Testing
             tasks.addTask { try await driver.run(node.context) }
             while node.reports.isEmpty { try await Task.sleep(for: .milliseconds(10)) }
             let restart = driver.exchange.restartAdapter.withLock { $0 }
-            restart?(["WORD": "second"])
+            restart?(AdapterSuccessor(environment: ["WORD": "second"]))
             await driver.exchange.freshLooks.wait()
             #expect(node.reports.contains { $0.partition.topic == "second" })
             tasks.cancelAll()
@@ -246,34 +250,16 @@ import Testing
         #expect(adapter.variables(inheriting: own) == ["PATH": "/bin", "AWS_REGION": "a"])
     }
 
-    @Test(arguments: [false, true]) func theNodeIsToldOfAPollThatIsOverdue(isReloaded: Bool) async throws {
-        let directory = try DirectoryBrokerTests.Directory()
-        let told = directory.path + "/told"
-        let script = """
-            import os, sys, time
-            for number, line in enumerate(sys.stdin):
-                while (number or "RELOADED" in os.environ) and not os.path.exists(sys.argv[1]):
-                    time.sleep(0.01)
-                print('{"contract": 1, "node": "a", "groups": []}', flush=True)
-            """
-        let driver = driver(["/usr/bin/env", "python3", "-c", script, told], in: directory)
-        let session = AdapterSession(
-            node: { input in
-                if case .overdue(let beganAt) = input {
-                    #expect(Instant.now() - beganAt >= .milliseconds(isReloaded ? 100 : 50))
-                    _ = FileManager.default.createFile(atPath: told, contents: nil)
-                }
-                var output = AdapterOutput()
-                output.patience = .milliseconds(50)
-                return output
-            }, expectedName: nil, looks: driver.looks, changes: driver.changes,
-            memory: AdapterMemoryKeeper(file: driver.file, saved: AdapterMemory()))
-        _ = await session.look(isFresh: false)
-        #expect(!FileManager.default.fileExists(atPath: told))
-        if isReloaded { session.restart(with: driver.looks.environment.merging(["RELOADED": "1"]) { $1 }) }
-        _ = await session.look(isFresh: false)
-        await session.stop()
-        #expect(FileManager.default.fileExists(atPath: told))
+    @Test func aPollThatHangsIsReportedAsOverdueAndTheLastOneExpires() async throws {
+        let script = #"read -r x; echo '{"node":"r1","groups":[]}'; sleep 600"#
+        let (node, directory) = (Node(), try DirectoryBrokerTests.Directory())
+        let driver = driver(["/bin/sh", "-c", script], in: directory, expireAfter: .seconds(1))
+        let record = try await running(driver, node) {
+            $0.state == .expired && node.overduePolls.load(ordering: .relaxed) > 0
+        }
+        #expect(node.absences.load(ordering: .relaxed) > 0 && record.counters["expirations"] ?? 0 > 0)
+        // The stop has interrupted the poll, which is no failure of the broker.
+        #expect(node.failures.load(ordering: .relaxed) == 0)
     }
 
     @Test func watchedGroupsAreHandedOverAHundredAtATime() async throws {

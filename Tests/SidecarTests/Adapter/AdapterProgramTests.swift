@@ -62,11 +62,6 @@ import Testing
         #expect(await ask(script, ["a", "b"], timeout: .milliseconds(500)) == ["timeout", "b\n"])
     }
 
-    @Test func aProgramThatStartsSlowlyGetsMoreTime() async {
-        let answers = await ask("sleep 1.2; cat", ["a", "b", "c"], timeout: .seconds(1))
-        #expect(answers.first == "timeout" && answers.last == "c\n")
-    }
-
     /// Otherwise it would be taken for the answer to the next request.
     @Test func whatIsSaidUnaskedIsNoAnswer() async {
         let script = "while read -r x; do echo $x; sleep 0.2; echo more; sleep 0.2; done"

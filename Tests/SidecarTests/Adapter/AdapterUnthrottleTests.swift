@@ -1,9 +1,11 @@
 import Foundation
 import Glibc
+import Logging
 import Muster
 import Placement
 import SWIM
 import SidecarConfiguration
+import Synchronization
 import SystemCalls
 import TestSupport
 import Testing
@@ -15,6 +17,7 @@ import Testing
 @Suite(.realTime) struct AdapterUnthrottleTests {
     private static let lastPoll = #"{"contract":\#(AdapterRequest.contract),"do":"look","last":true,"unthrottle":true}"#
 
+    private let warnings = Warnings()
     private let directory: DirectoryBrokerTests.Directory
 
     init() throws {
@@ -22,8 +25,8 @@ import Testing
         directory = try DirectoryBrokerTests.Directory()
     }
 
-    /// A session whose adapter logs its process ID and each request, and runs `delay` before it responds.
-    private func makeSession(delay: String = ":", output: AdapterOutput = .paused) -> AdapterSession {
+    /// A driver whose adapter logs its process ID and each request, and runs `delay` before it responds.
+    private func makeDriver(delay: String = ":") -> AdapterDriver {
         let script = """
             while read -r x; do
                 echo "$$ $x" >> "$1/requests"
@@ -34,10 +37,11 @@ import Testing
         let command = BrokerCommand(
             path: "/bin/sh", arguments: ["-c", script, "sh", directory.path], environment: ["PATH": "/usr/bin:/bin"],
             timeout: .seconds(600), outputLimit: 1 << 20)
-        let file = AdapterMemoryFile(path: directory.path + "/adapter.json")
-        return AdapterSession(
-            node: { _ in output }, expectedName: nil, looks: command, changes: command,
-            memory: AdapterMemoryKeeper(file: file, saved: AdapterMemory()))
+        let logger = Logger(label: "test") { _ in warnings }
+        return AdapterDriver(
+            exchange: BrokerExchange(driver: "adapter", cluster: "c", settings: BrokerSettings(), logger: logger),
+            looks: command, changes: command, interval: .milliseconds(50), expireAfter: .seconds(600), brokerName: nil,
+            file: AdapterMemoryFile(path: directory.path + "/adapter.json"), logger: logger)
     }
 
     private var requests: [(process: Substring, line: Substring)] {
@@ -45,66 +49,81 @@ import Testing
         return text.split(separator: "\n").map { ($0.prefix { $0 != " " }, $0.drop { $0 != "{" }) }
     }
 
-    /// The first poll shows that the adapter can throttle, so only the second one has the throttle.
-    private func pollTwice(_ session: AdapterSession) async {
-        for _ in 0..<2 { _ = await session.look(isFresh: false) }
-    }
-
-    /// Cancels the second poll while the adapter handles it.
-    private func cancelPausedPoll(_ session: AdapterSession) async throws {
-        let polls = Task { await pollTwice(session) }
+    /// Runs a driver until its adapter has got two polls and `body` has returned. The first poll shows that the adapter
+    /// can throttle, so only the second one has the throttle.
+    private func run(
+        _ driver: AdapterDriver, output: AdapterOutput = .paused, body: () async throws -> Void = {}
+    ) async throws {
+        let context = BrokerContext(
+            member: LocalMember(
+                id: MemberID(high: 0, low: 1), name: "n1", endpoint: Endpoint(ipv4: 1, port: 1), bootEpoch: 1),
+            steps: ReplicaSteps(), desired: DesiredSteps(), report: { _ in }, reportAbsence: {}, name: { _ in nil },
+            adapterInput: { _ in output })
+        let task = Task { try await driver.run(context) }
         while requests.count < 2 { try await Task.sleep(for: .milliseconds(10)) }
-        polls.cancel()
-        await polls.value
+        try await body()
+        task.cancel()
+        try await task.value
     }
 
     @Test func stopRemovesThePauseWithoutRestartingTheAdapter() async throws {
-        let session = makeSession(delay: "case $x in *pause*) sleep 0.3 ;; esac")
-        try await cancelPausedPoll(session)
-        #expect(await session.stop() == nil)
-        try #require(requests.count == 3)
-        #expect(requests[1].line.contains(#""pause":true"#) && requests[2].line == Self.lastPoll)
-        #expect(Set(requests.map(\.process)).count == 1)
+        try await run(makeDriver(delay: "case $x in *pause*) sleep 0.3 ;; esac"))
+        #expect(requests[1].line.contains(#""pause":true"#) && requests.last?.line == Self.lastPoll[...])
+        #expect(Set(requests.map(\.process)).count == 1 && warnings.errors.isEmpty)
     }
 
     @Test func aHungAdapterDelaysTheStopOnlyBriefly() async throws {
-        let session = makeSession(delay: "case $x in *pause* | *last*) sleep 600 ;; esac")
         let start = ContinuousClock.now
-        try await cancelPausedPoll(session)
-        #expect(await session.stop() == .timedOut)
+        try await run(makeDriver(delay: "case $x in *pause* | *last*) sleep 600 ;; esac"))
+        #expect(warnings.errors == ["\(BrokerCommandFailure.timedOut)"])
         #expect(start.duration(to: .now) < .seconds(60))
         try #require(requests.count == 3)
         #expect(requests[2].line == Self.lastPoll && requests[2].process != requests[1].process)
     }
 
-    @Test func aFailedRemovalIsReported() async {
-        let session = makeSession(delay: #"case $x in *last*) echo '{"failed":"no controller"}'; continue ;; esac"#)
-        await pollTwice(session)
-        #expect(await session.stop() == .reported("no controller"))
+    @Test func aFailedRemovalIsReported() async throws {
+        try await run(makeDriver(delay: #"case $x in *last*) echo '{"failed":"no controller"}'; continue ;; esac"#))
+        #expect(warnings.errors == ["\(BrokerCommandFailure.reported("no controller"))"])
     }
 
     @Test func reloadRemovesThePauseWithTheOldAdapter() async throws {
-        let session = makeSession()
-        await pollTwice(session)
-        session.restart(with: [:])
-        _ = await session.look(isFresh: false)
+        let driver = makeDriver()
+        try await run(driver) {
+            driver.exchange.restartAdapter.withLock { $0 }?(AdapterSuccessor(environment: driver.looks.environment))
+            while Set(requests.map(\.process)).count < 2 { try await Task.sleep(for: .milliseconds(10)) }
+        }
         let requests = requests
-        await session.stop()
-        try #require(requests.count == 4)
-        #expect(requests[2].line == Self.lastPoll && requests[2].process == requests[1].process)
-        #expect(requests[3].process != requests[2].process)
+        #expect(requests.last { $0.process == requests[0].process }?.line == Self.lastPoll[...])
     }
 
     /// With `act: never`, the node does not allow the removal.
     @Test(arguments: [(true, true), (true, false), (false, true)])
-    func anInheritedThrottleIsRemovedOnlyIfAllowed(isCopying: Bool, isAllowed: Bool) async {
+    func anInheritedThrottleIsRemovedOnlyIfAllowed(isCopying: Bool, isAllowed: Bool) async throws {
         var output = AdapterOutput()
         (output.isPaced, output.removesThrottles) = (isCopying, isAllowed)
-        let session = makeSession(output: output)
-        await pollTwice(session)
-        await session.stop()
+        try await run(makeDriver(), output: output)
         #expect(requests.contains { $0.line == Self.lastPoll } == (isCopying && isAllowed))
     }
+}
+
+/// Keeps the errors of all logged warnings.
+private struct Warnings: LogHandler {
+    private final class Store: Sendable {
+        let errors = Mutex<[String]>([])
+    }
+
+    private let store = Store()
+    var metadata: Logger.Metadata = [:]
+    var logLevel = Logger.Level.warning
+
+    var errors: [String] { store.errors.withLock { $0 } }
+
+    subscript(metadataKey key: String) -> Logger.Metadata.Value? {
+        get { metadata[key] }
+        set { metadata[key] = newValue }
+    }
+
+    func log(event: LogEvent) { store.errors.withLock { $0.append("\(event.metadata?["error"] ?? "")") } }
 }
 
 extension AdapterOutput {

@@ -8,7 +8,7 @@ package enum AdapterInput: Codable, Sendable {
     case look(Look?, beganAt: Instant, clock: UInt64)
     /// The same, as the difference from the last look that the node has taken.
     case changes(LookChanges, beganAt: Instant, clock: UInt64)
-    /// A poll has taken longer than ``AdapterOutput/patience``, and goes on.
+    /// A poll has taken longer than ``Poll/patience``, and goes on.
     case overdue(beganAt: Instant)
     /// A look is about to begin that has only to follow the moves.
     case focus

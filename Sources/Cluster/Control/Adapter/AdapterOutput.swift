@@ -24,10 +24,8 @@ package struct AdapterOutput: Sendable {
     package var unreported: [(partition: PartitionID, stranger: String)] = []
     /// After ``AdapterInput/throttle`` and ``AdapterInput/ready``: how fast the broker may send copies.
     package var throttle: Throttle?
-    /// After ``AdapterInput/throttle``: whether the look should remove Muster's throttles that serve no copy.
+    /// After ``AdapterInput/throttle`` and a poll: whether the adapter may remove Muster's throttles that serve no copy.
     package var removesThrottles = false
-    /// After a look: how long the next one may take until it is ``AdapterInput/overdue(beganAt:)``; nil: no limit.
-    package var patience: Nanoseconds?
     /// After a look: whether the next one should follow soon.
     package var isPaced = false
     /// After a look: whether the next one should follow at once, and keep nothing from earlier ones.

@@ -97,8 +97,6 @@ struct PolledBroker: Codable {
     /// True if this run has asked for a throttle.
     var hasThrottled: Bool?
     var pauses: CopyPauses?
-    /// Nil before the first poll.
-    var patience: PollPatience?
     /// Nil if no watched group has to come back.
     var failback: WatchedFailback?
     /// Nil unless the adapter can take watched groups over.

@@ -30,10 +30,6 @@ extension ClusterNode {
             noteLook(at: now, &output)
         case .changes(let changes, let beganAt, let clock):
             take(changes, beganAt: beganAt, clock: clock, at: now, &output, into: &effects)
-            var patience = polledBroker?.patience ?? PollPatience()
-            patience.note(now - min(now, beganAt), isNarrow: changes.isNarrow)
-            polledBroker?.patience = patience
-            output.patience = patience.limit
         case .overdue(let beganAt):
             noteOverduePoll(beganAt: beganAt, at: now)
         case .focus:
@@ -119,6 +115,7 @@ extension ClusterNode {
         noteWatchedLeaders(at: now)
         output.reports = reportPolledGroups(at: now)
         output.isPaced = polledBroker?.isPaced ?? false
+        output.removesThrottles = look.heading.throttles != nil && removesThrottles
         let steps = inbox.steps
         polledBroker?.paceCopies(for: steps, at: now)
         describe(look, unreported: output.unreported.count + look.heading.hidden, at: now)

@@ -331,11 +331,3 @@ struct EpochCandidate: Codable {
         for voter in granted.indices { granted[voter] = false }
     }
 }
-
-extension Nanoseconds {
-    /// The product, or the longest time if it is longer.
-    func multipliedSaturating(by factor: UInt64) -> Nanoseconds {
-        let (product, overflow) = multipliedReportingOverflow(by: factor)
-        return overflow ? .max : product
-    }
-}

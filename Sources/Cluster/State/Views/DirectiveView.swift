@@ -63,7 +63,7 @@ public enum Scheduling: Hashable, Sendable {
 
 extension Scheduling {
     /// Whether every replica has to leave the node.
-    var isLeaving: Bool {
+    package var isLeaving: Bool {
         switch self {
         case .draining, .replaced: true
         case .up, .cordoned, .maintenance: false
