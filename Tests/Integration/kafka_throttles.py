@@ -215,6 +215,19 @@ def tolerates_slow_reads(cluster: Cluster, adapter: Adapter) -> None:
     expect("the throttles if the reads of configs take over 2 s", set(throttles(cluster).values()) - {""}, set())
 
 
+def outwaits_a_late_removal(cluster: Cluster, adapter: Adapter) -> None:
+    """a removal that reaches the controller after its repetition leaves no empty list"""
+    with cluster.change():
+        cluster.partitions[ORDERS] = copying()
+    look(cluster, adapter, throttle())
+    with cluster.change():
+        cluster.throttles, cluster.facts = {"orders": "0:001"}, {"lateChange": 3000}
+    adapter.rules()     # the mock reads its facts
+    expect("the response", adapter.ask(LAST_POLL), {})
+    time.sleep(1)
+    expect("the throttles", throttles(cluster), {})
+
+
 def removes_lists_of_stopped_broker(cluster: Cluster, adapter: Adapter) -> None:
     """if the local broker has stopped first, the last poll removes its entries, so that its rate limits nothing"""
     look(cluster, adapter)
@@ -263,4 +276,5 @@ def does_without(cluster: Cluster, adapter: Adapter) -> None:
 
 TESTS = [
     sets_throttles, evens_out, pauses_if_asked, removes_own, removes_only_if_asked, removes_orphans, ends_pauses, respects_foreign,
-    removes_all_at_the_end, removes_before_reading, tolerates_slow_reads, removes_lists_of_stopped_broker, does_without]
+    removes_all_at_the_end, removes_before_reading, tolerates_slow_reads, outwaits_a_late_removal, removes_lists_of_stopped_broker,
+    does_without]

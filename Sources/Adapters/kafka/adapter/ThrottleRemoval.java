@@ -15,6 +15,7 @@ import muster.kafka.ThrottleSettings.Entry;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
 
@@ -87,7 +88,9 @@ final class ThrottleRemoval {
                 while (topics.hasNext() && batch.size() < BATCH) batch.add(topics.next());
                 isDone &= remove(own, batch, shortened);
             }
-            return isDone;
+            // A slow broker may pass the first change on only now. Subtracting from a deleted list leaves an empty one.
+            for (KafkaFuture<Void> response : edits.late.values()) response.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+            return remove(own, edits.late.keySet(), shortened) && isDone;
         } catch (TimeoutException late) {
             return false;
         }

@@ -160,6 +160,8 @@ final class ThrottleSettings {
     /** Changes that go to Kafka in one call, with at most one for each broker and topic. */
     static final class Edits {
         private final Map<ConfigResource, Collection<AlterConfigOp>> edits = new HashMap<>();
+        /** The changes whose response `send` has stopped waiting for. Kafka may still apply them. */
+        final Map<ConfigResource, KafkaFuture<Void>> late = new HashMap<>();
 
         /** The brokers and topics that have a change. */
         Set<ConfigResource> resources() { return edits.keySet(); }
@@ -188,11 +190,13 @@ final class ThrottleSettings {
             if (edits.isEmpty()) return null;
             Throwable refusal = null;
             long deadline = Looks.deadline(Looks.PATIENCE_SECONDS);
-            for (KafkaFuture<Void> answer : admin.incrementalAlterConfigs(edits).values().values()) {
+            for (Map.Entry<ConfigResource, KafkaFuture<Void>> answer : admin.incrementalAlterConfigs(edits).values().entrySet()) {
                 try {
-                    answer.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-                } catch (ExecutionException | TimeoutException problem) {
-                    if (problem instanceof ExecutionException && !(problem.getCause() instanceof RetriableException)) refusal = problem;
+                    answer.getValue().get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+                } catch (ExecutionException problem) {
+                    if (!(problem.getCause() instanceof RetriableException)) refusal = problem;
+                } catch (TimeoutException problem) {
+                    late.put(answer.getKey(), answer.getValue());
                 }
             }
             return refusal;

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -63,7 +64,8 @@ import org.apache.kafka.common.security.JaasConfig;
  * `size.TOPIC.BROKER`, for a log that differs from the others; the topics whose leaders have `recent` or `uncommitted` records;
  * `late`, if the questions for the registered brokers and for the rights on the cluster time out; a `gate`, which is a file that a
  * reassignment creates, and for whose deletion it waits; `delays`, the milliseconds that the responses to the next reads of the brokers,
- * the topics or any configs take, of which the last one repeats; `delay.BROKER`, those that its list of logs takes.
+ * the topics or any configs take, of which the last one repeats; `delay.BROKER`, those that its list of logs takes; `slowRelay`, if
+ * only the question for reassignments times out; `lateChange`, the milliseconds after which this client's first change of configs arrives.
  */
 final class FileCluster implements Admin {
     /** Some settings, with the versions that introduced them. */
@@ -79,6 +81,7 @@ final class FileCluster implements Admin {
     /** The `delays` that were last used, and how many of them. */
     private String delays = "";
     private int delayed;
+    private boolean hadLateChange;
     private FileThrottles throttles;
     private final Properties facts = new Properties();
     private final Map<TopicPartition, Partition> partitions = new HashMap<>();
@@ -402,6 +405,7 @@ final class FileCluster implements Admin {
     @Override
     public ListPartitionReassignmentsResult listPartitionReassignments() {
         return new ListPartitionReassignmentsResult(ask(true, () -> {
+            if (facts.containsKey("slowRelay")) throw new TimeoutException("no answer");
             Map<TopicPartition, PartitionReassignment> moving = new HashMap<>();
             partitions.forEach((name, each) -> {
                 if (!each.isMoving() || !each.state.equals("listed")) return;
@@ -444,7 +448,13 @@ final class FileCluster implements Admin {
     }
 
     @Override
-    public AlterConfigsResult incrementalAlterConfigs(Map<ConfigResource, Collection<AlterConfigOp>> wishes) {
+    public synchronized AlterConfigsResult incrementalAlterConfigs(Map<ConfigResource, Collection<AlterConfigOp>> wishes) {
+        if (facts.containsKey("lateChange") && !hadLateChange) {
+            hadLateChange = true;
+            int delay = Integer.parseInt(facts.getProperty("lateChange"));
+            CompletableFuture.delayedExecutor(delay, TimeUnit.MILLISECONDS).execute(() -> incrementalAlterConfigs(wishes));
+            return new AlterConfigsResult(each(wishes.keySet(), resource -> new Result<Void>(null, null).after(delay + 200)));
+        }
         return new AlterConfigsResult(each(wishes.keySet(), resource -> ask(true, () -> {
             changes += " settings";
             if (resource.type() == ConfigResource.Type.BROKER) {
