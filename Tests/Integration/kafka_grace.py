@@ -86,6 +86,15 @@ def forgets_counters(cluster: Cluster, adapter: Adapter) -> None:
         expect("written", adapter.rules(contract=4)["groups"]["orders"].get("written"), wanted)
 
 
+def tolerates_a_slow_relay(cluster: Cluster, adapter: Adapter) -> None:
+    """polls go on for a minute if only the broker that relays the question for reassignments is slow"""
+    adapter.look()
+    cluster.tell({"slowRelay": 1})
+    for seconds, fails in [(0, False), (30, False), (31, True)]:
+        skip(cluster, seconds)
+        expect(f"whether a poll fails after {seconds} s more", "failed" in adapter.ask({"do": "look"}), fails)
+
+
 def accepts_extra_replicas(cluster: Cluster, adapter: Adapter) -> None:
     """an extra replica in the ISR counts as stale metadata for 2 s"""
     adapter.look()
@@ -122,5 +131,5 @@ def spares_brokers_during_small_copies(cluster: Cluster, adapter: Adapter) -> No
 
 
 TESTS = [
-    forgets_the_cluster, forgets_minimums, forgets_rights, forgets_sizes, forgets_counters, accepts_extra_replicas,
-    spares_brokers_during_small_copies]
+    forgets_the_cluster, forgets_minimums, forgets_rights, forgets_sizes, forgets_counters, tolerates_a_slow_relay,
+    accepts_extra_replicas, spares_brokers_during_small_copies]

@@ -1,5 +1,5 @@
 """Tests of check-kafka: an agent that has a look is told only what has changed since."""
-from kafka_stand_in import CARTS, ORDERS, Adapter, Cluster, Json, Partition, expect, move
+from kafka_stand_in import CARTS, ORDERS, Adapter, Cluster, Json, Partition, expect, move, wait
 
 ABOUT_ORDERS = [{"key": ["orders"], "partition": 0}]
 ALL = ["carts", "orders"]
@@ -100,4 +100,27 @@ def reports_stored_bytes(cluster: Cluster, adapter: Adapter) -> None:
     expect("stored in contract 6", adapter.rules(contract=6)["groups"]["orders"].get("stored"), None)
 
 
-TESTS = [tells_changes, asks_about_some, starts_again, reports_stored_bytes]
+def keeps_stored_fresh(cluster: Cluster, adapter: Adapter) -> None:
+    """every poll has the present size of a replica outside the ISR: a narrow one, and one whose leader is silent or missing"""
+    with cluster.change():
+        cluster.partitions[CARTS] = Partition([2, 1], [2], 2)
+    look, size = adapter.rules(contract=8, patience=10_000), 0
+    for leader, silent in [(2, []), (2, [2]), (-1, [])]:
+        for request in [{}, {}, {"about": ABOUT_ORDERS}, {"about": []}, {"fresh": True}]:
+            size += 10
+            with cluster.change():
+                cluster.partitions[CARTS], cluster.silent = Partition([2, 1], [2], leader, copied=size), silent
+            look = adapter.rules(contract=8, patience=10_000, since=look["mark"], **request)
+            expect(f"stored with leader {leader}, silent {silent} and {request}", look["groups"].get("carts", {}).get("stored"), size)
+
+
+def does_not_wait_for_leaders(cluster: Cluster, adapter: Adapter) -> None:
+    """a poll reports the local size without waiting for a slow leader, and a later one takes the leader's response"""
+    with cluster.change():
+        cluster.partitions[CARTS], cluster.facts = Partition([2, 1], [2], 2, bytes=7000, copied=10), {"delay.2": 3500}
+    group = adapter.rules(contract=8)["groups"]["carts"]
+    expect("the local size, and the leader's", (group["stored"], group.get("bytes")), (10, None))
+    wait("the leader's size", lambda: adapter.rules(contract=8)["groups"]["carts"].get("bytes") == 7000)
+
+
+TESTS = [tells_changes, asks_about_some, starts_again, reports_stored_bytes, keeps_stored_fresh, does_not_wait_for_leaders]

@@ -88,6 +88,9 @@ final class Controllers {
 
     Optional<String> directory(int voter) { return Optional.ofNullable(directories.get(voter)); }
 
+    /** Whether the leader has answered the last read. */
+    boolean hasLeader() { return leader != null; }
+
     /** Whether voters can be added and removed. */
     boolean isDynamic() { return !directories.isEmpty(); }
 

@@ -22,6 +22,8 @@ final class Disks {
     /** With more replicas than this, the sizes are good for twice as long. */
     private static final int MANY = 100;
     static final long PATIENCE = TimeUnit.SECONDS.toNanos(4);
+    /** How long a regular poll waits for a leader. A later poll takes a late response, so that the own sizes never wait for it. */
+    private static final long LEADER_PATIENCE = TimeUnit.MILLISECONDS.toNanos(500);
     /** How long a leader's sizes are used while it does not answer. */
     private static final int GRACE_SECONDS = 30;
     /** No throttle follows the progress of a copy up to this size. So its leader, which lists all of its logs, is asked less often. */
@@ -29,9 +31,12 @@ final class Disks {
 
     private final Volumes volumes = new Volumes();
     private int own;
-    private Set<TopicPartition> held = Set.of();
+    /** The own broker's logs at this poll. Those in `logs` may be older. */
+    private Map<TopicPartition, ReplicaInfo> held = Map.of();
     private Map<Integer, Map<TopicPartition, ReplicaInfo>> logs = Map.of();
     private final Map<Integer, Cached<Map<TopicPartition, ReplicaInfo>>> answered = new HashMap<>();
+    /** The requests to leaders that an earlier poll has stopped waiting for. */
+    private final Map<Integer, KafkaFuture<Map<String, LogDirDescription>>> pending = new HashMap<>();
     private long last = Clock.now() - 2 * GOOD_FOR;
 
     /**
@@ -54,25 +59,31 @@ final class Disks {
         // A fresh poll has already waited for the brokers that do not respond.
         if (isFresh) brokers.removeIf(broker -> broker != own && !alive.contains(broker));
         due.retainAll(brokers);
-        long deadline = System.nanoTime() + PATIENCE;
-        Map<Integer, KafkaFuture<Map<String, LogDirDescription>>> answers = admin.describeLogDirs(due).descriptions();
+        pending.keySet().removeIf(broker -> isFresh || !due.contains(broker));
+        Set<Integer> asked = new HashSet<>(due);
+        asked.removeAll(pending.keySet());
+        long began = System.nanoTime();
+        pending.putAll(admin.describeLogDirs(asked).descriptions());
         Map<Integer, Map<TopicPartition, ReplicaInfo>> logs = new HashMap<>();
         answered.keySet().retainAll(brokers);
         answered.forEach((broker, answer) -> logs.put(broker, answer.value));
         for (int broker : due) {
+            KafkaFuture<Map<String, LogDirDescription>> response = pending.remove(broker);
+            long deadline = began + (broker == own || isFresh ? PATIENCE : asked.contains(broker) ? LEADER_PATIENCE : 0);
             try {
-                Map<String, LogDirDescription> directories = answers.get(broker).get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+                Map<String, LogDirDescription> directories = response.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
                 logs.put(broker, replicas(directories));
                 answered.put(broker, new Cached<>(logs.get(broker), GRACE_SECONDS));
                 if (broker == own) volumes.take(directories);
             } catch (ExecutionException | TimeoutException problem) {
                 if (broker == own) throw problem;
+                if (!response.isDone()) pending.put(broker, response);
                 // A copy must not seem to lose its progress.
                 Map<TopicPartition, ReplicaInfo> earlier = answered.getOrDefault(broker, Cached.unknown()).get();
                 logs.put(broker, earlier == null ? Map.of() : earlier);
             }
         }
-        held = logs.get(own).keySet();
+        held = logs.get(own);
         boolean isCopying = logs.size() > 1 || this.logs.size() > 1;        // also once more after the end
         boolean areNew = isCopying || Clock.now() - last >= (held.size() > MANY ? 2 : 1) * GOOD_FOR;
         if (areNew || isFresh) this.logs = logs;
@@ -99,7 +110,7 @@ final class Disks {
     }
 
     /** The replicas that the own broker holds now. */
-    Set<TopicPartition> held() { return held; }
+    Set<TopicPartition> held() { return held.keySet(); }
 
     /** When the sizes were renewed, by {@link Clock}. */
     long renewed() { return last; }
@@ -108,7 +119,7 @@ final class Disks {
 
     /** Whether the own broker's replica lies in a failed directory. Kafka lists no replicas for such a directory. */
     boolean hasFailed(TopicPartition partition, List<Integer> replicas) {
-        return !volumes.failed().isEmpty() && isIn(replicas) && !held.contains(partition);
+        return !volumes.failed().isEmpty() && isIn(replicas) && !held.containsKey(partition);
     }
 
     private boolean isIn(List<Integer> replicas) { return replicas.contains(own); }
@@ -131,9 +142,9 @@ final class Disks {
         return whole == null ? 1 : Math.max(1, whole - stored(partition));
     }
 
-    /** The size of the local replica. */
+    /** The size of the local replica at this poll. */
     long stored(TopicPartition partition) {
-        ReplicaInfo log = logs.getOrDefault(own, Map.of()).get(partition);
+        ReplicaInfo log = held.get(partition);
         return log == null ? 0 : log.size();
     }
 }

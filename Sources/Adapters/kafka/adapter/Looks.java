@@ -44,6 +44,8 @@ final class Looks {
      * such a broker after 9 s, and the client forgets it within 5 s more.
      */
     private static final long GRACE = TimeUnit.SECONDS.toNanos(15);
+    /** The same while the controller answers through other brokers. The client draws another broker for the question every 5 s. */
+    private static final long LONGEST_GRACE = TimeUnit.SECONDS.toNanos(60);
     private static final Comparator<TopicPartition> ORDER = (one, other) ->
         one.topic().equals(other.topic()) ? Integer.compare(one.partition(), other.partition()) : one.topic().compareTo(other.topic());
 
@@ -92,7 +94,7 @@ final class Looks {
         Set<Integer> formerBrokers = alive;
         alive = new HashSet<>(numbers(brokers));
         // A broker that comes or goes changes partitions of all topics.
-        Set<String> asked = isKnown && !request.isFresh && alive.equals(formerBrokers) ? request.topics : null;
+        Set<String> asked = isKnown && !request.isFresh && alive.equals(formerBrokers) ? narrowed(request) : null;
         // This comes first, because the client then avoids a hung broker for the questions that any broker can answer.
         probe = request.isFresh ? new ReplicaProbe(admin, alive) : ReplicaProbe.NONE;
         readPartitions(admin, asked);
@@ -140,6 +142,19 @@ final class Looks {
         answer.put("tool", Installation.topicsTool(node, connection.settings()));
         if (contract >= 7) answer.put("recovery", Recovery.procedures(node, connection.settings(), rules.controllers()));
         return answer;
+    }
+
+    /**
+     * The topics of a narrow poll; null: all. They include those in which the local replica is behind, because the agent takes an
+     * unchanged `stored` for proof that it has made no progress.
+     */
+    private Set<String> narrowed(Request request) {
+        if (request.topics == null) return null;
+        Set<String> asked = new HashSet<>(request.topics);
+        for (Group group : shown) {
+            if (group.stored != null) asked.add(group.partition.topic());
+        }
+        return asked;
     }
 
     /** Reads the partitions of some topics again; null: of all. */
@@ -230,17 +245,24 @@ final class Looks {
      * <p>A broker that does not reach the controller describes partitions from stale metadata. So the looks soon fail then.
      */
     private void readReassignments(Admin admin) throws Exception {
-        long began = System.nanoTime();
+        long began = Clock.now();
         try {
             moving = admin.listPartitionReassignments().reassignments().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
             silentSince = null;
         } catch (TimeoutException | ExecutionException problem) {
             if (problem instanceof ExecutionException && !(problem.getCause() instanceof RetriableException)) throw problem;
             if (silentSince == null) silentSince = began;
-            if (moving == null || System.nanoTime() - silentSince > GRACE) {
+            long silence = Clock.now() - silentSince;
+            if (moving == null || silence > LONGEST_GRACE || silence > GRACE && !reachesController(admin)) {
                 throw new IOException("the broker cannot reach Kafka's controller: " + Recovery.WITHOUT_CONTROLLER);
             }
         }
+    }
+
+    /** Unlike the question for reassignments, this one avoids a slow broker. */
+    private boolean reachesController(Admin admin) throws InterruptedException {
+        rules.controllers().read(admin, true);
+        return rules.controllers().hasLeader();
     }
 
     /** The partitions of topics, in an order that stays. */
