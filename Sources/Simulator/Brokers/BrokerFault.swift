@@ -26,6 +26,13 @@ enum BrokerFault: String, CaseIterable, Hashable, Sendable {
     case partlySeen = "partly-seen"
     /// It forms a cluster of its own.
     case otherCluster = "other-cluster"
+    /// It serves clients, but no follower can fetch from it.
+    case servesNoFollower = "serves-no-follower"
+    /// It fetches nothing from one other broker any more, not even for a new replica.
+    case fetcherDies = "fetcher-dies"
+
+    /// Whether only a broker like Kafka can have it.
+    var isAboutFetching: Bool { self == .servesNoFollower || self == .fetcherDies }
 
     /// How much of the disk the fault takes.
     var diskPercent: UInt64? { self == .diskShrinks ? 80 : self == .diskFills ? 90 : nil }

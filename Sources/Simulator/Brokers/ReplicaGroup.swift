@@ -28,6 +28,12 @@ struct ReplicaGroup {
         var isStopped = false
         /// Since when it has not heard from the leader; nil if it does.
         var leaderLostAt: UInt64?
+        /// All bytes that were copied to it. Unlike ``bytes``, this never falls.
+        var received: UInt64 = 0
+        /// The bytes that the leader has deleted while this replica could not hear of it.
+        var undeleted: UInt64 = 0
+        /// When its current catch-up first and last received bytes; nil if it is complete, or has received none.
+        var receiving: ClosedRange<UInt64>?
     }
 
     /// The partition.

@@ -15,12 +15,18 @@ extension SimulatedBrokers {
     /// - Complexity: O(active copies), and a glance at each group once after replicas were added or removed.
     mutating func copy(to time: UInt64, _ reach: Reach) {
         flow(to: time, reach)
+        consume(to: time, reach)
+        starveFollowers(reach)
         if areCopiesStale { findCopies() }
         let elapsed = time - copiedUntil
         copiedUntil = time
         guard elapsed > 0 else { return }
         var sent = [UInt64](repeating: 0, count: copies.isEmpty && model.spare == nil ? 0 : names.count)
-        defer { noteSent(sent, for: elapsed) }
+        var fullLinks: [(source: Int, receiver: Int)] = []
+        defer {
+            noteSent(sent, for: elapsed)
+            noteFullLinks(fullLinks)
+        }
         guard !copies.isEmpty else { return }
         // By node: how many copies it receives, sends, and sends under its throttle. By copy: its source, or -1.
         var (incoming, outgoing) = (
@@ -29,7 +35,8 @@ extension SimulatedBrokers {
         var (serving, throttled) = (incoming, incoming)
         for (place, copy) in copies.enumerated() {
             guard processes[copy.node].lie == nil, let leader = node(leading: copy.group), leader != copy.node,
-                groups[copy.group].isCaughtUp(leader), reach(copy.node, leader)
+                groups[copy.group].isCaughtUp(leader), reach(copy.node, leader), feeds(leader, copy.node),
+                groups[copy.group].replica(at: copy.node)?.isStopped != true
             else { continue }
             if time <= catchUpAt, groups[copy.group].replica(at: copy.node)?.startsBehind == true { continue }
             incoming[copy.node] += 1
@@ -43,6 +50,7 @@ extension SimulatedBrokers {
             let shares = (bandwidth(of: copy.node) / incoming[copy.node], bandwidth(of: source) / serving[source])
             let rate = min(shares.0, shares.1, limit(of: copy, from: source, among: throttled[source]))
             sent[source] += rate
+            if model.queueing != nil, rate == min(shares.0, shares.1) { fullLinks.append((source, copy.node)) }
             let paid = Self.bytes(at: rate, in: min(elapsed, .max / speedup) * speedup, after: copies[place].rest)
             copies[place].rest = paid.remainder
             processes[source].sent &+= paid.quotient
@@ -94,7 +102,7 @@ extension SimulatedBrokers {
     private mutating func noteSent(_ rates: [UInt64], for time: UInt64) {
         guard let spare = model.spare else { return }
         for (node, rate) in rates.enumerated() {
-            if processes[node].isSwamped != (rate > spare) { unsettle(until: copiedUntil) }
+            if processes[node].isSwamped || rate > spare { unsettle(until: copiedUntil) }
             processes[node].isSwamped = rate > spare
             if rate > spare { swampedTime += time }
         }
@@ -149,10 +157,11 @@ extension SimulatedBrokers {
         if part > 0 { groups[copy.group].copiedAt = copiedUntil }
         processes[source].window.sent += Double(part)
         processes[copy.node].window.received += Double(part)
-        groups[copy.group].replicas[place].bytes += part
+        if part > 0 { groups[copy.group].replicas[place].receive(part, at: copiedUntil) }
         groups[copy.group].acknowledge(voters: nodes(of: groups[copy.group].configuration.voters))
         guard held + part == size else { return false }
         groups[copy.group].replicas[place].isBlank = false
+        groups[copy.group].replicas[place].receiving = nil
         if !groups[copy.group].replicas[place].wasWhole { moves += 1 }
         groups[copy.group].replicas[place].wasWhole = true
         changed.append(copy.node)
@@ -192,5 +201,15 @@ extension SimulatedBrokers {
         }
         learnersInPeak = max(learnersInPeak, perNode.max() ?? 0)
         learnersPeak = max(learnersPeak, perNode.reduce(0, +))
+    }
+}
+
+extension ReplicaGroup.Replica {
+    fileprivate mutating func receive(_ count: UInt64, at time: UInt64) {
+        bytes += count
+        received &+= count
+        undeleted = 0
+        let start = receiving.flatMap { time - $0.upperBound <= SimulatedBrokers.longestGap ? $0.lowerBound : nil }
+        receiving = (start ?? time)...time
     }
 }

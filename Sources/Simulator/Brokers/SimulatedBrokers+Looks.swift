@@ -36,7 +36,9 @@ extension SimulatedBrokers {
             let replica = group.replica(at: voter)
             let hasJoined = time >= group.formedAt || voter == leader
             let isHeard = hasJoined && leader.map { hears($0, voter, at: time, reach) } ?? false
-            let lag = replica?.isStopped == true ? nil : group.size - min(group.size, replica?.bytes ?? 0)
+            let held = min(group.size, replica?.bytes ?? 0)
+            let isInSnapshot = model.sendsSnapshots && held < group.size
+            let lag = replica?.isStopped == true ? nil : group.size - (isInSnapshot ? 0 : held)
             // Other brokers like Kafka only see that it has fallen behind.
             let seemsBehind =
                 failed.contains(voter)
@@ -55,6 +57,7 @@ extension SimulatedBrokers {
         account.prefers = group.preferred.flatMap { indices[$0] }.map { names[$0] }
         account.order = group.replicaList.map { list in nodes(of: list).map { names[$0] } }
         if !group.upcoming.isEmpty { account.becomes = nodes(of: group.upcoming).map { names[$0] } }
+        if let node { addProgress(of: index, at: node, to: &account, time: time) }
         return account
     }
 
@@ -147,6 +150,7 @@ extension SimulatedBrokers {
     mutating func set(_ fault: BrokerFault, _ isOn: Bool, at node: Int) {
         processes[node].faults.removeAll { $0 == fault }
         if isOn { processes[node].faults.append(fault) }
+        if fault == .fetcherDies { processes[node].lostSource = isOn ? firstSource(of: node) : nil }
         guard fault == .replicaStops || fault == .replicaStalls || fault == .diskFails else { return }
         var isStopping = isOn
         for index in groups.indices {

@@ -41,6 +41,12 @@ struct SimulatedBrokers {
         var window: (sent: Double, received: Double) = (0, 0)
         /// Whether it has sent so much for copies that its followers are behind.
         var isSwamped = false
+        /// The nodes whose copies fill its link, and whether a copy of its own does.
+        var flooders: [Int] = []
+        var isFlooding: Bool = false
+        /// The broker from which it cannot fetch.
+        var lostSource: Int?
+        var delays: AdapterDelays = AdapterDelays()
         /// Whether the other brokers count it as one of them.
         var hasJoined = true
         /// The groups that have removed its replica while it was away. RabbitMQ keeps such files.
@@ -125,6 +131,11 @@ struct SimulatedBrokers {
     /// The groups that applications write to, and the time up to which that was simulated.
     var flows: [Flow] = []
     var flowedUntil: UInt64 = 0
+    /// The topics whose backlogs are being consumed, and the time up to which that was simulated.
+    var consumption: [(topic: String, rate: UInt64)] = []
+    var consumedUntil: UInt64 = 0
+    /// The replicas that groups have dropped, until the engine has checked them.
+    var dropped: [DroppedReplica] = []
 
     /// The groups in the order of their partitions.
     private(set) var order: [Int] = []
@@ -326,6 +337,7 @@ struct SimulatedBrokers {
     ) {
         let before = groups[index]
         groups[index].configuration = next
+        noteDropped(from: before, index, reach)
         reconfigurations?.append(
             Reconfiguration(partition: before.partition, step: step ?? basis?.step, node: node, configuration: next))
         if before.exists {

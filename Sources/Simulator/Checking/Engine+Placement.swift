@@ -7,6 +7,7 @@ extension Engine {
     /// Checks the steps that groups have accepted.
     mutating func watch(_ commits: [SimulatedBrokers.Commit]) {
         for commit in commits {
+            watchRebuild(by: commit)
             if !commit.step.saysWhereItLeads {
                 observer.violate(
                     .everythingExplained, "a step of \(commit.step.partition) does not say what its group is to become",

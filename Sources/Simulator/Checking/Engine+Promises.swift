@@ -11,9 +11,11 @@ extension Engine {
     /// How long after the last fault everything must be whole, moving, or explained, in nanoseconds.
     private static let endingTime: UInt64 = 180_000_000_000
 
-    /// How long ago the brokers must have said something for every agent to know it: two looks, and the way.
+    /// How long ago the brokers must have said something for every agent to know it: two looks, and the way. A slow
+    /// look also earns the broker a rest, and the next one twice as much patience.
     var newsTime: UInt64 {
-        let looks = 2 * (scenario.brokers.reportInterval + Engine.adapterTime)
+        let slowness = 4 * (promises.slowestPoll - Engine.adapterTime)
+        let looks = 2 * (scenario.brokers.reportInterval + Engine.adapterTime) + slowness
         let isHindered = promises.hinderedAt.map { now - $0 < looks + Engine.spreadTime.hindered } ?? false
         return looks + (isHindered ? Engine.spreadTime.hindered : Engine.spreadTime.usual)
     }
@@ -25,6 +27,8 @@ extension Engine {
         if scenario.brokers.areForeign { noteUnreached() } else { noteIsolated() }
         watchGreen()
         watchRoutes()
+        watchRepairs()
+        watchBlame()
         watchEnding()
     }
 

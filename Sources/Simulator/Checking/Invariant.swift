@@ -87,4 +87,10 @@ enum Invariant: String, CaseIterable, Sendable {
     case routesFollowLeaders = "routes-follow-leaders"
     /// The coordinator's stored diagnosis of each partition equals a fresh one.
     case diagnosesCurrent = "diagnoses-current"
+    /// No copy or replica that makes progress is discarded, unless an operator or a better plan asks for that.
+    case progressKept = "progress-kept"
+    /// No repair removes a replica that is back in sync before its replacement is.
+    case returnedReplicaKept = "returned-replica-kept"
+    /// `status` blames the node that has the fault, and does not take a slow broker for missing replicas.
+    case blameIsTrue = "blame-is-true"
 }

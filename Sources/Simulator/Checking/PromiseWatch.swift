@@ -41,6 +41,10 @@ struct PromiseWatch {
     var rivalsSince: UInt64?
     /// The subscriber whose routes are checked.
     var subscriber: SimulatedSubscriber?
+    /// The longest times that a successful poll and a change have taken, in nanoseconds.
+    var slowestPoll: UInt64 = Engine.adapterTime
+    var slowestChange: UInt64 = Engine.adapterTime
+    var progressWatch: ProgressWatch = ProgressWatch()
 
     init(groups: Int, nodes: Int) {
         complaints = [Complaint?](repeating: nil, count: groups == 0 ? 0 : groups + nodes)

@@ -37,6 +37,11 @@ extension Engine {
         runScheduler(of: node)
     }
 
+    /// An operator reloads an agent's settings.
+    mutating func reload(_ node: Int) {
+        tellScheduler(of: node) { $0.reload(at: $1) }
+    }
+
     /// Gives an input to a node's scheduler. Its actions follow in an event of their own.
     mutating func tellScheduler(of node: Int, _ input: (inout PollScheduler, Instant) -> Void) {
         guard var scheduler = adapters[node].scheduler.take() else { return }
@@ -54,7 +59,7 @@ extension Engine {
     mutating func tickAdapter(_ node: Int, number: UInt32) {
         guard number == adapters[node].number, hosts[node].isUp else { return }
         if hosts[node].pausedUntil <= now {
-            if let changing = adapters[node].changing, changing.at <= now { begin(changing.turns, at: node) }
+            if let changing = adapters[node].changing, changing.at <= now { begin(changing, at: node) }
             if let looking = adapters[node].looking, looking.endsAt <= now, isRunning(node) { end(looking, at: node) }
             if isRunning(node) { runScheduler(of: node) }
         }
@@ -70,11 +75,12 @@ extension Engine {
         while hosts[node].isUp, let action = adapters[node].scheduler?.next(at: time) {
             switch action {
             case .poll(let poll): begin(poll, at: node)
-            case .change: takeTurns(at: node)
+            case .change(let timeout): takeTurns(at: node, timeout: timeout)
             case .reportOverdue(let beganAt): tell(.overdue(beganAt: beganAt), node)
             case .expire: command(.brokerAbsent, node: node)
             case .replaceAdapter(let removesThrottles):
                 if removesThrottles { removeThrottles(at: node) }
+                adapters[node].hasStarted = false
                 adapters[node].scheduler?.adapterReplaced()
             case .stop(let removesThrottles): if removesThrottles { removeThrottles(at: node) }
             case .cancelRequests: break
@@ -110,10 +116,24 @@ extension Engine {
             hosts[node].isBrokerUp && !isHung
             ? brokers.look(from: node, about: focus, after: &adapters[node].accounts, at: now, reach) : nil
         if brokers.model.infersRacks, !adapters[node].isRestarted { look?.rules.rack = nil }
-        adapters[node].looking = SimulatedAdapter.Looking(
-            poll: poll, look: look, focus: focus, beganAt: now,
-            endsAt: now + (isHung ? Engine.lookTimeout : adapterDelay(of: node)), isHung: isHung,
-            brokerStarts: brokers.processes[node].starts)
+        if let answered = look, brokers.hasLateLeaders {
+            look = adapters[node].lateLeaders.apply(to: answered, at: node, of: brokers, time: now)
+        }
+        let duration = isHung ? Engine.lookTimeout : pollDuration(at: node)
+        var looking = SimulatedAdapter.Looking(
+            poll: poll, look: look, focus: focus, beganAt: now, endsAt: now + min(duration, poll.timeout),
+            isHung: isHung, brokerStarts: brokers.processes[node].starts)
+        if duration > poll.timeout { (looking.look, looking.timesOut) = (nil, true) }
+        adapters[node].looking = looking
+        adapters[node].hasStarted = !looking.timesOut
+        if looking.look != nil { promises.slowestPoll = max(promises.slowestPoll, duration) }
+    }
+
+    private func pollDuration(at node: Int) -> UInt64 {
+        let process = brokers.processes[node]
+        let isQueued = (process.isFlooding || !process.flooders.isEmpty) && !brokers.hasLateLeaders
+        return adapterDelay(of: node) + process.delays.poll + (adapters[node].hasStarted ? 0 : process.delays.start)
+            + (isQueued ? min(brokers.model.queueing ?? 0, 3_600_000_000_000) : 0)
     }
 
     private mutating func set(_ throttle: Throttle?, at node: Int) {
@@ -128,7 +148,7 @@ extension Engine {
     private func input(after looking: SimulatedAdapter.Looking, at node: Int) -> AdapterInput {
         let clock = UInt64(max(1, (1_700_000_000 + hosts[node].wallOffset) * 1_000 + Int(now / 1_000_000)))
         let beganAt = looking.poll.beganAt
-        let changed = adapters[node].isLookTaken ? adapters[node].accounts.changed : nil
+        let changed = adapters[node].isLookTaken && !brokers.hasLateLeaders ? adapters[node].accounts.changed : nil
         guard let look = looking.look, changed != nil || looking.focus != nil else {
             return .look(looking.look, beganAt: beganAt, clock: clock)
         }
@@ -154,8 +174,9 @@ extension Engine {
         let output = tell(input(after: looking, at: node), node)
         let answer = Poll.Answer(output, isNarrow: looking.focus != nil)
         let time = hosts[node].clock(at: now)
+        let hasFailed = looking.look == nil || output.rival != nil
         adapters[node].scheduler?.pollEnded(
-            looking.look == nil || output.rival != nil ? .failed : .answered(answer), at: time)
+            looking.timesOut ? .timedOut : hasFailed ? .failed : .answered(answer), at: time)
         adapters[node].isLookTaken = output.isLookTaken
         if looking.look != nil { adapters[node].polledStarts = looking.brokerStarts }
         adapters[node].unseen.removeAll { $0.at <= looking.beganAt }
@@ -173,7 +194,7 @@ extension Engine {
     // MARK: - Changes
 
     /// Asks the node for changes.
-    private mutating func takeTurns(at node: Int) {
+    private mutating func takeTurns(at node: Int, timeout: UInt64) {
         let output = tell(.ready, node)
         if !output.handOvers.isEmpty { brokers.handOver(output.handOvers, at: node) }
         if !output.takeOvers.isEmpty { brokers.takeOver(output.takeOvers, at: node) }
@@ -182,7 +203,10 @@ extension Engine {
         guard !turns.isEmpty else { return endChange(output.turns.isEmpty ? .nothingToDo : .notBegun, at: node) }
         for turn in turns { watch(turn, at: node) }
         set(output.throttle, at: node)
-        adapters[node].changing = (turns, now + adapterDelay(of: node))
+        let duration = adapterDelay(of: node) + brokers.processes[node].delays.change
+        promises.slowestChange = max(promises.slowestChange, min(duration, timeout))
+        adapters[node].changing = SimulatedAdapter.Changing(
+            turns: turns, at: now + min(duration, timeout), timesOut: duration > timeout)
     }
 
     private mutating func deleteLeftovers(of groups: [Look.Group], at node: Int) {
@@ -193,7 +217,9 @@ extension Engine {
         brokers.processes[node].leftovers.removeAll(where: deleted.contains)
     }
 
-    private mutating func begin(_ turns: [Turn], at node: Int) {
+    /// The broker gets the changes, even if the agent has just given up waiting for its answer.
+    private mutating func begin(_ changing: SimulatedAdapter.Changing, at node: Int) {
+        let turns = changing.turns
         // A line of the timeline that waits for one of these steps comes first.
         if !waiting.isEmpty, turns.contains(where: { trigger(before: $0.step, at: node) }) { return }
         adapters[node].changing = nil
@@ -207,8 +233,8 @@ extension Engine {
             if answers.last == .begun { adapters[node].unseen.append((change, now)) }
         }
         afterBrokers()
-        tell(.answers(turns.map(\.step), answers), node)
-        endChange(answers.contains(.begun) ? .begun : .notBegun, at: node)
+        tell(.answers(turns.map(\.step), changing.timesOut ? answers.map { _ in .begun } : answers), node)
+        endChange(changing.timesOut ? .timedOut : answers.contains(.begun) ? .begun : .notBegun, at: node)
     }
 
     private mutating func endChange(_ outcome: ChangeOutcome, at node: Int) {

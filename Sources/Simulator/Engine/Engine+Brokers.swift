@@ -78,6 +78,7 @@ extension Engine {
             watch(commits)
             noteCommits(commits)
         }
+        watchDroppedReplicas()
         logReconfigurations()
         for violation in brokers.takeViolations() { observer.violate(violation.invariant, violation.text, at: now) }
     }
@@ -134,6 +135,13 @@ extension Engine {
         case .brokerFault(let selector, let fault):
             picks[index] = touch(selector, &stream, index)
             for node in picks[index] { brokers.set(fault, true, at: node) }
+        case .adapterSlow(let selector, let delays):
+            picks[index] = pick(selector, &stream, index)
+            for node in picks[index] { brokers.processes[node].delays = delays }
+        case .reload(let selector):
+            for node in pick(selector, &stream, index) where hosts[node].isUp { reload(node) }
+        case .consume(let topic, let rate):
+            brokers.consumption.append((topic, rate))
         case .answersOnly(let selector):
             picks[index] = touch(selector, &stream, index)
             if askedAt.isEmpty { askedAt = [UInt64?](repeating: nil, count: hosts.count * hosts.count) }
@@ -180,6 +188,10 @@ extension Engine {
             afterBrokers()
         case .brokerFault(_, let fault):
             for node in picks[index] { brokers.set(fault, false, at: node) }
+        case .adapterSlow:
+            for node in picks[index] { brokers.processes[node].delays = AdapterDelays() }
+        case .consume(let topic, let rate):
+            brokers.consumption.removeAll { $0 == (topic, rate) }
         case .answersOnly:
             for node in picks[index] { hosts[node].isDeaf = false }
         case .brokerDrain:

@@ -83,7 +83,7 @@ extension Engine {
         case .remove(let selector):
             for node in pick(selector, &stream) { remove(node) }
         case .brokerCrash, .brokerRestart, .brokerSlow, .brokerLie, .append, .createGroups, .deleteGroups,
-            .reassign, .grow, .undo, .brokerDrain, .brokerFault, .answersOnly:
+            .reassign, .grow, .undo, .brokerDrain, .brokerFault, .answersOnly, .adapterSlow, .reload, .consume:
             beginOnBrokers(fault.action, index, &stream)
         case .restart(let selector, let keepsState):
             for node in pick(selector, &stream, index) { start(node, keepsState: keepsState) }
@@ -153,7 +153,7 @@ extension Engine {
         network.end(fault: index)
         releaseJam(of: index)
         switch scenario.timeline[index].action {
-        case .brokerCrash, .brokerSlow, .brokerLie, .brokerDrain, .brokerFault, .answersOnly:
+        case .brokerCrash, .brokerSlow, .brokerLie, .brokerDrain, .brokerFault, .answersOnly, .adapterSlow, .consume:
             endOnBrokers(scenario.timeline[index].action, index)
         case .crash, .agentCrash, .agentStop:
             for node in picks[index] where !hosts[node].isUp { start(node, keepsState: true) }

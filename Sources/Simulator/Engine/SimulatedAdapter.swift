@@ -16,6 +16,16 @@ struct SimulatedAdapter {
         var isHung: Bool
         /// How often the broker had started.
         var brokerStarts: UInt64
+        /// Whether the adapter is killed before it responds.
+        var timesOut: Bool = false
+    }
+
+    /// The changes that the adapter has been given.
+    struct Changing {
+        var turns: [Turn]
+        /// When the broker gets them.
+        var at: UInt64
+        var timesOut: Bool
     }
 
     /// Nil on a node without a broker.
@@ -28,8 +38,10 @@ struct SimulatedAdapter {
     var accounts = SimulatedBrokers.Accounts()
     /// The groups that the last look at all groups showed without a leader.
     var leaderless: Set<PartitionID> = []
-    /// The changes that the adapter has been given, and when the broker gets them.
-    var changing: (turns: [Turn], at: UInt64)?
+    var changing: Changing?
+    /// Whether the process that polls is running.
+    var hasStarted: Bool = false
+    var lateLeaders: LateLeaders = LateLeaders()
     /// The changes that the broker has begun since the last look began.
     var unseen: [(change: RequestedChange, at: UInt64)] = []
     /// A question whether the node can stop that waits for a look, and the brokers' own objection at that time.

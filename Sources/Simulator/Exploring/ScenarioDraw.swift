@@ -2,7 +2,7 @@
 ///
 /// The scenarios in files hold the faults that somebody has thought of. These hold the others. Every fault ends, except
 /// one death that the cluster can bear, and then every group must become whole. Some seeds draw an ``OrdinaryDay``,
-/// an ``Outage`` or a ``LastingLoss``.
+/// an ``Outage``, a ``LastingLoss`` or a ``SlowDay``.
 package struct ScenarioDraw {
     /// Faults begin before this second, and have ended by the next one. Then the cluster has at least until the last.
     private static let seconds = (faults: 90, quiet: 135, end: 300)
@@ -14,6 +14,8 @@ package struct ScenarioDraw {
     private var setUp: RandomStream
     /// Draws the commands that take several steps, for the same reason.
     private var commands: RandomStream
+    /// Draws slow adapters and links, for the same reason.
+    private var slowness: RandomStream
     private let seed: UInt64
     private var nodeCount = 0
     /// Nil: the brokers were written for Muster.
@@ -30,6 +32,7 @@ package struct ScenarioDraw {
         modes = RandomStream(seed: seed, .scenario, .max)
         setUp = RandomStream(seed: seed, .scenario, .max - 1)
         commands = RandomStream(seed: seed, .scenario, .max - 2)
+        slowness = RandomStream(seed: seed, .scenario, .max - 21)
     }
 
     /// The scenario of a seed, as a file.
@@ -37,6 +40,7 @@ package struct ScenarioDraw {
         if var day = OrdinaryDay(seed: seed) { return day.lines().joined(separator: "\n") + "\n" }
         if var outage = Outage(seed: seed) { return outage.lines().joined(separator: "\n") + "\n" }
         if var loss = LastingLoss(seed: seed) { return loss.lines().joined(separator: "\n") + "\n" }
+        if var day = SlowDay(seed: seed) { return day.lines().joined(separator: "\n") + "\n" }
         var draw = ScenarioDraw(seed: seed)
         return draw.lines().joined(separator: "\n") + "\n"
     }
@@ -92,6 +96,7 @@ package struct ScenarioDraw {
         if kind == .kafka, topics.allSatisfy({ $0.replicas > 1 }), setUp.below(3) > 0 { keys.append("needs: 2") }
         if setUp.below(2) == 0 { keys.append("quorum: [n1, n2, n3]") }
         if hasStranger { keys.append("agentless: n3") }
+        if slowness.below(4) == 0 { keys += SlowDay.brokerKeys(of: kind, &slowness) }
         return keys
     }
 
@@ -117,6 +122,11 @@ package struct ScenarioDraw {
             lines += number(0...2) == 0 ? order(node, at: at, for: length) : [(at, fault(node, for: length))]
         }
         if commands.below(3) == 0 { lines += command() }
+        if kind != nil, slowness.below(4) == 0 {
+            let (at, length) = (slowness.pick(2_000...ScenarioDraw.seconds.faults * 1_000), slowness.pick(5...44))
+            lines.append(
+                (at, "for: \(length)s, " + SlowDay.slowAdapter(on: "n\(slowness.pick(1...nodeCount))", &slowness)))
+        }
         // The last node is no voter, and the groups can do without it, unless faults have left one with too few.
         let least = kind == .kafka ? 2 : 3
         if nodeCount > 3, topics.allSatisfy({ (least..<nodeCount).contains($0.replicas) }), number(0...3) == 0 {
@@ -166,7 +176,7 @@ package struct ScenarioDraw {
         ]
         if other != node { faults += ["cut: \"\(node) <-> \(other)\"", "cut: \"\(node) -> \(other)\""] }
         if kind != nil {
-            faults += BrokerFault.allCases.map {
+            faults += BrokerFault.allCases.filter { !$0.isAboutFetching }.map {
                 "broker-fault: {nodes: \(node), how: \($0.rawValue)}"
             }
             faults.append("broker-drain: \(node)")

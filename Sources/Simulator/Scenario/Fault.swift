@@ -71,6 +71,12 @@ struct Fault: Hashable, Sendable {
         case brokerLie(Selector, BrokerLie)
         /// Something is wrong with a foreign broker while it and its agent run.
         case brokerFault(Selector, BrokerFault)
+        /// Requests to the adapters of these nodes take longer.
+        case adapterSlow(Selector, AdapterDelays)
+        /// The agents reload their settings, which restarts their adapters.
+        case reload(Selector)
+        /// Each partition of the topic shrinks by so many bytes per second.
+        case consume(topic: String, rate: UInt64)
         /// Only answers to its own datagrams reach the agent, as behind a firewall or a stale NAT entry.
         case answersOnly(Selector)
         /// The leader of each partition of the topic receives this number of bytes of new data.

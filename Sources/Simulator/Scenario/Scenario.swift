@@ -182,6 +182,14 @@ public struct Scenario: Sendable {
         var throttles: Bool?
         /// A node's followers fall behind while it sends copies faster than this, in bytes per second; nil: never.
         var spare: UInt64?
+        /// For how many nanoseconds an answer waits on a link that a copy fills; nil: not at all.
+        var queueing: UInt64?
+        /// Whether a copy is sent as a snapshot, of whose progress the leader knows nothing.
+        var sendsSnapshots: Bool = false
+        /// Whether the adapters report how much their own replicas have stored.
+        var tellsProgress: Bool = true
+        /// The topics to which no application writes.
+        var idleTopics: [String] = []
         /// The nodes whose brokers run from the start without an agent.
         var agentless: [Int] = []
         /// The topics that the adapters cannot see.

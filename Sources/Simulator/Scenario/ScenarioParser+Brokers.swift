@@ -37,6 +37,9 @@ extension ScenarioParser {
             if fault.diskPercent != nil, scenario.brokers.disk == nil {
                 throw error(at: value, "\(fault.rawValue) needs the size of the disks, as in 'brokers: {disk: 10GB}'")
             }
+            if fault.isAboutFetching, scenario.brokers.kind != .kafka {
+                throw error(at: value, "\(fault.rawValue) needs 'brokers: {like: kafka}', whose followers fetch")
+            }
             return .brokerFault(nodes, fault)
         case "answers-only": return .answersOnly(try selector(value, name: verb, allowing: [.picked]))
         case "append":

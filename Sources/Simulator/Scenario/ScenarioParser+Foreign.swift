@@ -6,7 +6,8 @@ extension ScenarioParser {
         "like", "cancels", "agentless", "hidden", "stray_steps", "needs", "quorum", "disk", "tell_racks", "infer_racks",
         "tag",
         "throttles", "spare", "journal", "consumers", "shows_all", "relays", "spread", "in_memory", "declared",
-        "account", "tell_runs", "reserves", "needs_quorum", "caps_needs", "campaigns",
+        "account", "tell_runs", "reserves", "needs_quorum", "caps_needs", "campaigns", "queueing", "snapshots",
+        "tell_progress", "idle",
     ]
 
     /// Reads `like`, which also sets the times of that broker and of its adapter.
@@ -34,6 +35,10 @@ extension ScenarioParser {
         let throttles = try reader.flag("throttles") ?? true
         if scenario.brokers.likeness == .kafka { scenario.brokers.throttles = throttles }
         scenario.brokers.spare = try reader.value("spare", "a rate, for example 20MB/s", Quantity.rate)
+        scenario.brokers.queueing = try reader.duration("queueing")
+        scenario.brokers.sendsSnapshots = try reader.flag("snapshots") ?? false
+        scenario.brokers.tellsProgress = try reader.flag("tell_progress") ?? true
+        for node in try words(reader["idle"], name: "idle") { scenario.brokers.idleTopics.append(try topic(node)) }
         scenario.brokers.getsStraySteps = try reader.flag("stray_steps") ?? false
         scenario.brokers.needs = try reader.value("needs", "a number from 1 to 64") { text in
             Int(text).flatMap { (1...64).contains($0) ? $0 : nil }

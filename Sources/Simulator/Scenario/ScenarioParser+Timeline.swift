@@ -10,13 +10,14 @@ extension ScenarioParser {
         "broker-restart",
         "broker-slow", "broker-lie", "append", "set-weight", "set-voters", "flap", "direct", "remove", "declare",
         "withdraw", "create", "delete", "reassign", "broker-drain", "broker-fault", "answers-only", "set-act",
-        "approve", "roll", "change-voters", "resize", "grow", "undo", "follow-remedies",
+        "approve", "roll", "change-voters", "resize", "grow", "undo", "follow-remedies", "adapter-slow", "reload",
+        "consume",
     ]
     /// The verbs that accept `for`.
     private static let lasting = [
         "crash", "pause", "cut", "split", "loss", "latency", "duplicate", "reorder", "corrupt", "bandwidth", "mtu",
         "partial", "slow", "clock", "replay", "agent-crash", "agent-stop", "broker-crash", "broker-slow", "broker-lie",
-        "flap", "broker-drain", "broker-fault", "answers-only", "roll", "saves-fail",
+        "flap", "broker-drain", "broker-fault", "answers-only", "roll", "saves-fail", "adapter-slow", "consume",
     ]
 
     /// Reads one line of the timeline.
@@ -87,6 +88,7 @@ extension ScenarioParser {
             "set-weight",
             "set-voters":
             return try brokerAction(verb, value)
+        case "adapter-slow", "reload", "consume": return try slowAction(verb, value)
         case "approve":
             let inner = try MappingReader(value, name: verb, allowed: ["after"], file: file)
             return .approve(readFor: try inner.duration("after") ?? 0)
