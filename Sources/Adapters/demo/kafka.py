@@ -219,10 +219,9 @@ class Kafka(Broker):
 
     def read(self, queue: Key, expected: int) -> Iterator[int]:
         consumer = self.consumer(*self.children)
-        place = TopicPartition(queue[0], int(queue[1]), 0)
-        _, end = consumer.get_watermark_offsets(place, timeout=30)
-        consumer.assign([place])
-        offset = -1
+        first, end = consumer.get_watermark_offsets(TopicPartition(queue[0], int(queue[1])), timeout=30)
+        consumer.assign([TopicPartition(queue[0], int(queue[1]), first)])
+        offset = first - 1
         while offset + 1 < end:
             message = consumer.poll(30)
             if message is None:

@@ -1,5 +1,7 @@
 """Applications: each publishes to a queue of its own and waits for every confirm. At the end all is read back."""
+import base64
 import contextlib
+import random
 import threading
 import time
 from collections import Counter
@@ -20,6 +22,9 @@ class Application:
     queue: Key
     ballast: int = 0
     """The bytes that it still has to send in large messages, before the ordinary ones."""
+    ballast_message: int = BALLAST_MESSAGE
+    is_random: bool = False
+    """Whether its messages are random text, which no broker can compress for replication."""
     confirmed: set[int] = field(default_factory=set)
     consumed: set[int] = field(default_factory=set)
     attempts: list[tuple[float, float, bool]] = field(default_factory=list)
@@ -55,11 +60,11 @@ class Traffic:
         publisher: Publisher | None = None
         number, waits_since = 0, time.monotonic()
         while not application.is_over.is_set():
-            size = min(application.ballast, BALLAST_MESSAGE) or (self.size if isinstance(self.size, int) else self.size())
+            size = min(application.ballast, application.ballast_message) or (self.size if isinstance(self.size, int) else self.size())
             began = time.monotonic()
             try:
                 publisher = publisher or self.broker.publisher(self.broker.turn(turn), application.queue)
-                publisher.publish(number, b"." * size)
+                publisher.publish(number, base64.b64encode(random.randbytes(size))[:size] if application.is_random else b"." * size)
             except self.broker.errors:      # whether that message arrived is unknown: the next has another number
                 application.attempts.append((began, time.monotonic(), False))
                 if publisher:

@@ -1,7 +1,7 @@
 """Bad days for Muster beside a real broker: a seed draws a set-up, faults and an operator's tasks, and a judge checks the five promises.
 
-`make torture BROKER=nats SEED=7` runs it, and with DAY=ordinary a day without faults. The last line is JSON. The status is 0
-if all promises hold, 5 if one is broken, 6 if this machine was too busy to tell, and 8 if the cluster could not be set up.
+`make torture BROKER=nats SEED=7` runs it. DAY=ordinary is a day without faults, and DAY=slow one with long copies. The last line is JSON.
+The status is 0 if all promises hold, 5 if one is broken, 6 if the run does not count, and 8 if the cluster could not be set up.
 Tests/Torture.md has the rules.
 """
 import argparse
@@ -30,7 +30,9 @@ from director import Director  # noqa: E402
 from history import History  # noqa: E402
 from isolation import isolated  # noqa: E402
 from plan import Round, draw, with_modes  # noqa: E402
+from slow import SlowDay  # noqa: E402
 
+DAYS: dict[str, type[Director]] = {"bad": Director, "ordinary": ordinary.OrdinaryDay, "slow": SlowDay}
 ROUNDS = 5
 # No run takes this long, unless the harness itself hangs.
 SECONDS_PER_ROUND = 600
@@ -56,7 +58,7 @@ def repetition(options: argparse.Namespace) -> str:
     if options.adapters or options.no_modes or not options.muster.resolve().is_relative_to(ROOT / ".build"):
         return shlex.join([sys.executable, "-B", *(word for word in sys.argv if word != "--isolated")])
     words = [f"BROKER={options.broker}", f"SEED={options.seed}"] + [f"ROUNDS={options.rounds}"] * (options.rounds != ROUNDS)
-    words += [f"GROUPS={options.groups}"] * (options.groups > 0) + ["DAY=ordinary"] * (options.day == "ordinary")
+    words += [f"GROUPS={options.groups}"] * (options.groups > 0) + [f"DAY={options.day}"] * (options.day != "bad")
     words += [f"SET_UP={options.set_up}"] * bool(options.set_up) + [f"TASKS={' '.join(options.task or [])}"] * bool(options.task)
     if options.broker == "kafka" and "KAFKA_HOME" in os.environ:
         words.append(f"KAFKA_HOME={os.environ['KAFKA_HOME']}")
@@ -73,10 +75,15 @@ def conclude(options: argparse.Namespace, folder: Path, history: History) -> int
         print(f"at the end, {name}: {text}")
     if breaches:
         print(f"logs and recordings: {folder}/logs\nto repeat it: {repetition(options)}")
+    elif flaws := judge.flaws(history):
+        print(f"no promise is broken, but the run does not count: {'; '.join(flaws)}")
     else:
         print("all five promises hold" if is_conclusive else "no promise is broken, but this machine starved the nodes for too long")
     print(f"the run in time: {folder}/run.html")
     attempts = [attempt for messages in history.messages.values() for attempt in messages.attempts]
+    copies = [
+        {"kind": copy.kind, "planned_bytes": copy.planned, "received_bytes": judge.received(history, copy),
+            "seconds": round(copy.end - copy.begin), "done": copy.is_done, "consumed": copy.consumed} for copy in history.copies]
     print(json.dumps({
         "broker": options.broker, "seed": options.seed, "set_up": history.features, "holds": is_conclusive and not breaches,
         "seconds": round(history.end),
@@ -84,7 +91,7 @@ def conclude(options: argparse.Namespace, folder: Path, history: History) -> int
         "stops": len(history.stops), "acknowledged": sum(is_confirmed for _, _, is_confirmed in attempts),
         "failed": sum(not is_confirmed for _, _, is_confirmed in attempts), "lost": sum(each.lost for each in history.messages.values()),
         "starved_seconds": round(judge.starved_seconds(history, history.begin, history.end)),
-        "broken": [vars(breach) for breach in breaches]}))
+        **({"copies": copies} if copies else {}), "broken": [vars(breach) for breach in breaches]}))
     return 5 if breaches else 0 if is_conclusive else 6
 
 
@@ -102,11 +109,13 @@ def run(options: argparse.Namespace, folder: Path) -> int:
     print(f"set-up: {features.describe(set_up(options))}", file=sys.stderr, flush=True)
     try:
         adapters = options.adapters and options.adapters.resolve()
-        is_ordinary = options.day == "ordinary"
-        kind, groups = (ordinary.OrdinaryDay, options.groups or ordinary.GROUPS) if is_ordinary else (Director, options.groups)
-        director = kind(options.broker, options.seed, groups, set_up(options), options.muster.resolve(), adapters, logs)
+        groups = options.groups or ordinary.GROUPS * (options.day == "ordinary")
+        director = DAYS[options.day](options.broker, options.seed, groups, set_up(options), options.muster.resolve(), adapters, logs)
         (logs / "start").write_text(f"Second 0 of the run is {time.strftime('%FT%TZ', time.gmtime())}.\n")
-        history = director.spend(tasks(options)) if isinstance(director, ordinary.OrdinaryDay) else director.run(drawn(options))
+        if isinstance(director, ordinary.OrdinaryDay):
+            history = director.spend(tasks(options))
+        else:
+            history = director.spend() if isinstance(director, SlowDay) else director.run(drawn(options))
     except (Failure, OSError, subprocess.SubprocessError) as error:
         print(f"error: {error}\nlogs: {logs}", file=sys.stderr)
         print(json.dumps({"broker": options.broker, "seed": options.seed, "set_up": set_up(options), "holds": False, "error": str(error)}))
@@ -126,7 +135,7 @@ def main() -> int:
     parser.add_argument("--seed", type=int, required=True)
     parser.add_argument("--rounds", type=int, default=ROUNDS, choices=range(1, 101), metavar="N", help=f"default: {ROUNDS}")
     parser.add_argument("--groups", type=int, default=0, metavar="N", help="add idle groups to the applications' dozen, up to this number")
-    parser.add_argument("--day", choices=["bad", "ordinary"], default="bad", help="an ordinary day has a task in place of each round")
+    parser.add_argument("--day", choices=list(DAYS), default="bad", help="an ordinary day has a task for each round, a slow day two copies")
     parser.add_argument("--task", action="append", choices=list(CHORES), help="a task of an ordinary day, in place of the drawn ones")
     parser.add_argument("--set-up", metavar="A,B", help="these features in place of the drawn ones, or plain; ordinary days are plain")
     parser.add_argument("--muster", type=Path, default=ROOT / ".build/debug/muster", help="the program muster")
@@ -138,6 +147,8 @@ def main() -> int:
     parser.add_argument("--again", action="store_true", help="only judge the history of an earlier run")
     parser.add_argument("--isolated", action="store_true", help=argparse.SUPPRESS)
     options = parser.parse_args()
+    if options.day == "slow" and (options.set_up or options.groups or options.task or options.plan or options.rounds != ROUNDS):
+        parser.error("a slow day is always the same: it takes no set-up, groups, tasks or rounds, and has no plan")
     folder = options.output.resolve() / f"{Path(options.broker).name}-{options.seed}"
     try:
         chosen = set_up(options)

@@ -29,7 +29,7 @@ SETTINGS: Settings = {
     "cluster": {"expected_members": len(NODES) - 1},
     "placement": {"recover_after": "15s", "stall_after": "40s", "flap_window": "30s", "flap_quiet": "20s", "report_patience": "30s"}}
 # The megabytes in the largest groups. The others begin empty, and applications consume three of them.
-MEGABYTES = [16, 8, 8, 4, 4, 1]
+MEGABYTES = (16, 8, 8, 4, 4, 1)
 # Muster ignores a load of less than 64 MiB per node, so the groups are this much larger if it balances the load.
 LOAD_FACTOR = 4
 # What a small disk has free: several times what applications write in a round, and less than the large groups.
@@ -46,10 +46,13 @@ def acting(round: Round) -> str:
 
 
 class Director:
+    build = staticmethod(set_up.build)
+    megabytes: tuple[int, ...] = MEGABYTES
+
     def __init__(self, name: str, seed: int, groups: int, features: list[str], program: Path, adapters: Path | None, logs: Path) -> None:
         """If the applications have fewer than `groups`, the rest are idle ones."""
         self.chance = random.Random(seed)
-        self.broker = set_up.build(name, features, logs, program, adapters)
+        self.broker = self.build(name, features, logs, program, adapters)
         self.network = self.broker.hosts
         self.idle = max(0, groups - len(self.broker.queues + self.broker.later))
         self.broker.report_seconds += self.idle // GROUPS_PER_SECOND
@@ -128,8 +131,8 @@ class Director:
         if self.idle:
             self.history.messages |= {title(queue): Messages([]) for queue in self.broker.declare_many(self.idle)}
         for rank, queue in enumerate(self.chance.sample(queues, len(queues))):
-            megabytes = MEGABYTES[rank] * (LOAD_FACTOR if first.balance == "load" else 1) if rank < len(MEGABYTES) else 0
-            self.traffic.add(Application(queue, megabytes * 1_000_000), consumes=0 <= rank - len(MEGABYTES) < 3)
+            megabytes = self.megabytes[rank] * (LOAD_FACTOR if first.balance == "load" else 1) if rank < len(self.megabytes) else 0
+            self.traffic.add(Application(queue, megabytes * 1_000_000), consumes=0 <= rank - len(self.megabytes) < 3)
             self.history.messages[title(queue)] = Messages([])
         if not cluster.wait(lambda: all(each.confirmed and not each.ballast for each in self.traffic.applications), 180):
             raise Failure(f"{self.broker.title} takes no messages, although nothing has happened to it")

@@ -71,6 +71,8 @@ class Answer:
     end: float
     status: int
     text: str = ""
+    rules: list[str] = field(default_factory=list)
+    """Those of the faults for which `health` fails."""
 
 
 @dataclass
@@ -156,6 +158,26 @@ class Chore:
 
 
 @dataclass
+class Copy:
+    """A backlog that crosses a slow link."""
+
+    kind: str
+    """move or catch-up."""
+    group: str
+    node: str
+    """The node that is drained, or that catches up."""
+    begin: float
+    planned: int
+    """The bytes of the messages that the receiver lacked."""
+    end: float = NEVER
+    is_done: bool = False
+    received: dict[str, int] = field(default_factory=dict)
+    """All bytes that have arrived meanwhile at each node without the backlog."""
+    consumed: int = 0
+    """How many messages were consumed meanwhile."""
+
+
+@dataclass
 class History:
     habits: Habits
     features: list[str] = field(default_factory=list)
@@ -167,6 +189,7 @@ class History:
     subscriptions: list[Subscription] = field(default_factory=list)
     stops: list[Stop] = field(default_factory=list)
     chores: list[Chore] = field(default_factory=list)
+    copies: list[Copy] = field(default_factory=list)
     damages: list[Damage] = field(default_factory=list)
     events: list[Event] = field(default_factory=list)
     messages: dict[str, Messages] = field(default_factory=dict)
@@ -192,6 +215,7 @@ class History:
         lists = {"faults": Fault, "looks": Look, "answers": Answer, "orders": Answer, "last_words": Answer, "events": Event}
         data |= {key: [kind(**each) for each in data[key]] for key, kind in lists.items()}
         data["chores"] = [Chore(**each) for each in data.get("chores", [])]
+        data["copies"] = [Copy(**each) for each in data.get("copies", [])]
         data["subscriptions"] = [Subscription(**each) for each in data.get("subscriptions", [])]
         data["damages"] = [Damage(**each) for each in data.get("damages", [])]
         data["stops"] = [Stop(**stop | {"look": Look(**stop["look"])}) for stop in data["stops"]]

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from broker import View
-from history import Answer, Chore, Fault, History, Look, Subscription
+from history import Answer, Chore, Copy, Fault, History, Look, Subscription
 
 LOST, GREEN, CAN_STOP, HARM, ENDS = "Nothing is lost", "Green is true", '"Can stop" is true', "No harm", "It ends"
 ALARM, TRACE = "No false alarm", "No trace"
@@ -26,6 +26,11 @@ REBUILD = 120
 ADD_SECONDS = 5
 # A run in which the machine starved nodes for a larger share of the time proves too little to pass.
 MOST_STARVED = 0.2
+# The settings of a slow day, in seconds. Its outage is shorter than the recovery delay, and its copies are much longer.
+STALL_AFTER, RECOVER_AFTER = 20, 60
+SHORTEST_COPY = 5 * STALL_AFTER
+# How many times the planned bytes the receivers of a copy may get.
+MOST_RECEIVED = 1.1
 
 
 @dataclass(frozen=True)
@@ -43,7 +48,7 @@ def breaches(history: History) -> list[Breach]:
     judge = Judge(history)
     found = [*judge.losses(), *judge.false_greens(), *judge.false_stops(), *judge.outages(), *judge.elections(), *judge.filled_disks(),
         *judge.exits(), *judge.damages(), *judge.ending(), *judge.false_alarms(), *judge.traces(), *judge.false_routes(),
-        *judge.dead_replicas()]
+        *judge.dead_replicas(), *judge.discards(), *judge.wasted_copies(), *judge.failed_reloads()]
     return sorted(found, key=lambda breach: breach.second)
 
 
@@ -95,10 +100,37 @@ def is_starved(history: History, since: float) -> bool:
     return starved_seconds(history, since, history.end) > MOST_STARVED * (history.end - since)
 
 
+def led_views(looks: list[Look], name: str) -> list[View]:
+    """A group as its leader has reported it. A follower may not know of the latest members."""
+    return [view for look in looks if (view := look.groups.get(name)) and view.leader and view.leader not in look.silent]
+
+
+def received(history: History, copy: Copy) -> int:
+    """The bytes that have arrived at the nodes that had a replica at some time of a copy."""
+    looks = [look for look in history.looks if copy.begin <= look.time <= copy.end]
+    members = {node for view in led_views(looks, copy.group) for node in view.members}
+    return sum(count for node, count in copy.received.items() if node in members)
+
+
+def long_outages(history: History) -> list[Fault]:
+    """The restarts of a slow day that took so long that Muster may rightly have replaced the broker's replicas."""
+    return [
+        fault for fault in history.faults
+        if history.copies and fault.kind == "stop" and fault.end - fault.begin + history.habits.two_looks > RECOVER_AFTER]
+
+
+def flaws(history: History) -> list[str]:
+    """Why a slow day has not tested what it should."""
+    return [
+        *(f"the {copy.kind} took less than {SHORTEST_COPY} s" for copy in history.copies if copy.end - copy.begin < SHORTEST_COPY),
+        *(f"nothing was consumed during the {copy.kind}" for copy in history.copies if not copy.consumed),
+        *(f"the restart of {fault.nodes[0]} took too long" for fault in long_outages(history))]
+
+
 def is_conclusive(history: History) -> bool:
     """Whether the machine gave the nodes enough time: since the first round, and in the calm if something has not ended."""
     has_ended = not unfinished(history) and not any(answer.status for answer in history.last_words)
-    return not is_starved(history, history.begin) and (has_ended or not is_starved(history, history.calm))
+    return not flaws(history) and not is_starved(history, history.begin) and (has_ended or not is_starved(history, history.calm))
 
 
 class Judge:
@@ -473,8 +505,10 @@ class Judge:
         since = answer.begin - self.habits.two_looks
         if self.habits.moves_end_early and self.is_of_early_ends(answer, since):
             return True
-        return any(fault.begin <= answer.end and since <= fault.end for fault in self.history.faults) or any(
-            look.silent or troubles(look, self.history) for look in self.looks(since, answer.end))
+        return any(fault.begin <= answer.end and since <= fault.end for fault in self.history.faults) or self.shows_lack(answer)
+
+    def shows_lack(self, answer: Answer) -> bool:
+        return any(look.silent or troubles(look, self.history) for look in self.looks(answer.begin - self.habits.two_looks, answer.end))
 
     def is_of_early_ends(self, answer: Answer, since: float) -> bool:
         """Whether an alarm is only about the new replicas of moves that ended between two polls, before one showed them in sync."""
@@ -515,3 +549,41 @@ class Judge:
             for what, names in found.items():
                 if names:
                     yield Breach(TRACE, chore.end, names[0], f"after {chore.name}, it and {len(names) - 1} more have {what}")
+
+    # Slow days
+
+    def discards(self) -> Iterator[Breach]:
+        """Every replica works, so only those of a drained node may go."""
+        history = self.history
+        drained = {copy.node for copy in history.copies if copy.kind == "move"}
+        end = min((fault.begin for fault in long_outages(history)), default=history.end)
+        for name in history.messages if history.copies else []:
+            looks = [(look.time, view.members) for look in self.looks(history.begin, end) for view in led_views([look], name)]
+            for (_, before), (time, after) in itertools.pairwise(looks):
+                for node in sorted(set(before) - set(after) - drained):
+                    yield Breach(HARM, time, name, f"its replica on {node} was discarded, although only its link was slow")
+
+    def wasted_copies(self) -> Iterator[Breach]:
+        for copy in self.history.copies:
+            if any(fault.begin <= copy.begin for fault in long_outages(self.history)):
+                continue
+            if (count := received(self.history, copy)) > MOST_RECEIVED * copy.planned:
+                yield Breach(HARM, copy.end, copy.group, f"{count} bytes were received for a {copy.kind} of {copy.planned}")
+            if not copy.is_done:
+                yield Breach(ENDS, copy.end, copy.group, f"its {copy.kind} has not ended after {copy.end - copy.begin:.0f} s")
+
+    def failed_reloads(self) -> Iterator[Breach]:
+        """A reload on a busy host has to succeed, and is no reason for `health` to fail. A copy or an overdue poll may be one."""
+        history = self.history
+        for busy in [fault for fault in history.faults if fault.kind == "busy"]:
+            for order in history.orders:
+                if order.command == "reload" and order.status and busy.begin <= order.begin <= busy.end:
+                    yield Breach(ALARM, order.end, None, f"`reload` on {order.at} ends with {order.status}: {order.text[-300:]}")
+            if any(copy.begin <= busy.begin <= copy.end for copy in history.copies):
+                continue
+            alarms = [
+                answer for answer in history.answers
+                if answer.command == "health" and answer.status == 5 and busy.begin <= answer.end <= busy.end + self.habits.two_looks
+                and set(answer.rules) != {"poll-overdue"} and not self.shows_lack(answer)]
+            for alarm in alarms[:1]:
+                yield Breach(ALARM, alarm.end, None, f"`health` on {alarm.at} fails after a reload on {busy.nodes[0]}: {alarm.text}")

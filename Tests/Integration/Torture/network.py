@@ -1,5 +1,6 @@
 """A host for each node: a network namespace and a disk of its own. This process is the switch between them, and reaches all."""
 import contextlib
+import json
 import shutil
 import socket
 import subprocess
@@ -12,6 +13,9 @@ SWITCH = "10.54.0.254"
 DISK_BYTES = 4 << 30
 # Slow enough that a copy takes seconds, and a fault or a command can meet it.
 LINK = "rate 100mbit burst 128k latency 20ms"
+
+# The headers of Ethernet, IP and TCP with timestamps.
+HEADER_BYTES = 14 + 20 + 32
 
 
 def run(*commands: str) -> None:
@@ -67,6 +71,16 @@ class Network(Hosts):
             run(
                 f"tc qdisc replace dev {name} root pfifo limit 10000",
                 f"tc -n {name} qdisc replace dev eth0 root {f'tbf {LINK}' if is_limited else 'pfifo limit 10000'}")
+
+    def shape(self, name: str, rate: int | None) -> None:
+        """Limits what a node receives to so many bytes a second, or to the usual rate."""
+        run(f"tc qdisc replace dev {name} root tbf {f'rate {rate}bps burst 32k latency 50ms' if rate else LINK}")
+
+    def received(self, name: str) -> int:
+        """The bytes that a node's link has delivered to it, without the packets' headers."""
+        link, = json.loads(subprocess.check_output(["ip", "-json", "-statistics", "link", "show", "dev", name]))
+        sent = link["stats64"]["tx"]
+        return int(sent["bytes"] - HEADER_BYTES * sent["packets"])
 
     def cut(self, source: str, target: str) -> None:
         """Drops all packets in one direction, without a word to the sender."""

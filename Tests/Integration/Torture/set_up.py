@@ -116,6 +116,24 @@ class SetUp(Broker):
                         yield Damage(f"it has no replica in the rack {rack} any more", name, nodes)
 
 
+class Backlogs(SetUp):
+    """The set-up of a slow day: two groups that shrink as they are consumed."""
+
+    keeps_consumed = False
+
+    def __init__(self, features: list[str], logs: Path, muster: Path, adapters: Path | None) -> None:
+        self.queues, self.later = [self.spare("orders"), self.spare("invoices")], []
+        super().__init__(features, logs, muster, adapters)
+
+    def trim(self, leader: str, queue: Key) -> None:
+        """Deletes the consumed messages, unless the broker does that by itself."""
+
+
+def with_backlogs(name: str, features: list[str], logs: Path, muster: Path, adapters: Path | None) -> SetUp:
+    kind: type[Backlogs] = importlib.import_module(f"set_up_{name}").Backlogged
+    return kind(features, logs, muster, adapters)
+
+
 def build(name: str, features: list[str], logs: Path, muster: Path, adapters: Path | None) -> SetUp:
     kind: type[SetUp] = importlib.import_module(f"set_up_{name}").Featured if features else type("Plain", (SetUp, find(name)), {})
     return kind(features, logs, muster, adapters)

@@ -12,10 +12,10 @@ from history import Damage, Look
 from kafka import JAVA, Kafka, ask
 from network import DISK_BYTES, run
 from plan import NODES
-from set_up import Extra, SetUp
+from set_up import Backlogs, Extra, SetUp
 from traffic import Application
 
-DESCRIBE_LOG_DIRS = (35, 1)
+DELETE_RECORDS, DESCRIBE_LOG_DIRS = (21, 1), (35, 1)
 # Each host has an address of its own, so these are free.
 AGENT_PORT, CONTROLLER_PORT = 9094, 9093
 IDS = dict(zip(NODES, [0, 2, 10, 9, 1003, 2_000_000_000], strict=True))
@@ -173,3 +173,16 @@ sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule require
         yield from super().damage(look)
         if "racks" in self.features:
             yield from self.lost_racks(look)
+
+
+class Backlogged(Backlogs, Kafka):
+    """Kafka deletes only whole segments, and only when it checks the retention."""
+
+    def configuration(self, name: str) -> dict[str, str]:
+        return super().configuration(name) | {"log.retention.check.interval.ms": "2000", "log.segment.bytes": "1048576"}
+
+    def trim(self, leader: str, queue: Key) -> None:
+        topic = queue[0].encode()
+        request = struct.pack(f">ih{len(topic)}siiqi", 1, len(topic), topic, 1, int(queue[1]), self.offsets.get(queue, 0), 0)
+        # It has no timeout, so Kafka does not wait for the followers.
+        ask(self.hosts.address(leader), self.ports[leader], DELETE_RECORDS, request, TIMEOUT)

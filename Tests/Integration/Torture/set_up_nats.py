@@ -16,7 +16,7 @@ from nats import NATS
 from nats_accounts import Accounts, SignedAccounts
 from nats_client import Message, Server
 from plan import JOINER, NODES
-from set_up import Extra, SetUp
+from set_up import Backlogs, Extra, SetUp
 from traffic import BALLAST_MESSAGE, Application
 
 WEST, (LEAF,) = OUTSIDERS["supercluster"], OUTSIDERS["leaf"]
@@ -239,3 +239,8 @@ class Featured(SetUp, NATS):
                 yield Damage(f"the leaf node has lost its connection to {before['name']}", None, [before["name"]])
         if "limits" in self.features and self.fullness() > 1:
             yield Damage("the account LOGS is over its limit")
+
+
+class Backlogged(Backlogs, NATS):
+    def wish(self, queue: Key) -> Message:
+        return super().wish(queue) | {"retention": "workqueue"}

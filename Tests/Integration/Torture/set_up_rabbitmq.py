@@ -13,7 +13,7 @@ from cluster import title
 from history import Damage, Look, Messages
 from plan import NODES, VOTERS
 from rabbitmq import USER, RabbitMQ, within
-from set_up import Extra, SetUp
+from set_up import Backlogs, Extra, SetUp
 
 # As Kubernetes names a Pod. The whole name is longer than an agent's may be.
 DOMAIN = ".rabbitmq-nodes.messaging-production.svc.eu-west-1.cluster.test"
@@ -193,3 +193,7 @@ class Featured(SetUp, RabbitMQ):
                 gone = [node for node in self.grown if node not in view.members]
                 yield Damage(f"it was grown by hand, and has shrunk to {' '.join(view.members)}", title(GROWN), gone)
             self.grown = view.members if len(view.members) >= GROWN_TO else []
+
+
+class Backlogged(Backlogs, RabbitMQ):
+    """A quorum queue drops acknowledged messages by itself."""

@@ -18,7 +18,7 @@ import plan  # noqa: E402
 import remedies  # noqa: E402
 import restarts  # noqa: E402
 from broker import Report, View  # noqa: E402
-from history import Answer, Chore, Damage, Event, Fault, Habits, History, Look, Messages, Stop, Subscription  # noqa: E402
+from history import Answer, Chore, Copy, Damage, Event, Fault, Habits, History, Look, Messages, Stop, Subscription  # noqa: E402
 from judge import ALARM, CAN_STOP, ENDS, GREEN, HARM, LOST, ROUTES, TRACE, breaches, is_conclusive  # noqa: E402
 from witness import Witness, merge  # noqa: E402
 
@@ -639,6 +639,82 @@ class OrdinaryDay(Day):
             wait = re.search(r"for: (\d+)([mh])", rule)
             waits[rule.split()[0]] = int(wait[1]) * {"m": 60, "h": 3600}[wait[2]] if wait else 0
         self.assertEqual(alerts.WAITS | {"MusterAgentStarved": 600, "MusterAllAgentsDown": 120, "MusterAgentMissing": 600}, waits)
+
+
+class SlowDay(Day):
+    """n3 is drained to n4 for 110 s."""
+
+    def setUp(self):
+        super().setUp()
+        self.copy = Copy("move", "orders", "n3", 10, 1000, 120, is_done=True, received={"n4": 1100, "n5": 30}, consumed=5)
+        self.history.copies.append(self.copy)
+        self.group(10, 120, members=["n1", "n2", "n3", "n4"])
+        self.group(120, 201, members=["n1", "n2", "n4"], in_sync=["n1", "n2", "n4"])
+
+    def alarm(self, time, *rules):
+        self.history.answers.append(Answer("health", "n1", time, time + 0.1, 5, "not healthy", list(rules)))
+
+    def test_only_the_drained_node_may_lose_a_replica(self):
+        self.expect()
+        self.assertTrue(is_conclusive(self.history))
+        self.group(50, 52, members=WHOLE.members)
+        self.expect((HARM, 50, "orders"))
+
+    def test_a_follower_that_has_missed_a_new_member_discards_nothing(self):
+        self.group(50, 52, members=WHOLE.members)
+        self.brokers(50, 52, silent=["n1"])
+        self.expect()
+
+    def test_a_tenth_more_than_planned_may_be_received(self):
+        self.copy.received["n4"] += 1
+        self.expect((HARM, 120, "orders"))
+
+    def test_the_bytes_of_an_abandoned_receiver_count(self):
+        self.group(10, 20, members=["n1", "n2", "n3", "n5"])
+        self.expect((HARM, 20, "orders"), (HARM, 120, "orders"))
+
+    def test_a_copy_has_to_end(self):
+        self.copy.is_done = False
+        self.expect((ENDS, 120, "orders"))
+
+    def test_a_short_copy_or_one_without_a_consumer_does_not_count(self):
+        for changes, counts in [({"end": 110}, True), ({"end": 109}, False), ({"consumed": 0}, False)]:
+            self.history.copies = [replace(self.copy, **changes)]
+            self.assertEqual(is_conclusive(self.history), counts, changes)
+
+    def test_an_outage_near_the_recovery_delay_excuses_only_later_discards_and_does_not_count(self):
+        self.fault("stop", "broker", "n2", 130, 183)
+        self.group(50, 52, members=WHOLE.members)
+        self.group(185, 187, members=["n1", "n4"])
+        self.expect((HARM, 50, "orders"), (HARM, 185, "orders"))
+        self.history.faults[0].end += 1
+        self.expect((HARM, 50, "orders"))
+        self.assertFalse(is_conclusive(self.history))
+
+    def test_a_reload_on_a_busy_host_has_to_succeed(self):
+        self.fault("busy", "agent", "n4", 20, 40)
+        self.history.orders.append(Answer("reload", "n4", 20, 30, 1, "the new settings are rejected"))
+        self.expect((ALARM, 30, None))
+
+    def test_health_may_fail_after_a_reload_only_for_an_overdue_poll_or_a_real_lack(self):
+        self.fault("busy", "agent", "n1", 140, 160)
+        self.alarm(145, "poll-overdue")
+        self.alarm(168, "broker-silent")
+        self.expect()
+        self.alarm(166, "poll-overdue", "under-replicated")
+        self.expect((ALARM, 166, None))
+        self.group(162, 164, in_sync=["n1", "n2"])
+        self.expect()
+
+    def test_health_may_fail_during_a_copy(self):
+        self.fault("busy", "agent", "n4", 20, 40)
+        self.alarm(30, "group-short")
+        self.expect()
+
+    def test_a_saved_history_has_the_copies(self):
+        with tempfile.TemporaryDirectory() as folder:
+            self.history.save(path := Path(folder) / "history.json")
+            self.assertEqual(History.load(path).copies, [self.copy])
 
 
 class Operations(unittest.TestCase):

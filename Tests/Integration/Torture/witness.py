@@ -163,7 +163,8 @@ class Witness:
             if "healthy" in status:
                 verdict = 0 if status["healthy"] else 5 if code else 1
                 headline = cluster.shortened(status.get("headline", ""))
-                self.history.answers.append(Answer("health", node, begin, cluster.now(), verdict, headline))
+                rules = [fault["rule"] for fault in status.get("faults", [])]
+                self.history.answers.append(Answer("health", node, begin, cluster.now(), verdict, headline, rules))
             else:       # up to 0.2.0
                 self.history.answers.append(cluster.ask("health", node))
                 time.sleep(2)

@@ -147,6 +147,7 @@ CHECKS = [
     upgrade("kafka"),
     day("nats", "faults", seed=7),
     day("nats", "ordinary", seed=7),
+    day("nats", "slow", seed=7),
     remedies("nats"),
     adapter("kafka"),
     adapter("rabbitmq", "4.2"),
@@ -157,9 +158,11 @@ CHECKS = [
         uses=("package", "image"), requires=(NAMESPACES, MICROMAMBA, CGROUPS)),
     day("kafka", "faults", seed=7),
     day("kafka", "ordinary", seed=7),
+    day("kafka", "slow", seed=7),
     remedies("kafka"),
     day("rabbitmq", "faults", seed=7),
     day("rabbitmq", "ordinary", seed=7),
+    day("rabbitmq", "slow", seed=7),
     remedies("rabbitmq"),
 
     # These need builds of their own.
