@@ -227,7 +227,9 @@ class Director:
         if not followers:
             raise Failure("no fully replicated group has a follower that could be replaced")
         node, queue = self.chance.choice(followers)
-        cluster.fault("kill", "replica", node).group = name = title(queue)
+        fault = cluster.fault("kill", "replica", node)
+        fault.group = name = title(queue)
+        fault.leader = views[name].leader if self.broker.shares_fetchers else None
         self.broker.stop_replica(node, queue)
         if not cluster.wait(lambda: (name, f"{node} is not in sync") in judge.troubles(self.history.looks[-1], self.history), 120):
             raise Failure(f"the replica of {name} on {node} has not stopped")

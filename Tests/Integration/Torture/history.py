@@ -35,6 +35,8 @@ class Fault:
     """False for what the operator or the machine did."""
     group: str | None = None
     """The group of a replica."""
+    leader: str | None = None
+    """That group's leader, if the fault can also stop the node's other followers of this leader."""
 
     @property
     def hits_broker(self) -> bool:

@@ -32,6 +32,8 @@ class SetUp(Broker):
     hosts: Network
     stop_signal = signal.SIGTERM
     """What asks a node to end."""
+    shares_fetchers = False
+    """Whether one thread replicates all groups from a leader, so that ``stop_replica`` may stop them all."""
     reason_to_forget: str | None = None
     """Words in `muster status` at which the operator takes a lost node out of the broker's cluster before its replicas are replaced."""
 

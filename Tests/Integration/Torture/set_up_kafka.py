@@ -29,6 +29,8 @@ RIGHTS = {
 class Featured(SetUp, Kafka):
     """With ACLs the agents have a listener of their own. All that comes through the other listeners is allowed."""
 
+    shares_fetchers = True
+
     def set_up(self) -> None:
         super().set_up()
         if "id-gaps" in self.features:
@@ -105,7 +107,10 @@ sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule require
             run(f"find {self.second_disk(name)} -mindepth 1 -delete")
 
     def stop_replica(self, node: str, queue: Key) -> None:
-        """The broker has the index mapped, so its next entry fails, within 4 KiB of records. The follower then stops fetching."""
+        """The broker has the index mapped, so its next entry fails, within 4 KiB of records. The follower then stops fetching.
+
+        Java throws that error a little later, anywhere in the thread. So Kafka marks only this partition as failed, or the thread dies.
+        """
         for index in self.hosts.disk(node).parent.glob(f"{self.hosts.disk(node).name}*/{'-'.join(queue)}/*.index"):
             os.truncate(index, 0)
 
