@@ -59,6 +59,13 @@ extension DatagramSocket {
         #expect(isOver(after: DeadlineDelay.longest, hadInput: false))
     }
 
+    @Test func anImmediateDeadlineIsLateOnlySinceTheLoopLastWaited() {
+        let waited = Instant(nanoseconds: .seconds(86_400))
+        let now = waited + .milliseconds(5)
+        #expect(DeadlineDelay.lag(of: Instant(nanoseconds: 0), waitingSince: waited, at: now) == .milliseconds(5))
+        #expect(DeadlineDelay.lag(of: waited + .milliseconds(3), waitingSince: waited, at: now) == .milliseconds(2))
+    }
+
     @Test func aDeadlineThatMovedIsDelayedAnew() {
         var delay = DeadlineDelay()
         func isOver(for deadline: UInt64, at now: UInt64) -> Bool {

@@ -21,4 +21,9 @@ struct DeadlineDelay {
         beganAt = isOver ? nil : start
         return isOver
     }
+
+    /// How late a deadline is handled. The time 0 means "at once", so that one is due only since the loop last waited.
+    static func lag(of deadline: Instant, waitingSince: Instant, at now: Instant) -> Nanoseconds {
+        now - (deadline.nanoseconds == 0 ? waitingSince : deadline)
+    }
 }

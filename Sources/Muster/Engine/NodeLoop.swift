@@ -60,6 +60,7 @@ final class NodeLoop: Sendable {
         defer { buffer.deallocate() }
         var delay = DeadlineDelay()
         while !engine.isFinished {
+            let waitingSince = Instant.now()
             let areDatagramsWaiting = waiter.wait(until: engine.deadline)
             let work = takeWork()
             for function in work { function(engine) }
@@ -68,7 +69,7 @@ final class NodeLoop: Sendable {
             guard !engine.isFinished, let deadline = engine.deadline,
                 delay.isOver(for: deadline, at: now, hadInput: areDatagramsWaiting || !work.isEmpty)
             else { continue }
-            engine.metrics.record(loopLag: now - deadline)
+            engine.metrics.record(loopLag: DeadlineDelay.lag(of: deadline, waitingSince: waitingSince, at: now))
             engine.advance(at: now)
         }
         for function in submitted.withLock({ $0.take() }) ?? [] { function(engine) }
