@@ -52,7 +52,10 @@ extension Engine {
         if !answer.isShutdown, isKnown, let loss = loss(without: node) {
             observer.violate(.stopsUnnoticed, "\(hosts[node].name) stops, and \(loss)", at: now)
         }
-        if !answer.isShutdown, brokers.handsOverQuorum, brokers.quorumLeader(from: node, at: now, brokerReach) == node {
+        // A broker that is down leads nothing, although the others have not noticed yet.
+        if !answer.isShutdown, brokers.handsOverQuorum, brokerReach(node, node),
+            brokers.quorumLeader(from: node, at: now, brokerReach) == node
+        {
             observer.violate(.stopsUnnoticed, "\(hosts[node].name) stops while it leads the metadata quorum", at: now)
         }
         stop(node, of: fault)
