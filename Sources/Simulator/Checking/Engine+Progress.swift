@@ -47,7 +47,9 @@ extension Engine {
         let (step, group) = (commit.step, brokers.groups[commit.group])
         guard case .addLearner = step.action, let goal = step.goal else { return }
         for node in brokers.nodes(of: step.expectedVoters.filter { !goal.voters.contains($0) }) {
-            if group.replica(at: node).map({ isKnownToAdvance($0) }) == true { watchRepair(of: commit.group, dropping: node) }
+            if group.replica(at: node).map({ isKnownToAdvance($0) }) == true {
+                watchRepair(of: commit.group, dropping: node)
+            }
         }
     }
 
@@ -94,7 +96,13 @@ extension Engine {
     /// Notes the repairs that go on although their groups have long had all their replicas in sync again.
     mutating func watchRepairs() {
         let former = promises.progressWatch
-        (promises.progressWatch.wholeSince, promises.progressWatch.doomed) = ([:], [:])
+        promises.progressWatch.wholeSince = [:]
+        // The broker removes the old replica a moment after the copy has ended.
+        let ending = former.doomed.filter { index, _ in
+            brokers.groups[index].configuration.voters.count > brokers.groups[index].replicationFactor
+                && !brokers.copies.contains { $0.group == index }
+        }
+        promises.progressWatch.doomed = ending
         // Only a coordinator that knows all and may act can cancel a repair.
         guard !brokers.copies.isEmpty, scenario.brokers.cancels, promises.hinderedAt != now, actingCoordinator != nil,
             hosts.allSatisfy({ $0.isUp || $0.state == .absent })
