@@ -30,6 +30,8 @@ public final class MusterClient: Sendable {
     }
     /// How much longer an agent may take to say that a node can stop: it first waits for up to two looks at its broker.
     private static let lookTime = TimeAmount.seconds(60)
+    /// The same for a reload, which first starts a new adapter.
+    private static let reloadTime: TimeAmount = .seconds(150)
     let failover: Failover
     let transport: Transport
 
@@ -356,7 +358,7 @@ public final class MusterClient: Sendable {
     public func reload() async throws(MusterClientError) -> ReloadRecord {
         try requireOneAgent()
         let (status, body) = try await send(
-            APIPath.reload, method: .POST, accepting: [200], waiting: MusterClient.lookTime)
+            APIPath.reload, method: .POST, accepting: [200], waiting: MusterClient.reloadTime)
         return try MusterClient.decode(body, status: status)
     }
 

@@ -1,3 +1,4 @@
+import Foundation
 import LocalCluster
 import MusterAPI
 import MusterClient
@@ -28,6 +29,42 @@ import Testing
             }
             let result = try await Program.run("sim", "init", "--socket", cluster.path("n1.sock"))
             #expect(result.status == 1 && result.errors.contains("has not reported"), "\(result)")
+        }
+    }
+
+    /// Each new process waits for the file `go`.
+    @Test func theRunningAdapterPollsUntilItsSuccessorResponds() async throws {
+        try await LocalCluster.with { cluster in
+            let adapter = """
+                echo $$ >>"$1/started"
+                until rm "$1/go" 2>/dev/null; do sleep 0.05; done
+                while read -r request; do echo $$ >>"$1/polled"; echo '{"node":"r1","groups":[]}'; done
+                """
+            try cluster.write(adapter, to: "adapter")
+            try cluster.write("", to: "go")
+            let command = "[/bin/sh, \(cluster.path("adapter")), \(cluster.path("."))]"
+            try cluster.start([("n1", "rack")], cluster: "system-test") { agent in
+                agent.more = "driver: {kind: adapter, adapter: {command: \(command), interval: 100ms}}\n"
+            }
+            func lines(_ name: String) -> [Substring] {
+                ((try? String(contentsOfFile: cluster.path(name), encoding: .utf8)) ?? "").split(separator: "\n")
+            }
+            let client = cluster.agent("n1").client
+            try await cluster.wait(for: "the first poll", within: .seconds(10)) {
+                (try? await client.broker())?.state == .reporting
+            }
+
+            async let reload = client.reload()
+            try await cluster.wait(for: "a second process", within: .seconds(10)) { lines("started").count == 2 }
+            let polls = lines("polled").count
+            try await cluster.wait(for: "more polls", within: .seconds(10)) { lines("polled").count > polls + 3 }
+            try cluster.write("", to: "go")
+            _ = try await reload
+            // A third process would never start.
+            try await cluster.wait(for: "polls of the successor", within: .seconds(10)) {
+                lines("polled").count { $0 == lines("started")[1] } > 3
+            }
+            #expect(lines("started").count == 2)
         }
     }
 

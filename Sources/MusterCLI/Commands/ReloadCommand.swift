@@ -9,7 +9,7 @@ struct ReloadCommand: AsyncParsableCommand {
         abstract: "Reload the local agent's configuration, keys, tokens and certificate.",
         discussion: """
             Prints which settings changed, and which need a restart. Nothing changes if a setting or file is invalid, or if the \
-            broker rejects the new credentials while the current ones work.
+            broker rejects the new credentials while the current ones work. The running adapter polls until a new one has responded.
 
             EXAMPLES
               muster reload
@@ -17,6 +17,7 @@ struct ReloadCommand: AsyncParsableCommand {
 
             EXIT STATUS
               0 reloaded
+              1 the new adapter has not started within 75 s, and nothing has changed
               2 a file is invalid, and nothing has changed
             """)
 

@@ -13,6 +13,8 @@ struct AdapterProgram: ~Copyable {
         case alone
         /// It offers its process for changes.
         case polls(SharedAdapter)
+        /// Its process may later take over the polls.
+        case successor
         /// It starts a process only while none is offered.
         case changes(SharedAdapter)
     }
@@ -95,9 +97,17 @@ struct AdapterProgram: ~Copyable {
     }
 
     /// Kills the program, and gives the next one other variables.
-    mutating func renew(_ environment: [String: String]) {
+    ///
+    /// - Parameter started: a process with these variables that has responded to a request.
+    mutating func renew(_ environment: [String: String], started: AdapterProcess? = nil) {
         stop()
         command.environment = environment
+        if let started { (process, isBorrowed, hasAnswered) = (started, false, true) }
+    }
+
+    /// Leaves the running process to another program.
+    mutating func handOver() -> AdapterSuccessor {
+        AdapterSuccessor(environment: command.environment, process: process.take())
     }
 
     /// Begins a request in the offered process, the running one, or a new one.
@@ -109,7 +119,11 @@ struct AdapterProgram: ~Copyable {
         }
         if let process, process.beginRequest() { return process }
         (process, isBorrowed, hasAnswered) = (nil, false, false)
-        let isPolling = if case .polls = role { true } else { false }
+        let isPolling =
+            switch role {
+            case .polls, .successor: true
+            case .alone, .changes: false
+            }
         let started = try AdapterProcess(command, hasChangePipes: isPolling)
         if case .changes(let shared) = role { shared.noteSubstitute(started) }
         process = started

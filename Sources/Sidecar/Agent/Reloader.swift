@@ -54,8 +54,7 @@ actor Reloader {
         // This is sent before the caller gets its answer, because the service manager waits for both messages.
         defer { manager?.send("READY=1") }
         do throws(Problem) {
-            try await tryCredentials()
-            let record = try await adopt()
+            let record = try await adopt(successor: try await startSuccessor())
             for warning in record.warnings { logger.warning("\(warning)") }
             logger.notice(
                 "configuration reloaded",
@@ -72,22 +71,32 @@ actor Reloader {
         }
     }
 
-    /// This takes seconds, in which the files may change. So ``adopt()`` reads them again, and reports their errors.
-    private func tryCredentials() async throws(Problem) {
-        guard let read, let broker, configuration.adapter != nil else { return }
+    /// This takes seconds, in which the files may change. So ``adopt(successor:)`` reads them again, and reports their errors.
+    private func startSuccessor() async throws(Problem) -> AdapterSuccessor? {
+        guard let read, let broker, configuration.adapter != nil else { return nil }
         guard let settings = try? configuration.settings.reloaded(with: read().settings).settings,
             let next = try? AgentConfiguration(settings, adapters: configuration.adapters),
-            let inquiry = BrokerInquiry(next, environment: ProcessInfo.processInfo.environment)
-        else { return }
+            let inquiry = BrokerInquiry(
+                next, environment: ProcessInfo.processInfo.environment,
+                patience: .nanoseconds(PollScheduler.longestStart))
+        else { return nil }
         let trial = CredentialTrial(broker: broker, inquiry: inquiry, needsWriteAccess: next.node.cluster.act != .never)
-        guard let regression = await trial.regression() else { return }
-        throw Problem(
-            type: "bad-configuration", title: "invalid configuration", status: 422,
-            detail: "the adapter fails with the new credentials: \(regression); fix them now, because the adapter "
-                + "reads them whenever it starts")
+        do {
+            return try await trial.run()
+        } catch  where error.isTimeout {
+            throw Problem(
+                type: "adapter-slow", title: "the adapter starts too slowly", status: 503,
+                detail: "a new adapter gave \(error.text), so the running one stays and nothing has changed; "
+                    + "reload again when the host is less busy")
+        } catch {
+            throw Problem(
+                type: "bad-configuration", title: "invalid configuration", status: 422,
+                detail: "a new adapter fails, although the running one works: \(error.text); if its credentials have "
+                    + "changed, fix them now, because the adapter reads them whenever it starts")
+        }
     }
 
-    private func adopt() async throws(Problem) -> ReloadRecord {
+    private func adopt(successor: AdapterSuccessor?) async throws(Problem) -> ReloadRecord {
         guard let read else { throw APIRouter.notReloadable }
         let (former, formerKeys) = (configuration, node.keys)
         var (applied, postponed): ([String], [String])
@@ -122,7 +131,10 @@ actor Reloader {
         var record = ReloadRecord(applied: applied, needRestart: postponed, warnings: next.warnings)
         // Credentials lie in files that only the adapter knows, so it cannot be told whether they have changed.
         if let adapter = next.adapter, let restart = broker?.restartAdapter.withLock({ $0 }) {
-            restart(AdapterSuccessor(environment: adapter.variables(inheriting: ProcessInfo.processInfo.environment)))
+            let environment = adapter.variables(inheriting: ProcessInfo.processInfo.environment)
+            restart(
+                successor.flatMap { $0.environment == environment ? $0 : nil }
+                    ?? AdapterSuccessor(environment: environment))
             record.restartsAdapter = true
         }
         return record

@@ -15,6 +15,8 @@ package struct BrokerInquiry: Sendable {
         package var description: String
         /// Whether the adapter cannot be started.
         package var isMissingProgram = false
+        /// Whether it has not responded in time.
+        var isTimeout: Bool = false
     }
 
     /// A summary of the broker's state.
@@ -31,9 +33,6 @@ package struct BrokerInquiry: Sendable {
         package var problems: [String]?
     }
 
-    /// The shortest timeout. The adapter has to start first.
-    private static let patience = Duration.seconds(30)
-
     private let command: BrokerCommand
     private let broker: BrokerKind?
     /// The expected name of the broker; nil if `node.broker` is not set.
@@ -42,13 +41,16 @@ package struct BrokerInquiry: Sendable {
 
     /// Nil if the agent's broker has no adapter.
     ///
-    /// - Parameter environment: the environment of this process.
-    package init?(_ configuration: AgentConfiguration, environment: [String: String]) {
+    /// - Parameters:
+    ///   - environment: the environment of this process.
+    ///   - patience: the shortest timeout. The adapter has to start first.
+    package init?(_ configuration: AgentConfiguration, environment: [String: String], patience: Duration = .seconds(30))
+    {
         guard let adapter = configuration.adapter, let path = adapter.command.first else { return nil }
         command = BrokerCommand(
             path: path, arguments: Array(adapter.command.dropFirst()),
             environment: adapter.variables(inheriting: environment),
-            timeout: max(adapter.lookTimeout, Self.patience),
+            timeout: max(adapter.lookTimeout, patience),
             outputLimit: adapter.outputLimit)
         broker = configuration.broker
         secrets = Secrets(of: command, broker: broker)
@@ -61,6 +63,22 @@ package struct BrokerInquiry: Sendable {
         await ask { program throws(Failure) in
             let description = broker == nil ? nil : try describe(&program)
             return (description, try look(&program))
+        }
+    }
+
+    /// Starts an adapter that can replace the running one, and tries it like ``look()``.
+    func startSuccessor() async -> Result<(successor: AdapterSuccessor, sight: Sight), Failure> {
+        await ask(role: .successor) { program throws(Failure) in
+            let sight: Sight
+            do throws(Failure) {
+                sight = try look(&program)
+            } catch  where !error.isTimeout {
+                // On a busy host, an adapter may give up on its broker while it is still starting.
+                sight = try look(&program)
+            } catch {
+                throw error
+            }
+            return (program.handOver(), sight)
         }
     }
 
@@ -87,11 +105,12 @@ package struct BrokerInquiry: Sendable {
     // MARK: - One program
 
     private func ask<Answer: Sendable>(
+        role: AdapterProgram.Role = .alone,
         _ questions: @escaping @Sendable (inout AdapterProgram) throws(Failure) -> Answer
     ) async -> Result<Answer, Failure> {
         signal(SIGPIPE, SIG_IGN)
         return await DispatchQueue(label: "muster.inquiry").waiting { _ in
-            var program = AdapterProgram(command: command)
+            var program = AdapterProgram(command: command, role: role)
             defer { program.stop() }
             do throws(Failure) {
                 return .success(try questions(&program))
@@ -147,6 +166,7 @@ package struct BrokerInquiry: Sendable {
         case .failure(let reason):
             var error = failure(text(reason, secrets.hidden(in: run.errors)))
             if case .notStarted = reason { error.isMissingProgram = true }
+            error.isTimeout = reason == .timedOut
             throw error
         case .success(let bytes):
             do throws(ContractViolation) {

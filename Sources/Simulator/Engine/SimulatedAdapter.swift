@@ -41,6 +41,8 @@ struct SimulatedAdapter {
     var changing: Changing?
     /// Whether the process that polls is running.
     var hasStarted: Bool = false
+    /// When the process that takes over after a reload has started.
+    var successorAt: UInt64?
     var lateLeaders: LateLeaders = LateLeaders()
     /// The changes that the broker has begun since the last look began.
     var unseen: [(change: RequestedChange, at: UInt64)] = []

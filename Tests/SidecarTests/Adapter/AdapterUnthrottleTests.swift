@@ -92,8 +92,8 @@ import Testing
             driver.exchange.restartAdapter.withLock { $0 }?(AdapterSuccessor(environment: driver.looks.environment))
             while Set(requests.map(\.process)).count < 2 { try await Task.sleep(for: .milliseconds(10)) }
         }
-        let requests = requests
-        #expect(requests.last { $0.process == requests[0].process }?.line == Self.lastPoll[...])
+        let sent = requests
+        #expect(sent.last { $0.process == sent[0].process }?.line == Self.lastPoll[...])
     }
 
     /// With `act: never`, the node does not allow the removal.
