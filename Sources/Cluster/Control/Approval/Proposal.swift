@@ -30,12 +30,15 @@ struct Proposal: Codable {
     private(set) var summary = ProposalSummary()
     /// The nodes as the planner saw them.
     private let nodes: [Node]
+    /// The partitions that could have spanned more racks, in order.
+    private let crowded: [PartitionID]
 
     /// - Parameter duration: how long some moves are likely to take.
     init?(_ moves: [Move], on basis: PlanBasis, circumstances: UInt64, duration: ([Move]) -> Nanoseconds) {
         guard !moves.isEmpty else { return nil }
         changes = moves.map { Change($0, from: basis.partition($0.partition)?.replicas ?? []) }
         nodes = basis.nodes
+        crowded = basis.crowdedPartitions
         var (partitions, digest) = (basis.partitions, circumstances)
         for move in moves {
             partitions[partitions.partitioningIndex { $0.id >= move.partition }].apply(move)
@@ -56,8 +59,10 @@ struct Proposal: Codable {
     func stands(on basis: PlanBasis, circumstances: UInt64) -> Bool {
         let (bytes, peaks) = (bytes(in: basis), ProposalSummary.Peaks(nodes: nodes, partitions: basis.partitions))
         func distance(_ one: UInt64, _ other: UInt64) -> UInt64 { max(one, other) - min(one, other) }
+        var missing = basis.crowdedPartitions.count { crowded.element($0, sortedBy: \.self) == nil }
+        if PlanningMutant.overlooksNewCrowding.isActive { missing = 0 }
         return circumstances == summary.circumstances && nodes == basis.nodes
-            && changes.count { !$0.applies(to: basis) } <= changes.count / 10
+            && missing + changes.count { !$0.applies(to: basis) } <= changes.count / 10
             && distance(bytes, summary.bytes) <= max(summary.bytes / 4, 16 << 20)
             && zip(peaks.all, summary.before.all).allSatisfy { distance($0, $1) <= Self.largestDrift }
     }
@@ -66,5 +71,23 @@ struct Proposal: Codable {
         changes.reduce(0) { sum, change in
             min(sum + UInt64(change.move.add.count) * (basis.partition(change.move.partition)?.bytes ?? 0), 1 << 62)
         }
+    }
+}
+
+extension PlanBasis {
+    /// The partitions with replicas that share a failure domain although another one is free, in order.
+    ///
+    /// - Complexity: O(replicas × levels)
+    fileprivate var crowdedPartitions: [PartitionID] {
+        var isCrowded = [Bool](repeating: false, count: partitions.count)
+        for level in 0..<(nodes.map(\.domain.count).max() ?? 0) {
+            let domains = Dictionary(nodes.map { ($0.id, $0.domain.prefix(level + 1)) }) { first, _ in first }
+            let available = Set(nodes.filter { $0.state == .up }.map { $0.domain.prefix(level + 1) }).count
+            for (place, partition) in partitions.enumerated() {
+                let spanned = Set(partition.replicas.map { domains[$0] }).count
+                if spanned < min(available, partition.replicas.count) { isCrowded[place] = true }
+            }
+        }
+        return partitions.indices.filter { isCrowded[$0] }.map { partitions[$0].id }
     }
 }

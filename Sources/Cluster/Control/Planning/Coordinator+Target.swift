@@ -74,7 +74,10 @@ extension Coordinator {
             !PlanningMutant.inheritsNothing.isActive
         else { return }
         let goals = inherited.goals(in: table, situation)
-        guard goals.contains(where: { !$0.isOver }) else { return }
+        // Members show the previous coordinator's moves until this one publishes that they have ended.
+        var isOpen = inherited.moves.contains { !$0.state.isOver }
+        if PlanningMutant.leavesEndedMovesOpen.isActive { isOpen = goals.contains { !$0.isOver } }
+        guard isOpen else { return }
         target.goals = goals
         publishTarget()
     }

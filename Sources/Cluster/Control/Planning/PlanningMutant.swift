@@ -2,6 +2,10 @@ import SWIM
 
 /// The seeded bugs in what is planned, and what may run without an operator.
 enum PlanningMutant: String, Mutant {
+    /// A move that has ended between two coordinators is shown as running for ever.
+    case leavesEndedMovesOpen = "leaves-ended-moves-open"
+    /// A proposal stands although other partitions have come to share a rack.
+    case overlooksNewCrowding = "overlooks-new-crowding"
     /// The number of replicas that are copied at once is not limited.
     case noBudget = "no-budget"
     /// Changes that an earlier plan left half done are not finished.
