@@ -1,6 +1,6 @@
 # A broker restarts, and its catch-up takes so much of the link that the follower of another partition falls behind.
 #
-# Why this exists: that follower was rebuilt again and again, which only added traffic.
+# Why this exists: that follower still advances, and to rebuild it would only add traffic.
 format: 1
 name: catch-up-starves-followers
 about: No follower is rebuilt while another one catches up with the same leader.

@@ -1,6 +1,6 @@
-# A follower falls behind during a rebalance, and recovers.
+# A follower stalls during a rebalance, and is given up while a move of its stream waits for it.
 #
-# Why this exists: if it is given up meanwhile, NATS replaces it with the move's next target, whatever its rack.
+# Why this exists: unless the move is planned again, NATS replaces it with the move's next target, whatever its rack.
 format: 1
 name: dead-replica-amid-a-move
 about: A follower that lags during a move leaves the racks distinct.
@@ -23,7 +23,7 @@ topics:
 brokers: {like: nats, cancels: true, disk: 100GB}
 links: {default: {latency: {uniform: {min: 1ms, max: 10ms}}}}
 timeline:
-- {at: 10710ms, for: 41818ms, broker-fault: {nodes: n2, how: replica-stalls}}
+- {at: 10710ms, for: 45s, broker-fault: {nodes: n2, how: replica-stalls}}
 - {at: 24205ms, direct: {drain: n3}}
 - {at: 26337ms, append: {topic: orders, bytes: 20MB}}
 - {at: 45873ms, for: 33948ms, agent-stop: n3}

@@ -1,6 +1,6 @@
 # A follower stalls during a rebalance, and the next move of its stream waits for it.
 #
-# Why this exists: a copy that has not started is no reason for the lag. Otherwise each would wait for the other.
+# Why this exists: unless the follower is rebuilt first, the move waits for ever.
 format: 1
 name: move-waits-for-a-stalled-follower
 about: A stalled follower is rebuilt although a move of its stream is pending.

@@ -38,14 +38,17 @@ import Testing
         #expect(bench.state(0) == .catchingUp)
     }
 
-    /// If a broker's byte counts rise and fall, the copy makes no progress.
-    @Test func bytesThatRiseAndFallAreNoProgress() {
+    @Test func aCopyThatKeepsRestartingIsReportedAndKept() {
         var bench = copying(bytes: 500)
         for _ in 0..<10 {
             copy(&bench, 100, after: .seconds(20))
             copy(&bench, 500, after: .seconds(20))
+            _ = bench.toldPages()
         }
-        #expect(bench.state(0) == .stalled)
+        #expect(bench.state(0) == .catchingUp && bench.move(0)!.told.idle >= 200)
+        copy(&bench, 600, after: .seconds(20))
+        _ = bench.toldPages()
+        #expect(bench.move(0)!.told.idle == 0)
     }
 
     @Test func aCopyMayBeginAnew() {

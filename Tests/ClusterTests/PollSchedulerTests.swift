@@ -128,6 +128,14 @@ import Testing
         #expect(bench.next() == nil)
     }
 
+    @Test func aPollBeyondTheConfiguredTimeoutIsAlwaysOverdue() throws {
+        var bench = Bench()
+        _ = try bench.poll()
+        bench.answer(after: 9_000)
+        let poll = try bench.poll()
+        #expect(poll.timeout == .seconds(18) && poll.patience < .seconds(10))
+    }
+
     @Test(arguments: [true, false]) func onlyFullPollsLowerThePatience(isNarrow: Bool) {
         var patience = PollPatience()
         patience.note(.seconds(4), isNarrow: false)

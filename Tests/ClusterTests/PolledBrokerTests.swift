@@ -102,6 +102,26 @@ import Testing
         #expect(reported == [300, 400, 1_000])
     }
 
+    @Test func aPositionStandsStillOnceTwoPollsAgree() {
+        var bench = LedgerBench(3)
+        let reported = [(lag: 9, position: 5), (9, 5), (9, 6), (0, 7)].map { (poll: (lag: UInt64, position: UInt64)) in
+            var group = LedgerBench.group(["r1": 0, "r3": poll.lag])
+            (group.position, group.stored) = (poll.position, 1)
+            return bench.look([group])?.first?.position.map { "\($0.value) \($0.isStill) \($0.isRising)" }
+        }
+        #expect(reported == ["5 false false", "5 true false", "6 false true", nil])
+    }
+
+    @Test func aLateLeaderSaysNothingAboutItsFollowers() {
+        var bench = LedgerBench(2)
+        let lags: [String: UInt64?] = ["r2": 0, "r3": 0, "r4": 0]
+        #expect(bench.look(lags, leader: "r4")?.peers != nil && bench.ledger.complaints.isEmpty)
+        bench.heading.late = ["r3", "r4"]
+        #expect(bench.look(lags, leader: "r4", second: 5)?.peers == nil)
+        // The agent of r3 reports for itself.
+        #expect(bench.ledger.complaints == [BrokerComplaint(.lateBroker, text: "r4")])
+    }
+
     /// An earlier adapter may mean by null that it does not know how far a member is.
     @Test(arguments: [true, false]) func theLeaderSaysWhichFollowersAreNotInSync(relays: Bool) throws {
         var bench = LedgerBench()

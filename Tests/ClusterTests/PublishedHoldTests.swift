@@ -110,6 +110,17 @@ import Testing
         }
     }
 
+    @Test func holdsAboutProgressGoOnlyToMembersThatReadThem() throws {
+        let partitions = NameList(["orders/0", "orders/1"])
+        let earlier = CoordinatorTick.Audience(readsGoals: true, readsRefusals: true, floor: 0, readsProgress: false)
+        for hold: Hold in [
+            .starving(name: "n1", partitions: partitions), .unmeasured(name: "n2", partitions: partitions),
+        ] {
+            #expect(try StatePayload(.holds, from: hold.encoded(at: Hold.publication)) == .holds([hold]))
+            #expect(!earlier.reads(hold))
+        }
+    }
+
     /// Long texts, and the largest numbers, are cut or refused, but never trap.
     @Test func whatIsTooLongIsCut() throws {
         let long = Hold.invalidInput(String(repeating: "ü", count: 4_000))

@@ -105,6 +105,23 @@ import Testing
             read.refusal?.hasPrefix("no é") == true && report.readable(inVersion: 1, of: .fixture(1)).refusal == nil)
     }
 
+    @Test(arguments: [0, 300, UInt64.max], [nil, 2])
+    func positionsAreSentOnlyToMembersThatReadThem(value: UInt64, minInSync: Int?) throws {
+        var report = ReplicaReport.fixture(0, voters: [1, 2])
+        (report.position, report.minInSync) = (
+            .init(value: value, isStill: value == 300, isRising: value > 0), minInSync
+        )
+        var page = ReplicaPage()
+        let cost = page.cost(of: report)
+        page.append(report)
+        let bytes = page.encoded()
+        #expect(bytes.count <= 4 + cost)
+        var reader = PacketReader(bytes.span.bytes)
+        #expect(try ReplicaPage.read(from: &reader) == [report])
+        #expect(report.readable(inVersion: 9, of: .fixture(1)).position == report.position)
+        #expect(report.readable(inVersion: 8, of: .fixture(1)).position == nil)
+    }
+
     /// A step's goal is encoded at its end. Without the goal, the encoding is the one that 0.1.0 reads.
     @Test func stepsSayWhereTheyLead() throws {
         var step = ReplicaStep(

@@ -208,6 +208,14 @@ import Testing
         #expect((host.look(contract: contract)["groups"] as? [Object])?.first?["stored"] as? Int == stored)
     }
 
+    @Test(arguments: [(3, 8, 3), (3, 7, nil), (7, 8, nil)])
+    func aReplicaThatIsBehindReportsItsPosition(end: Int, contract: Int, position: Int?) {
+        host.reports = [
+            report("n1", [stream(raft("n2"), end: end, bytes: 30)]), report("n2", [stream(raft("n2", [peer("n1")]))]),
+        ]
+        #expect((host.look(contract: contract)["groups"] as? [Object])?.first?["position"] as? Int == position)
+    }
+
     @Test func aMemberIsNotReachedIfItsServerOrItsReplicaIsSilent() {
         lead([peer("n2"), peer("n3", current: false, active: 10_000_000_000)])
         #expect(host.stream.json("members") == #"{"n1":0,"n2":0,"n3":null}"#)

@@ -107,6 +107,7 @@ extension ClusterNode {
         return CoordinatorTick.Audience(
             readsGoals: everybodyReads(version: ProtocolVersion.goal) && !NodeMutant.keepsGoalsToItself.isActive,
             readsRefusals: everybodyReads(version: ProtocolVersion.evidence),
-            floor: floor ?? replication.state.lastVersion, readsStalls: everybodyReads(version: ProtocolVersion.stall))
+            floor: floor ?? replication.state.lastVersion, readsStalls: everybodyReads(version: ProtocolVersion.stall),
+            readsProgress: everybodyReads(version: ProtocolVersion.progress))
     }
 }

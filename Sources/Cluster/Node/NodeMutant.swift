@@ -106,6 +106,8 @@ enum NodeMutant: String, Mutant {
     case trustsUnknownBrokers = "trusts-unknown-brokers"
     /// The last report of a broker counts until a poll that hangs has timed out.
     case trustsOverduePolls = "trusts-overdue-polls"
+    /// The answer to an overdue poll counts as good news.
+    case trustsLateAnswers = "trusts-late-answers"
     /// A rack that an upgraded adapter infers starts moves without approval.
     case movesForInferredRacks = "moves-for-inferred-racks"
 }

@@ -2,6 +2,12 @@ import SWIM
 
 /// The seeded bugs in the shared state, the evidence and the election.
 enum StateMutant: String, Mutant {
+    /// A broker that its leader does not hear counts as cut off, although it receives a copy.
+    case takesFullLinksForCuts = "takes-full-links-for-cuts"
+    /// Changes and stops go ahead while a broker's answers are late.
+    case actsOnLateAnswers = "acts-on-late-answers"
+    /// The replicas of a broker whose polls time out count as missing, although their leaders have them in sync.
+    case takesSlowForMissing = "takes-slow-for-missing"
     /// A voter promises an epoch to every candidate that asks for it.
     case promisesTwice = "promises-twice"
     /// A voter forgets its promises when it restarts.

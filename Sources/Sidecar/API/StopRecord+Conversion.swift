@@ -73,6 +73,10 @@ private struct StopWords {
             reasons.append("this agent's broker cannot see all partitions of that node (run this there)")
         }
         reasons.append(answer.unseen.map { "Muster cannot see \($0)" })
+        if !answer.slow.isEmpty {
+            reasons.append(
+                "the broker on \(answer.slow.map(names).joined(separator: ", ")) is slow, so its state is unknown")
+        }
         if answer.isBlind || answer.needsLook {
             reasons.append("this agent cannot query its own broker about that node ('muster status' says why)")
         }

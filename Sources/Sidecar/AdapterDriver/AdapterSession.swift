@@ -123,7 +123,7 @@ final class AdapterSession: Sendable {
         await lookQueue.waiting { _ in
             self.looker.withLock { looker in
                 if removesThrottles { _ = Self.unthrottle(&looker.program) }
-                looker.program.renew(successor.environment)
+                looker.program.renew(successor.environment, started: successor.takeProcess())
             }
         }
     }
@@ -195,7 +195,8 @@ final class AdapterSession: Sendable {
             let request: AdapterRequest = poll.scope == .fresh ? .freshLook : .look
             let line = request.line(
                 throttle: pace.throttle.map(BrokerThrottle.init), unthrottles: pace.removesThrottles,
-                since: looker.reader.mark, about: focus?.map(\.name), known: memory.brokers)
+                since: looker.reader.mark, about: focus?.map(\.name), known: memory.brokers,
+                patience: poll.patience / .milliseconds(1))
             let run = looker.program.ask(line, timeout: .nanoseconds(poll.timeout), isCancelled: isCancelled)
             do throws(BrokerCommandFailure) {
                 let text = try run.output.get()

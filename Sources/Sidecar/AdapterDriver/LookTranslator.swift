@@ -66,6 +66,7 @@ extension Look.Heading {
         (isDrained, hidden, batch) = (answer.isDrained, answer.hidden, answer.batch)
         (cancels, relays, throttles) = (answer.cancels, answer.relays, answer.throttles)
         showsAll = answer.showsAll ? true : nil
+        late = answer.late.isEmpty ? nil : answer.late
     }
 }
 
@@ -112,7 +113,7 @@ extension Look.Group {
         (requires, failed, written) = (group.requires, group.failed, group.written)
         (hasLeftover, isVolatile) = (group.hasLeftover, group.isVolatile)
         copyStopsWrites = group.copyStopsWrites
-        stored = group.stored
+        (stored, position) = (group.stored, group.position)
         (limits, reserves) = (group.limits.isEmpty ? nil : group.limits, group.reserves)
     }
 }

@@ -55,7 +55,7 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
     }
 
     /// The version of the adapters' contract that this agent reads. Agents refuse keys that they do not know.
-    package static let contract = 7
+    package static let contract = 8
 
     /// Encodes a request as one object, with its word under `do`.
     package func encode(to encoder: any Encoder) throws {
@@ -100,14 +100,16 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
     ///   - since: the mark of the last look, if the answer need only have what differs from that one.
     ///   - about: the only groups that the adapter has to ask its broker about.
     ///   - known: the broker's names for the nodes that have or had an agent.
+    ///   - patience: after how many milliseconds the poll is overdue.
     package func line(
         throttle: BrokerThrottle?, unthrottles: Bool = false, since: UInt64? = nil, about: [GroupName]? = nil,
-        known: [String] = []
+        known: [String] = [], patience: UInt64? = nil
     ) -> [UInt8] {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         let request = WholeRequest(
-            request: self, throttle: throttle, unthrottles: unthrottles, since: since, about: about, known: known)
+            request: self, throttle: throttle, unthrottles: unthrottles, since: since, about: about, known: known,
+            patience: patience)
         guard let bytes = try? encoder.encode(request) else {
             preconditionFailure("a request is always encodable")
         }
@@ -149,9 +151,10 @@ private struct WholeRequest: Encodable {
     let since: UInt64?
     let about: [AdapterRequest.GroupName]?
     let known: [String]
+    let patience: UInt64?
 
     private enum CodingKeys: CodingKey {
-        case throttle, unthrottle, since, about, known
+        case throttle, unthrottle, since, about, known, patience
     }
 
     func encode(to encoder: any Encoder) throws {
@@ -162,6 +165,7 @@ private struct WholeRequest: Encodable {
         try container.encodeIfPresent(since, forKey: .since)
         try container.encodeIfPresent(about, forKey: .about)
         if !known.isEmpty { try container.encode(known, forKey: .known) }
+        try container.encodeIfPresent(patience, forKey: .patience)
     }
 }
 

@@ -96,6 +96,7 @@ extension BrokerLook {
             try Self.check(texts: texts, most: Self.mostLabels, longest: Self.longestText, at: "recovery")
         }
         try Self.check(texts: rules.tags ?? [], most: Self.mostLabels, longest: 255, at: "tags")
+        try Self.check(texts: late, most: Self.mostLabels, longest: 255, at: "late")
         let limits = rules.limits ?? []
         try Self.check(texts: limits.map(\.name), most: Self.mostLimits, longest: 255, at: "limits")
         try Self.check(texts: limits.compactMap(\.node), most: Self.mostLimits, longest: 255, at: "limits")

@@ -44,6 +44,8 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         package var copyStopsWrites: Bool?
         /// The size of the replica on this node while it is behind, in bytes.
         package var stored: UInt64?
+        /// A number that rises whenever that replica stores something.
+        package var position: UInt64?
         /// The names of the limits that its replicas count against, sorted.
         package var limits: [String] = []
         /// What a replica takes of a node's limit even while it is smaller, in bytes.
@@ -78,7 +80,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
 
         private enum CodingKeys: String, CodingKey, CaseIterable {
             case key, partition, wants, leader, prefers, bytes, becomes, votes, members, needs, requires, failed, order
-            case written, traffic, leftover, volatile, limits, reserves, copyStopsWrites, stored
+            case written, traffic, leftover, volatile, limits, reserves, copyStopsWrites, stored, position
         }
 
         /// Decodes a group; keys that it does not have are refused.
@@ -106,6 +108,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
             limits = try container.decodeSetIfPresent(forKey: .limits) ?? []
             reserves = try container.decodeNumberIfPresent(forKey: .reserves)
             stored = try container.decodeNumberIfPresent(forKey: .stored)
+            position = try container.decodeNumberIfPresent(forKey: .position)
         }
     }
 
@@ -130,6 +133,8 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
     package var throttles: Bool?
     /// Whether the adapter understands ``AdapterRequest/check``.
     package var checks = false
+    /// The other nodes that run but have not responded in time, sorted.
+    package var late: [String] = []
     package var rules = BrokerRules()
     package var watched: [Watched] = []
     /// All nodes; nil unless ``AdapterRequest/overview`` has asked for them, and the adapter knows that request.
@@ -151,7 +156,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         case node, groups, drained, batch, hidden, cancels, relays, failed, takesOver, tool
         case checks, watched, cluster, nodes, forget, forgetEach, rack, tags, room, alarms, failedDisks, unseen
         case overview, throttles, showsAll, remedies, flow, limits, mark, since, gone, run, recovery, resize
-        case rackInferred
+        case rackInferred, late
     }
 
     /// Decodes a look; keys that it does not have are refused.
@@ -172,6 +177,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         relays = try container.decodeIfPresent(Bool.self, forKey: .relays) ?? false
         showsAll = try container.decodeIfPresent(Bool.self, forKey: .showsAll) ?? false
         rules.run = try container.decodeIfPresent(String.self, forKey: .run)
+        late = try container.decodeSetIfPresent(forKey: .late) ?? []
         mark = try container.decodeNumberIfPresent(forKey: .mark)
         since = try container.decodeNumberIfPresent(forKey: .since)
         gone = try container.decodeIfPresent([AdapterRequest.GroupName].self, forKey: .gone) ?? []

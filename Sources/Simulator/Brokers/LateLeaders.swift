@@ -4,25 +4,27 @@ import Placement
 /// What an adapter like RabbitMQ's reports while a leader's answers wait behind a copy. It asks each leader, and does
 /// not wait for a late one.
 struct LateLeaders {
-    /// For how many nanoseconds the last answer of a late leader stands.
-    private static let grace: UInt64 = 30_000_000_000
-
-    /// The groups as their leaders last described them, and when. Never iterated.
-    private var answers: [PartitionID: (group: Look.Group, at: UInt64)] = [:]
+    /// The groups as their leaders last described them. Never iterated.
+    private var answers: [PartitionID: Look.Group] = [:]
 
     /// The poll without what only late leaders could have told.
-    mutating func apply(to look: Look, at node: Int, of brokers: SimulatedBrokers, time: UInt64) -> Look {
-        let late = brokers.processes[node].flooders.map { brokers.names[$0] }
+    mutating func apply(to look: Look, at node: Int, of brokers: SimulatedBrokers) -> Look {
+        let (late, own) = (brokers.processes[node].flooders.map { brokers.names[$0] }, brokers.names[node])
         var look = look
+        look.heading.late = late.isEmpty ? nil : late.sorted().withoutRepetitions
         for (place, group) in look.groups.enumerated() {
-            guard let leader = group.leader, late.contains(leader), let last = answers[group.partition] else {
-                answers[group.partition] = (group, time)
+            guard let leader = group.leader, late.contains(leader), var last = answers[group.partition],
+                last.leader == leader
+            else {
+                answers[group.partition] = group
                 continue
             }
-            look.groups[place] = last.group
-            guard time - last.at > Self.grace else { continue }
-            look.groups[place].leader = nil
-            look.groups[place].members = last.group.members.map { Look.Member(name: $0.name, lag: nil) }
+            // The local node knows its own replica.
+            if let member = group.members.first(where: { $0.name == own }), member.lag != 0 {
+                last.members = (last.members.filter { $0.name != own } + [member]).sorted { $0.name < $1.name }
+                (last.position, last.failed) = (group.position, group.failed)
+            }
+            look.groups[place] = last
         }
         return look
     }

@@ -39,6 +39,10 @@ extension SimulatedBrokers {
                 groups[copy.group].replica(at: copy.node)?.isStopped != true
             else { continue }
             if time <= catchUpAt, groups[copy.group].replica(at: copy.node)?.startsBehind == true { continue }
+            let isQueued =
+                model.hasHeadOfLineBlocking
+                && (0..<place).contains { outgoing[$0] == leader && copies[$0].node == copy.node }
+            if isQueued { continue }
             incoming[copy.node] += 1
             serving[leader] += 1
             if processes[leader].throttle.groups.contains(copy.group) { throttled[leader] += 1 }
@@ -50,7 +54,7 @@ extension SimulatedBrokers {
             let shares = (bandwidth(of: copy.node) / incoming[copy.node], bandwidth(of: source) / serving[source])
             let rate = min(shares.0, shares.1, limit(of: copy, from: source, among: throttled[source]))
             sent[source] += rate
-            if model.queueing != nil, rate == min(shares.0, shares.1) { fullLinks.append((source, copy.node)) }
+            if rate == min(shares.0, shares.1) { fullLinks.append((source, copy.node)) }
             let paid = Self.bytes(at: rate, in: min(elapsed, .max / speedup) * speedup, after: copies[place].rest)
             copies[place].rest = paid.remainder
             processes[source].sent &+= paid.quotient

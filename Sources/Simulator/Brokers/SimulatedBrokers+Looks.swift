@@ -35,7 +35,8 @@ extension SimulatedBrokers {
         let members = voters.map { voter in
             let replica = group.replica(at: voter)
             let hasJoined = time >= group.formedAt || voter == leader
-            let isHeard = hasJoined && leader.map { hears($0, voter, at: time, reach) } ?? false
+            let isHeard =
+                hasJoined && leader.map { hears($0, voter, at: time, reach) && !isBlocked($0, voter) } ?? false
             let held = min(group.size, replica?.bytes ?? 0)
             let isInSnapshot = model.sendsSnapshots && held < group.size
             let lag = replica?.isStopped == true ? nil : group.size - (isInSnapshot ? 0 : held)

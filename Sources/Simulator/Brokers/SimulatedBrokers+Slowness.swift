@@ -79,21 +79,30 @@ extension SimulatedBrokers {
     ///
     /// - Parameter links: the two ends of each copy that nothing throttles.
     mutating func noteFullLinks(_ links: [(source: Int, receiver: Int)]) {
-        guard model.queueing != nil else { return }
+        guard model.queueing != nil || model.hasHeadOfLineBlocking else { return }
         for node in processes.indices {
-            processes[node].flooders = links.filter { $0.receiver == node }.map(\.source)
+            let flooders = links.filter { $0.receiver == node }.map(\.source)
+            if model.hasHeadOfLineBlocking, flooders != processes[node].flooders { unsettle(until: copiedUntil) }
+            processes[node].flooders = flooders
             processes[node].isFlooding = links.contains { $0.source == node }
         }
     }
 
+    /// Whether a copy keeps a leader from hearing a follower.
+    func isBlocked(_ leader: Int, _ follower: Int) -> Bool {
+        model.hasHeadOfLineBlocking && processes[follower].flooders.contains(leader)
+    }
+
     /// What the adapter beside a replica that is behind says about it.
     func addProgress(of index: Int, at node: Int, to account: inout Look.Group, time: UInt64) {
-        guard model.tellsProgress, model.kind != .rabbitmq, let replica = groups[index].replica(at: node),
+        guard model.tellsProgress, let replica = groups[index].replica(at: node),
             let own = account.members.first(where: { $0.name == names[node] }), own.lag != 0
         else { return }
         // A follower that only lags behind the writes goes on storing them.
-        let isFollowing = own.lag != nil && groups[index].isServing(node)
-        account.stored = replica.bytes.addingSaturating(replica.undeleted + (isFollowing ? time / 1_000_000 : 0))
+        let followed: UInt64 = own.lag != nil && groups[index].isServing(node) ? time / 1_000_000 : 0
+        if model.kind != .rabbitmq { account.stored = replica.bytes.addingSaturating(replica.undeleted + followed) }
+        // Kafka tells only the size.
+        if model.kind != .kafka { account.position = replica.received &+ followed }
     }
 
     /// Records the members that a group has just lost.

@@ -28,6 +28,12 @@ extension Engine {
     private func hasHadFault(_ node: Int) -> Bool { promises.wasBrokerHit[node] || hosts[node].wasTouched }
 
     private func blameOfInnocent(in view: ClusterView) -> String? {
+        // The faults of several followers can look like one of their leader.
+        if let hold = view.coordination.holds.first(where: { $0.code == .leaderStalled }),
+            !hosts.indices.contains(where: { hasHadFault($0) })
+        {
+            return "blames a leader, although no broker has a fault: \(hold.text)"
+        }
         for hold in view.coordination.holds where hold.code == .replicaStalled {
             guard case .node(let name) = hold.subject, let node = brokers.names.firstIndex(of: name),
                 !hasHadFault(node), !mayBeMistakenForItsLeader(node)

@@ -13,8 +13,13 @@ extension Engine {
 
     /// How long ago the brokers must have said something for every agent to know it: two looks, and the way. A slow
     /// look also earns the broker a rest, and the next one twice as much patience.
-    var newsTime: UInt64 {
-        let slowness = 4 * (promises.slowestPoll - Engine.adapterTime)
+    var newsTime: UInt64 { newsTime(slowestPoll: promises.slowestPoll) }
+
+    /// A poll that takes longer than its configured timeout is never good news.
+    private var greenTime: UInt64 { newsTime(slowestPoll: min(promises.slowestPoll, Engine.lookTimeout)) }
+
+    private func newsTime(slowestPoll: UInt64) -> UInt64 {
+        let slowness = 4 * (slowestPoll - Engine.adapterTime)
         let looks = 2 * (scenario.brokers.reportInterval + Engine.adapterTime) + slowness
         let isHindered = promises.hinderedAt.map { now - $0 < looks + Engine.spreadTime.hindered } ?? false
         return looks + (isHindered ? Engine.spreadTime.hindered : Engine.spreadTime.usual)
@@ -63,8 +68,14 @@ extension Engine {
             view.nextVoters.map { "the voters change to \($0.joined(separator: " "))" }
             ?? "the voters are \(view.voters.joined(separator: " "))"
         let green = health.isGreen ? ["it is healthy"] : []
+        let open = view.plan?.moves.filter { !$0.state.isOver } ?? []
+        let idle =
+            open.isEmpty
+            ? ["no move is open"]
+            : open.filter { $0.timeWithoutProgress > 0 }.map { "\($0.move.partition) makes no progress" }
         let said =
-            reasons.map(\.text) + drains + traffic + green + [voters] + (consent + unmoved + name).compactMap(\.self)
+            reasons.map(\.text) + drains + traffic + green + idle + [voters]
+            + (consent + unmoved + name).compactMap(\.self)
         return (said + advice).contains { $0.contains(text) }
     }
 
@@ -92,7 +103,7 @@ extension Engine {
         // One node each second, in turn. A node that is alone or has just started says that it is not ready.
         let (node, count) = (Int(now / 1_000_000_000) % hosts.count, brokers.groups.count)
         guard let (since, place) = noteComplaints(), hosts[node].isUp, hosts[node].pausedUntil <= now,
-            now - max(since, hosts[node].startedAt) > newsTime, nodes[node].membership.presentCount > 1,
+            now - max(since, hosts[node].startedAt) > greenTime, nodes[node].membership.presentCount > 1,
             isGreen(at: node)
         else { return }
         let complaint =

@@ -37,9 +37,12 @@ extension Engine {
         runScheduler(of: node)
     }
 
-    /// An operator reloads an agent's settings.
+    /// An operator reloads an agent's settings. The running adapter polls until its successor has responded.
     mutating func reload(_ node: Int) {
-        tellScheduler(of: node) { $0.reload(at: $1) }
+        let delays = brokers.processes[node].delays
+        guard delays.start + delays.poll < PollScheduler.longestStart else { return observer.evidence.add(.objections) }
+        adapters[node].successorAt = now + delays.start + delays.poll
+        scheduleAdapter(node, at: now)
     }
 
     /// Gives an input to a node's scheduler. Its actions follow in an event of their own.
@@ -61,10 +64,16 @@ extension Engine {
         if hosts[node].pausedUntil <= now {
             if let changing = adapters[node].changing, changing.at <= now { begin(changing, at: node) }
             if let looking = adapters[node].looking, looking.endsAt <= now, isRunning(node) { end(looking, at: node) }
+            if adapters[node].successorAt ?? .max <= now {
+                adapters[node].successorAt = nil
+                tellScheduler(of: node) { $0.reload(at: $1) }
+            }
             if isRunning(node) { runScheduler(of: node) }
         }
         let deadline = adapters[node].scheduler?.deadline.map(hosts[node].time(of:))
-        let ends = min(adapters[node].looking?.endsAt ?? .max, adapters[node].changing?.at ?? .max)
+        let ends = min(
+            adapters[node].looking?.endsAt ?? .max, adapters[node].changing?.at ?? .max,
+            adapters[node].successorAt ?? .max)
         if hosts[node].isUp { scheduleAdapter(node, at: min(deadline ?? .max, ends)) }
     }
 
@@ -80,7 +89,6 @@ extension Engine {
             case .expire: command(.brokerAbsent, node: node)
             case .replaceAdapter(let removesThrottles):
                 if removesThrottles { removeThrottles(at: node) }
-                adapters[node].hasStarted = false
                 adapters[node].scheduler?.adapterReplaced()
             case .stop(let removesThrottles): if removesThrottles { removeThrottles(at: node) }
             case .cancelRequests: break
@@ -117,7 +125,7 @@ extension Engine {
             ? brokers.look(from: node, about: focus, after: &adapters[node].accounts, at: now, reach) : nil
         if brokers.model.infersRacks, !adapters[node].isRestarted { look?.rules.rack = nil }
         if let answered = look, brokers.hasLateLeaders {
-            look = adapters[node].lateLeaders.apply(to: answered, at: node, of: brokers, time: now)
+            look = adapters[node].lateLeaders.apply(to: answered, at: node, of: brokers)
         }
         let duration = isHung ? Engine.lookTimeout : pollDuration(at: node)
         var looking = SimulatedAdapter.Looking(

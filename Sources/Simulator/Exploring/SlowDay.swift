@@ -51,7 +51,12 @@ struct SlowDay {
             + "act: \(stream.pick(["always", "on-events"])), scale: \(ScenarioDraw.scale(seed: seed))"
         var keys = ["like: \(kind.rawValue)", "bandwidth: \(Self.bandwidth)MB/s"] + Self.brokerKeys(of: kind, &stream)
         if stream.below(2) == 0 { keys.append("idle: logs") }
-        if stream.below(10) == 0 { keys.append("tell_progress: false") }
+        // Without a position, nothing tells a blocked link from a broken one.
+        if stream.below(10) == 0 {
+            keys.append("tell_progress: false")
+        } else if kind != .kafka, stream.below(3) == 0 {
+            keys.append("head_of_line: true")
+        }
         let (timeline, expectations) = stream.below(8) == 0 ? reload() : (faults(), [])
         // One link may have to carry every replica twice.
         let patience = 240 + 2 * 3 * partitions * size / Self.bandwidth

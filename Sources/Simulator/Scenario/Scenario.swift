@@ -184,6 +184,8 @@ public struct Scenario: Sendable {
         var spare: UInt64?
         /// For how many nanoseconds an answer waits on a link that a copy fills; nil: not at all.
         var queueing: UInt64?
+        /// Whether such a copy also holds up everything else between its two brokers.
+        var hasHeadOfLineBlocking: Bool = false
         /// Whether a copy is sent as a snapshot, of whose progress the leader knows nothing.
         var sendsSnapshots: Bool = false
         /// Whether the adapters report how much their own replicas have stored.

@@ -7,7 +7,7 @@ extension ScenarioParser {
         "tag",
         "throttles", "spare", "journal", "consumers", "shows_all", "relays", "spread", "in_memory", "declared",
         "account", "tell_runs", "reserves", "needs_quorum", "caps_needs", "campaigns", "queueing", "snapshots",
-        "tell_progress", "idle",
+        "tell_progress", "idle", "head_of_line",
     ]
 
     /// Reads `like`, which also sets the times of that broker and of its adapter.
@@ -36,6 +36,7 @@ extension ScenarioParser {
         if scenario.brokers.likeness == .kafka { scenario.brokers.throttles = throttles }
         scenario.brokers.spare = try reader.value("spare", "a rate, for example 20MB/s", Quantity.rate)
         scenario.brokers.queueing = try reader.duration("queueing")
+        scenario.brokers.hasHeadOfLineBlocking = try reader.flag("head_of_line") ?? false
         scenario.brokers.sendsSnapshots = try reader.flag("snapshots") ?? false
         scenario.brokers.tellsProgress = try reader.flag("tell_progress") ?? true
         for node in try words(reader["idle"], name: "idle") { scenario.brokers.idleTopics.append(try topic(node)) }

@@ -66,7 +66,7 @@ struct ModelCluster {
             let before = (model, coordinator.target.generation, coordinator.publisher.lastStep)
             round()
             idle = before == (model, coordinator.target.generation, coordinator.publisher.lastStep) ? idle + 1 : 0
-            let isTimerRunning = coordinator.situation.diagnoses.withStalls.contains { $0.nextFailureAt != nil }
+            let isTimerRunning = coordinator.situation.diagnoses.withProgress.contains { $0.progressCheckAt != nil }
             if symptom == .stalled, isTimerRunning { idle = 0 }
         }
         return idle == 3
@@ -168,6 +168,7 @@ struct ModelCluster {
         if model.kind == .kafka { group.needs = model.minInSync }
         if !model.upcoming.isEmpty { group.becomes = model.upcoming.map { "n\($0)" } }
         if model[node]?.state == .crashed, symptom == .reported { group.failed = ["n\(node)"] }
+        group.position = 1
         var look = Look(Look.Heading(node: "n\(node)"), groups: [group])
         look.heading.relays = true
         // A ledger keeps its last report for a moment while the leader changes, or while a group forms.

@@ -36,7 +36,7 @@ import Testing
             (
                 group(#""key":["a"],"members":{"r1":0},"want":3"#),
                 "groups[0]: unknown key \"want\"; expected only becomes, bytes, copyStopsWrites, failed, key, leader, leftover, limits, "
-                    + "members, needs, order, partition, prefers, requires, reserves, stored, traffic, volatile, votes, wants, written"
+                    + "members, needs, order, partition, position, prefers, requires, reserves, stored, traffic, volatile, votes, wants, written"
             ),
         ]
         for (text, expected) in cases { #expect(problem(text) == expected) }
@@ -65,6 +65,15 @@ import Testing
         #expect(
             problem(#"{"node":"r1","groups":[{\#(rest),"partition":0},{\#(rest)}]}"#)
                 == "groups[1].partition: expected in all groups or in none")
+    }
+
+    @Test func positionsAndLateNodesAreRead() throws {
+        let text =
+            #"{"node":"r1","late":["r3","r2"],"groups":[{"key":["a"],"wants":1,"members":{"r1":5},"position":9}]}"#
+        let look = try ContractMessage.read(BrokerLook.self, from: Data(text.utf8))
+        try look.check()
+        #expect(look.late == ["r2", "r3"] && look.groups[0].position == 9)
+        #expect(problem(#"{"node":"r1","groups":[],"late":[""]}"#)?.hasPrefix("late") == true)
     }
 
     @Test func limitsAreReadInOrder() throws {

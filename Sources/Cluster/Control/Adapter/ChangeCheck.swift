@@ -32,6 +32,7 @@ struct ChangeCheck {
         }
         try checkConfiguration(for: next)
         try checkOrder(of: goal)
+        try checkTimeliness(of: goal)
         if let becomes = group.becomes, try cancels(becomes, for: next) {
             // An heir may take the lead, but only the leader's agent stops a change.
             if group.leader != nil { try checkConfiguration(for: .cancel) }
@@ -109,6 +110,15 @@ struct ChangeCheck {
             throw Objection(
                 .notLeader, "the local broker is not the leader", isPassing: group.leader != nil)
         }
+    }
+
+    /// A late answer is unknown, and nothing is changed on it.
+    private func checkTimeliness(of goal: ReplicaStep.Goal) throws(Objection) {
+        guard
+            let slow = (step.expectedVoters + goal.voters).first(where: { cluster.evidence.standing(of: $0).isInDoubt })
+        else { return }
+        throw Objection(
+            .brokerSlow, "the broker \(try name(of: slow)) is slow, so its state is unknown", isPassing: true)
     }
 
     /// A step may arrive before the order for another number of replicas from which it stems.

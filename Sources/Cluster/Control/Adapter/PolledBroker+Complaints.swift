@@ -28,7 +28,9 @@ extension PolledBroker {
         }
         let other = BrokerComplaint(
             .otherCluster, about: look.heading.isOfOtherCluster ? [look.rules.cluster ?? ""] : [])
-        return look.rules.complaints + watched + [other].compactMap(\.self)
+        // A broker's own agent knows better, if it can poll.
+        let late = BrokerComplaint(.lateBroker, about: (look.heading.late ?? []).filter { !hasSpeakingAgent($0) })
+        return look.rules.complaints + watched + [other, late].compactMap(\.self)
     }
 
     /// The watched groups of a new look that applications are still creating, or that elect a leader, in order.

@@ -17,6 +17,8 @@ struct PolledBroker: Codable {
         @Indirect var configuration: SavedBrokerState.Configuration?
         /// Whether the group has a member that no agent reports as its broker.
         var hasStranger = false
+        /// When the position of this broker's replica last rose.
+        var roseAt: Instant?
         /// Since when ``report`` has been kept from an earlier look.
         var keptSince: Instant?
         /// True if the group has appeared since the first look, and has not been reported yet.
@@ -52,6 +54,8 @@ struct PolledBroker: Codable {
     static let namePatience: Nanoseconds = .seconds(5)
     /// How long a group keeps its last report while its leader changes, which takes a moment.
     static let electionPatience: Nanoseconds = .milliseconds(1_500)
+    /// For how long a position counts as rising. Data may arrive in batches.
+    private static let risePatience: Nanoseconds = .seconds(15)
 
     let local: MemberID
     /// How long to wait for the effect of a change before it may be tried again.
@@ -69,6 +73,8 @@ struct PolledBroker: Codable {
     private var unlisted = RetentionTimers()
     /// When the last look at all groups began, whether it succeeded or not.
     private(set) var lookedAt: Instant?
+    /// When the running or the last poll began, if it was overdue.
+    var overduePollAt: Instant?
     /// Whether the last look succeeded, and has not expired.
     var isAnswering = false
     /// The highest epoch from which any step was carried out.
@@ -451,6 +457,14 @@ struct PolledBroker: Codable {
         // Usually only the lag tells how much of a copy is complete.
         entry.farthest = own.lag == 0 ? 0 : max(entry.farthest, own.lag ?? 0)
         entry.report = report(on: group, own, entry, of: look)
+        guard own.lag != 0, let position = group.position ?? group.stored else { return }
+        let earlier = former.report?.position?.value
+        entry.roseAt = earlier.flatMap { position > $0 ? now : former.roseAt }
+        let isRising = entry.roseAt.map { now - $0 < Self.risePatience } ?? false
+        entry.report?.position = ReplicaReport.Position(
+            value: position, isStill: position == earlier, isRising: isRising)
+        // Only later polls can show that it has stopped moving.
+        entry.isStale = position != earlier || isRising
     }
 
     /// The numbered configuration of a group that this broker leads. Only the leader's agent numbers it; all others
@@ -500,6 +514,11 @@ struct PolledBroker: Codable {
         }
         // One report of good news is enough, because each costs gossip.
         guard let leader else { return report }
+        // An earlier response of a late leader says nothing about the other members now.
+        if let name = group.leader, look.heading.late?.contains(name) == true {
+            report.inSync = [leader]
+            return report
+        }
         let isNews = !speaking.contains(leader) || !peers.unreached.isEmpty
         if leader == local || (look.heading.relays && isNews) { report.peers = peers }
         return report

@@ -164,7 +164,6 @@ struct Coordinator: Codable {
             .union(leaderSteps.map(\.partition))
         // A coordinator without its majority must not act on directives.
         if input.hasQuorum { situation.directives = input.directives }
-        situation.senders = bandwidth.rates.senders.filter { $0.rate.isSending(at: now) }.map(\.id)
         if let members = input.members {
             situation.update(members: members, from: input.state, input.voterObservations, changing: changing)
         } else {

@@ -28,11 +28,14 @@ package final class CoordinatorTick: Sendable {
         var floor: UInt64
         /// Whether every member can read the holds of ``ProtocolVersion/stall``.
         var readsStalls = true
+        /// The same for ``ProtocolVersion/progress``.
+        var readsProgress: Bool = true
 
         func reads(_ hold: Hold) -> Bool {
             switch hold {
             case .refused: readsRefusals
             case .stalled, .arriving: readsStalls
+            case .starving, .unmeasured: readsProgress
             default: true
             }
         }

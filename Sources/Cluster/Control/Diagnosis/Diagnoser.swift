@@ -8,10 +8,7 @@ struct Diagnoser: BrokerEvidence {
     var configuration: ClusterConfiguration
     /// The partitions for which Muster has steps. Never iterated.
     var changing: Set<PartitionID> = []
-    /// The nodes that are sending copies for Muster's moves, in order.
-    var senders: [MemberID] = []
-    /// ``Diagnoses/catchUps``
-    var catchUps: [MemberID: Instant] = [:]
+    var flows: ReplicationFlows = ReplicationFlows()
     var now: Instant
 
     subscript(id: MemberID) -> NodeDiagnosis { nodes[id] ?? NodeDiagnosis() }
@@ -38,7 +35,10 @@ struct Diagnoser: BrokerEvidence {
             partition.upcomingVoters = DiagnosisMutant.fightsBrokers.isActive ? [] : report.upcomingVoters
         }
         partition.surplusVoters = row.surplusVoters(of: group)
-        noteStalls(in: &partition, row, after: former)
+        noteProgress(in: &partition, row, after: former)
+        for place in partition.replicas.indices where partition.replicas[place].role != .leftover {
+            partition.replicas[place].isPlaced = isPlaced(partition.replicas[place], in: partition)
+        }
         partition.need = need(of: partition, row)
         partition.leaderChange = leaderChange(of: partition)
         partition.laggards = laggards(of: partition, row)
@@ -90,18 +90,28 @@ struct Diagnoser: BrokerEvidence {
             for stage in stages where stage.at <= now { replica.condition = max(replica.condition, stage.condition) }
             partition.recheckAt = Instant.earlier(partition.recheckAt, stages.map(\.at).filter { $0 > now }.min())
         }
-        replica.isPlaced = isPlaced(replica, on: node, hasLearners: partition.hasLearners)
         partition.replicas.append(replica)
     }
 
-    private func isPlaced(_ replica: Diagnosis.Replica, on node: NodeDiagnosis, hasLearners: Bool) -> Bool {
+    private func isPlaced(_ replica: Diagnosis.Replica, in partition: Diagnosis) -> Bool {
         if replica.condition == .failed { return false }
         guard replica.role == .learner else {
             // A new member that already votes and has failed to copy does not count.
-            return hasLearners || !node.hasFailedCopy || replica.condition == .inSync || replica.condition == .unreached
+            return partition.hasLearners || replica.condition == .inSync || replica.condition == .unreached
+                || !hasFailedToCopy(replica, in: partition)
         }
+        let node = self[replica.id]
         if node.isEmptied { return false }
-        return node.presence == .gone ? node.isAwaited : replica.condition == .inSync || !node.hasFailedCopy
+        return node.presence == .gone
+            ? node.isAwaited : replica.condition == .inSync || !hasFailedToCopy(replica, in: partition)
+    }
+
+    /// A node that has failed one copy may still complete its others.
+    private func hasFailedToCopy(_ replica: Diagnosis.Replica, in partition: Diagnosis) -> Bool {
+        guard self[replica.id].hasFailedCopy else { return false }
+        if DiagnosisMutant.discardsBesideFailedCopies.isActive { return true }
+        guard let progress = partition.progress(of: replica.id) else { return true }
+        return progress.state == .disconnected || progress.hasFailed(for: configuration.stallAfter, at: now)
     }
 
     private func laggards(of partition: Diagnosis, _ row: ReplicaTable.Row) -> Int {

@@ -14,6 +14,8 @@ struct Diagnoses: Codable {
         var replaceable = 0
         /// How many of its followers are behind.
         var laggards = 0
+        /// How many of its followers are in sync.
+        var followersInSync: Int = 0
         /// The size of its replicas, including those that it is still copying or has not deleted yet.
         var bytes: UInt64 = 0
     }
@@ -22,7 +24,6 @@ struct Diagnoses: Codable {
     struct Update: Codable {
         var at: Instant
         var revision: UInt64
-        var senders: [MemberID]
     }
 
     /// By the number of the table's row.
@@ -30,15 +31,14 @@ struct Diagnoses: Codable {
     /// Never iterated.
     private(set) var nodes: [MemberID: NodeDiagnosis] = [:]
     private var shares: [MemberID: Share] = [:]
-    /// By leader: when a follower that was behind last made progress. Never iterated.
-    private(set) var catchUps: [MemberID: Instant] = [:]
+    private(set) var flows: ReplicationFlows = ReplicationFlows()
     /// The members that groups name, sorted.
     private(set) var named: [MemberID] = []
-    /// The rows that need a leader, are stranded, have a deadline, or have stalls; each list is sorted.
+    /// The rows that need a leader, are stranded, have a deadline, or have a replica that is behind; each list is sorted.
     private var leaderless: [Int] = []
     private var stranded: [Int] = []
     private var timed: [Int] = []
-    private var stalled: [Int] = []
+    private var behind: [Int] = []
     /// Nil if all diagnoses have to be made again.
     private(set) var updated: Update?
     /// Counts the changes that may call for another plan.
@@ -56,7 +56,7 @@ struct Diagnoses: Codable {
     }
 
     var withDeadlines: [Diagnosis] { timed.compactMap { self[$0] } }
-    var withStalls: [Diagnosis] { stalled.compactMap { self[$0] } }
+    var withProgress: [Diagnosis] { behind.compactMap { self[$0] } }
     func stranded(atMost count: Int) -> [Diagnosis] { stranded.prefix(count).compactMap { self[$0] } }
 
     /// The settings have changed.
@@ -73,11 +73,7 @@ struct Diagnoses: Codable {
         for row in timed where !DiagnosisMutant.missesDeadlines.isActive {
             if let deadline = self[row]?.recheckAt, deadline <= diagnoser.now { stale.append(row) }
         }
-        for row in stalled where self[row]?.nextFailureAt.map({ $0 <= diagnoser.now }) ?? false {
-            generation += 1
-            stale.append(row)
-        }
-        if diagnoser.senders != updated?.senders { stale += stalled }
+        stale += behind.filter { self[$0]?.progressCheckAt.map { $0 <= diagnoser.now } ?? false }
         if !changed.isEmpty, !DiagnosisMutant.keepsDiagnosesOfChangedNodes.isActive {
             generation += 1
             stale += table.rows.indices.filter { row in
@@ -85,8 +81,22 @@ struct Diagnoses: Codable {
                 self[row]?.replicas.contains { changed.contains($0.id) } ?? !table.rows[row].holders.isEmpty
             }
         }
-        updated = Update(at: diagnoser.now, revision: table.revision, senders: diagnoser.senders)
-        for row in stale {
+        updated = Update(at: diagnoser.now, revision: table.revision)
+        guard !stale.isEmpty else { return }
+        diagnose(stale, of: table, by: diagnoser, emptied: emptied)
+        // A replica that stops advancing frees its link, and may then show that its leader serves nobody.
+        var diagnoser = diagnoser
+        for _ in 0..<3 {
+            diagnoser.flows = ReplicationFlows(self)
+            guard diagnoser.flows != flows else { return }
+            flows = diagnoser.flows
+            diagnose(behind, of: table, by: diagnoser, emptied: [])
+        }
+    }
+
+    private mutating func diagnose(_ rows: [Int], of table: ReplicaTable, by diagnoser: Diagnoser, emptied: [MemberID])
+    {
+        for row in rows {
             let diagnosis = diagnoser.diagnosis(of: table.rows[row], after: self[row])
             let isLoss = diagnosis?.need == .repair && self[row]?.need != .repair
             if isLoss, !diagnoser.changing.contains(table.rows[row].id) { losses += 1 }
@@ -103,15 +113,15 @@ struct Diagnoses: Codable {
         partitions[row] = Indirect(wrappedValue: diagnosis)
         if let diagnosis { count(diagnosis, 1) }
         if let former { count(former, -1) }
-        if diagnosis?.need != former?.need || diagnosis?.recheckAt != former?.recheckAt { generation += 1 }
+        if diagnosis?.need != former?.need || diagnosis?.recheckAt != former?.recheckAt
+            || diagnosis?.givenUpCount != former?.givenUpCount
+        {
+            generation += 1
+        }
         leaderless.include(row, if: diagnosis?.leaderChange ?? .none > .none)
         stranded.include(row, if: diagnosis?.isStranded == true)
         timed.include(row, if: diagnosis?.recheckAt != nil)
-        stalled.include(row, if: diagnosis?.stalls.isEmpty == false)
-        guard let diagnosis, let leader = diagnosis.group.leader else { return }
-        for stall in diagnosis.stalls where stall.hasGained {
-            catchUps[leader] = max(catchUps[leader] ?? stall.since, stall.since)
-        }
+        behind.include(row, if: diagnosis?.progress.isEmpty == false)
     }
 
     private mutating func count(_ partition: Diagnosis, _ change: Int) {
@@ -122,13 +132,15 @@ struct Diagnoses: Codable {
             share.bytes &+= partition.bytes &* UInt64(truncatingIfNeeded: change)
             if replica.role != .leftover { share.replicas += change }
             if replica.role == .voter, replica.presence == .gone, keepsQuorum { share.replaceable += change }
-            if replica.id == partition.group.leader { share.laggards += change * partition.laggards }
+            if replica.id == partition.group.leader {
+                share.laggards += change * partition.laggards
+                share.followersInSync += change * partition.followersInSync
+            }
             if replica.id == partition.group.leader || replica.id == partition.preferredLeader {
                 share.leaders += change
             }
             assert(share.leaders >= 0 && share.replaceable <= share.replicas, "only what was counted is subtracted")
             shares[replica.id] = share == Share() ? nil : share
-            if share.leaders == 0, !catchUps.isEmpty { catchUps[replica.id] = nil }
             if share.replicas <= 1 { named.include(replica.id, if: share.replicas > 0) }
         }
     }

@@ -78,10 +78,10 @@ struct Diagnosis: Equatable, Codable {
     var elections = Elections()
     /// When time alone changes the diagnosis.
     var recheckAt: Instant?
-    /// The followers that are out of sync although their brokers run.
-    var stalls: [ReplicaStall] = []
-    /// When the next of them fails. All progress postpones that, so unlike ``recheckAt`` it calls for no new plan.
-    var nextFailureAt: Instant?
+    /// The replicas that are out of sync although their brokers run.
+    var progress: [ReplicaProgress] = []
+    /// When time alone changes one of them. All progress postpones that, so unlike ``recheckAt`` it calls for no new plan.
+    var progressCheckAt: Instant?
 
     // MARK: - Replicas
 
@@ -90,7 +90,14 @@ struct Diagnosis: Equatable, Codable {
 
     var voters: ArraySlice<Replica> { replicas.prefix(group.voters.count) }
 
-    func stall(of id: MemberID) -> ReplicaStall? { stalls.first { $0.member == id } }
+    func progress(of id: MemberID) -> ReplicaProgress? { progress.first { $0.member == id } }
+
+    func isAdvancing(_ id: MemberID) -> Bool { progress(of: id)?.state == .advancing }
+
+    /// How many of the replicas that are behind the planner has to replace.
+    var givenUpCount: Int { progress.count { self[$0.member]?.isPlaced == false } }
+
+    var followersInSync: Int { voters.count { $0.condition == .inSync && $0.id != group.leader } }
 
     func isInSync(_ id: MemberID) -> Bool { self[id]?.condition == .inSync }
     func isAnswering(_ id: MemberID) -> Bool { self[id]?.isAnswering ?? false }

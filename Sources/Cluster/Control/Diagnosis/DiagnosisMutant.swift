@@ -122,8 +122,8 @@ enum DiagnosisMutant: String, Mutant {
     case confirmsSuspects = "confirms-suspects"
     /// A replica that stops or stalls on a running broker is never rebuilt.
     case judgesOnlyNodes = "judges-only-nodes"
-    /// A follower is rebuilt although it is catching up.
-    case rebuildsSlowReplicas = "rebuilds-slow-replicas"
+    /// Only a falling lag counts as progress, although the replica reports its own position.
+    case takesLagForProgress = "takes-lag-for-progress"
     /// A stopped replica is rebuilt while its node is in maintenance.
     case rebuildsInMaintenance = "rebuilds-in-maintenance"
     /// Groups that come and go delay each plan as long as members that do.
@@ -136,10 +136,16 @@ enum DiagnosisMutant: String, Mutant {
     case rebuildsCompleteReplicas = "rebuilds-complete-replicas"
     /// A transfer that is reported after the end of a node's restart counts as a vote against that node.
     case takesLateTransfersForDefeats = "takes-late-transfers-for-defeats"
-    /// A follower that lags because its leader sends copies is rebuilt.
-    case blamesFollowersForCopies = "blames-followers-for-copies"
-    /// A copy that waits for a stalled follower counts as the reason for its lag.
-    case excusesForWaitingCopies = "excuses-for-waiting-copies"
-    /// A follower that lags because of another one's catch-up is rebuilt.
-    case blamesFollowersForCatchUps = "blames-followers-for-catch-ups"
+    /// The followers of a leader that serves none of them are rebuilt.
+    case blamesFollowersForLeaders = "blames-followers-for-leaders"
+    /// A replica is given up while it waits behind another one's copy on the same link.
+    case discardsQueuedReplicas = "discards-queued-replicas"
+    /// A replica is given up although its adapter cannot tell whether it advances.
+    case discardsWithoutProof = "discards-without-proof"
+    /// The time in which a node's polls are late or fail counts against its replicas.
+    case timesSlowPolls = "times-slow-polls"
+    /// One failed copy makes the planner give up all replicas on that node that are still catching up.
+    case discardsBesideFailedCopies = "discards-beside-failed-copies"
+    /// The advice for a stalled replica names another node that has one.
+    case advisesByRule = "advises-by-rule"
 }

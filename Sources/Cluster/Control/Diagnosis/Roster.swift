@@ -58,6 +58,7 @@ struct Roster {
             (standing.firstVersion, standing.hasReportedAll) = (firstVersion, hasReported && !isReportFormer)
             let troubles = attributes?.troubles
             (standing.isDeaf, standing.isAlarmed) = (troubles?.isDeaf ?? false, troubles?.isAlarmed ?? false)
+            standing.isSlow = isPresent && troubles?.isSlow == true
             return standing
         }
         /// Whether its broker says that it leads nothing and takes no replicas now.

@@ -39,8 +39,6 @@ struct Situation: Codable {
     var requirements: [TagRequirement] = []
     /// The broker's limits, with the broker's names for the nodes.
     var quotas: Quotas?
-    /// The nodes that are sending copies, in order.
-    var senders: [MemberID] = []
     /// How much may be done, by the most careful voter.
     private(set) var act: ClusterConfiguration.Act
     /// How far this node's own search for dead members is.
@@ -202,7 +200,7 @@ struct Situation: Codable {
         var nodes: [MemberID: NodeDiagnosis] = [:]
         for entry in roster.entries { nodes[entry.id] = diagnosis(of: entry) }
         return Diagnoser(
-            nodes: nodes, configuration: configuration, senders: senders, catchUps: diagnoses.catchUps, now: now)
+            nodes: nodes, configuration: configuration, flows: diagnoses.flows, now: now)
     }
 
     /// A voter that restarts still counts, or the others would act meanwhile.

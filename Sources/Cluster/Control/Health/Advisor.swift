@@ -127,10 +127,20 @@ private struct Advisor {
         case .targetRefused: return manual("fix the cause that the broker reports")
         case .replicasArriving:
             guard case .node(let node) = hold.subject else { return [] }
-            return manual("exclude \(node) from the broker's own placement, or pause the applications that create them")
+            let advice = "exclude \(node) from the broker's own placement, or pause the applications that create them"
+            return [Remedy(hold.rule, .manual(advice), on: node)]
         case .replicaStalled:
             guard case .node(let node) = hold.subject else { return [] }
             return [restart(of: node)]
+        case .leaderStalled:
+            guard case .node(let node) = hold.subject else { return [] }
+            let advice = "check that the other brokers can reach the replication port of \(node), and read its log"
+            return [Remedy(hold.rule, .manual(advice), on: node)]
+        case .progressUnknown:
+            guard case .node(let node) = hold.subject else { return [] }
+            let advice =
+                "check with the broker's tools that \(node) receives data, and if it does not, restart that broker or drain it"
+            return [Remedy(hold.rule, .manual(advice), on: node)]
         // These end by themselves, or a fault has their remedy.
         case .noCoordinator, .waitingForMembers, .stabilizing, .maintenance, .flapping, .drainLate, .brokerSilent,
             .replicasUnreported, .targetAvoided, .agentMissing, nil:
@@ -162,7 +172,10 @@ private struct Advisor {
             return [Remedy(rule, .manual("start the missing brokers, or lower \(words.minimum)"))]
         case .replicasDown(let node, _, _): return [restart(of: node)]
         // The warnings about a broker end with what to do.
-        case .nodes(_, let nodes): return [Remedy(rule, .manual(fault.reason.text), on: nodes.first)]
+        case .nodes(_, let nodes):
+            var remedy = Remedy(rule, .manual(fault.reason.text), on: nodes.first)
+            remedy.nodes = nodes
+            return [remedy]
         case .complaint(let complaint, let nodes):
             var remedy = Remedy(rule, .manual(fault.reason.text), on: nodes.first)
             // The command for a group has a condition that only its text states.

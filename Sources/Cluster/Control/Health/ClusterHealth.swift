@@ -28,12 +28,17 @@ package struct ClusterHealth {
     private mutating func noteBrokers(of view: ClusterView) {
         let present = view.members.filter { $0.member.state.isPresent }
         let answering = present.filter { !$0.isBrokerAbsent }
-        note(.brokerSilent, of: present.filter(\.isBrokerAbsent).map(\.member.name))
+        let absent = present.filter(\.isBrokerAbsent)
+        // Its polls time out, but no leader misses it.
+        let slow = absent.filter { $0.troubles.isSlow && partitions.unreached[$0.member.id] == nil }
+        note(.brokerSilent, of: absent.map(\.member).filter { !slow.map(\.member).contains($0) }.map(\.name))
         if !DiagnosisMutant.trustsRestartedAgents.isActive {
             note(.reportAwaited, of: answering.filter(\.isReportFormer).map(\.member.name))
         }
         noteUnreached(on: answering.map(\.member), of: view)
-        for kind in BrokerComplaint.Kind.allCases { noteComplaints(kind, of: answering) }
+        for kind in BrokerComplaint.Kind.allCases {
+            noteComplaints(kind, of: kind.isAboutSlowness ? answering + slow : answering)
+        }
         if partitions.leaderless == 0 {
             note(.leadersMissed, of: answering.filter(\.troubles.missesLeaders).map(\.member.name))
         }

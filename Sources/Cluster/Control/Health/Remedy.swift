@@ -1,3 +1,5 @@
+import SWIM
+
 /// What an operator can do about a state that Muster cannot leave by itself.
 ///
 /// It is a value so that the simulator can follow it, and check that it is accepted and that it helps.
@@ -26,6 +28,8 @@ package struct Remedy: Hashable, Sendable {
     package var condition: Condition
     /// The node on whose host to act; nil if any will do.
     package var host: String?
+    /// The nodes that it is for; empty if it is for none in particular.
+    var nodes: [String]
     /// The broker's command line for a manual action.
     package var shell: String?
     /// What it may lose.
@@ -38,6 +42,7 @@ package struct Remedy: Hashable, Sendable {
         self.action = action
         self.condition = condition
         self.host = host
+        nodes = host.map { [$0] } ?? []
     }
 
     /// The command comes last, so that it can be pasted.
@@ -52,8 +57,11 @@ package struct Remedy: Hashable, Sendable {
 
     /// Whether it is the remedy for a hold. Several nodes may have holds with one rule.
     package func ends(_ hold: HoldView) -> Bool {
-        if case .uncordon(let node) = action, hold.subject != .node(node) { return false }
-        return rule == hold.rule
+        guard rule == hold.rule else { return false }
+        if case .uncordon(let node) = action { return hold.subject == .node(node) }
+        if DiagnosisMutant.advisesByRule.isActive { return true }
+        guard !nodes.isEmpty, case .node(let node) = hold.subject else { return true }
+        return nodes.contains(node)
     }
 
     /// `if n3 is lost permanently, run 'muster remove n3'`

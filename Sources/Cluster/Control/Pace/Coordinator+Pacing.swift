@@ -92,7 +92,6 @@ extension Coordinator {
             if transfer.flow.isUnderWay, transfer.flow.bytesPerSecond == nil { unmeasured.insert(source.id) }
             let hasStarted = begun > 0 || transfer.step != nil
             if hasStarted || lacking == 0 { sending.insert(source.id) }
-            if hasStarted, lacking > 0 { sample.isSending = true }
             if begun > 0, let gainedAt = transfer.flow.gainedAt, source.isThrottled {
                 sample.gainedAt = max(sample.gainedAt ?? gainedAt, gainedAt)
             }

@@ -16,8 +16,6 @@ struct SendingRate: Codable {
         var gainedAt: Instant?
         /// Whether one of them repairs a partition that cannot tolerate another failure.
         var isUrgent = false
-        /// Whether one of them has started, and is not complete.
-        var isSending = false
 
         mutating func add(_ bytes: UInt64, lane: MoveLane, isUrgent: Bool) {
             lacking = min(lacking + min(bytes, 1 << 60), 1 << 62)
@@ -42,8 +40,6 @@ struct SendingRate: Codable {
     private var flooredAt = Instant(nanoseconds: 0)
     /// When there was a copy last.
     private(set) var busyAt: Instant
-    /// The same without the copies that wait for their start.
-    private var sentAt: Instant?
     private var sample = Sample()
     /// Staggers the copies that the broker cannot throttle.
     private var budget: ByteBudget
@@ -55,9 +51,6 @@ struct SendingRate: Codable {
     }
 
     var isReduced: Bool { backoff.isReduced }
-
-    /// Whether a copy is using the link, or has just done so.
-    func isSending(at now: Instant) -> Bool { sentAt.map { now - $0 < Backoff.interval } ?? false }
 
     /// The rate for a copy that is not urgent.
     var usual: UInt64 { max(floor, search.rate / 1_000 * backoff.share) }
@@ -120,7 +113,6 @@ struct SendingRate: Codable {
 
     private mutating func noteCopies(at now: Instant) {
         busyAt = now
-        if sample.isSending || DiagnosisMutant.excusesForWaitingCopies.isActive { sentAt = now }
         if let gainedAt = sample.gainedAt, now - max(gainedAt, flooredAt) >= Self.starvation,
             !StepMutant.starvesCopies.isActive
         {

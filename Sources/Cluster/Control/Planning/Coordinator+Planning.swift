@@ -224,7 +224,7 @@ extension Coordinator {
         let members = goal.change.target
         guard let partition else { return members }
         let group = partition.group
-        if goal.ending != nil || isForNobody(goal, in: group) { return goal.kept(of: partition).target }
+        if goal.ending != nil || isForNobody(goal, partition) { return goal.kept(of: partition).target }
         // The copy is complete.
         if case .promote? = goal.transfer?.step?.action { return members }
         let isHoldingUp =

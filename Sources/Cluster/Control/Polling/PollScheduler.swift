@@ -128,7 +128,8 @@ package struct PollScheduler: Sendable {
     private mutating func beginPoll(_ scope: Poll.Scope, at now: Instant) -> Poll {
         let timeout = pollTimeout.value(atLeast: patience.limit ?? 0)
         // The node hears that the broker is slow before it hears that the broker is silent.
-        let allowed = min(patience.limit ?? .max, timeout - timeout / 16, expiresAt.map { $0 - now } ?? .max)
+        let longest = settings.pollTimeout - settings.pollTimeout / 16
+        let allowed = min(patience.limit ?? .max, longest, expiresAt.map { $0 - now } ?? .max)
         let poll = Poll(scope: scope, beganAt: now, patience: allowed, timeout: timeout)
         poller = .polling(poll, overdueAt: now + allowed)
         return poll

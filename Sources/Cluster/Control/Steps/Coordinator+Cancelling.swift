@@ -36,25 +36,35 @@ extension Coordinator {
 
     /// Why a goal is not needed any more; nil if it is.
     ///
-    /// A recovery is not needed once the members that it replaces are back with all their data. A drain is not needed
-    /// once its node is not to be emptied any more. Both only as long as no member has been promoted in their place.
+    /// A recovery is not needed once the members that it replaces are back. A drain is not needed once its node is not to
+    /// be emptied any more. Both only as long as no new replica has taken their place.
     func reasonToCancel(of goal: Goal, _ partition: Diagnosis) -> Goal.Ending? {
-        let group = partition.group
-        guard isReversible(goal, in: group) else { return nil }
-        let replaced = group.voters.filter { !goal.change.target.contains($0) }
-        // A copy that has begun goes on while any voter is missing, because the group may need it.
-        let isCopying =
-            goal.receivers.contains(where: group.learners.contains) || StepMutant.replacesTheReturned.isActive
-        let areBack =
-            goal.lane == .recovery && !replaced.isEmpty && group.voters.count >= goal.change.target.count
-            && (isCopying ? group.voters : replaced).allSatisfy(partition.isInSync)
-        if areBack {
+        guard isReversible(goal, partition) else { return nil }
+        let replaced = partition.group.voters.filter { !goal.change.target.contains($0) }
+        if goal.lane == .recovery, !replaced.isEmpty, areBack(replaced, for: goal, partition) {
             let names = replaced.map(situation.roster.name).joined(separator: ", ")
             return .needless("\(names) \(replaced.count == 1 ? "is" : "are") back")
         }
-        guard isForNobody(goal, in: group) else { return nil }
+        guard isForNobody(goal, partition) else { return nil }
         let names = goal.move.remove.joined(separator: ", ")
         return .needless(goal.move.remove.count == 1 ? "\(names) keeps its replicas" : "\(names) keep their replicas")
+    }
+
+    private func areBack(_ replaced: [MemberID], for goal: Goal, _ partition: Diagnosis) -> Bool {
+        let voters = partition.group.voters.filter { !goal.receivers.contains($0) }
+        guard voters.count >= goal.change.target.count else { return false }
+        // A drain would begin the same copy again.
+        if replaced.contains(where: { situation.diagnoses[node: $0].isEmptied }),
+            !StepMutant.cancelsRepairsOfDrainedNodes.isActive
+        {
+            return false
+        }
+        // Before a copy has begun, a replica that is catching up is ahead of it.
+        guard goal.receivers.contains(where: { partition[$0] != nil }) || StepMutant.replacesTheReturned.isActive else {
+            return replaced.allSatisfy { partition.isInSync($0) || partition.isAdvancing($0) }
+        }
+        // A learner goes on while any voter is missing, because it can replace that one instead.
+        return (partition.hasLearners ? voters : replaced).allSatisfy(partition.isInSync)
     }
 
     /// ``PlacementTarget/Goal/Ending/abandoned`` if the broker of a member that copies for a goal is gone; else nil.
@@ -90,18 +100,25 @@ extension Coordinator {
         }
     }
 
-    /// Whether replicas are being copied for a goal, and none of them has a vote yet.
-    private func isReversible(_ goal: Goal, in group: GroupConfiguration) -> Bool {
-        !StepMutant.finishesNeedlessCopies.isActive && !goal.isRollback && !goal.change.isCreation
-            && !goal.receivers.isEmpty && !goal.receivers.contains(where: group.voters.contains)
+    /// Whether replicas are being copied for a goal, and none of them has taken another one's place yet. A broker without
+    /// learners lists a new replica from the start, so there that happens once it is in sync.
+    private func isReversible(_ goal: Goal, _ partition: Diagnosis) -> Bool {
+        guard !StepMutant.finishesNeedlessCopies.isActive, !goal.isRollback, !goal.change.isCreation,
+            !goal.receivers.isEmpty
+        else { return false }
+        let listed = goal.receivers.filter(partition.group.voters.contains)
+        if StepMutant.finishesListedCopies.isActive { return listed.isEmpty }
+        return !listed.contains {
+            partition.hasLearners || partition.isInSync($0) || goal.transfer?.copied.contains($0) == true
+        }
     }
 
     /// Whether a goal is for the drain or replacement of nodes of which none is to be emptied any more. Once more than
     /// half is copied, the goal stays: to drop the copy would waste more than it saves.
-    func isForNobody(_ goal: Goal, in group: GroupConfiguration) -> Bool {
+    func isForNobody(_ goal: Goal, _ partition: Diagnosis) -> Bool {
         guard goal.move.class == .drain, !goal.move.remove.isEmpty,
             goal.move.cause == .drain || goal.move.cause == .succession,
-            isReversible(goal, in: group), goal.transfer?.copiedBytes ?? 0 <= goal.bytes / 2
+            isReversible(goal, partition), goal.transfer?.copiedBytes ?? 0 <= goal.bytes / 2
         else { return false }
         return goal.move.remove.allSatisfy { name in
             let isPresent = situation.roster.id(named: name).map(situation.roster.isPresent) ?? false

@@ -103,6 +103,11 @@ extension Coordinator {
             let copied = table.row(of: goal.partition)?.bytes(on: goal.receivers) ?? 0
             transfer.owed = goal.bytes - min(goal.bytes, copied)
         }
+        if let partition, !StepMutant.returnsToStalledNodes.isActive {
+            transfer.stalled = partition.progress.filter { $0.state == .stalled }.map(\.member).filter {
+                partition[$0]?.condition == .failed && !goal.change.target.contains($0)
+            }
+        }
         let addsReplicas = !goal.change.isCreation && !goal.receivers.isEmpty
         bandwidth.start(
             &transfer, in: goal.lane, addsReplicas: addsReplicas, from: source(of: goal, partition), at: now)
@@ -126,6 +131,7 @@ extension Coordinator {
         if usage.leaderless.contains(goal.partition) { return .leaderless }
         let receivers = goal.change.isCreation ? goal.change.target : goal.receivers
         if let away = receivers.first(where: situation.isAwaited) { return .away(away) }
+        if let leader = starvingLeader(of: goal, partition) { return .starving(leader) }
         if isUnremembered(goal) { return .unremembered }
         if goal.isBrief, batches.isFull { return .batch }
         let scopes = goal.scopes(source: partition?.group.leader, roster: situation.roster)
@@ -143,6 +149,13 @@ extension Coordinator {
         if let source = source(of: goal, partition), let wait = paceWait(of: goal, from: source) { return wait }
         let limit = usage.quotas?.exceeded(by: goal.partition, bytes: partition?.bytes ?? 0, on: goal.move.add)
         return limit.map { .limit($0.shortage) }
+    }
+
+    /// The leader from which a goal would copy, if that serves no follower.
+    private func starvingLeader(of goal: Goal, _ partition: Diagnosis?) -> MemberID? {
+        if StepMutant.copiesFromStarvingLeaders.isActive { return nil }
+        guard !goal.receivers.isEmpty, let leader = partition?.group.leader else { return nil }
+        return situation.diagnoses.flows.starvingLeaders.contains(leader) ? leader : nil
     }
 
     /// Whether a member is dead, or does not report replicas that it should have, and these are not placed elsewhere

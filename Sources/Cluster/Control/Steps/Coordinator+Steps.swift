@@ -54,9 +54,23 @@ extension Coordinator {
         if !brakes.permitSteps(of: goal) { transfer.progressAt = situation.now }
         goal.transfer = transfer
         if transfer.state != former.state { tell(&goal) }
-        if situation.now - transfer.progressAt >= configuration.stallAfter, !StepMutant.neverStalls.isActive {
-            stall(&goal, transfer, partition)
-        }
+        if hasStalled(goal, transfer, partition), !StepMutant.neverStalls.isActive { stall(&goal, transfer, partition) }
+    }
+
+    /// Whether a goal is to be given up: its copy has provably failed, or its next step has not come about.
+    private func hasStalled(_ goal: Goal, _ transfer: Transfer, _ partition: Diagnosis) -> Bool {
+        let (now, limit) = (situation.now, configuration.stallAfter)
+        guard now - transfer.progressAt >= limit else { return false }
+        let copies = copies(of: goal, partition)
+        if !copies.isEmpty, copies.allSatisfy({ $0.hasFailed(for: limit, at: now) }) { return true }
+        return transfer.waitedAt.map { now - $0 >= limit } ?? true
+    }
+
+    /// The copies that a goal waits for, as far as they have a leader to copy from.
+    private func copies(of goal: Goal, _ partition: Diagnosis) -> [ReplicaProgress] {
+        guard goal.ending == nil, !partition.progress.isEmpty else { return [] }
+        let receivers = goal.change.isCreation ? goal.change.target : receivers(of: goal, partition)
+        return partition.progress.filter { receivers.contains($0.member) && $0.state != .disconnected }
     }
 
     /// The transfer with what has been copied since the last tick.
@@ -64,11 +78,29 @@ extension Coordinator {
         -> Transfer
     {
         var transfer = former
-        transfer.copied += goal.receivers.filter { partition.isInSync($0) && !former.copied.contains($0) }
-        let seen = Transfer.Seen(partition, row, receivers: receivers(of: goal, partition))
-        transfer.notice(seen, at: situation.now)
+        // Kafka ends a reassignment once the new replicas have joined the ISR, even if they drop out again at once.
+        let isReassigned =
+            partition.voting == .none && partition.upcomingVoters.isEmpty
+            && partition.group.voters.sorted() == goal.change.target.sorted()
+            && !StepMutant.pacesFinishedCopies.isActive
+        transfer.copied += goal.receivers.filter {
+            (isReassigned || partition.isInSync($0)) && !former.copied.contains($0)
+        }
+        transfer.notice(Transfer.Seen(partition, row), at: situation.now)
+        let (copies, copied) = (copies(of: goal, partition), row.bytes(on: goal.receivers))
+        transfer.notice(copied: copied)
+        // A new replica may not even start while another copy takes its link.
+        let isQueued = goal.receivers.contains { id in
+            partition.group.leader.map { situation.diagnoses.flows.isBusy(between: $0, id) } ?? false
+        }
+        if !copies.isEmpty || isQueued { transfer.waitedAt = situation.now }
+        // Without a copy, it may wait for a follower.
+        let awaited = copies.isEmpty ? partition.progress : copies
+        for progress in awaited where progress.state == .advancing && !transfer.keepsRestarting {
+            let advancedAt = situation.now.earlier(by: progress.idleTime(at: situation.now))
+            transfer.progressAt = max(transfer.progressAt, advancedAt)
+        }
         guard !goal.receivers.isEmpty else { return transfer }
-        let copied = row.bytes(on: goal.receivers)
         transfer.pace.measure(copied, at: situation.now)
         transfer.owed = min(transfer.owed, goal.bytes - min(goal.bytes, copied))
         return transfer
@@ -116,6 +148,10 @@ extension Coordinator {
                 transfer.state = state
             } else if transfer.step?.action != action, !StepMutant.hidesPausedSteps.isActive {
                 goal.wait = brakes.wait
+            }
+            let members = partition.group.voters + change.target
+            if let slow = members.first(where: { situation.diagnoses[node: $0].standing.isInDoubt }) {
+                (goal.wait, transfer.waitedAt) = (.slow(slow), situation.now)
             }
             guard let step = transfer.step else { return nil }
             let refusal = row.holder(step.leader)?.report.refusal
@@ -217,7 +253,7 @@ extension Coordinator {
         let group = partition.group
         let joiners = goal.receivers.filter {
             !group.voters.contains($0) || (!partition.hasLearners && partition.isCatchingUp($0))
-                || partition.stall(of: $0) != nil
+                || partition.progress(of: $0) != nil
         }
         // Of several new members only one has been tried.
         let tried = joiners.first(where: group.learners.contains) ?? transfer.added ?? joiners.first
@@ -245,7 +281,11 @@ extension Coordinator {
     /// Ends a goal. If it was given up or is not enough, the planner is asked for another one.
     mutating func end(_ goal: inout Goal, as outcome: PlanView.MoveState) {
         settle(goal, as: outcome)
-        if outcome == .done { rivalWatch.note(done: goal.move, voting: situation.voting) }
+        if outcome == .done {
+            rivalWatch.note(done: goal.move, voting: situation.voting)
+            // Its node has room now, and a rebalance would give it the same partition again.
+            for id in goal.transfer?.stalled ?? [] { noteFailedCopy(by: id, of: goal.partition) }
+        }
         (goal.transfer, goal.wait, goal.outcome) = (nil, nil, outcome)
         tell(&goal)
         guard outcome != .done || goal.isOutdated else { return }

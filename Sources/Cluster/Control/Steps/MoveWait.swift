@@ -25,6 +25,10 @@ enum MoveWait: Hashable, Codable {
     case noQuorum
     /// A replica that has to be in sync first is not reached.
     case unreached(MemberID)
+    /// The broker of a member is slow, so its state is unknown.
+    case slow(MemberID)
+    /// The leader that would send the copy serves no follower.
+    case starving(MemberID)
     /// The voters have to remember its creation first.
     case unremembered
     /// The broker refuses to make its next step.
@@ -69,6 +73,10 @@ enum MoveWait: Hashable, Codable {
             WaitCode.quorumFirst.reason("too few replicas are reachable to commit a change")
         case .unreached(let id):
             WaitCode.replicaFirst.reason("its replica on \(roster.name(of: id)) is down, and must be in sync first")
+        case .slow(let id):
+            WaitCode.brokerSlow.reason("the broker on \(roster.name(of: id)) is slow, so its state is unknown")
+        case .starving(let id):
+            WaitCode.leaderStalled.reason("its leader \(roster.name(of: id)) replicates to no follower")
         case .unremembered:
             WaitCode.votersFirst.reason("waiting for Muster's voters to record its creation")
         case .paused:

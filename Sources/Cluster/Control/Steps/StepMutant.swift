@@ -26,8 +26,6 @@ enum StepMutant: String, Mutant {
     case leadersWaitForTheGone = "leaders-wait-for-the-gone"
     /// The coordinator waits for a change that the broker makes by itself, although a member that it needs is lost.
     case waitsInVain = "waits-in-vain"
-    /// A copy that started again counts as stuck until it has as many bytes as before.
-    case countsFreshStartsAsStuck = "counts-fresh-starts-as-stuck"
     /// The coordinator waits for a learner that its broker does not know.
     case waitsForUnknowingLearners = "waits-for-unknowing-learners"
     /// A partition that turns up while its creation is planned is moved to the planned members.
@@ -54,8 +52,6 @@ enum StepMutant: String, Mutant {
     case excusesWithoutYielding = "excuses-without-yielding"
     /// An urgent repair keeps to the highest rate that was measured.
     case repairsAtKnownRate = "repairs-at-known-rate"
-    /// The bytes of a follower that lags count as those of a copy, and hide its progress.
-    case countsLaggardsAsCopies = "counts-laggards-as-copies"
     /// A copy that was held once seems to starve from then on, so that its rate doubles again and again.
     case starvesAfterAHold = "starves-after-a-hold"
     /// The same for a copy that waits for its start.
@@ -108,4 +104,20 @@ enum StepMutant: String, Mutant {
     case abandonsEndedMoves = "abandons-ended-moves"
     /// A repair is cancelled and started again, because it keeps a lost member that no node can replace.
     case restartsItsOwnRepair = "restarts-its-own-repair"
+    /// A repair goes on although its replica is back, because the broker already lists the new one.
+    case finishesListedCopies = "finishes-listed-copies"
+    /// A copy starts from a leader that serves no follower.
+    case copiesFromStarvingLeaders = "copies-from-starving-leaders"
+    /// A replica that has stalled and was rebuilt elsewhere is moved back at once.
+    case returnsToStalledNodes = "returns-to-stalled-nodes"
+    /// A move that has happened waits for a follower that lags.
+    case finishedMovesWait = "finished-moves-wait"
+    /// A replica that fails while a move waits is rebuilt as a part of that move.
+    case rebuildsAmidMoves = "rebuilds-amid-moves"
+    /// A repair is cancelled when its replica is back, although that node is being drained.
+    case cancelsRepairsOfDrainedNodes = "cancels-repairs-of-drained-nodes"
+    /// A new replica that lags after its reassignment has ended still counts as an urgent copy.
+    case pacesFinishedCopies = "paces-finished-copies"
+    /// A copy that starts again and again is shown as making progress.
+    case hidesRestartingCopies = "hides-restarting-copies"
 }

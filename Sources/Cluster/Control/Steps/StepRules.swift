@@ -119,9 +119,12 @@ struct StepRules {
         // If the new replica stalls too, so does the move, and the next plan looks for another node.
         let failed = partition.voters.first { replica in
             replica.condition == .failed && target.contains(replica.id)
-                && (replica.id != added || partition.stall(of: replica.id) == nil)
+                && (replica.id != added || partition.progress(of: replica.id) == nil)
         }
-        return failed.map { demotion(of: $0.id) }
+        guard let failed else { return nil }
+        // NATS would replace it with the next new member, whatever its rack. So the planner has to see the loss first.
+        let isUnplanned = !partition.hasLearners && !joining.isEmpty && !receivers.contains(failed.id)
+        return isUnplanned && !StepMutant.rebuildsAmidMoves.isActive ? .impossible : demotion(of: failed.id)
     }
 
     private var lostTarget: Next? {
@@ -156,6 +159,8 @@ struct StepRules {
                 && !PlanningMutant.repairsAllOrNothing.isActive
         }
         if holdsUpRepair { return true }
+        // Nothing is left to do.
+        if partition.isLed, finalLeader == nil, !StepMutant.finishedMovesWait.isActive { return true }
         // Nor does a transfer of the leadership wait for a member that is gone.
         return partition.isLed && !partition.isAnswering(replica.id) && !StepMutant.leadersWaitForTheGone.isActive
     }

@@ -18,6 +18,15 @@ struct Transfer: Codable {
     let startedAt: Instant?
     /// When there was progress last.
     var progressAt: Instant
+    /// When it last waited for something that may be working. The time until then is no reason to give it up.
+    var waitedAt: Instant?
+    /// The stalled followers that it replaces.
+    var stalled: [MemberID] = []
+    /// The most bytes that the new members have had so far.
+    private(set) var copiedBytes: UInt64 = 0
+    private var lastBytes: UInt64 = 0
+    /// How often the copy has started again since it last got further than before.
+    private var restarts: Int = 0
     /// What was seen so far.
     private var seen = Seen()
     var pace = CopyPace()
@@ -33,55 +42,39 @@ struct Transfer: Codable {
         self.progressAt = progressAt
     }
 
-    /// The signs of progress.
+    /// The signs of progress, apart from ``ReplicaProgress``.
     struct Seen: Codable {
         /// The voters of the group. A change of the leader is no progress, because leaders may change for ever.
         var voters: [MemberID] = []
         /// The learners of the group.
         var learners: [MemberID] = []
-        /// What the new members have copied.
-        var copies = Height()
-        /// What the other members hold that are behind. One of them would hide the progress of a copy.
-        var laggards = Height()
         /// The most members so far that held everything.
         var caughtUp = 0
         /// The most members so far that reported the replica.
         var holders = 0
     }
 
-    /// The most bytes that some members have had so far.
-    struct Height: Codable {
-        var bytes: UInt64 = 0
-        /// How often they started again.
-        private var restarts = 0
-
-        /// Returns whether what they have now is progress.
-        mutating func notice(_ now: UInt64) -> Bool {
-            let isRestart =
-                now < bytes / 2 && restarts < Transfer.mostRestarts && !StepMutant.countsFreshStartsAsStuck.isActive
-            guard now > bytes || isRestart else { return false }
-            if isRestart { restarts += 1 }
-            bytes = now
-            return true
-        }
+    /// Whether the copy advances without getting anywhere. That is reported, but proves no fault of its receiver.
+    var keepsRestarting: Bool {
+        if StepMutant.hidesRestartingCopies.isActive { return false }
+        return restarts > 3
     }
 
-    /// How often a copy may start again before that does not count as progress any more.
-    static let mostRestarts = 3
-
-    /// The most bytes that the new members have had so far.
-    var copiedBytes: UInt64 { seen.copies.bytes }
+    mutating func notice(copied bytes: UInt64) {
+        if bytes < lastBytes / 2 { restarts += 1 }
+        if bytes > copiedBytes { (copiedBytes, restarts) = (bytes, 0) }
+        lastBytes = bytes
+    }
 
     /// Compares with what there is now. Only values that were not reached before are progress: a replica that comes and
-    /// goes, or bytes that rise and fall, lead nowhere.
+    /// goes leads nowhere.
     mutating func notice(_ now: Seen, at time: Instant) {
         if now.voters != seen.voters || now.learners != seen.learners {
             seen = now
             progressAt = time
             return
         }
-        let (hasCopied, hasGained) = (seen.copies.notice(now.copies.bytes), seen.laggards.notice(now.laggards.bytes))
-        let isProgress = hasCopied || hasGained || now.caughtUp > seen.caughtUp || now.holders > seen.holders
+        let isProgress = now.caughtUp > seen.caughtUp || now.holders > seen.holders
         seen.caughtUp = max(seen.caughtUp, now.caughtUp)
         seen.holders = max(seen.holders, now.holders)
         if isProgress { progressAt = time }
@@ -89,22 +82,11 @@ struct Transfer: Codable {
 }
 
 extension Transfer.Seen {
-    init(_ partition: Diagnosis, _ row: ReplicaTable.Row, receivers: [MemberID]) {
+    init(_ partition: Diagnosis, _ row: ReplicaTable.Row) {
         let group = partition.group
         voters = group.voters
         learners = group.learners
         holders = row.holders.count
-        for holder in row.holders {
-            let id = holder.owner
-            guard partition.isCatchingUp(id) || (group.learners.contains(id) && partition.isInSync(id)) else {
-                continue
-            }
-            if receivers.contains(id) || group.learners.contains(id) || StepMutant.countsLaggardsAsCopies.isActive {
-                copies.bytes &+= holder.report.bytes
-            } else {
-                laggards.bytes &+= holder.report.bytes
-            }
-        }
         caughtUp = (group.voters + group.learners).count(where: partition.isInSync)
     }
 }

@@ -42,6 +42,8 @@ package struct StopAnswer: Hashable, Sendable {
     package var unshown = 0
     /// What an adapter knows to be there and cannot see; nil if there is nothing.
     package var unseen: String?
+    /// The members whose brokers are slow, so that the state of the node's groups is unknown.
+    package var slow: [MemberID] = []
     /// Whether the broker beside the node that answers cannot be asked, so that no fresh look tells how the groups are.
     package var isBlind = false
     /// Whether only a look at the broker that begins after the question is missing for a yes.
@@ -74,7 +76,7 @@ package struct StopAnswer: Hashable, Sendable {
 
     /// Whether nothing is known against it, and nothing is unknown.
     var isClear: Bool {
-        guard !isEarly, !isBlind, unreported == 0, unshown == 0, unseen == nil else { return false }
+        guard !isEarly, !isBlind, unreported == 0, unshown == 0, unseen == nil, slow.isEmpty else { return false }
         return !isEndangering && (!isLeading || keepsLeaders)
     }
 
@@ -92,6 +94,11 @@ package struct StopAnswer: Hashable, Sendable {
     package var isMovingLeaders: Bool { (isCoordinated && !led.isEmpty) || isHandingOver }
 
     // MARK: - Adding groups
+
+    /// The groups have to do without the stopping node anyway, and a restart may be what cures it.
+    mutating func noteSlow(_ id: MemberID, besides stopping: MemberID) {
+        if id != stopping, !slow.contains(id) { slow.append(id) }
+    }
 
     mutating func note(_ harm: StopHarm, leads: Bool, of partition: PartitionID) {
         if harm.isEndangered { endangered.append(partition) }

@@ -26,7 +26,7 @@ extension ClusterNode {
                 }
             }
         case .look(_, let beganAt, _):
-            polledBroker?.fail(lookBeganAt: beganAt)
+            noteFailedPoll(beganAt: beganAt, at: now)
             noteLook(at: now, &output)
         case .changes(let changes, let beganAt, let clock):
             take(changes, beganAt: beganAt, clock: clock, at: now, &output, into: &effects)
@@ -69,6 +69,9 @@ extension ClusterNode {
         _ changes: LookChanges, beganAt: Instant, clock: UInt64, at now: Instant, _ output: inout AdapterOutput,
         into effects: inout ClusterEffects
     ) {
+        if polledBroker?.overduePollAt != beganAt || NodeMutant.trustsLateAnswers.isActive {
+            polledBroker?.overduePollAt = nil
+        }
         let shown = (polledBroker?.look?.rules.nodes, polledBroker?.unmoved?.text, polledBroker?.recovery ?? [])
         let rules = changes.rules ?? polledBroker?.look?.rules ?? BrokerRules()
         // Until the first report the room lacks the node's replicas. Adding them is no rise that has to last.
@@ -124,13 +127,26 @@ extension ClusterNode {
         if watchesForAbsence { output.isPaced = true }
     }
 
-    /// Tells the other members that this node's reports may be out of date. The next result of a poll ends that.
+    /// Tells the other members that this node's reports may be out of date.
     private mutating func noteOverduePoll(beganAt: Instant, at now: Instant) {
-        guard polledBroker?.isAnswering == true, polledBroker?.hasLooked(since: beganAt) == false,
+        guard polledBroker?.hasLooked(since: beganAt) == false, !isSilent,
             everybodyReads(version: ProtocolVersion.overdue), !NodeMutant.trustsOverduePolls.isActive
         else { return }
-        let complaint = BrokerComplaint(.overduePoll, text: "\((now - min(now, beganAt)) / .seconds(1)) s")
-        describeItself(at: now) { $0.troubles.complaints.append(complaint) }
+        polledBroker?.overduePollAt = beganAt
+        let complaint = BrokerComplaint(.overduePoll, text: "\((now - beganAt) / .seconds(1)) s")
+        describeItself(at: now) { attributes in
+            guard !attributes.troubles.complaints.contains(where: { $0.kind == .overduePoll }) else { return }
+            attributes.troubles.complaints.append(complaint)
+        }
+    }
+
+    /// A broker stays slow while its polls time out. One that fails them promptly has another fault.
+    private mutating func noteFailedPoll(beganAt: Instant, at now: Instant) {
+        polledBroker?.fail(lookBeganAt: beganAt)
+        guard polledBroker?.overduePollAt != beganAt, !isSilent,
+            replication.state.attributes(of: local)?.troubles.isSlow == true
+        else { return }
+        describeItself(at: now) { $0.troubles.complaints.removeAll(where: \.kind.isAboutSlowness) }
     }
 
     private mutating func takeThrottle() -> Throttle? {
@@ -145,15 +161,17 @@ extension ClusterNode {
         var facts = takeFacts(from: look.rules, at: now)
         (facts.unmoved, facts.throttles) = (polledBroker.unmoved?.text, look.heading.throttles)
         var complaints = polledBroker.complaints
-        if !complaints.isEmpty, !everybodyReads(version: ProtocolVersion.standing) {
-            complaints = complaints.compactMap(\.readableEarlier)
+        if !complaints.isEmpty {
+            complaints = complaints.compactMap { [version = reportVersion] in $0.readable(inVersion: version) }
         }
         describeItself(at: now) { [domain] attributes in
             (attributes.brokerName, attributes.isBrokerDrained) = (look.heading.node, look.heading.isDrained)
             (attributes.facts, attributes.domain) = (facts, domain)
             attributes.troubles.unreported = unreported
             attributes.troubles.missesLeaders = polledBroker.missesLeaders
-            attributes.troubles.complaints = complaints
+            // A late answer is unknown, so the broker is slow until a poll is on time again.
+            let overdue = attributes.troubles.complaints.filter { $0.kind == .overduePoll }
+            attributes.troubles.complaints = complaints + (polledBroker.overduePollAt == nil ? [] : overdue)
         }
     }
 

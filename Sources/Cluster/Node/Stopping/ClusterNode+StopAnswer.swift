@@ -51,6 +51,9 @@ extension ClusterNode {
         if catchingUpFor(at: now) > 0 || comparingFor(at: now) > 0 { answer.isEarly = true }
         noteUnseen(stop, judged: judged, into: &answer)
         guard let polledBroker, !NodeMutant.stopsByOldLooks.isActive else { return answer }
+        for name in polledBroker.isAnswering ? polledBroker.look?.heading.late ?? [] : [] {
+            answer.noteSlow(polledBroker.names[name] ?? BrokerIdentity(stranger: name).member, besides: stop.node)
+        }
         answer.isBlind = isBlind(polledBroker, to: stop)
         answer.needsLook = answer.isClear && !polledBroker.hasLooked(since: askedAt ?? now)
         return answer
@@ -66,6 +69,9 @@ extension ClusterNode {
         for row in replication.state.partitions.rows {
             guard let group = stop.evidence.group(of: row), group.voters.contains(stop.node) else { continue }
             judged.insert(row.id)
+            for id in group.voters where stop.evidence.standing(of: id).isInDoubt {
+                answer.noteSlow(id, besides: stop.node)
+            }
             var standing = survey.view(of: row).standing
             // No group can have more replicas than there are nodes, known or not.
             let unheard = group.voters.count { stop.evidence.standing(of: $0).agent == nil }

@@ -18,20 +18,24 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
         case otherCluster = "other-cluster"
         /// A poll takes much longer than usual.
         case overduePoll = "poll-overdue"
+        /// Other brokers have not responded to a poll in time, and their own agents cannot tell how they are.
+        case lateBroker = "broker-slow"
 
         /// Whether it is about a group that still works, instead of the broker.
         var isAboutGroup: Bool {
             switch self {
             case .watchedGroupShort, .watchedGroupBehind: true
-            case .alarm, .failedDisk, .unseen, .watchedGroup, .otherCluster, .overduePoll: false
+            case .alarm, .failedDisk, .unseen, .watchedGroup, .otherCluster, .overduePoll, .lateBroker: false
             }
         }
+
+        var isAboutSlowness: Bool { self == .overduePoll || self == .lateBroker }
 
         /// Whether no waiting ends it.
         var needsOperator: Bool {
             switch self {
             case .alarm, .failedDisk, .unseen, .watchedGroupShort, .otherCluster: true
-            case .watchedGroup, .watchedGroupBehind, .overduePoll: false
+            case .watchedGroup, .watchedGroupBehind, .overduePoll, .lateBroker: false
             }
         }
     }
@@ -51,8 +55,14 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
         self.remedy = remedy?.printable(atMost: BrokerFacts.longestText) == remedy ? remedy : nil
     }
 
-    /// The same for members before protocol 6, which would take what they do not know for a tag.
-    var readableEarlier: BrokerComplaint? { kind.isAboutGroup ? nil : BrokerComplaint(kind, text: text) }
+    /// The same for members with an earlier protocol, which would take what they do not know for a tag.
+    func readable(inVersion version: Int) -> BrokerComplaint? {
+        if kind == .lateBroker, version < ProtocolVersion.progress {
+            return BrokerComplaint(.unseen, text: "the slow broker \(text)")
+        }
+        guard version < ProtocolVersion.standing else { return self }
+        return kind.isAboutGroup ? nil : BrokerComplaint(kind, text: text)
+    }
 
     /// What the complaint keeps Muster from judging, as a noun phrase; nil if nothing.
     var unseen: String? {
@@ -83,7 +93,10 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
         case .watchedGroupShort:
             "a member is missing in \(text), which Muster does not repair: restart its broker, or replace the member"
         case .watchedGroupBehind: "a member is catching up in \(text)"
-        case .overduePoll: "the broker on \(node) has not responded to a poll within \(text), so its state is unknown"
+        case .overduePoll:
+            "the broker on \(node) is slow: it has not responded to a poll within \(text), so its state is unknown"
+        case .lateBroker:
+            "the broker \(text) is slow to respond to \(node), and has no agent that reports, so its state is unknown"
         case .otherCluster:
             "the broker on \(node) belongs to another cluster (\(text)): join it to this one, or stop its agent"
         }

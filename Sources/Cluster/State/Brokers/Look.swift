@@ -41,6 +41,8 @@ package struct Look: Hashable, Codable, Sendable {
         package var copyStopsWrites: Bool?
         /// The size of the replica on this node while it is behind; nil if only its lag tells how far it is.
         package var stored: UInt64?
+        /// A number that rises whenever that replica stores something; nil if ``stored`` serves for that.
+        package var position: UInt64?
         /// The names of the limits that its replicas count against; nil if there are none.
         package var limits: [String]?
         /// What a replica takes of a node's limit even while it is smaller, in bytes.
@@ -88,6 +90,9 @@ package struct Look: Hashable, Codable, Sendable {
         package var throttles: Bool?
         /// True if the look lists all groups and watched groups of the cluster, not only those of its node.
         package var showsAll: Bool?
+        /// The other brokers that run but have not responded in time, sorted; nil if there are none. What the look says of
+        /// their replicas, and of the groups that they lead, is from an earlier response.
+        package var late: [String]?
         /// Whether the node has found that the broker belongs to another cluster. No adapter says this.
         var isOfOtherCluster = false
 

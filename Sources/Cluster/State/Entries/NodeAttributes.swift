@@ -72,6 +72,9 @@ public struct NodeAttributes: Hashable, Codable, Sendable {
             return unreported == 0 ? nil : unreported == 1 ? "1 partition" : "\(unreported) partitions"
         }
 
+        /// Whether the answers to its polls are late, so that its reports may be out of date.
+        var isSlow: Bool { complaints.contains(where: \.kind.isAboutSlowness) }
+
         /// Whether its broker is in no state to take a replica.
         var isAlarmed: Bool { complaints.contains { [.alarm, .failedDisk, .otherCluster].contains($0.kind) } }
     }

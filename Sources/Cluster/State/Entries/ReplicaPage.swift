@@ -13,10 +13,12 @@ import SWIM
 /// preferred leader follows; 64: the upcoming voters follow; 128: more flags follow, and what they announce. These are:
 /// 8: the report says what the leader says of the other voters, and lists of those follow that are 1: behind; 2:
 /// unreached; 4: omitted; 16: the traffic follows; 32: the minimum in sync follows; 64: a copy stops writes; 128: the
-/// surplus voters follow.
+/// surplus voters follow. A 0 in place of these flags announces the replica's position: a byte with 1: it stands
+/// still; 2: it has risen lately; and its value. The flags come after that.
 ///
 /// Nodes with protocol 1 know only the first flag, those with protocol 2 or 3 the first four, and those with protocol 4
 /// all but the last. Those with protocol 5 do not know the minimum, and those with protocol 6 nothing after it.
+/// The position needs protocol 9.
 struct ReplicaPage: StatePage, Codable {
     private(set) var elements: [ReplicaReport] = []
     private(set) var size = 4
@@ -43,7 +45,8 @@ struct ReplicaPage: StatePage, Codable {
             } ?? 0) + (report.preferredLeader == nil ? 0 : 1)
             + (report.upcomingVoters.isEmpty ? 0 : 1 + report.upcomingVoters.count)
         let peers = report.peers?.filledLists.reduce(0) { $0 + 1 + $1.count } ?? 0
-        let rest = (report.moreFlags == 0 ? 0 : 1) + peers + (report.traffic.map { ValueWriter.size(of: $0) } ?? 0)
+        let position = report.position.map { 2 + ValueWriter.size(of: $0.value) } ?? 0
+        let rest = (report.hasMore ? 1 : 0) + position + peers + (report.traffic.map { ValueWriter.size(of: $0) } ?? 0)
         return joiners.count * 16 + (topics.last == topic || topics.contains(topic) ? 0 : ValueWriter.size(of: topic))
             + references + numbers
             + rest + (report.minInSync == nil ? 0 : 1) + (report.surplusVoters.map { 1 + $0.count } ?? 0) + 1
@@ -88,7 +91,12 @@ struct ReplicaPage: StatePage, Codable {
             if let refusal = report.refusal { writer.write(refusal, atMost: ReplicaPage.longestRefusal) }
             if let leader = report.preferredLeader { writer.write(number: members.firstIndex(of: leader)!) }
             if !report.upcomingVoters.isEmpty { write(report.upcomingVoters, to: &writer) }
-            guard report.moreFlags != 0 else { continue }
+            guard report.hasMore else { continue }
+            if let position = report.position {
+                writer.write(0 as UInt8)
+                writer.write((position.isStill ? 1 : 0) | (position.isRising ? 2 : 0) as UInt8)
+                writer.write(number: position.value)
+            }
             writer.write(report.moreFlags)
             for list in report.peers?.filledLists ?? [] { write(list, to: &writer) }
             if let traffic = report.traffic { writer.write(number: traffic) }
@@ -133,13 +141,20 @@ struct ReplicaPage: StatePage, Codable {
                 report.preferredLeader = members[leader]
             }
             if flags & 64 != 0 { report.upcomingVoters = try readReferences(to: members, from: &reader) }
-            let more: UInt8 = flags & 128 == 0 ? 0 : try reader.read()
+            var more: UInt8 = flags & 128 == 0 ? 0 : try reader.read()
+            if flags & 128 != 0, more == 0 {
+                let trend: UInt8 = try reader.read()
+                guard trend < 4 else { throw .badValue }
+                report.position = ReplicaReport.Position(
+                    value: try reader.readNumber(), isStill: trend & 1 != 0, isRising: trend & 2 != 0)
+                more = try reader.read()
+            }
             if more & 8 != 0 { report.peers = try readPeers(more, among: members, from: &reader) }
             if more & 16 != 0 { report.traffic = UInt64(try reader.readNumber(upTo: Int(WriteAverage.largestRate))) }
             if more & 32 != 0 { report.minInSync = try reader.readNumber(upTo: largestGroup) }
             if more & 64 != 0 { report.copyStopsWrites = true }
             if more & 128 != 0 { report.surplusVoters = try readReferences(to: members, from: &reader) }
-            guard more == report.moreFlags, (more == 0) == (flags & 128 == 0) else { throw .badValue }
+            guard more == report.moreFlags else { throw .badValue }
             let isRepeated = reports.indices.contains {
                 reports[$0].partition.index == partition.index && reports[$0].partition.topic == partition.topic
             }
@@ -188,6 +203,8 @@ extension ReplicaReport: PageElement {
         return isGrowth && !StateMutant.tellsEveryGrowth.isActive ? .growth : .progress
     }
 
+    fileprivate var hasMore: Bool { moreFlags != 0 || position != nil }
+
     fileprivate var moreFlags: UInt8 {
         var flags: UInt8 = (traffic == nil ? 0 : 16) | (minInSync == nil ? 0 : 32)
         if copyStopsWrites == true { flags |= 64 }
@@ -205,7 +222,7 @@ extension ReplicaReport: PageElement {
             case .none: 2 | 16
             }
         return (isCaughtUp ? 1 : 0) | voting | (wantedReplicas == nil ? 0 : 4) | (refusal == nil ? 0 : 8)
-            | (preferredLeader == nil ? 0 : 32) | (upcomingVoters.isEmpty ? 0 : 64) | (moreFlags == 0 ? 0 : 128)
+            | (preferredLeader == nil ? 0 : 32) | (upcomingVoters.isEmpty ? 0 : 64) | (hasMore ? 128 : 0)
     }
 
     /// The same report, without what members with this protocol version cannot read. In place of the members that the
@@ -217,6 +234,8 @@ extension ReplicaReport: PageElement {
             report.peers?.omitted = group.voters.filter { $0 != local && !inSync.contains($0) }
         }
         (report.inSync, report.hasNoneInSync) = ([], nil)
+        guard version < ProtocolVersion.progress else { return report }
+        report.position = nil
         guard version < ProtocolVersion.restart else { return report }
         report.copyStopsWrites = nil
         report.surplusVoters = nil

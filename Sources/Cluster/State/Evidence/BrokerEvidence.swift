@@ -77,8 +77,14 @@ extension BrokerEvidence {
         let node = standing(of: id)
         let isVoter = group.voters.contains(id)
         let verdict = isVoter ? leaderVerdict(on: id, in: group, row) : nil
-        if verdict == .unreached { return .unreached }
-        guard node.bestCondition == .inSync else { return node.bestCondition }
+        if verdict == .unreached {
+            let isReceiving = row.place(of: id).map { row.isReceiving(at: $0) && isHeard($0, in: row) } ?? false
+            return isReceiving ? .catchingUp : .unreached
+        }
+        guard node.bestCondition == .inSync else {
+            guard node.isSlow, isOnlySlow(id, verdict: verdict, in: group, row) else { return node.bestCondition }
+            return verdict == .catchingUp ? .catchingUp : .unknown
+        }
         guard node.isPresent else {
             // Only a learner itself reports its progress.
             return verdict ?? (node.state == .agentless && isVoter ? .inSync : .unknown)
@@ -97,6 +103,16 @@ extension BrokerEvidence {
         let isOutdated =
             row.voting != .promoted && (row.holders[own].report.group.voters != group.voters || isBeforeRaise)
         return verdict == .inSync && isOutdated ? .inSync : .catchingUp
+    }
+
+    /// Whether the group still hears a member whose own polls time out.
+    private func isOnlySlow(
+        _ id: MemberID, verdict: ReplicaCondition?, in group: GroupConfiguration, _ row: ReplicaTable.Row
+    ) -> Bool {
+        if StateMutant.takesSlowForMissing.isActive { return false }
+        guard verdict == nil else { return true }
+        return group.leader == id
+            && row.holders.indices.contains { isHeard($0, in: row) && row.holders[$0].report.group.leader == id }
     }
 
     /// What the group's authority says of a voter; nil if it says nothing.

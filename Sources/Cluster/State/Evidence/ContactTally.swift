@@ -22,7 +22,7 @@ struct ContactTally: Codable {
     /// By the member that is reported on. Never iterated.
     private var counts: [MemberID: [Count]] = [:]
 
-    /// Whether other brokers reach a member's broker. One report that they do is enough. ``ReplicaStall`` judges the
+    /// Whether other brokers reach a member's broker. One report that they do is enough. ``ReplicaProgress`` judges the
     /// single replicas.
     func contact(of id: MemberID, by evidence: some BrokerEvidence) -> NodeStanding.Contact {
         var contact = NodeStanding.Contact.untold
@@ -47,8 +47,9 @@ struct ContactTally: Codable {
     mutating func count(_ row: ReplicaTable.Row, _ change: Int) {
         guard row.voting != .promoted, let group = row.newestGroup(isPresent: { _ in true }) else { return }
         for place in row.holders.indices {
-            guard let peers = row.peers(at: place, on: group) else { continue }
             let reporter = row.holders[place].owner
+            if row.isReceiving(at: place) { count(reporter, by: reporter, .reached, change) }
+            guard let peers = row.peers(at: place, on: group) else { continue }
             for id in group.voters where id != reporter && peers.condition(of: id) != .unknown {
                 let isReached = peers.condition(of: id).isReached
                 count(
@@ -80,6 +81,11 @@ struct ContactTally: Codable {
 }
 
 extension ReplicaTable.Row {
+    /// Whether data reaches a replica. A copy that fills its link can keep the leader from hearing it.
+    func isReceiving(at place: Int) -> Bool {
+        holders[place].report.position?.isRising == true && !StateMutant.takesFullLinksForCuts.isActive
+    }
+
     /// Whether a broker leaves its replica out, or hears from the leader that it is out of sync. An isolated broker would
     /// report no leader, or nothing new.
     fileprivate func admitsStop(of id: MemberID, in group: GroupConfiguration) -> Bool {

@@ -102,6 +102,15 @@ package struct GroupStanding<Node: Equatable> {
         return group
     }
 
+    /// The group if the replicas on some nodes turn out to be in sync, as far as they are unknown.
+    func presumingInSync(_ nodes: [Node]) -> GroupStanding {
+        var group = self
+        for place in voters.indices where voters[place].condition == .unknown && nodes.contains(voters[place].node) {
+            group.voters[place].condition = .inSync
+        }
+        return group
+    }
+
     /// The group with further news. Of two conditions the worse one counts.
     func limited(to best: (Node) -> ReplicaCondition) -> GroupStanding {
         var group = self

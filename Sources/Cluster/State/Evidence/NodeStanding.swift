@@ -39,6 +39,8 @@ struct NodeStanding: Hashable, Codable {
     var isDeaf = false
     /// Whether its broker has an alarm.
     var isAlarmed = false
+    /// Whether the answers to its agent's polls are late.
+    var isSlow: Bool = false
     /// Whether an operator has removed it. Only ``NodeStandings`` notes this.
     var isRemoved = false
 
@@ -69,6 +71,12 @@ struct NodeStanding: Hashable, Codable {
 
     /// Whether its agent is there and can ask its broker.
     var isSpeaking: Bool { state == .serving || state == .cutOff }
+
+    /// Whether its reports still count, although they may be out of date. No move or stop may rest on them.
+    var isInDoubt: Bool {
+        if StateMutant.actsOnLateAnswers.isActive { return false }
+        return isSlow && isSpeaking
+    }
 
     /// Whether a group that its agent does not report is not on its broker.
     var knowsItsGroups: Bool { isSpeaking && hasReportedAll }
@@ -104,5 +112,6 @@ extension NodeStanding {
         hasReportedAll = state.hasFullReport(of: member.id) && !state.isReportFormer(of: member)
         let troubles = state.attributes(of: member.id)?.troubles
         (isDeaf, isAlarmed) = (troubles?.isDeaf ?? false, troubles?.isAlarmed ?? false)
+        isSlow = troubles?.isSlow ?? false
     }
 }

@@ -17,7 +17,7 @@ struct NodeStandings: BrokerEvidence {
             standings[id] = own
             if own.isSpeaking { isAnySpeaking = true }
             let states = UInt64(own.agent?.rawValue ?? .max) << 4 | UInt64(own.state.rawValue) << 1
-            let flags = states | (own.hasReportedAll ? 1 : 0)
+            let flags = states | (own.hasReportedAll ? 1 : 0) | (own.isSlow && !own.isSpeaking ? 1 << 12 : 0)
             digest &+= RandomGenerator.mix(id.high ^ RandomGenerator.mix(id.low &+ (own.firstVersion | flags)))
         }
         for id in agentless.seen { digest &+= RandomGenerator.mix(id.low) }

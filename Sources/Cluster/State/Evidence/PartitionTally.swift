@@ -38,6 +38,8 @@ package struct PartitionTally {
         // A voter may be missing from the member list, too. Brokers that never had an agent are named elsewhere.
         let alive = view.members.lazy.filter { $0.member.state == .alive }.map(\.member.id)
         let accounted = Set(alive).union(view.strangers.map(\.member))
+        // Such a broker is a fault of its own, and nothing says that its replicas are missing.
+        let slow = view.members.filter { $0.member.state == .alive && $0.troubles.isSlow }.map(\.member.id)
         total = view.partitions.count
         var buffer: [GroupStanding<MemberID>.Voter] = []
         // By index, because copying each partition would be slow.
@@ -53,7 +55,7 @@ package struct PartitionTally {
                     unreached[voter.node, default: (view.partitions[index].id, 0)].count += 1
                 }
             }
-            if group.phase == .established { count(group) }
+            if group.phase == .established { count(slow.isEmpty ? group : group.presumingInSync(slow)) }
         }
     }
 

@@ -51,6 +51,10 @@ enum Hold: Hashable, Codable {
     case refused(name: String, PartitionID, String, until: Instant)
     /// Replicas on a running broker make no progress. With a time, the next of them is rebuilt then.
     case stalled(name: String, partitions: NameList, until: Instant?)
+    /// A leader serves none of its followers.
+    case starving(name: String, partitions: NameList)
+    /// Replicas on a running broker show no progress, and its adapter cannot tell whether they make any.
+    case unmeasured(name: String, partitions: NameList)
     /// The broker keeps placing new partitions on a node that is being emptied.
     case arriving(name: String, example: String)
 
@@ -166,6 +170,13 @@ enum Hold: Hashable, Codable {
             return HoldCode.replicaStalled.reason(
                 "replication of \(partitions.text) to \(name) has stalled, although that broker is running"
                     + (until == nil ? "" : "; after the recovery delay, Muster looks for a node to rebuild it on"))
+        case .starving(let name, let partitions):
+            return HoldCode.leaderStalled.reason(
+                "the leader \(name) replicates \(partitions.text) to no follower, so nothing is rebuilt or copied from it"
+            )
+        case .unmeasured(let name, let partitions):
+            return HoldCode.progressUnknown.reason(
+                "Muster cannot tell whether replication of \(partitions.text) to \(name) advances, so it waits")
         case .arriving(let name, let example):
             return HoldCode.replicasArriving.reason(
                 "the broker keeps creating new replicas on \(name), such as \(example), so the drain may not end")

@@ -23,6 +23,8 @@ package enum HoldCode: String, RuleCode {
     case targetRefused = "target-refused"
     case replicaStalled = "replica-stalled"
     case replicasArriving = "replicas-arriving"
+    case leaderStalled = "leader-stalled"
+    case progressUnknown = "progress-unknown"
 
     /// Whether an operator has asked for it, or it follows every change.
     fileprivate var isExpected: Bool {
@@ -30,7 +32,8 @@ package enum HoldCode: String, RuleCode {
         case .paused, .rolledBack, .rollingBack, .cancelled, .stabilizing, .replicasArriving: true
         case .noQuorum, .noCoordinator, .waitingForMembers, .invalidInput, .recoverDelay, .massFailure,
             .unconfirmedDeath, .maintenance, .flapping, .drainLate, .successorMissing, .brokerSilent,
-            .replicasUnreported, .targetAvoided, .agentMissing, .targetRefused, .replicaStalled:
+            .replicasUnreported, .targetAvoided, .agentMissing, .targetRefused, .replicaStalled, .leaderStalled,
+            .progressUnknown:
             false
         }
     }

@@ -10,6 +10,8 @@ package enum WaitCode: String, RuleCode {
     case leaderFirst = "leader-first"
     case quorumFirst = "quorum-first"
     case replicaFirst = "replica-first"
+    case brokerSlow = "broker-slow"
+    case leaderStalled = "leader-stalled"
     case votersFirst = "voters-first"
     case paused
     case held
@@ -20,9 +22,9 @@ package enum WaitCode: String, RuleCode {
     /// Whether the move waits for something else than its turn.
     package var isBlocking: Bool {
         switch self {
-        case .brokerRefuses, .quorumFirst, .replicaFirst, .targetAway, .paused, .held: true
+        case .brokerRefuses, .quorumFirst, .replicaFirst, .targetAway, .paused, .held, .leaderStalled: true
         case .budget, .bytesBudget, .pace, .brokerLimit, .recoveryFirst, .leaderFirst, .votersFirst, .superseded,
-            .cancelUnsafe, .behind:
+            .cancelUnsafe, .behind, .brokerSlow:
             false
         }
     }

@@ -42,6 +42,17 @@ public struct ReplicaReport: Hashable, Codable, Sendable {
     package var copyStopsWrites: Bool?
     /// The voters that a move of Muster still has to remove; nil if there are none. See ``OpenMoves``.
     var surplusVoters: [MemberID]?
+    /// How much the replica has stored, by its own adapter; nil if it is in sync, or if the adapter cannot tell.
+    var position: Position?
+
+    /// A number that rises whenever a replica stores something. It compares only with the same replica's.
+    struct Position: Hashable, Codable, Sendable {
+        var value: UInt64
+        /// Whether the previous poll had the same value. Polls may be far apart, so an old value alone proves nothing.
+        var isStill: Bool
+        /// Whether it has risen lately. Then data reaches the replica, whatever its leader says.
+        var isRising: Bool = false
+    }
 
     /// The other voters that are not in sync. Usually there are none, so this is cheaper to publish than ``inSync``.
     package struct Peers: Hashable, Codable, Sendable {

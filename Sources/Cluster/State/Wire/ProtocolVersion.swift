@@ -32,4 +32,8 @@ enum ProtocolVersion {
 
     /// The first protocol version in which members read that a poll is overdue.
     static let overdue = 8
+
+    /// The first protocol version in which members read the positions of replicas, the holds that follow from them, and
+    /// which brokers are late.
+    static let progress = 9
 }

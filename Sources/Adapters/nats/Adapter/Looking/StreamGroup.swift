@@ -19,6 +19,8 @@ struct StreamGroup {
     var traffic: UInt64?
     /// The size of the replica on the server beside the agent, while that is behind.
     var stored: UInt64?
+    /// The sequence number of its last message. Unlike its size, that rises while the stream shrinks.
+    var position: UInt64?
     var isInMemory = false
     /// Its `max_bytes`, which each of its servers reserves.
     var reserves: UInt64?
@@ -51,7 +53,9 @@ struct StreamGroup {
                     group: group, wants: copy.wants, bytes: copy.bytes, end: copy.end,
                     placement: copy.placement + census.tags(ofCluster: copy.cluster ?? report.cluster))
                 (stream.isInMemory, stream.reserves) = (copy.isInMemory, copy.reserves)
-                if !group.isInSync(own) { stream.stored = census.reports[own]?.streams[key]?.bytes }
+                if group.members[own] != nil, !group.isInSync(own), let server = census.reports[own] {
+                    (stream.stored, stream.position) = (server.streams[key]?.bytes, server.streams[key]?.end ?? 0)
+                }
                 stream.noteMove(to: copy.destination.map { names.name(of: $0) }, from: leaving[key], in: census)
                 streams[key] = stream
             }
@@ -101,6 +105,7 @@ struct StreamGroup {
                 ("limits", .texts(limits).only(if: !limits.isEmpty)),
                 ("reserves", reserves.map(JSONValue.number)?.only(if: !limits.isEmpty) ?? .absent),
                 ("stored", stored.map(JSONValue.number)?.only(if: contract >= 7) ?? .absent),
+                ("position", position.map(JSONValue.number)?.only(if: contract >= 8) ?? .absent),
                 ("traffic", traffic.map(JSONValue.number) ?? .absent),
             ])
     }

@@ -1,0 +1,102 @@
+import Placement
+import SWIM
+
+extension ClusterConfiguration {
+    /// How long a replica may stand still until `status` reports it. That is well before it is given up.
+    var stallPatience: Nanoseconds { min(reportPatience, stallAfter / 2) }
+
+    /// How long a follower may be without progress until it is rebuilt.
+    func rebuildDelay(of progress: ReplicaProgress) -> Nanoseconds {
+        max(lossDelay(of: .voter), progress.state == .stopped ? 0 : stallAfter)
+    }
+}
+
+extension Diagnoser {
+    /// Follows the progress of each replica that is out of sync, and gives up the followers that have provably failed.
+    func noteProgress(in partition: inout Diagnosis, _ row: ReplicaTable.Row, after former: Diagnosis?) {
+        guard partition.replicas.contains(where: { $0.condition != .inSync }) else { return }
+        guard !DiagnosisMutant.judgesOnlyNodes.isActive else { return }
+        let canDecide = partition.standing.canDecide
+        for (place, replica) in partition.replicas.enumerated() where isBehind(replica, in: partition, row) {
+            var progress = former?.progress(of: replica.id) ?? ReplicaProgress(of: replica.id)
+            update(&progress, of: replica, in: partition, row.holder(replica.id)?.report)
+            partition.progress.append(progress)
+            let delay = configuration.rebuildDelay(of: progress)
+            for limit in [configuration.stallPatience, configuration.stallAfter, delay] {
+                guard let time = progress.time(ofReaching: limit), time > now else { continue }
+                partition.progressCheckAt = Instant.earlier(partition.progressCheckAt, time)
+            }
+            guard replica.role == .voter, progress.hasFailed(for: delay, at: now) else { continue }
+            // Without a quorum it cannot be replaced, and its data may be needed.
+            partition.replicas[place].condition = canDecide ? .failed : .unreached
+        }
+    }
+
+    /// A replica that its broker does not report has other delays, and so has a broker that is gone.
+    private func isBehind(_ replica: Diagnosis.Replica, in partition: Diagnosis, _ row: ReplicaTable.Row) -> Bool {
+        guard replica.role != .leftover, replica.condition != .inSync, replica.id != partition.group.leader,
+            !replica.presence.isAway
+        else { return false }
+        return row.holder(replica.id) != nil || (!partition.hasLearners && replica.missingSince == nil)
+    }
+
+    private func update(
+        _ progress: inout ReplicaProgress, of replica: Diagnosis.Replica, in partition: Diagnosis,
+        _ report: ReplicaReport?
+    ) {
+        let position = report?.ownPosition
+        // Without a position, a falling lag still shows progress.
+        let isMeasured = position != nil || DiagnosisMutant.discardsWithoutProof.isActive
+        progress.advance(to: position?.value ?? report?.bytes ?? 0, isMeasured: isMeasured)
+        guard isPolledInTime(replica.id) else { return progress.wait(as: .unknown, at: now) }
+        let patience = configuration.stallPatience
+        // That needs no word from its leader.
+        if progress.state == .advancing, progress.idleTime(at: now) < patience, replica.condition != .unreached {
+            return position?.isStill == false
+                ? progress.waver(at: now) : progress.standStill(patience: patience, at: now)
+        }
+        guard let leader = partition.group.leader, !self[leader].presence.isAway else {
+            return progress.wait(as: .disconnected, at: now)
+        }
+        guard !flows.isBusy(between: leader, replica.id) else { return progress.wait(as: .queued, at: now) }
+        guard partition.isLed, !self[leader].standing.isSlow else { return progress.wait(as: .unknown, at: now) }
+        guard isConnected(replica, in: partition, report) else { return progress.wait(as: .disconnected, at: now) }
+        guard position?.isStill != false else { return progress.waver(at: now) }
+        if replica.condition == .unreached {
+            progress.stop(at: now)
+        } else if flows.starvingLeaders.contains(leader) {
+            progress.starve()
+        } else {
+            progress.standStill(patience: patience, at: now)
+        }
+    }
+
+    private func isPolledInTime(_ id: MemberID) -> Bool {
+        let node = self[id]
+        if DiagnosisMutant.timesSlowPolls.isActive { return true }
+        // A broker may stop its replicas for maintenance.
+        if node.state == .maintenance, !DiagnosisMutant.rebuildsInMaintenance.isActive { return false }
+        return node.standing.isSpeaking && !node.standing.isSlow && node.standing.agent == .alive
+    }
+
+    private func isConnected(_ replica: Diagnosis.Replica, in partition: Diagnosis, _ report: ReplicaReport?) -> Bool {
+        guard let report else { return true }
+        guard report.group.leader == partition.group.leader, replica.condition != .unknown,
+            self[replica.id].standing.state == .serving
+        else { return false }
+        if DiagnosisMutant.rebuildsCompleteReplicas.isActive { return true }
+        // A complete replica that is out of sync lacks only its connection.
+        return !report.isCaughtUp || report.bytes < partition.bytes
+    }
+}
+
+extension ReplicaReport {
+    /// A broker that was written for Muster reports its replica's own size whenever that changes.
+    fileprivate var ownPosition: Position? {
+        if voting == .promoted { return Position(value: bytes, isStill: true) }
+        if DiagnosisMutant.takesLagForProgress.isActive {
+            return position.map { _ in Position(value: bytes, isStill: true) }
+        }
+        return position
+    }
+}

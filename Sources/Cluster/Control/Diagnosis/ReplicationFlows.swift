@@ -1,0 +1,56 @@
+import Placement
+import SWIM
+
+/// What the replicas that are behind tell about each other: where data flows, and which leaders send none.
+struct ReplicationFlows: Equatable, Codable {
+    private struct Link: Hashable, Codable, Comparable {
+        let ends: [MemberID]
+
+        init(_ one: MemberID, _ other: MemberID) { ends = [min(one, other), max(one, other)] }
+
+        static func < (left: Link, right: Link) -> Bool { left.ends.lexicographicallyPrecedes(right.ends) }
+    }
+
+    /// The leaders that serve no follower, in order. Nothing is copied or rebuilt from them.
+    private(set) var starvingLeaders: [MemberID] = []
+    /// The pairs of brokers between which a replica advances, in order.
+    private var busyLinks: [Link] = []
+
+    init() {}
+
+    /// A follower in sync proves little, because it stays so while its partition is idle. So only the partitions count
+    /// against a leader in which all followers are behind. If those followers are all on one node, and the leader has
+    /// others in sync, that node is the likelier cause.
+    ///
+    /// - Complexity: O(partitions with a replica that is behind)
+    init(_ diagnoses: Diagnoses) {
+        var serving: Set<MemberID> = []
+        var suspects: [MemberID] = []
+        var starved: [MemberID: Set<MemberID>] = [:]
+        for partition in diagnoses.withProgress {
+            guard let leader = partition.group.leader else { continue }
+            for progress in partition.progress where progress.state == .advancing {
+                serving.insert(leader)
+                busyLinks.append(Link(leader, progress.member))
+            }
+            guard partition.followersInSync == 0 else { continue }
+            starved[leader, default: []].formUnion(partition.progress.filter { $0.state != .stopped }.map(\.member))
+            if partition.progress.contains(where: { $0.state == .stalled || $0.state == .starved }) {
+                suspects.append(leader)
+            }
+        }
+        busyLinks = busyLinks.sorted().withoutRepetitions
+        guard !DiagnosisMutant.blamesFollowersForLeaders.isActive else { return }
+        starvingLeaders = suspects.sorted().withoutRepetitions.filter { leader in
+            !serving.contains(leader)
+                && (starved[leader]?.count ?? 0 > 1 || diagnoses[share: leader].followersInSync == 0)
+        }
+    }
+
+    /// Whether a replica advances between two brokers, in either direction. Its data may hold up all other replicas
+    /// there, and their acknowledgements.
+    func isBusy(between one: MemberID, _ other: MemberID) -> Bool {
+        if DiagnosisMutant.discardsQueuedReplicas.isActive { return false }
+        return busyLinks.element(Link(one, other), sortedBy: \.self) != nil
+    }
+}
