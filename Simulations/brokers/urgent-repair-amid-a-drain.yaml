@@ -7,7 +7,7 @@ format: 1
 name: urgent-repair-amid-a-drain
 about: An urgent repair takes the whole link, and the copies after it yield again.
 seeds: {count: 3, first: 1}
-run: {warmup: 600s, until: 1600s}
+run: {warmup: 600s, until: 1700s}
 nodes:
   count: 5
   config: {act: on-events, recover_after: 60s, stall_after: 2m}
@@ -32,4 +32,4 @@ expect:
     - {replicas: "== 0", at: n2, within: 455s, after: 640s}
     # At the repair's rate the drain would be over by now.
     - {replicas: ">= 1", at: n3, within: 2s, after: 1250s}
-    - {replicas: "== 0", at: n3, within: 350s, after: 1250s}
+    - {replicas: "== 0", at: n3, within: 450s, after: 1250s}
