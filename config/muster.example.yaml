@@ -107,7 +107,7 @@ placement:
   # manage: declared                # partitions to manage besides those in `topics`: declared (no others), reported (all that the brokers
                                     # have; the default with kafka, rabbitmq, nats and adapter), or patterns like [audit.*, mail].
                                     # A pattern with ! in front excludes: ["*", "!tmp.*"]
-  stall_after: 10m                  # a step that makes no progress for this long is abandoned
+  stall_after: 10m                  # a copy or step that makes no progress for this long is abandoned
   renew_interval: 2s                # how often the coordinator renews its majority
 
 # How the agent reaches its broker. Settings for any other driver are errors.
