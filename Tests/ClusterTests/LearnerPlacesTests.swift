@@ -37,8 +37,10 @@ import Testing
             bench.direct(.drain(node: "n6", within: nil))
         } else {
             let failure = FlapHistory.Failure(
-                partition: PartitionID(topic: "t", index: 0), until: bench.now + .seconds(60))
+                partition: PartitionID(topic: "t", index: 0), until: bench.now + .seconds(180))
             bench.describe("n6") { $0.failure = failure }
+            // Its copy is kept until it has provably stalled, too.
+            bench.now = bench.now + .seconds(61)
         }
         bench.plan()
         #expect(target(bench).count == 3 && !target(bench).contains(.fixture(6)))

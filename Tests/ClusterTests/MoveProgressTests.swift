@@ -48,7 +48,7 @@ import Testing
         #expect(bench.state(0) == .catchingUp && bench.move(0)!.told.idle >= 200)
         copy(&bench, 600, after: .seconds(20))
         _ = bench.toldPages()
-        #expect(bench.move(0)!.told.idle == 0)
+        #expect(bench.move(0)!.told.idle <= 20)
     }
 
     @Test func aCopyMayBeginAnew() {

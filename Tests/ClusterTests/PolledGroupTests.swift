@@ -120,8 +120,8 @@ import Testing
     @Test func theDeadGoFirst() {
         #expect(next([1, 2, 4], voters: [1, 2, 3], gone: [3], copying: [4]) == .step(.demote(.fixture(3)), .removing))
         #expect(next([1, 2, 4], voters: [1, 2]) == .step(.addLearner(.fixture(4)), .adding))
-        #expect(next([1, 2, 4], voters: [1, 2, 4], copying: [4]) == .wait(.catchingUp))
-        #expect(next([1, 2, 4], voters: [1, 2, 4]) == .done)
+        #expect(next([1, 2, 4], voters: [1, 2, 4], copying: [4], receivers: [4]) == .wait(.catchingUp))
+        #expect(next([1, 2, 4], voters: [1, 2, 4], copying: [2], receivers: [4]) == .done)
     }
 
     /// NATS replaces a dead member in one step, and before the copy is complete. Its full link can make the new member

@@ -27,9 +27,9 @@ import Testing
 
     @Test func onlyARiseIsProgress() {
         var progress = stalled()
-        for position: UInt64 in [100, 40] { progress.advance(to: position, isMeasured: true) }
+        for position: UInt64 in [100, 60] { progress.advance(to: position, isMeasured: true) }
         #expect(progress.state == .stalled)
-        progress.advance(to: 41, isMeasured: true)
+        progress.advance(to: 61, isMeasured: true)
         #expect(progress.state == .advancing && progress.idleTime(at: time(1_000)) == 0)
     }
 
@@ -52,10 +52,10 @@ import Testing
     @Test func timeWithoutAPositionNeverCounts() {
         var progress = stalled(isMeasured: false)
         #expect(progress.state == .unmeasured && !progress.hasFailed(for: Self.limit, at: time(1_000)))
-        var stopped = progress
-        stopped.stop(at: time(1_000))
+        progress.stop(patience: Self.patience, at: time(1_000))
+        #expect(progress.state == .unmeasured)
         progress.advance(to: 200, isMeasured: true)
         progress.standStill(patience: Self.patience, at: time(1_000))
-        #expect([stopped, progress].allSatisfy { $0.time(ofReaching: Self.limit) == time(1_060) })
+        #expect(progress.time(ofReaching: Self.limit) == time(1_060))
     }
 }

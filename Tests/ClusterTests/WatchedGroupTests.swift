@@ -129,6 +129,7 @@ import Testing
             Self.watched("short", ["r1": 0, "r2": 0, "r3": nil], leader: "r1"),
         ]
         (bench.heading.isOfOtherCluster, bench.rules.cluster) = (true, "far")
+        bench.heading.late = ["r4"]
         bench.look([])
         var attributes = NodeAttributes()
         attributes.troubles.complaints = bench.ledger.complaints + [BrokerComplaint(.overduePoll, text: "3 s")]
@@ -138,7 +139,7 @@ import Testing
         #expect(Set(heard.troubles.complaints.map(\.kind)) == Set(BrokerComplaint.Kind.allCases) && heard.tags.isEmpty)
         let texts: Set = [
             "disk, memory", "/data/b", String(repeating: "ä", count: 50), "consumer lost", "consumer short (r3)",
-            "consumer behind (r3)", "far", "3 s",
+            "consumer behind (r3)", "far", "3 s", "r4",
         ]
         #expect(Set(heard.troubles.complaints.map(\.text)) == texts)
     }

@@ -36,11 +36,17 @@ extension Engine {
         }
         for hold in view.coordination.holds where hold.code == .replicaStalled {
             guard case .node(let name) = hold.subject, let node = brokers.names.firstIndex(of: name),
-                !hasHadFault(node), !mayBeMistakenForItsLeader(node)
+                !hasHadFault(node), !mayBeMistakenForItsLeader(node), !isHeldBehind(node)
             else { continue }
             return "blames \(name), which has no fault: \(hold.text)"
         }
         return nil
+    }
+
+    /// A follower that starts behind copies nothing before the first fault.
+    private func isHeldBehind(_ node: Int) -> Bool {
+        now - min(now, brokers.catchUpAt) <= reactionTime
+            && brokers.groups.contains { $0.replica(at: node)?.startsBehind == true }
     }
 
     /// If a leader that serves nobody has followers in sync, and only one broker lacks data, nobody can tell which of

@@ -100,6 +100,9 @@ import Testing
     /// The examples of the article are real messages: the agent writes these requests, and reads these answers.
     @Test func theArticleIsRight() throws {
         var examples = try PageExamples.read("Adapters.md")
+        let behind = try ContractMessage.read(BrokerLook.Group.self, from: Data(examples.remove(at: 2).utf8))
+        let late = try ContractMessage.read(BrokerLook.self, from: Data(examples.remove(at: 2).utf8))
+        #expect(behind.position == 18_344 && late.late == ["r1"])
         let throttle = BrokerThrottle(bytesPerSecond: 7_200_000, groups: [.init(key: ["orders"], partition: 3)])
         let throttled = String(decoding: AdapterRequest.look.line(throttle: throttle), as: UTF8.self)
         #expect(throttled.contains(examples.remove(at: 2).dropFirst()))

@@ -32,12 +32,12 @@ struct ChangeCheck {
         }
         try checkConfiguration(for: next)
         try checkOrder(of: goal)
-        try checkTimeliness(of: goal)
         if let becomes = group.becomes, try cancels(becomes, for: next) {
             // An heir may take the lead, but only the leader's agent stops a change.
             if group.leader != nil { try checkConfiguration(for: .cancel) }
             return try change(.cancel, goal)
         }
+        try checkTimeliness()
         // The coordinator may take a member for lost whose broker is healthy. Then the new member is added first.
         if case .drop(let name) = next, holdsEverything(name), !AdapterMutant.dropsTheAgentless.isActive,
             let joiner = goal.voters.first(where: { !step.expectedVoters.contains($0) })
@@ -112,11 +112,14 @@ struct ChangeCheck {
         }
     }
 
-    /// A late answer is unknown, and nothing is changed on it.
-    private func checkTimeliness(of goal: ReplicaStep.Goal) throws(Objection) {
-        guard
-            let slow = (step.expectedVoters + goal.voters).first(where: { cluster.evidence.standing(of: $0).isInDoubt })
-        else { return }
+    private func checkTimeliness() throws(Objection) {
+        func isInDoubt(_ id: MemberID) -> Bool {
+            let standing = cluster.evidence.standing(of: id)
+            // Only this broker can tell of one that has no agent.
+            return standing.isSpeaking ? standing.isInDoubt : heading.late?.contains { names[$0] == id } == true
+        }
+        let inSync = group.members.filter { $0.lag == 0 }.compactMap { names[$0.name] }
+        guard let slow = step.slowMember(isInSync: inSync.contains, isInDoubt: isInDoubt) else { return }
         throw Objection(
             .brokerSlow, "the broker \(try name(of: slow)) is slow, so its state is unknown", isPassing: true)
     }

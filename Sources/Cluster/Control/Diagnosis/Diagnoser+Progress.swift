@@ -19,6 +19,7 @@ extension Diagnoser {
         let canDecide = partition.standing.canDecide
         for (place, replica) in partition.replicas.enumerated() where isBehind(replica, in: partition, row) {
             var progress = former?.progress(of: replica.id) ?? ReplicaProgress(of: replica.id)
+            progress.isHeard = leaderVerdict(on: replica.id, in: partition.group, row) != .unreached
             update(&progress, of: replica, in: partition, row.holder(replica.id)?.report)
             partition.progress.append(progress)
             let delay = configuration.rebuildDelay(of: progress)
@@ -58,12 +59,15 @@ extension Diagnoser {
         guard let leader = partition.group.leader, !self[leader].presence.isAway else {
             return progress.wait(as: .disconnected, at: now)
         }
-        guard !flows.isBusy(between: leader, replica.id) else { return progress.wait(as: .queued, at: now) }
+        let isQueued =
+            replica.condition == .unreached
+            ? flows.isBlocked(between: leader, replica.id) : flows.isBusy(between: leader, replica.id)
+        guard !isQueued else { return progress.wait(as: .queued, at: now) }
         guard partition.isLed, !self[leader].standing.isSlow else { return progress.wait(as: .unknown, at: now) }
         guard isConnected(replica, in: partition, report) else { return progress.wait(as: .disconnected, at: now) }
         guard position?.isStill != false else { return progress.waver(at: now) }
         if replica.condition == .unreached {
-            progress.stop(at: now)
+            progress.stop(patience: patience, at: now)
         } else if flows.starvingLeaders.contains(leader) {
             progress.starve()
         } else {

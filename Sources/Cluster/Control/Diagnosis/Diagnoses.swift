@@ -14,8 +14,6 @@ struct Diagnoses: Codable {
         var replaceable = 0
         /// How many of its followers are behind.
         var laggards = 0
-        /// How many of its followers are in sync.
-        var followersInSync: Int = 0
         /// The size of its replicas, including those that it is still copying or has not deleted yet.
         var bytes: UInt64 = 0
     }
@@ -132,10 +130,7 @@ struct Diagnoses: Codable {
             share.bytes &+= partition.bytes &* UInt64(truncatingIfNeeded: change)
             if replica.role != .leftover { share.replicas += change }
             if replica.role == .voter, replica.presence == .gone, keepsQuorum { share.replaceable += change }
-            if replica.id == partition.group.leader {
-                share.laggards += change * partition.laggards
-                share.followersInSync += change * partition.followersInSync
-            }
+            if replica.id == partition.group.leader { share.laggards += change * partition.laggards }
             if replica.id == partition.group.leader || replica.id == partition.preferredLeader {
                 share.leaders += change
             }

@@ -138,6 +138,10 @@ enum DiagnosisMutant: String, Mutant {
     case takesLateTransfersForDefeats = "takes-late-transfers-for-defeats"
     /// The followers of a leader that serves none of them are rebuilt.
     case blamesFollowersForLeaders = "blames-followers-for-leaders"
+    /// A leader counts as serving nobody because of a single follower, so nothing is repaired from it.
+    case blamesLeadersForOneFollower = "blames-leaders-for-one-follower"
+    /// A replica that has stopped is kept while another one advances on its link.
+    case excusesStoppedReplicas = "excuses-stopped-replicas"
     /// A replica is given up while it waits behind another one's copy on the same link.
     case discardsQueuedReplicas = "discards-queued-replicas"
     /// A replica is given up although its adapter cannot tell whether it advances.

@@ -28,6 +28,8 @@ struct ReplicaProgress: Equatable, Codable {
 
     let member: MemberID
     private(set) var state: State = .behind
+    /// Whether its leader hears it.
+    var isHeard: Bool = true
     private var position: UInt64?
     /// Whether that is the replica's own. Otherwise it is an estimate from its lag.
     private var isMeasured: Bool = false
@@ -50,9 +52,9 @@ struct ReplicaProgress: Equatable, Codable {
 
     // MARK: - Transitions
 
-    /// Notes its position. That falls when a copy restarts, or old data expires.
+    /// Notes its position. That falls a little when old data expires, and far when a copy restarts.
     mutating func advance(to next: UInt64, isMeasured: Bool) {
-        if isMeasured != self.isMeasured {
+        if isMeasured != self.isMeasured || next < (position ?? 0) / 2 {
             restart()
         } else if let position, next > position {
             (state, counted, runningSince) = (.advancing, 0, nil)
@@ -73,8 +75,9 @@ struct ReplicaProgress: Equatable, Codable {
         }
     }
 
-    mutating func stop(at now: Instant) {
-        if state == .unmeasured { restart() }
+    /// It does not respond to its leader. Without a position, its own copy may be why.
+    mutating func stop(patience: Nanoseconds, at now: Instant) {
+        guard isMeasured else { return standStill(patience: patience, at: now) }
         (state, runningSince) = (.stopped, runningSince ?? now)
     }
 

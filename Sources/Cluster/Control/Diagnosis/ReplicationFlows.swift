@@ -15,12 +15,14 @@ struct ReplicationFlows: Equatable, Codable {
     private(set) var starvingLeaders: [MemberID] = []
     /// The pairs of brokers between which a replica advances, in order.
     private var busyLinks: [Link] = []
+    /// Those of them on which the leader does not hear that replica, in order.
+    private var blockedLinks: [Link] = []
 
     init() {}
 
     /// A follower in sync proves little, because it stays so while its partition is idle. So only the partitions count
-    /// against a leader in which all followers are behind. If those followers are all on one node, and the leader has
-    /// others in sync, that node is the likelier cause.
+    /// against a leader in which all followers are behind. If those followers are all on one node, that node may
+    /// as well be the cause. Its replacement will tell.
     ///
     /// - Complexity: O(partitions with a replica that is behind)
     init(_ diagnoses: Diagnoses) {
@@ -32,6 +34,7 @@ struct ReplicationFlows: Equatable, Codable {
             for progress in partition.progress where progress.state == .advancing {
                 serving.insert(leader)
                 busyLinks.append(Link(leader, progress.member))
+                if !progress.isHeard { blockedLinks.append(Link(leader, progress.member)) }
             }
             guard partition.followersInSync == 0 else { continue }
             starved[leader, default: []].formUnion(partition.progress.filter { $0.state != .stopped }.map(\.member))
@@ -39,11 +42,11 @@ struct ReplicationFlows: Equatable, Codable {
                 suspects.append(leader)
             }
         }
-        busyLinks = busyLinks.sorted().withoutRepetitions
+        (busyLinks, blockedLinks) = (busyLinks.sorted().withoutRepetitions, blockedLinks.sorted().withoutRepetitions)
         guard !DiagnosisMutant.blamesFollowersForLeaders.isActive else { return }
+        let witnesses = DiagnosisMutant.blamesLeadersForOneFollower.isActive ? 1 : 2
         starvingLeaders = suspects.sorted().withoutRepetitions.filter { leader in
-            !serving.contains(leader)
-                && (starved[leader]?.count ?? 0 > 1 || diagnoses[share: leader].followersInSync == 0)
+            !serving.contains(leader) && starved[leader]?.count ?? 0 >= witnesses
         }
     }
 
@@ -52,5 +55,11 @@ struct ReplicationFlows: Equatable, Codable {
     func isBusy(between one: MemberID, _ other: MemberID) -> Bool {
         if DiagnosisMutant.discardsQueuedReplicas.isActive { return false }
         return busyLinks.element(Link(one, other), sortedBy: \.self) != nil
+    }
+
+    /// Whether that replica's data also keeps the two from hearing each other.
+    func isBlocked(between one: MemberID, _ other: MemberID) -> Bool {
+        if DiagnosisMutant.excusesStoppedReplicas.isActive { return isBusy(between: one, other) }
+        return isBusy(between: one, other) && blockedLinks.element(Link(one, other), sortedBy: \.self) != nil
     }
 }

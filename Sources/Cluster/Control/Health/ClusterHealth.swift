@@ -37,7 +37,7 @@ package struct ClusterHealth {
         }
         noteUnreached(on: answering.map(\.member), of: view)
         for kind in BrokerComplaint.Kind.allCases {
-            noteComplaints(kind, of: kind.isAboutSlowness ? answering + slow : answering)
+            noteComplaints(kind, of: kind == .overduePoll ? answering + slow : answering)
         }
         if partitions.leaderless == 0 {
             note(.leadersMissed, of: answering.filter(\.troubles.missesLeaders).map(\.member.name))

@@ -183,7 +183,8 @@ extension Coordinator {
             members.insert(leader, at: 0)
         }
         let change = GroupChange(target: members, leader: leader, isCreation: subject.partition == nil)
-        return Goal(move: move, change: change, receivers: added)
+        return Goal(
+            move: move, change: change, receivers: subject.partition?.receivers(adding: added, to: members) ?? added)
     }
 
     /// The goal that replaces a group's present goal; nil if the group reaches the present goal first.
@@ -265,5 +266,16 @@ extension [Refusal] {
     /// Whether the same partitions are refused by the same rules. The texts contain sizes, which change all the time.
     fileprivate func isSame(as other: [Refusal]) -> Bool {
         elementsEqual(other) { $0.partition == $1.partition && $0.reason.rule == $1.reason.rule }
+    }
+}
+
+extension Diagnosis {
+    /// The members that have to copy for a move. The planner counts on the broker's reassignment. If that is stuck and the
+    /// move only keeps a member that it removes, it is the reassignment's own copy that begins again.
+    fileprivate func receivers(adding added: [MemberID], to members: [MemberID]) -> [MemberID] {
+        if PlanningMutant.overlooksRevertedCopies.isActive { return added }
+        guard need != .followBroker(isStuck: false), !added.isEmpty, added.allSatisfy(isInSync) else { return added }
+        let copying = upcomingVoters.filter { members.contains($0) && isCatchingUp($0) }
+        return copying.isEmpty ? added : copying
     }
 }

@@ -4,6 +4,8 @@ import SWIM
 enum PlanningMutant: String, Mutant {
     /// A move that has ended between two coordinators is shown as running for ever.
     case leavesEndedMovesOpen = "leaves-ended-moves-open"
+    /// A repair does not know of the copy that begins again after the broker's reassignment was reverted.
+    case overlooksRevertedCopies = "overlooks-reverted-copies"
     /// A proposal stands although other partitions have come to share a rack.
     case overlooksNewCrowding = "overlooks-new-crowding"
     /// The number of replicas that are copied at once is not limited.

@@ -149,11 +149,11 @@ extension Coordinator {
             } else if transfer.step?.action != action, !StepMutant.hidesPausedSteps.isActive {
                 goal.wait = brakes.wait
             }
-            let members = partition.group.voters + change.target
-            if let slow = members.first(where: { situation.diagnoses[node: $0].standing.isInDoubt }) {
-                (goal.wait, transfer.waitedAt) = (.slow(slow), situation.now)
-            }
             guard let step = transfer.step else { return nil }
+            let slow = step.slowMember(isInSync: partition.isInSync) {
+                situation.diagnoses[node: $0].standing.isInDoubt
+            }
+            if let slow { (goal.wait, transfer.waitedAt) = (.slow(slow), situation.now) }
             let refusal = row.holder(step.leader)?.report.refusal
             if let refusal { goal.wait = .refused(by: step.leader, refusal) }
             guard !goal.isGoingBack else { return nil }

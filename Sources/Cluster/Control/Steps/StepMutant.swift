@@ -118,6 +118,8 @@ enum StepMutant: String, Mutant {
     case cancelsRepairsOfDrainedNodes = "cancels-repairs-of-drained-nodes"
     /// A new replica that lags after its reassignment has ended still counts as an urgent copy.
     case pacesFinishedCopies = "paces-finished-copies"
+    /// A slow broker also blocks repairs, cancellations and its own drain.
+    case slownessBlocksAll = "slowness-blocks-all"
     /// A copy that starts again and again is shown as making progress.
     case hidesRestartingCopies = "hides-restarting-copies"
 }

@@ -135,8 +135,7 @@ extension ClusterNode {
         polledBroker?.overduePollAt = beganAt
         let complaint = BrokerComplaint(.overduePoll, text: "\((now - beganAt) / .seconds(1)) s")
         describeItself(at: now) { attributes in
-            guard !attributes.troubles.complaints.contains(where: { $0.kind == .overduePoll }) else { return }
-            attributes.troubles.complaints.append(complaint)
+            if !attributes.troubles.isSlow { attributes.troubles.complaints.append(complaint) }
         }
     }
 
@@ -146,7 +145,7 @@ extension ClusterNode {
         guard polledBroker?.overduePollAt != beganAt, !isSilent,
             replication.state.attributes(of: local)?.troubles.isSlow == true
         else { return }
-        describeItself(at: now) { $0.troubles.complaints.removeAll(where: \.kind.isAboutSlowness) }
+        describeItself(at: now) { $0.troubles.complaints.removeAll { $0.kind == .overduePoll } }
     }
 
     private mutating func takeThrottle() -> Throttle? {

@@ -29,8 +29,6 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
             }
         }
 
-        var isAboutSlowness: Bool { self == .overduePoll || self == .lateBroker }
-
         /// Whether no waiting ends it.
         var needsOperator: Bool {
             switch self {
