@@ -29,9 +29,11 @@ extension NodeEngine {
         let former = watches
         // A view also has members that only groups name.
         let others = view.members.dropFirst().filter { $0.member.endpoint.port != 0 }
-        let hasJoined = node.membership.hasJoined
-        watches.events.update(others, hasJoined: hasJoined, at: now)
-        watches.changes.update(others, hasJoined: hasJoined, includes: detector.contains, at: now)
+        let facts = node.membership.stalenessFacts
+        func members() -> [Member] { others.map(\.member) }
+        func hasTags() -> Bool { others.allSatisfy { $0.areAttributesCurrent || !$0.member.state.isPresent } }
+        watches.events.update(facts, members: members, hasTags: hasTags, at: now)
+        watches.changes.update(facts, members: members, hasTags: hasTags, includes: detector.contains, at: now)
         let freshness = PublishedState.Freshness(
             events: watches.events.staleness, changes: watches.changes.staleness, isWithheld: watches.events.isWithheld)
         let isChanged = freshness != setup.published.freshness

@@ -50,6 +50,7 @@ extension Engine {
         guard recurring, now.isMultiple(of: 1_000_000_000) else { return }
         checkConservation()
         watchSilence()
+        for node in hosts.indices { watchList(of: node) }
         watchDiagnoses()
         watchPromises()
         watchMajorities()
@@ -101,16 +102,14 @@ extension Engine {
         observer.checkQueue(of: node, nodes[node].membership.queueAudit, entries: entries, at: now)
         let changes = (listChanges, observer.views.changeCount(at: node))
         guard observer.compared[node] != changes else { return }
-        var (present, gone) = (0, 0)
+        var (listed, gone) = (0, 0)
         for member in nodes[node].membership.members {
             if !member.state.isPresent { gone += 1 }
             guard let subject = observer.index(of: member.id) else { continue }
-            if member.state.isPresent { present += 1 }
-            let published = observer.views.state(of: subject, at: node)
-            // Members that died before this node joined are listed without an event. The entries keep them from being
-            // revived.
-            let isSilentTombstone = published == nil && !member.state.isPresent
-            if published != member.state, !isSilentTombstone {
+            listed += 1
+            let published =
+                observer.views.state(of: subject, at: node) ?? observer.lists.nodes[node].tombstones[subject]
+            if published != member.state {
                 let text = published.map { "\($0)" } ?? "unknown"
                 observer.violate(
                     .eventsMatchViews,
@@ -134,11 +133,13 @@ extension Engine {
         }
         observer.compared[node] = (listChanges, observer.views.changeCount(at: node))
         observer.checkMemory(of: node, entries: entries, tombstones: gone, at: now)
-        let published = observer.views.presentCount(at: node)
-        if published != present {
+        let published =
+            hosts.indices.count { observer.views.state(of: $0, at: node) != nil }
+            + observer.lists.nodes[node].tombstones.count
+        if published != listed {
             observer.violate(
                 .eventsMatchViews,
-                "\(hosts[node].name) lists \(present) present members but published \(published)", at: now)
+                "\(hosts[node].name) lists \(listed) members but published \(published)", at: now)
         }
     }
 

@@ -21,8 +21,12 @@ enum Invariant: String, CaseIterable, Sendable {
     case timersCurrent = "timers-current"
     /// An observer counts each accuser once per suspicion, and only nodes whose own probe of the member failed.
     case accusersOriginal = "accusers-original"
-    /// The events that a node published add up to its member list.
+    /// A subscriber that has applied all events of a node holds exactly its member list, dead members included.
     case eventsMatchViews = "events-match-views"
+    /// A member disappears from a list only if it has left, was removed or replaced, or its retention has ended.
+    case membersKept = "members-kept"
+    /// A list that is not stale has every member that the node has known, and that is running and reachable.
+    case currentListsComplete = "current-lists-complete"
     /// No datagram is larger than a sealed packet may carry.
     case datagramFitsMTU = "datagram-fits-mtu"
     /// Every datagram sent was delivered, dropped for a reason that was counted, or is in flight.

@@ -136,6 +136,7 @@ extension Observer {
     mutating func delivered(_ kind: UInt8, from: Int, to: Int, at time: UInt64) {
         guard isEnabled else { return }
         traffic[to].receive(at: time)
+        if MessageKind(rawValue: kind) != nil { lists.noteHeard(by: to, at: time) }
         switch MessageKind(rawValue: kind) {
         case .ack:
             if traffic[to].target != UInt32(from), traffic[to].helpers.contains(UInt32(from)) {

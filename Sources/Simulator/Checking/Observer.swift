@@ -23,6 +23,7 @@ struct Observer {
     var compared: [(list: UInt64, published: UInt32)]
     /// What is known of each member.
     var subjects: [SubjectRecord]
+    var lists: ListWatch
     /// What each node sends.
     var traffic: [TrafficRecord]
     /// What this run contributes to the expectations about all runs.
@@ -91,6 +92,7 @@ struct Observer {
         views = ObservedViews(count: isEnabled ? ids.count : 0, until: scenario.until)
         compared = ids.map { _ in (.max, .max) }
         subjects = [SubjectRecord](repeating: SubjectRecord(), count: ids.count)
+        lists = ListWatch(count: ids.count)
         traffic = [TrafficRecord](repeating: TrafficRecord(), count: ids.count)
         names = scenario.nodes.map(\.name)
         warmup = scenario.warmup

@@ -32,7 +32,7 @@ extension Engine {
         guard !hosts[node].isUp else { return }
         if !keepsState {
             hosts[node].persisted = PersistedState()
-            hosts[node].remembered = []
+            (hosts[node].remembered, hosts[node].formerMembers) = ([], [])
             let voters = scenario.configuration.voters
             let blank = hosts.count { voters.contains($0.name) && $0.persisted.promisedEpoch == 0 }
             if voters.contains(hosts[node].name) { promises.hasVoterForgotten = true }
@@ -88,6 +88,7 @@ extension Engine {
         placement.started(node, at: now)
         if case .newIdentity(let original) = scenario.nodes[node].origin { observer.replaced(original) }
         observer.started(node, at: now, hosts: hosts)
+        startWatchingList(of: node)
     }
 
     /// Lets a node join through its seeds.
@@ -106,6 +107,8 @@ extension Engine {
         }
         let peers = nodes[node].peersToRemember(at: hosts[node].clock(at: now))
         if !peers.isEmpty { hosts[node].remembered = peers }
+        let listed = nodes[node].membership.members.dropFirst()
+        if !listed.isEmpty { hosts[node].formerMembers = listed.filter { $0.state != .left } }
         hosts[node].state = state
         unsettleBrokers()
         hosts[node].timerTime = .max

@@ -112,6 +112,7 @@ extension Engine {
             sealing?.raiseIncarnation(of: node, to: incarnation)
             for index in 0..<count { send(effects.network.datagrams[index], from: node, incarnation) }
             for event in effects.network.events { publish(event, by: node) }
+            if !effects.network.events.isEmpty { watchList(of: node) }
             for accusation in effects.network.accusations { observer.observe(accusation, by: node, at: now) }
         }
         if !recording.cuts.isEmpty { feedCutDetector(of: node) }
@@ -240,6 +241,7 @@ extension Engine {
         trace.absorb(event.member.id)
         trace.absorb(event.member.incarnation.rawValue)
         if event.kind == .died || event.kind == .joined || event.kind == .left { placement.disturb(at: now) }
+        watchList(for: event, by: node)
         observer.observe(event, by: node, at: now, hosts: hosts)
         if recording.isEnabled { record(event, by: node) }
     }

@@ -1,11 +1,16 @@
-import Cluster
-import SWIM
-
 /// Decides whether a node may present its member list as that of the cluster. A plain value.
 ///
 /// After a start, subscribers and queries wait until the list is complete. If that takes too long, or if the node stops
 /// hearing other members, they get the list together with the reason why it may be wrong.
-struct StalenessWatch {
+package struct StalenessWatch: Sendable {
+    /// What the member list says about itself.
+    package struct Facts: Sendable {
+        /// Whether a member is listed that would be heard if nothing were wrong.
+        var expectsPackets: Bool
+        /// Whether the node has received a seed's whole list, or has no seed to ask.
+        var hasJoined: Bool
+    }
+
     /// For how many protocol periods a node may hear nothing. It usually gets two packets in each.
     static let silentPeriods: UInt64 = 5
     /// How long the first snapshot waits, and how long a node waits at least for members that it expects. They may be
@@ -15,23 +20,22 @@ struct StalenessWatch {
     static let tagPatienceFactor: UInt64 = 6
 
     /// Nil while the list is current.
-    private(set) var staleness: Staleness?
+    package private(set) var staleness: Staleness?
     /// Until when the first snapshot waits at most; nil once it may be sent.
     private var withheldUntil: Instant?
     private let silenceLimit: Nanoseconds
     private let patience: Nanoseconds
     private var heardAt: Instant?
-    /// Whether a member is listed that would be heard if nothing were wrong.
     private var expectsPackets = false
     /// The members that the node knew before its restart. The list is complete once it has them, in any state.
     private var former: Set<MemberID>
-    /// The members that fell silent together. The list is right again once they are alive.
+    /// The members that fell silent together. The list is right again once they are alive. Never iterated.
     private var silent: Set<MemberID> = []
     /// Since when the node has been syncing, and when it will be more lenient.
     private var syncing: (since: Instant, until: Instant)?
 
     /// - Parameter staleness: the state at the start; nil if nothing has to be waited for.
-    init(_ staleness: Staleness?, former: [MemberID], probeInterval: Nanoseconds, at now: Instant) {
+    package init(_ staleness: Staleness?, former: [MemberID], probeInterval: Nanoseconds, at now: Instant) {
         self.staleness = staleness
         self.former = Set(former)
         silenceLimit = min(probeInterval, .seconds(3_600)) * Self.silentPeriods
@@ -40,51 +44,57 @@ struct StalenessWatch {
     }
 
     /// Whether the first snapshot still waits.
-    var isWithheld: Bool { withheldUntil != nil }
+    package var isWithheld: Bool { withheldUntil != nil }
 
-    /// When to call ``update(_:hasJoined:includes:at:)`` even if the list has not changed.
-    var deadline: Instant? {
+    /// When to call ``update(_:members:hasTags:includes:at:)`` even if the list has not changed.
+    package var deadline: Instant? {
         let silenceAt = expectsPackets && staleness != .isolated ? heardAt.map { $0 + silenceLimit } : nil
         guard staleness != nil else { return silenceAt }
         return [withheldUntil, syncing?.until, silenceAt].compactMap(\.self).min()
     }
 
     /// Notes a packet of another member. Returns whether that may end the staleness.
-    mutating func noteHeard(at now: Instant) -> Bool {
+    package mutating func noteHeard(at now: Instant) -> Bool {
         heardAt = now
         return staleness != nil && staleness != .syncing
     }
 
     /// - Parameters:
     ///   - members: the other members.
-    ///   - hasJoined: whether the node has received a seed's whole list, or has no seed to ask.
+    ///   - hasTags: whether the tags of all present members have arrived.
     ///   - includes: whether subscribers have been given a live member.
-    mutating func update(
-        _ members: some Collection<MemberView>, hasJoined: Bool, includes: (MemberID) -> Bool = { _ in true },
-        at now: Instant
+    /// - Complexity: O(1) while the list is current or the node hears nobody, else O(members).
+    package mutating func update(
+        _ facts: Facts, members: () -> [Member], hasTags: () -> Bool = { true },
+        includes: (MemberID) -> Bool = { _ in true }, at now: Instant
     ) {
-        expectsPackets = members.contains { $0.member.state != .left }
+        expectsPackets = facts.expectsPackets
         if let heardAt, expectsPackets, now >= heardAt + silenceLimit {
-            if staleness != .isolated { silent = Set(members.lazy.filter(\.member.state.isPresent).map(\.member.id)) }
+            if staleness != .isolated { silent = Set(members().filter(\.state.isPresent).map(\.id)) }
             (staleness, syncing) = (.isolated, nil)
         } else if heardAt == nil {
-            if staleness == .unjoined, hasJoined { staleness = nil }
+            if staleness == .unjoined, facts.hasJoined { staleness = nil }
         } else if staleness != nil {
             let since = syncing?.since ?? now
             let (membersDue, tagsDue) = (since + patience, since + patience * Self.tagPatienceFactor)
-            let hasMembers = now >= membersDue || hasJoined && isComplete(members, includes: includes)
-            let hasTags = now >= tagsDue || members.allSatisfy { $0.areAttributesCurrent || !$0.member.state.isPresent }
-            let isOver = hasMembers && hasTags
+            let hasMembers = now >= membersDue || facts.hasJoined && isComplete(members(), includes: includes)
+            let isOver = hasMembers && (now >= tagsDue || hasTags())
             (staleness, syncing) = isOver ? (nil, nil) : (.syncing, (since, now < membersDue ? membersDue : tagsDue))
             if isOver { (former, silent) = ([], []) }
         }
         if let withheldUntil, staleness == nil || now >= withheldUntil { self.withheldUntil = nil }
     }
 
-    private func isComplete(_ members: some Collection<MemberView>, includes: (MemberID) -> Bool) -> Bool {
-        let present = members.filter(\.member.state.isPresent)
-        return !present.isEmpty && former.isSubset(of: members.lazy.map(\.member.id))
-            && present.allSatisfy { includes($0.member.id) }
-            && !members.contains { silent.contains($0.member.id) && [.suspect, .dead].contains($0.member.state) }
+    private func isComplete(_ members: [Member], includes: (MemberID) -> Bool) -> Bool {
+        let present = members.filter(\.state.isPresent)
+        return !present.isEmpty && former.isSubset(of: members.lazy.map(\.id))
+            && present.allSatisfy { includes($0.id) }
+            && !members.contains { silent.contains($0.id) && [.suspect, .dead].contains($0.state) }
+    }
+}
+
+extension Membership {
+    package var stalenessFacts: StalenessWatch.Facts {
+        StalenessWatch.Facts(expectsPackets: !table.peers.isEmpty || !table.dead.isEmpty, hasJoined: hasJoined)
     }
 }

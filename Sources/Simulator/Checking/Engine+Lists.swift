@@ -1,0 +1,105 @@
+import BasicContainers
+import Cluster
+import SWIM
+
+/// Checks that no member list forgets a member, and that a list which lacks one says that it is stale.
+extension Engine {
+    /// A node has started, and has yet to find the members of its last run.
+    mutating func startWatchingList(of node: Int) {
+        guard observer.isEnabled else { return }
+        let former = hosts[node].formerMembers
+        var watch = ListWatch.Node()
+        watch.staleness = StalenessWatch(
+            former.isEmpty ? .unjoined : .forgotten, former: former.map(\.id),
+            probeInterval: scenario.configuration.membership.probeInterval, at: hosts[node].clock(at: now))
+        watch.lacks = former.compactMap { member in
+            observer.index(of: member.id).map {
+                .init(subject: $0, incarnation: member.incarnation, unreachableAt: now)
+            }
+        }
+        observer.lists.nodes[node] = watch
+    }
+
+    /// Call it before the observer records the event.
+    mutating func watchList(for event: MembershipEvent, by node: Int) {
+        guard observer.isEnabled, let subject = observer.index(of: event.member.id) else { return }
+        let lack = ListWatch.Lack(subject: subject, incarnation: event.member.incarnation, unreachableAt: now)
+        if event.kind != .nameConflict { observer.lists.nodes[node].tombstones[subject] = nil }
+        switch event.kind {
+        case .nameConflict: observer.lists.fates[subject].hasLostName = true
+        case .left:
+            observer.lists.fates[subject].leftIn = max(
+                observer.lists.fates[subject].leftIn ?? lack.incarnation, lack.incarnation)
+        case .died:
+            observer.lists.fates[subject].diedAt = observer.lists.fates[subject].diedAt ?? now
+            guard observer.hasHeardNobody(sinceSuspecting: subject, at: node) else { break }
+            observer.lists.nodes[node].lacks.append(lack)
+            observer.lists.nodes[node].regainedAt = nil
+        case .forgotten:
+            guard !isExcused(lack) else { break }
+            observer.violate(
+                .membersKept, "\(hosts[node].name) forgets \(hosts[subject].name), which is \(event.member.state)",
+                at: now)
+            observer.lists.nodes[node].lacks.append(lack)
+        case .joined, .suspected, .refuted, .updated: break
+        }
+    }
+
+    /// Brings a node's staleness up to date, and checks its list if that is current.
+    mutating func watchList(of node: Int) {
+        guard hosts[node].isUp, hosts[node].pausedUntil <= now, var watch = observer.lists.nodes[node].staleness.take()
+        else { return }
+        let heardAt = observer.lists.nodes[node].heardAt
+        if heardAt > 0 { _ = watch.noteHeard(at: hosts[node].clock(at: heardAt)) }
+        watch.update(
+            nodes[node].membership.stalenessFacts, members: { Array(nodes[node].membership.members.dropFirst()) },
+            at: hosts[node].clock(at: now))
+        observer.lists.nodes[node].staleness = watch
+        guard !observer.lists.nodes[node].lacks.isEmpty else { return }
+        var lacks = observer.lists.nodes[node].lacks.filter { state(of: $0.subject, at: node)?.isPresent != true }
+        for place in lacks.indices where !isPlainlyReachable(lacks[place].subject, from: node) {
+            lacks[place].unreachableAt = now
+        }
+        observer.lists.nodes[node].lacks = watch.staleness == nil ? [] : lacks
+        guard watch.staleness == nil, !nodes[node].membership.isSuperseded else { return }
+        for lack in lacks where !isExcused(lack) { judge(lack, at: node) }
+    }
+
+    private func state(of subject: Int, at node: Int) -> MemberState? {
+        nodes[node].membership.standing(of: hosts[subject].id)?.state
+    }
+
+    private func isPlainlyReachable(_ subject: Int, from node: Int) -> Bool {
+        network.isQuiet && hosts[subject].isUp && !hosts[subject].isHindered(at: now)
+            && !hosts[node].isHindered(at: now)
+    }
+
+    private mutating func judge(_ lack: ListWatch.Lack, at node: Int) {
+        let state = state(of: lack.subject, at: node)
+        let text =
+            "\(hosts[node].name) calls its list current, but \(state == nil ? "lacks" : "has given up") "
+            + hosts[lack.subject].name
+        let regainedAt = observer.lists.nodes[node].regainedAt ?? 0
+        if max(lack.unreachableAt, hosts[lack.subject].startedAt) <= regainedAt, hosts[lack.subject].isUp {
+            observer.violate(.currentListsComplete, text + ", which is running and reachable", at: now)
+        } else if state == nil {
+            observer.violate(.membersKept, text, at: now)
+        }
+    }
+
+    private func isExcused(_ lack: ListWatch.Lack) -> Bool {
+        let (fate, settings) = (observer.lists.fates[lack.subject], scenario.configuration.membership)
+        // Fast clocks measure less than the true time.
+        let hasExpired = fate.diedAt.map { now - $0 >= settings.retention / 10 * 9 } ?? false
+        let mayBeFull = min(settings.maximumMembers - 1, settings.maximumTombstones) < hosts.count - 1
+        return fate.leftIn.map { $0 >= lack.incarnation } == true || hasExpired || mayBeFull || fate.hasLostName
+            || observer.subjects[lack.subject].isReplaced
+    }
+}
+
+extension Observer {
+    /// Whether no datagram has reached a node since it began to suspect a member.
+    func hasHeardNobody(sinceSuspecting subject: Int, at node: Int) -> Bool {
+        suspicions[key(subject, node)].map { lists.nodes[node].heardAt < $0.since } ?? false
+    }
+}
