@@ -1,5 +1,5 @@
 """usage: rabbitmq_followers.py: checks that the adapter reports a hung follower within two polls, and no follower that is merely late.
-It also checks zones, sizes and changes, because starting another cluster would take longer than these checks.
+It also checks positions, zones, sizes and changes, because starting another cluster would take longer than these checks.
 
 It starts three nodes of the RabbitMQ in PATH, and needs no build of Muster. All processes end with this one.
 """
@@ -15,7 +15,9 @@ from typing import Any
 # The first import says where the others are.
 from foreign_brokers import Check, Failure
 import rabbitmq_changes
+import rabbitmq_grace
 import rabbitmq_late_peer
+import rabbitmq_positions
 import rabbitmq_sizes
 import rabbitmq_zones
 from children import wait_until
@@ -66,6 +68,10 @@ class FollowersCheck(Check):
             self.finds_stalled_majority()
             self.finds_hung_wals()
             self.finds_hung_processes()
+            self.wait_until_in_sync()
+            rabbitmq_grace.check_late_node(self.broker, self.evaluate)
+            with self.program("n3") as receiver:
+                rabbitmq_positions.check(self.broker, self.evaluate, receiver, self.hung)
             self.waits_for_data_in_flight()
             self.waits_for_new_leader()
             self.waits_for_deletion()

@@ -5,29 +5,31 @@ It runs the stages of a poll that query other nodes, with mock calls. Each respo
 import re
 import subprocess
 import tempfile
-from itertools import pairwise
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from foreign_brokers import Failure
 
 ADAPTER = Path(__file__).parents[2] / "Sources/Adapters/rabbitmq/adapter.escript"
 HOOKS = """
-main([Delay, Leader]) ->
+main([Delay, Leader, Patience]) ->
+    true = position((1 bsl 40) - 1, 1 bsl 40) < 1 bsl 53,       % the agent's largest number
+    put(look, #{<<"patience">> => list_to_integer(Patience)}),
     Members = lists:usort([n4, list_to_atom(Leader)]),
     [put(Key, Value) || {Key, Value} <- [{delay, 0}, {leader, list_to_atom(Leader)}, {members, Members}]],
-    First = test_poll(#{answers => [], quorums => #{}, groups => #{q => #{whole => false, now => {q, Members, {7, false}}}}}),
+    First = test_poll(#{answers => [], quorums => #{}, groups => #{q => #{whole => false, now => {q, Members, {8, false}}}}}),
     timer:sleep(10),
     [put(Key, Value) || {Key, Value} <- [{delay, list_to_integer(Delay)}, {members, [n1, n4]}]],
     test_poll(test_poll(test_poll(First))).
 
 test_poll(#{answers := Earlier, quorums := Before, groups := #{q := Known}} = Memory) ->
     #{answers := Answers, time := Time} = Nodes = survey(n4, false, 1, Earlier),
-    Survey = with_progress(Nodes#{until => wait_limit(Nodes, 7, Memory)}, #{replicas => #{}}),
-    #{q := #{facts := #{leader := Leader, members := Members}} = Seen} = Groups = groups(Survey, #{q => outdated(Known)}),
+    Survey = with_progress(Nodes#{until => wait_limit(Nodes, get(look), Memory)}, #{replicas => #{}}),
+    #{q := #{facts := #{leader := Leader, members := Members}}} = Groups = groups(Survey, #{q => outdated(Known)}),
     Quorums = quorums(Survey, [<<"Khepri">>], Before),
-    Took = deadline(0) - Time,
-    io:format("poll ~b leader ~s, lag ~w~s~n", [Took, Leader, maps:get(n1, Members, none), [", kept" || not is_map_key(asked, Seen)]]),
-    #{answers => Answers, quorums => Quorums, groups => Groups, took => Took}.
+    #{<<"Khepri">> := #{facts := #{leader := n1, members := #{n1 := 0, n4 := 0}}}} = Quorums,
+    io:format("poll ~b leader ~s, lag ~w, late ~w~n", [deadline(0) - Time, Leader, maps:get(n1, Members, none), late()]),
+    #{answers => Answers, quorums => Quorums, groups => Groups}.
 
 test_call(_, erlang, nodes, _, _) -> [n1];
 test_call(_, rabbit_maintenance, _, [Nodes], _) -> Nodes;
@@ -35,19 +37,20 @@ test_call(_, application, get_env, [_, _, Default], _) -> Default;
 test_call(_, erlang, function_exported, _, _) -> true;
 test_call(_, erl_eval, _, _, _) -> {digest, [q]}.
 
-test_request(_, _, Function, Arguments) ->
-    {From, Value} = case {Function, Arguments} of
-        {call, [N, erlang, registered | _]} -> {N, [rabbit, rabbitmq_metadata, q]};
-        {call, [N, erl_eval | _]} -> {N, []};
-        {node_info, _} -> {n4, {ok, deadline(0)}};
-        {local_query, [{_, N} | _]} -> {N, {ok, {{1, 1}, false}, {rabbitmq_metadata, n1}}};
-        {members, [{local, {Ra, N}}, _]} -> {N, {ok, [{Ra, n1}, {Ra, n4}], {Ra, n1}}};
-        {get_status, [{_, N} = Id, _]} -> {N, {status, 0, 0, [0, 0, 0, 0, [{ra_server_state, #{id => Id, leader_id => Id, commit_index => 1,
+test_request(_, erpc, call, [N, Module, Function, Arguments, _]) -> test_request(N, Module, Function, Arguments);
+test_request(N, _, Function, _) ->
+    Value = case Function of
+        registered -> [rabbit, rabbitmq_metadata, q];
+        expr -> [];
+        node_info -> {ok, deadline(0)};
+        local_query -> {ok, {{1, 1}, false}, {rabbitmq_metadata, n1}};
+        members -> {ok, [{rabbitmq_metadata, n1}, {rabbitmq_metadata, n4}], {rabbitmq_metadata, n1}};
+        get_status -> {status, 0, 0, [0, 0, 0, 0, [{ra_server_state, #{id => {q, N}, leader_id => {q, N}, commit_index => 1,
             cluster => maps:from_list([{{q, Member}, test_peer(Member, N)} || Member <- get(members)]),
             log => #{last_index => 1, last_written_index_term => {1, 1}},
-            machine => #{enqueue_message_bytes => 0, checkout_message_bytes => 0}}}]]}}
+            machine => #{enqueue_message_bytes => 0, checkout_message_bytes => 0}}}]]}
     end,
-    Delay = case From of n1 -> get(delay); n4 -> 0 end,
+    Delay = case N of n1 -> get(delay); n4 -> 0 end,
     erpc:send_request(node(), fun() -> timer:sleep(Delay), Value end).
 
 test_peer(n1, n4) -> #{match_index => 0, voter_status => #{membership => promotable}};
@@ -60,7 +63,7 @@ test_queue(_) -> [].
 """
 
 
-def polls(delay: int, leader: str) -> list[tuple[int, str]]:
+def polls(delay: int, leader: str, patience: int) -> list[tuple[int, str]]:
     """The milliseconds of four polls, and what each has found. After the first, the delay begins and n1 has a replica."""
     text = ADAPTER.read_text().replace("main(", "unused_main(").replace("-mode(compile).", "-mode(compile).\n-export([unused_main/1]).")
     text = text.replace("erpc:send_request(Node,", "test_request(Node,").replace("erpc:call(Node,", "test_call(Node,")
@@ -68,19 +71,23 @@ def polls(delay: int, leader: str) -> list[tuple[int, str]]:
         text = text.replace(f"amqqueue:get_{field}(Q)", f"(begin _ = Q, test_queue({field}) end)")
     with tempfile.TemporaryDirectory() as directory:
         (copy := Path(directory) / "late.escript").write_text(text + HOOKS)
-        printed = subprocess.check_output(["escript", copy, str(delay), leader], text=True, timeout=90)
+        printed = subprocess.check_output(["escript", copy, str(delay), leader, str(patience)], text=True, timeout=90)
     return [(int(took), text) for took, text in re.findall(r"^poll (\d+) (.*)$", printed, re.MULTILINE)]
 
 
-def check_case(delay: int, leader: str, last: str) -> None:
-    found = polls(delay, leader)
-    is_overdue = any(took >= max(3000, 2 * before) for (before, _), (took, _) in pairwise(found))
+def check_case(delay: int, leader: str, patience: int, last: str) -> None:
+    found = polls(delay, leader, patience)
+    is_overdue = any(took >= patience for took, _ in found)
     if is_overdue or any("null" in text for _, text in found) or found[-1][1] != last:
         raise Failure(f"with responses after {delay} ms and the leader on {leader}, the polls are {found}")
 
 
 def check() -> None:
-    check_case(700, "n1", "leader n1, lag 0")
-    check_case(2600, "n1", "leader n1, lag 0, kept")
-    check_case(2600, "n4", "leader n4, lag 1")
+    cases = [
+        (700, "n1", 6000, "leader n1, lag 0, late []"),
+        (900, "n1", 3000, "leader n1, lag 0, late [n1]"),
+        (2600, "n1", 3000, "leader n1, lag 0, late [n1]"),
+        (2600, "n4", 3000, "leader n4, lag 1, late [n1]")]
+    with ThreadPoolExecutor(2) as pool:
+        list(pool.map(lambda case: check_case(*case), cases))
     print("a slow node makes no poll overdue, no queue leaderless, and no new replica missing", flush=True)

@@ -19,9 +19,7 @@
 -define(QUORUM_WAL, ra_coordination_log_wal).
 %% For how many milliseconds a look uses the free space and the settings that an earlier one has read.
 -define(KEPT_FOR, 4000).
-%% For how many milliseconds the last answer is used while no new one comes. After that the fact is unknown.
--define(PROCESSES_GRACE, 30000).
--define(QUORUM_GRACE, 10000).
+%% For how many milliseconds this node's last answer is used while no new one comes. After that the fact is unknown.
 -define(SPLIT_GRACE, 30000).
 -define(SETTINGS_GRACE, 60000).
 -define(SPACE_GRACE, 10000).
@@ -29,8 +27,8 @@
 -define(LONGEST_REST, 60000).
 %% After how many milliseconds a poll stops waiting for data in flight. The agent gives it 10 s.
 -define(LONGEST_WAIT, 4000).
-%% Since contract 7, the agent counts a poll as overdue after this time, or after twice the time of a recent poll.
--define(OVERDUE_AFTER, 3000).
+%% For how many milliseconds regular polls go on listing a node that was late. On a full link only some answers are late.
+-define(LATE_FOR, 5000).
 %% How many milliseconds the target of a change has for its answers. They can wait behind the copy of a queue.
 -define(TARGET_PATIENCE, 8000).
 %% The size of a message, in bytes, until its queue shows one.
@@ -228,17 +226,19 @@ working(Node, Nodes) -> call(Node, rabbit_maintenance, filter_out_drained_nodes_
 
 %% The names of the processes on each node that answers within 2 s. A leader's state does not show that a follower's process is gone:
 %% the follower of an idle queue keeps the leader's index.
-%% Each comes with the time of its answer. A node that is only late keeps its `Earlier` one.
+%% Each comes with the time of its answer. A node that is only late keeps its `Earlier` one, or else has the time `never`.
 processes(Node, Nodes, Time, Earlier) ->
     Asked = [{N, erpc:send_request(Node, erpc, call, [N, erlang, registered, [], 2000])} || N <- Nodes],
     Half = deadline(1000),
     Early = [{N, Request, catch erpc:wait_response(Request, max(0, Half - deadline(0)))} || {N, Request} <- Asked],
     Busy = sending(asking(Node), [N || {N, _, no_response} <- Early]),
-    [{N, Names, At} || {N, Request, First} <- Early, {_, Names, At} <- [case First =:= no_response andalso answer(Request, deadline(0)) of
-        false -> case First of {response, Answer} -> {N, Answer, Time}; _ -> none end;
-        none -> lists:member(N, Busy) andalso lists:keyfind(N, 1, Earlier);
-        Late -> {N, Late, Time}
-    end], is_list(Names)].
+    Answers = [{N, Names, Time} || {N, Request, First} <- Early, Names <- [case First of
+        {response, Answer} -> Answer;
+        no_response -> answer(Request, deadline(0));
+        _ -> none
+    end], is_list(Names)],
+    Late = Busy -- [N || {N, _, _} <- Answers],
+    lists:sort(Answers ++ [hd([Kept || {Its, _, _} = Kept <- Earlier, Its =:= N] ++ [{N, [rabbit], never}]) || N <- Late]).
 
 %% Those of some nodes from which packets come within a second to the node that `Ask` asks. A question can wait for seconds behind the
 %% copy of a queue, but a node that hangs or is cut off sends nothing.
@@ -255,13 +255,36 @@ deadline(Milliseconds) -> erlang:monotonic_time(millisecond) + Milliseconds.
 %% The response, or `none` if it fails or is late.
 answer(Request, Deadline) -> try response(Request, Deadline) catch _:_ -> none end.
 
-%% What all parts of a look start from: the nodes that are not in maintenance mode, and the processes of those that answer.
+%% Starts a call on any node, through this one. A timeout among the arguments runs there, so a process that hangs still yields a reply,
+%% and only a late node yields none.
+request(#{node := Node}, Node, Module, Function, Arguments) -> erpc:send_request(Node, Module, Function, Arguments);
+request(#{node := Node}, N, Module, Function, Arguments) -> erpc:send_request(Node, erpc, call, [N, Module, Function, Arguments, 5000]).
+
+%% The response to such a call, or `none`. Another node that misses its deadline is late.
+reply(Survey, N, Request, Deadlines) ->
+    try
+        response(Request, Deadlines(N))
+    catch
+        error:{erpc, timeout} -> note_late(Survey, [N]), none;
+        _:_ -> none
+    end.
+
+%% The other nodes that run, but have missed a deadline since the survey began. Any stage of a poll can add one, and no later stage
+%% waits for it again. So they are in the process dictionary.
+late() -> get(late).
+
+is_late(N) -> lists:member(N, late()).
+
+note_late(#{node := Node}, Nodes) -> put(late, lists:usort(late() ++ Nodes) -- [Node]).
+
+%% What all parts of a look start from: the nodes that are not in maintenance mode, and the processes of those that run.
 survey(Node) -> survey(Node, true, 0, []).
 
 survey(Node, IsFresh, Turn, Earlier) ->
     Connected = lists:sort([Node | call(Node, erlang, nodes, [])]),
     {Time, Up} = {deadline(0), working(Node, Connected)},
-    Answers = processes(Node, Connected, Time, [Each || not IsFresh, {_, _, At} = Each <- Earlier, Time - At < ?PROCESSES_GRACE]),
+    Answers = processes(Node, Connected, Time, Earlier),
+    put(late, [N || {N, _, At} <- Answers, At =/= Time]),
     #{node => Node, fresh => IsFresh, turn => Turn, time => Time, until => infinity, up => Up, answers => Answers,
       processes => [{N, Names} || {N, Names, _} <- Answers], silent => #{}, hung => #{}}.
 
@@ -291,33 +314,59 @@ contract(Request) -> maps:get(<<"contract">>, Request, 1).
 look(Node, Look, Turn, Earlier) ->
     Run = run(Node),        % first, so that a new run never comes with the queues of the former one
     IsFresh = maps:get(<<"fresh">>, Look, false) orelse Earlier =:= #{},
-    #{up := Up, answers := Answers, time := Time} = Nodes = survey(Node, IsFresh, Turn, maps:get(answers, Earlier, [])),
+    #{up := Up, answers := Answers} = Nodes = survey(Node, IsFresh, Turn, maps:get(answers, Earlier, [])),
     {_, Queues} = Records = all_queues(Node, maps:get(records, Earlier, {none, []})),
     #{groups := Known, others := Others} = Stock =
         take_stock(Nodes, Queues, contract(Look), Earlier#{records => Records, answers => Answers}),
-    Survey = with_progress(Nodes#{records => Records, until => wait_limit(Nodes, contract(Look), Earlier)}, Stock),
+    Survey = with_progress(Nodes#{records => Records, until => wait_limit(Nodes, Look, Earlier)}, Stock),
     Found = groups(Survey, Known),
     IsOutdated = map_size(Found) < map_size(Known)
         orelse lists:any(fun({Name, #{now := Now}}) -> maps:get(now, maps:get(Name, Known)) =/= Now end, maps:to_list(Found)),
     Kept = maps:without([stock || IsOutdated], Stock),
     #{groups := Groups} = Memory = renew_figures(Survey, Found, maps:merge(Kept, maps:with([written, silent], Survey))),
-    Answer = #{node => Node, drained => not lists:member(Node, Up), groups => [Group || #{group := Group} <- maps:values(Groups)]},
+    Answer = #{node => Node, drained => not lists:member(Node, Up), groups => case contract(Look) >= 8 of
+        true -> with_positions(Survey, maps:values(Groups));
+        false -> shown(Look, maps:values(Groups))
+    end},
     case contract(Look) of
         Contract when Contract < 2 -> {Answer, Memory};
         2 -> {Answer#{relays => true}, Memory};
         Contract ->
-            {Rules, #{split_off := SplitOff, settings := Settings} = Next} = rules(Survey#{contract => Contract}, Others, Memory),
-            Later = [Key || Contract >= 5, Key <- [{showsAll, true}, {remedies, remedies(Node, SplitOff, Contract)}, {batch, ?BATCH}]]
+            {Rules, #{split_off := SplitOff, settings := Settings, quorums := Quorums, watched := Watched} = Next} =
+                rules(Survey#{contract => Contract}, Others, Memory),
+            Late = listed_late(Survey, maps:get(late, Earlier, #{})),
+            Later = [{relays, true}, {watched, shown(Look, maps:values(Quorums) ++ maps:values(Watched))}]
+                ++ [Key || Contract >= 5, Key <- [{showsAll, true}, {remedies, remedies(Node, SplitOff, Contract)}, {batch, ?BATCH}]]
                 ++ [Key || Contract >= 6, Key <- [{takesOver, true}, {tool, tool("rabbitmqctl", Node)} | Run]]
-                ++ [Key || Contract >= 7, Key <- [{recovery, recovery(Node, Next)} | resize(Settings)]],
-            {maps:merge(Answer#{relays => true}, maps:merge(Rules, maps:from_list(Later))), Next#{took => deadline(0) - Time}}
+                ++ [Key || Contract >= 7, Key <- [{recovery, recovery(Node, Next)} | resize(Settings)]]
+                ++ [{late, lists:sublist(lists:sort(maps:keys(Late)), 256)} || takes_late(Look), map_size(Late) > 0],
+            {maps:merge(Answer, maps:merge(Rules, maps:from_list(Later))), Next#{late => Late}}
+    end.
+
+takes_late(Look) -> maps:get(takes_late, Look, contract(Look) >= 8).
+
+%% The nodes for the key `late`, each with the time until which it stays there. Each change of that key is costly for the agent.
+listed_late(#{fresh := IsFresh, time := Time} = Survey, Earlier) ->
+    Kept = maps:filter(fun(_, Until) -> Time < Until andalso not IsFresh end, maps:with(running(Survey, rabbit), Earlier)),
+    maps:merge(Kept, maps:from_keys(late(), deadline(?LATE_FOR))).
+
+%% The groups of a poll. An agent that does not know `late` would take the earlier answers of late nodes for fresh ones.
+shown(Look, Groups) ->
+    case takes_late(Look) orelse late() =:= [] of
+        true -> [Text || #{group := Text} <- Groups];
+        false -> [without_late(maps:get(latest, Seen, Facts)) || #{facts := Facts} = Seen <- Groups]
+    end.
+
+without_late(#{leader := Leader, members := Members} = Group) ->
+    case is_late(Leader) of
+        true -> maps:without([bytes, written, failed], Group#{leader := null, members := maps:map(fun(_, _) -> null end, Members)});
+        false -> Group#{members := maps:merge(Members, maps:with(maps:keys(Members), maps:from_keys(late(), null)))}
     end.
 
 %% When a regular poll stops waiting for other nodes. Their responses can queue behind the copy of a queue, and the waits of all stages
-%% together must not make the poll overdue. The limit grows from poll to poll, so a node that stays slow is heard again.
-%% The poll that loses a node has spent its time on that one, and needs the answers of the others.
+%% together must not make the poll overdue. The poll that loses a node has spent its time on that one, and needs the answers of the others.
 wait_limit(#{answers := Now}, _, #{answers := Earlier}) when length(Now) < length(Earlier) -> infinity;
-wait_limit(#{fresh := false, time := Time}, Contract, #{took := Took}) when Contract >= 7 -> Time + max(?OVERDUE_AFTER, 2 * Took) - 1000;
+wait_limit(#{fresh := false, time := Time}, #{<<"patience">> := Patience}, _) when is_integer(Patience) -> Time + Patience - 1000;
 wait_limit(_, _, _) -> infinity.
 
 %% The deadline of one stage of a poll, as a function of the node that has to respond. Prompt nodes are heard even after the limit.
@@ -429,8 +478,9 @@ overview(Node, Contract) ->
     Tags = maps:from_list([{N, Ask(N, application, get_env, [rabbit, node_tags, []])} || {N, _, _} <- Asked]),
     Measured = [{N, answer(Limit, Deadline), case answer(Directory, Deadline) of none -> none; Path -> Ask(N, os, cmd, [df(Path)]) end}
         || {N, Directory, Limit} <- Asked],
-    {Settled, Memory} = settled_look(Node, #{}, -1),
-    Look = case Contract < 4 of true -> Settled; false -> look_with_traffic(Node, Memory) end,
+    Poll = #{<<"contract">> => 3, takes_late => Contract >= 8},
+    {Settled, Memory} = settled_look(Node, Poll, #{}, -1),
+    Look = case Contract < 4 of true -> Settled; false -> look_with_traffic(Node, Poll, Memory) end,
     Alarms = [{N, Resource} || {{resource_limit, Resource, N}, _} <- call(Node, rabbit_alarm, get_alarms, [])]
         ++ [{N, ?SPLIT} || [_ | _] = SplitOff <- [split_off(Survey)], N <- SplitOff],
     Last = deadline(2000),
@@ -443,23 +493,24 @@ overview(Node, Contract) ->
     Look#{overview => #{broker => maps:get(broker, describe(Node)), nodes => maps:from_list(Nodes)}}.
 
 %% Thousands of leaders do not all answer one poll in time. So it is repeated until no more groups turn out to be fully replicated.
-settled_look(Node, Memory, Before) ->
-    {Look, #{groups := Groups, watched := Watched, quorums := Quorums} = Next} = look(Node, #{<<"contract">> => 3}, 0, Memory),
+settled_look(Node, Poll, Memory, Before) ->
+    {Look, #{groups := Groups, watched := Watched, quorums := Quorums} = Next} = look(Node, Poll, 0, Memory),
     All = lists:flatmap(fun maps:values/1, [Groups, Watched, Quorums]),
     case length([whole || #{whole := true} <- All]) of
         Count when Count =:= length(All); Count =< Before -> {Look, Next};
-        Count -> timer:sleep(100), settled_look(Node, Next, Count)
+        Count -> timer:sleep(100), settled_look(Node, Poll, Next, Count)
     end.
 
 %% Asks the leaders again after a second, and gives each queue the bytes per second since their last answers.
-look_with_traffic(Node, #{groups := Before} = Memory) ->
+look_with_traffic(Node, Poll, #{groups := Before} = Memory) ->
     timer:sleep(1000),
-    {Look, #{groups := Groups}} = settled_look(Node, Memory#{groups => maps:map(fun(_, Seen) -> outdated(Seen) end, Before)}, -1),
+    {Look, #{groups := Groups}} = settled_look(Node, Poll, Memory#{groups => maps:map(fun(_, Seen) -> outdated(Seen) end, Before)}, -1),
     Look#{groups => [case {Before, Seen} of
         {#{Name := #{meter := #{total := First, time := Start}}}, #{meter := #{total := Last, time := End}}} when End > Start ->
             Facts#{traffic => (Last - First) * 1000 div (End - Start)};
         _ -> Facts
-    end || {Name, #{facts := Facts} = Seen} <- maps:to_list(Groups)]}.
+    end || {Name, #{facts := Known} = Seen} <- maps:to_list(Groups),
+        Facts <- [case takes_late(Poll) of true -> Known; false -> without_late(Known) end]]}.
 
 %% Progress of replicas
 
@@ -486,11 +537,8 @@ look_with_traffic(Node, #{groups := Before} = Memory) ->
 %% - `written`: the last index of each queue's replica, by node. `previous` has those of the previous poll.
 %% - `silent`: the processes that have not answered, as {Node, Name}. An idle replica does not lag if it hangs, or if its WAL does.
 %% - `hung`: those that were silent in the previous poll, too. A fresh poll waits longer instead.
-with_progress(#{node := Node, fresh := IsFresh, time := Time, answers := Answers} = Survey, #{replicas := Replicas} = Memory) ->
+with_progress(#{fresh := IsFresh, answers := Answers} = Survey, #{replicas := Replicas} = Memory) ->
     Patience = patience(Survey),
-    Evaluate = fun(N, Text, Bindings) ->
-        erpc:send_request(Node, erpc, call, [N, erl_eval, expr, expression(Text, Bindings), Patience + 1000])
-    end,
     Earlier = maps:get(silent, Memory, #{}),
     Asked = [begin
         {Names, Encoded} = maps:get(N, Replicas, {[], term_to_binary([])}),
@@ -500,20 +548,23 @@ with_progress(#{node := Node, fresh := IsFresh, time := Time, answers := Answers
                 [Id || {Its, Id} <- maps:keys(Earlier), Its =:= N, is_binary(Id)]}
         end,
         Always = [?QUEUE_WAL, ?QUORUM_WAL | [Name || Name <- maps:values(?QUORUMS), lists:member(Name, Registered)]],
-        {N, Names, Evaluate(N, ?WRITTEN, [{'Encoded', Encoded}]),
-            Evaluate(N, ?SILENT, [{'Names', Always ++ Queues}, {'Streams', Streams}, {'Time', Patience}])}
-    end || {N, Registered, At} <- Answers, At =:= Time, lists:member(rabbit, Registered)],
-    Deadline = deadlines(Survey, Patience + 1000),
-    Written = [{N, indexes(Names, Value)} || {N, Names, Request, _} <- Asked, Value <- [answer(Request, Deadline(N))], Value =/= none],
-    Told = maps:from_list([{N, Ids} || {N, _, _, Request} <- Asked, Ids <- [answer(Request, Deadline(N))], Ids =/= none]),
-    %% A late answer may only have waited behind the copy of a queue. It changes nothing, except that a fresh poll needs good news.
-    Silent = maps:from_keys([{N, Id} || {N, _, _} <- Answers, Id <- case Told of
-        #{N := Ids} -> Ids;
-        _ when IsFresh -> [?QUEUE_WAL, ?QUORUM_WAL];
-        _ -> [Name || {Its, Name} <- maps:keys(Earlier), Its =:= N]
+        {N, Names, evaluate(Survey, N, ?WRITTEN, [{'Encoded', Encoded}]),
+            evaluate(Survey, N, ?SILENT, [{'Names', Always ++ Queues}, {'Streams', Streams}, {'Time', Patience}])}
+    end || {N, Registered, _} <- Answers, not is_late(N), lists:member(rabbit, Registered)],
+    Deadlines = deadlines(Survey, Patience + 1000),
+    Written = [{N, indexes(Names, Value)}
+        || {N, Names, Request, _} <- Asked, Value <- [reply(Survey, N, Request, Deadlines)], Value =/= none],
+    Told = maps:from_list([{N, Ids} || {N, _, _, Request} <- Asked, Ids <- [reply(Survey, N, Request, Deadlines)], Ids =/= none]),
+    %% A missing answer changes nothing, except that a fresh poll needs good news from each node that it does not list as late.
+    Silent = maps:from_keys([{N, Id} || {N, _, _} <- Answers, Id <- case {Told, IsFresh andalso not is_late(N)} of
+        {#{N := Ids}, _} -> Ids;
+        {_, true} -> [?QUEUE_WAL, ?QUORUM_WAL];
+        {_, false} -> [Name || {Its, Name} <- maps:keys(Earlier), Its =:= N]
     end], true),
     Survey#{written => maps:from_list(Written), previous => maps:get(written, Memory, #{}), silent => Silent,
         hung => case IsFresh of true -> Silent; false -> maps:intersect(Silent, Earlier) end}.
+
+evaluate(Survey, N, Text, Bindings) -> request(Survey, N, erl_eval, expr, expression(Text, Bindings)).
 
 indexes(_, {Names, Indexes}) ->
     Known = maps:from_list(Names),
@@ -582,6 +633,81 @@ standing(Members, Able) ->
     Behind = [N || {N, Lag} <- maps:to_list(Members), Lag =/= 0],
     #{whole => Behind =:= [] andalso map_size(Members) > 0, behind => Behind, awaited => [N || N <- Behind, lists:member(N, Able)]}.
 
+%% The lag of a running member while it or its leader is late: what it was under that leader. Without such an answer it is behind.
+earlier_lag(N, Leader, Before) ->
+    case Before of
+        #{facts := #{leader := Leader, members := #{N := Lag}}} when Lag =/= null -> Lag;
+        _ when N =:= Leader -> 0;
+        _ -> 1
+    end.
+
+%% The position of this node's replicas
+
+%% For each of the `Replicas`: the last index that it has written, how many snapshots it has installed, and its directory while it
+%% receives one. No replica has to answer. Before RabbitMQ 3.13 no counter has the index. The table of the current WAL file has it, or
+%% else, if the replica has written nothing to that file, the metrics of its last tick.
+-define(STORED, "
+    Row = fun(Table, Key, Place) -> [element(Place, Found) || Found <- ets:lookup(Table, Key)] end,
+    HasCounters = erlang:function_exported(ra_counters, counters, 2),
+    [try
+        Id = ra_directory:uid_of(quorum_queues, Ra),
+        Directories = [ra_env:server_data_dir(quorum_queues, Id) || receive_snapshot <- Row(ra_state, Ra, 2)],
+        case HasCounters of
+            true ->
+                Counters = ra_counters:counters({Ra, node()}, [last_written_index, snapshot_installed]),
+                {maps:get(last_written_index, Counters), maps:get(snapshot_installed, Counters), Directories};
+            false ->
+                Logged = hd(Row(ra_log_open_mem_tables, Id, 3) ++ Row(ra_metrics, Queue, 6) ++ [0]),
+                {lists:max([Logged | Row(ra_log_snapshot_state, Id, 2)]), 0, Directories}
+        end
+    catch
+        _:_ -> none
+    end || {Ra, Queue} <- Replicas]").
+
+%% The bytes of the snapshots in each of the `Directories`.
+-define(SNAPSHOTS, "
+    [lists:sum([filelib:file_size(filename:join(Directory, File)) || File <- filelib:wildcard(\"snapshots/*/snapshot.dat\", Directory)])
+        || Directory <- Directories]").
+
+%% The groups of a poll, with `position` and `stored` where this node has a replica that is not in sync. Only this node is asked, and
+%% nothing is remembered.
+with_positions(#{node := Node} = Survey, Groups) ->
+    {Behind, Others} = lists:partition(fun(#{now := {_, Running, _}, facts := #{members := Members}}) ->
+        case Members of #{Node := Lag} -> Lag =/= 0; _ -> lists:member(Node, Running) end
+    end, Groups),
+    Replicas = [{element(1, amqqueue:get_pid(Q)), amqqueue:get_name(Q)} || #{now := {Q, _, _}} <- Behind],
+    Stored = for_each(Survey, ?STORED, 'Replicas', Replicas),
+    %% A stalled disk holds up this call, and must not hide the other replicas.
+    Directories = [Directory || {_, _, [Directory]} <- Stored],
+    Sizes = maps:from_list(lists:zip(Directories, for_each(Survey, ?SNAPSHOTS, 'Directories', Directories))),
+    Keys = fun
+        (Seen, {Index, Installed, Receiving}) ->
+            [Key || Bytes <- [case Receiving of [] -> 0; [Directory] -> maps:get(Directory, Sizes) end], Bytes =/= none,
+                Key <- [{position, position(Index + Installed, Bytes)} | stored(Seen, Index)]];
+        (#{now := {_, Running, _}}, none) -> [{position, 0} || lists:member(Node, running(Survey, rabbit) -- Running)]
+    end,
+    [Text || #{group := Text} <- Others]
+        ++ [maps:merge(Group, maps:from_list(Keys(Seen, Its))) || {#{latest := Group} = Seen, Its} <- lists:zip(Behind, Stored)].
+
+%% The results of an expression over a list on this node, or `none` for each.
+for_each(_, _, _, []) -> [];
+for_each(#{node := Node} = Survey, Text, Variable, Values) ->
+    case answer(evaluate(Survey, Node, Text, [{Variable, Values}]), deadline(1000)) of
+        none -> [none || _ <- Values];
+        Results -> Results
+    end.
+
+%% The index rises with each log entry, also with those that RabbitMQ 4.3 sends as the first part of a snapshot. It stands still while
+%% the snapshot's chunks arrive, so the low bits count these, in units of 16 KiB. The agent rejects a poll with a number of more than
+%% 53 bits, so the position wraps around every 2^33 entries.
+position(Index, SnapshotBytes) -> ((max(0, Index) bsl 20) + SnapshotBytes div 16384) rem (1 bsl 53).
+
+%% The share of a queue's bytes that a replica has, if its messages are spread evenly from the oldest one to the end of the leader's log.
+%% The replica's files would not tell, because what it has received stays in the shared WAL for long.
+stored(#{span := {First, Last}, facts := #{bytes := Bytes}}, Index) when is_integer(First), First =< Last ->
+    [{stored, Bytes * max(0, min(Index, Last) - First + 1) div (Last - First + 1)}];
+stored(_, _) -> [].
+
 %% Quorum queues
 
 %% Sorts the queues into the quorum queues and the others. That is needed only if a record, a node or a node's processes have changed.
@@ -628,64 +754,91 @@ is_steady(#{node := Node, written := Written} = Survey, #{now := {Q, Running, _}
     end, maps:to_list(Members));
 is_steady(_, _) -> false.
 
-%% Whether each replica of a fully replicated queue has written what any of them had at the previous poll. If the leader's node is late,
-%% its leaders would be late, too.
+%% Whether each replica of a fully replicated queue has written what any of them had at the previous poll.
 keeps_up(#{node := Node, written := Written} = Survey, #{now := {Q, Running, _}, due := Had}) ->
-    {Ra, Leader} = amqqueue:get_pid(Q),
+    {Ra, _} = amqqueue:get_pid(Q),
     Due = highest_before(Survey, Ra, Running, Had),
     Has = fun(N) -> case Written of #{N := #{Ra := Index}} -> Index >= Due; _ -> false end end,
     is_map_key(Node, Written) andalso hung(Survey, Running, [?QUEUE_WAL, Ra]) =:= []
-        andalso (Due =:= Had orelse lists:all(Has, Running) orelse not is_map_key(Leader, Written)).
+        andalso (Due =:= Had orelse lists:all(Has, Running)).
 
 %% The highest index that a queue's replicas had written at the previous poll, and at least `Least`.
 highest_before(#{previous := Previous}, Ra, Nodes, Least) ->
     lists:foldl(fun(N, Most) -> case Previous of #{N := #{Ra := Index}} -> max(Index, Most); _ -> Most end end, Least, Nodes).
 
 %% The leaders are asked all at once, and have 1.5 s together. A queue's record names a new leader later than its former leader does.
-ask_leaders(#{node := Node, fresh := IsFresh, time := Time, up := Up} = Survey, Sizes, AreMany, Known, Attempts) ->
-    Serving = [N || N <- running(Survey, rabbit), lists:member(N, Up)],
+ask_leaders(#{node := Node, fresh := IsFresh, up := Up} = Survey, Sizes, AreMany, Known, Attempts) ->
     Due = [{Name, Before, Attempt, maps:get(server, Attempt, amqqueue:get_pid(Q))}
         || {Name, Attempt} <- maps:to_list(Attempts), #{now := {Q, _, _}} = Before <- [maps:get(Name, Known)]],
-    Statuses = statuses(Survey, [Server || not IsFresh, {_, #{whole := true}, _, Server} <- Due]),
+    Statuses = statuses(Survey, [Server || not IsFresh, {_, #{whole := true}, _, {_, Leader} = Server} <- Due, not is_late(Leader)]),
+    Timeout = deadline(1500),
     Asked = [{Name, Before, Attempt#{server => Server}, case Statuses of
         #{Server := Status} -> {status, Status};
         _ ->
-            lists:member(Leader, Running -- hung(Survey, Running, [Ra]))
-                andalso {request, erpc:send_request(Node, sys, get_status, [Server, 1500])}
+            lists:member(Leader, Running -- hung(Survey, Running, [Ra])) andalso not is_late(Leader)
+                andalso {request, request(Survey, Leader, sys, get_status, [Ra, 1500])}
     end} || {Name, #{now := {_, Running, _}} = Before, Attempt, {Ra, Leader} = Server} <- Due],
-    Deadlines = deadlines(Survey, 1500),
+    Deadlines = deadlines(Survey, 2000),
+    Serving = [N || N <- running(Survey, rabbit) -- late(), lists:member(N, Up)],
     maps:from_list([begin
-        #{server := {_, Leader} = Server} = Attempt,
-        Deadline = Deadlines(Leader),
-        IsLate = Leader =/= Node andalso (Deadline < Deadlines(Node) orelse not is_map_key(Leader, maps:get(written, Survey))),
-        State = with_majority(state(Request, Deadline), Node, Running),
-        #{facts := Facts} = Seen = doubted(group(Survey, wants(Q, Sizes), State, Before, Attempt), Serving, Deadline),
-        #{total := Total} = Meter = meter(State, Time, maps:get(meter, Before, #{total => 0, size => ?NOMINAL_SIZE})),
-        IsLeftover = IsStopped andalso not is_map_key(Node, maps:get(members, Facts)),
-        Group = maps:merge(Facts, maps:from_list(
-            [{written, Total} || Contract >= 4, is_map(State)] ++ [{leftover, true} || IsLeftover]
-            ++ [{failed, [Node]} || Contract >= 3, has_crashed(Survey, Facts)])),
-        Text = case not IsFresh andalso AreMany andalso has_only_grown(Before, Seen) of
-            true -> maps:get(group, Before);
-            false -> encoded(Group)
-        end,
-        IsMissed = IsLate andalso State =:= none andalso Request =/= false,
-        {Name, case IsMissed andalso may_stand(Survey, Server, Before) of
-            _ when IsMissed, not IsFresh, is_map_key(facts, Attempt) -> Attempt#{awaited => []};        % this poll's earlier answer
-            true -> (outdated(Before))#{awaited => [], late_since => maps:get(late_since, Before, Time)};
-            false -> Seen#{now => Now, asked => Time, meter => Meter, latest => Group, group => Text}
+        State = state(case Question of
+            {request, Request} -> reply(Survey, Leader, Request, Deadlines);
+            {status, Answer} -> Answer;
+            false -> none
+        end),
+        Wants = wants(Q, Sizes),
+        {Name, case late_leader(Survey, Server, State) of
+            [Late] -> unconfirmed(Survey, Wants, Late, Before, Attempt);
+            [] ->
+                Led = with_majority(State, Node, Running ++ late()),
+                confirmed(Survey, AreMany, Led, doubted(group(Survey, Wants, Led, Before, Attempt), Serving, Timeout), Before)
         end}
-    end || {Name, #{now := {Q, Running, {Contract, IsStopped}} = Now} = Before, Attempt, Request} <- Asked]).
+    end || {Name, #{now := {Q, Running, _}} = Before, #{server := {_, Leader} = Server} = Attempt, Question} <- Asked]).
 
-%% Whether a leader's last answer still counts while its node is late but sends packets: for a while, if no member has stopped, hangs,
-%% or is behind by its own counters.
-may_stand(#{fresh := false, time := Time} = Survey, {Ra, Leader}, #{facts := #{leader := Leader, members := Members}} = Before) ->
-    {#{now := {_, Running, _}}, #{written := Written}} = {Before, Survey},
-    InSync = [N || {N, 0} <- maps:to_list(Members)],
-    Behind = [N || N <- InSync, #{N := #{Ra := Has}} <- [Written], Has < highest_before(Survey, Ra, Running, 0)],
-    Time - maps:get(late_since, Before, Time) < ?PROCESSES_GRACE andalso hung(Survey, Running, [?QUEUE_WAL, Ra]) =:= []
-        andalso InSync -- Running =:= [] andalso Behind =:= [];
-may_stand(_, _, _) -> false.
+%% The node of a leader that has not answered because that node is late. A process that hung before still counts as hung.
+late_leader(Survey, _, {follows, Other}) -> late_leader(Survey, Other, none);
+late_leader(Survey, {Ra, Leader}, none) -> [Leader || is_late(Leader), hung(Survey, [Leader], [Ra]) =:= []];
+late_leader(_, _, _) -> [].
+
+%% Completes what this poll has `Seen` of a queue with the keys that depend on the contract, and with its JSON.
+confirmed(#{node := Node, fresh := IsFresh, time := Time} = Survey, AreMany, State, #{facts := Facts} = Seen, Before) ->
+    #{now := {_, _, {Contract, IsStopped}} = Now} = Before,
+    #{total := Total} = Meter = meter(State, Time, maps:get(meter, Before, #{total => 0, size => ?NOMINAL_SIZE})),
+    IsLeftover = IsStopped andalso not is_map_key(Node, maps:get(members, Facts)),
+    Group = maps:merge(Facts, maps:from_list(
+        [{written, Total} || Contract >= 4, is_map(State)] ++ [{leftover, true} || IsLeftover]
+        ++ [{failed, [Node]} || Contract >= 3, has_crashed(Survey, Facts)])),
+    Text = case not IsFresh andalso AreMany andalso has_only_grown(Before, Seen) of
+        true -> maps:get(group, Before);
+        false -> encoded(Group)
+    end,
+    Seen#{now => Now, asked => Time, meter => Meter, latest => Group, group => Text}.
+
+%% A queue whose leader is late: that leader's last answer, or else the queue's record, with the bad news that other nodes have since.
+%% Its `index` is forgotten, so that the next answer is not compared with an old one.
+unconfirmed(#{node := Node, up := Up, written := Written} = Survey, Wants, Leader, #{now := Now} = Before, Attempt) ->
+    {Q, Running, {Contract, _}} = Now,
+    {{resource, Host, queue, Name}, {Ra, _}, Recorded} = {amqqueue:get_name(Q), amqqueue:get_pid(Q), recorded_nodes(Q)},
+    Last = case Attempt of #{facts := #{leader := Leader}} -> Attempt; _ -> Before end,
+    Earlier = case Last of #{latest := #{leader := Leader} = Latest} -> Latest; _ -> #{members => maps:from_keys(Recorded, null)} end,
+    Live = Running ++ [N || N <- late(), N =:= Leader orelse lists:member(N, Up)],
+    %% A member may have been removed or added since. The record can show that as late as the leader does.
+    Nodes = [N || N <- maps:keys(maps:get(members, Earlier)), lists:member(N, Live ++ Recorded)]
+        ++ [Leader | [N || N <- Running, lists:member(N, [Node | Recorded])]],
+    {Hung, Due} = {hung(Survey, Running, [?QUEUE_WAL, Ra]), highest_before(Survey, Ra, Running, 0)},
+    Members = maps:from_list([{N, case lists:member(N, Live) of
+        true -> lists:max([earlier_lag(N, Leader, Last) | [1 || lists:member(N, Hung)]]
+            ++ [1 || #{N := #{Ra := Has}} <- [Written], Has < Due]);
+        false -> null
+    end} || N <- Nodes]),
+    Heading = #{key => [Host, Name], wants => Wants},
+    Facts = case 2 * length([N || {N, null} <- maps:to_list(Members)]) > map_size(Members) of
+        true -> Heading#{leader => null, members => maps:map(fun(_, _) -> null end, Members)};
+        false -> maps:merge(maps:with([bytes], Earlier), Heading#{leader => Leader, members => Members})
+    end,
+    Group = maps:merge(maps:with([written || Contract >= 4] ++ [failed || Contract >= 3, has_crashed(Survey, Facts)], Earlier), Facts),
+    outdated(maps:merge(Last, (standing(maps:get(members, Facts), []))#{now => Now, index => none, facts => Facts, latest => Group,
+        group => case Last of #{latest := Group, group := Text} -> Text; _ -> encoded(Group) end})).
 
 %% Also awaits the members that are missing on `Serving` nodes, unless this attempt has used up its time.
 doubted(#{facts := #{members := Members}, awaited := Awaited} = Seen, Serving, Deadline) ->
@@ -693,9 +846,9 @@ doubted(#{facts := #{members := Members}, awaited := Awaited} = Seen, Serving, D
 
 %% Whether this node is a member of a queue, and has no process for it. RabbitMQ does not restart a replica that has crashed again and
 %% again. In maintenance mode it stops replicas on purpose.
-has_crashed(#{node := Node, up := Up, time := Time, answers := Answers}, #{leader := Leader, members := Members}) ->
+has_crashed(#{node := Node, up := Up, answers := Answers}, #{leader := Leader, members := Members}) ->
     Leader =/= null andalso maps:get(Node, Members, 0) =:= null andalso lists:member(Node, Up)
-        andalso lists:member({Node, Time}, [{N, At} || {N, _, At} <- Answers]).
+        andalso lists:keymember(Node, 1, Answers).
 
 has_only_grown(#{whole := true, facts := Earlier}, #{whole := true, facts := Facts}) -> Earlier#{bytes => 0} =:= Facts#{bytes => 0};
 has_only_grown(_, _) -> false.
@@ -719,9 +872,7 @@ statuses(#{node := Node} = Survey, Servers) ->
     maps:from_list([Pair || {N, Its, Request} <- Asked, [_ | _] = All <- [answer(Request, Deadline(N))], Pair <- lists:zip(Its, All)]).
 
 %% What a leader knows of its group; none if it does not answer. One that does not lead may know who does.
-state(false, _) -> none;
-state({request, Request}, Deadline) -> state({status, answer(Request, Deadline)}, Deadline);
-state({status, Answer}, _) ->
+state(Answer) ->
     try
         Status = lists:nth(5, element(4, Answer)),
         Details = case lists:last(Status) of
@@ -784,6 +935,7 @@ group(Survey, Wants, State, #{now := {Q, Running, _}} = Before, #{server := {Ra,
                 end}
             end || {{_, N}, #{match_index := Matched}} <- maps:to_list(Cluster)]),
             (standing(Members, Able -- New))#{server => Server, servers => Servers, index => Index, due => Due,
+                span => {maps:get(smallest_raft_index, Machine, none), Index},
                 facts => Group#{leader => Leader, bytes => held_bytes(Machine), members => Members}};
         _ ->
             Members = maps:from_keys(recorded_nodes(Q), null),
@@ -793,11 +945,14 @@ group(Survey, Wants, State, #{now := {Q, Running, _}} = Before, #{server := {Ra,
 
 %% Since which poll each member is known, and the nodes of the new ones. A new member may have started after its node's processes were
 %% listed, and its own copy can delay the next list. Until then it shows as behind, and needs all that the leader has now.
-newcomers(#{time := Time, answers := Answers}, Cluster, Running, #{servers := Known}) ->
+%% The members of a queue that is seen for the first time are new only on late nodes.
+newcomers(#{time := Time, answers := Answers}, Cluster, Running, Before) ->
+    Known = case Before of #{servers := Earlier} -> Earlier; _ -> maps:map(fun(_, _) -> Time - 1 end, Cluster) end,
     Servers = maps:map(fun(Server, _) -> maps:get(Server, Known, Time) end, Cluster),
-    IsUnlisted = fun(N, Since) -> not lists:member(N, Running) andalso [At || {Its, _, At} <- Answers, Its =:= N, At =< Since] =/= [] end,
-    {Servers, [N || {{_, N} = Server, Since} <- maps:to_list(Servers), not is_map_key(Server, Known) orelse IsUnlisted(N, Since)]};
-newcomers(#{time := Time}, Cluster, _, _) -> {maps:map(fun(_, _) -> Time - ?PROCESSES_GRACE end, Cluster), []}.
+    IsUnlisted = fun(N, Since) ->
+        not lists:member(N, Running) andalso [At || {Its, _, At} <- Answers, Its =:= N, At =:= never orelse At =< Since] =/= []
+    end,
+    {Servers, [N || {{_, N} = Server, Since} <- maps:to_list(Servers), not is_map_key(Server, Known) orelse IsUnlisted(N, Since)]}.
 
 recorded_nodes(Q) ->
     case amqqueue:get_type_state(Q) of
@@ -852,8 +1007,7 @@ rules(#{node := Node, fresh := IsFresh, time := Time} = Survey, Queues, Memory) 
         ++ [<<"whether Mnesia is split, which the node did not report in time">> || Time >= SplitKnownUntil]
         ++ [text("the members of the quorum \"~ts\", none of which is responding", [Key]) || {Key, Seen} <- maps:to_list(Quorums), Seen =:= #{}]
         ++ [text("queues of the type ~ts", [Type]) || Type <- lists:usort(lists:map(fun amqqueue:get_type/1, Unknown))],
-    Rules = [{checks, true}, {watched, [Group || #{group := Group} <- maps:values(Quorums) ++ maps:values(Watched)]}]
-        ++ rack(Settings, Memory, maps:get(contract, Survey))
+    Rules = [{checks, true} | rack(Settings, Memory, maps:get(contract, Survey))]
         ++ [{cluster, Id} || #{cluster := Id} <- [Settings], is_binary(Id)]
         ++ [Key || #{nodes := [_ | _] = Nodes} <- [Settings], Key <- [{nodes, lists:sort(Nodes)}, {forget, forget(Node)}]]
         ++ [{room, Space#{reserve => number(maps:get(limit, Settings, 0))}}
@@ -991,57 +1145,52 @@ quorums(Survey, Keys, Memory) ->
         maps:map(fun(Key, Attempt) -> quorum(Survey, Key, maps:get(Key, Known), Attempt) end, Attempts)
     end).
 
-%% One of RabbitMQ's own Raft groups; an empty map if its members are unknown. Each member is asked for its index and its leader, with
-%% a query that reads nothing: the status of Khepri's leader would contain the whole database. While all members run and none hangs, a
-%% late answer only means a busy link, and a whole group stays as it is for a while.
-quorum(#{node := Node, fresh := IsFresh, time := Time, silent := Silent} = Survey, Key, Before, Attempt) ->
+%% One of RabbitMQ's own Raft groups; an empty map if its members are unknown. Each member is asked for its index, its leader and the
+%% members, with queries that read nothing: the status of Khepri's leader would contain the whole database.
+quorum(#{fresh := IsFresh, silent := Silent} = Survey, Key, Before, Attempt) ->
     Ra = maps:get(Key, ?QUORUMS),
     Running = running(Survey, Ra),
-    Able = Running -- hung(Survey, Running, [?QUORUM_WAL, Ra]),
-    Asked = [{N, erpc:send_request(Node, ra, local_query, [{Ra, N}, {erlang, is_atom, []}, 1000])}
-        || N <- Running, not is_map_key({N, Ra}, Silent)],
-    Deadline = deadlines(Survey, 1000),
-    Views = [{N, Index, Leader} || {N, Request} <- Asked, {ok, {{Index, _}, _}, Leader} <- [answer(Request, Deadline(N))]],
-    Stands = case Before of
-        #{whole := true, nodes := Nodes, listed := At} ->
-            length(Views) < length(Running) andalso Time - At < ?QUORUM_GRACE andalso not IsFresh andalso Nodes -- Able =:= [];
-        _ -> false
-    end,
-    case Stands of true -> Before; false -> quorum(Survey, Key, Views, Before, Attempt) end.
-
-%% Without a recent list of the members, no majority can be counted.
-quorum(#{node := Node, fresh := IsFresh, time := Time} = Survey, Key, Views, Before, Attempt) ->
-    Ra = maps:get(Key, ?QUORUMS),
-    Leaders = [N || {N, _, {_, N}} <- Views],
-    Witness = hd(Leaders ++ [N || {N, _, _} <- Views] ++ [Node]),
-    Deadline = deadlines(Survey, 1000),
-    {Nodes, Listed} = case answer(erpc:send_request(Node, ra, members, [{local, {Ra, Witness}}, 1000]), Deadline(Witness)) of
-        {ok, Servers, _} -> {[N || {_, N} <- Servers], Time};
-        _ -> {maps:get(nodes, Before, []), maps:get(listed, Before, Time)}
-    end,
-    Followers = fun(Leader) -> [{N, Index} || {N, Index, {_, Named}} <- Views, Named =:= Leader, lists:member(N, Nodes)] end,
-    Led = case [{Leader, Indexes} || Leader <- Leaders, Indexes <- [Followers(Leader)], 2 * length(Indexes) > length(Nodes)] of
-        [First | _] when Listed =:= Time; Time - Listed < ?QUORUM_GRACE, not IsFresh -> First;
-        _ -> {null, []}
-    end,
-    Hung = hung(Survey, [N || N <- Nodes, lists:member(N, running(Survey, Ra))], [?QUORUM_WAL, Ra]),
-    Members = #{nodes => Nodes, answering => [N || {N, _, _} <- Views], hung => Hung},
+    Asked = [{N, request(Survey, N, ra, local_query, [{Ra, N}, {erlang, is_atom, []}, 1000]),
+        request(Survey, N, ra, members, [{local, {Ra, N}}, 1000])} || N <- Running -- late(), not is_map_key({N, Ra}, Silent)],
+    Deadlines = deadlines(Survey, 1250),
+    Views = [{N, Index, Leader, [Member || {_, Member} <- Servers]} || {N, Query, Listing} <- Asked,
+        {{ok, {{Index, _}, _}, Leader}, {ok, Servers, _}} <- [{reply(Survey, N, Query, Deadlines), reply(Survey, N, Listing, Deadlines)}]],
+    Answering = [N || {N, _, _, _} <- Views],
+    Hung = hung(Survey, Running, [?QUORUM_WAL, Ra]),
+    %% A process that misses one regular poll may only be busy.
+    Mute = (Running -- Answering) -- late(),
+    Busy = [N || not IsFresh, #{mute := Earlier} <- [Before], N <- Mute -- (Earlier ++ Hung)],
+    note_late(Survey, Busy),
+    Leading = [View || {N, _, {_, N}, _} = View <- Views],
+    Nodes = hd([Listed || {_, _, _, Listed} <- Leading ++ Views] ++ [maps:get(nodes, Before, [])]),
+    Unheard = [N || N <- Nodes -- Answering, lists:member(N, Busy ++ late())],
+    Named = [N || {_, _, {_, N}, _} <- Views] ++ [N || Views =:= [], #{leader := N} <- [Before]],
+    Followers = fun(Leader) -> [{N, Index} || {N, Index, {_, Its}, _} <- Views, Its =:= Leader, lists:member(N, Nodes)] end,
+    Led = hd([{Leader, Indexes} || Leader <- [N || {N, _, _, _} <- Leading] ++ [N || N <- Named, lists:member(N, Unheard)],
+        Indexes <- [Followers(Leader)], 2 * (length(Indexes) + length(Unheard)) > length(Nodes)] ++ [{null, []}]),
+    Members = #{nodes => Nodes, answering => Answering, unheard => Unheard, hung => Hung},
     case Nodes of
         [] -> #{};
-        _ -> (watched(Survey, #{kind => quorum, key => [Key], handsOver => true}, Members, Led, Before, Attempt))#{listed => Listed}
+        _ -> (watched(Survey, #{kind => quorum, key => [Key], handsOver => true}, Members, Led, Before, Attempt))#{mute => Mute}
     end.
 
-%% A watched group, from the indexes of the members that follow its leader.
-watched(Survey, Group, #{nodes := Nodes, answering := Answering, hung := Hung}, {Leader, Indexes}, Before, Attempt) ->
+%% A watched group, from the indexes of the members that follow its leader. `Unheard` members run, but have not answered in time. They
+%% keep their earlier lag, and so do all members if the leader is one of them.
+watched(Survey, Group, #{nodes := Nodes, answering := Answering, unheard := Unheard, hung := Hung}, {Leader, Indexes}, Before, Attempt) ->
     Index = proplists:get_value(Leader, Indexes, none),
     Due = due(Survey, Attempt, maps:get(index, Before, none), Index),
-    Lags = maps:from_list([{N, max(0, Due - Has)} || {N, Has} <- Indexes]),
+    {Measured, Able} = case lists:member(Leader, Unheard) of
+        true -> {[{N, earlier_lag(N, Leader, Before)} || {N, _} <- Indexes], []};
+        false -> {[{N, max(0, Due - Has)} || {N, Has} <- Indexes], Answering -- Hung}
+    end,
+    Lags = maps:from_list(Measured ++ [{N, earlier_lag(N, Leader, Before)} || Leader =/= null, N <- Unheard]),
     Members = maps:from_list([{N, case Leader =/= null andalso lists:member(N, Hung) of
         true -> max(1, maps:get(N, Lags, 1));
         false -> maps:get(N, Lags, null)
     end} || N <- Nodes]),
     Facts = Group#{leader => Leader, members => Members, relayed => true},
-    (standing(Members, Answering -- Hung))#{nodes => Nodes, leader => Leader, index => Index, due => Due, facts => Facts,
+    #{whole := IsWhole} = Standing = standing(Members, Able),
+    Standing#{whole := IsWhole andalso Unheard =:= [], nodes => Nodes, leader => Leader, index => Index, due => Due, facts => Facts,
         group => case Before of #{facts := Facts, group := Text} -> Text; _ -> encoded(Facts) end}.
 
 kind(Q) ->
@@ -1059,42 +1208,43 @@ watch(Survey, Queues, Restarts, Memory) ->
     Due = maps:filter(fun(Name, #{now := {Q, _}} = Before) -> kind(Q) =:= stream orelse not is_at_rest(Survey, Name, Before) end, Known),
     settled_queues(Survey, Known, Due, fun(Current, Attempts) -> ask_members(Survey, Restarts, Current, Attempts) end).
 
-%% Each node gets one request for all its members. If it is late but still sends packets, a whole group stays as it is for a while.
-ask_members(#{node := Node, fresh := IsFresh, time := Time} = Survey, Restarts, Known, Attempts) ->
+%% Each node gets one request for all its members.
+ask_members(#{node := Node, time := Time} = Survey, Restarts, Known, Attempts) ->
     Due = [{Name, Before, Attempt, questions(Node, kind(Q), Q)}
         || {Name, Attempt} <- maps:to_list(Attempts), #{now := {Q, _}} = Before <- [maps:get(Name, Known)]],
     Batches = maps:groups_from_list(fun({Batch, _}) -> Batch end, fun({_, Argument}) -> Argument end,
         [{{N, Function}, Argument} || {_, _, _, Questions} <- Due, {N, _, Function, Argument} <- Questions]),
     Live = running(Survey, rabbit),
-    Asked = [{N, Arguments, erpc:send_request(Node, erpc, call, [N, lists, map, [Function, Arguments], 1500])}
-        || {{N, Function}, Arguments} <- maps:to_list(Batches), lists:member(N, Live)],
-    Deadline = deadlines(Survey, 1500),
+    Asked = [{N, Arguments, request(Survey, N, lists, map, [Function, Arguments])}
+        || {{N, Function}, Arguments} <- maps:to_list(Batches), lists:member(N, Live -- late())],
+    Deadlines = deadlines(Survey, 1500),
     Answers = maps:from_list([{{N, Argument}, Answer} || {N, Arguments, Request} <- Asked,
-        [_ | _] = All <- [answer(Request, Deadline(N))], {Argument, Answer} <- lists:zip(Arguments, All)]),
+        [_ | _] = All <- [reply(Survey, N, Request, Deadlines)], {Argument, Answer} <- lists:zip(Arguments, All)]),
     maps:from_list([begin
         Nodes = [N || {N, _, _, _} <- Questions],
         Answered = [{N, view(Role, Answer)} || {N, Role, _, Argument} <- Questions, #{{N, Argument} := Answer} <- [Answers]],
+        Unheard = [N || N <- Nodes, is_late(N), lists:member(N, Live), not lists:keymember(N, 1, Answered)],
         Members = case kind(Q) of
-            stream -> #{nodes => Nodes, answering => [N || {N, _} <- Answered], hung => hung_members(Survey, Q, Nodes)};
-            _ -> #{nodes => Nodes, answering => [], hung => []}
+            stream -> #{answering => [N || {N, _} <- Answered], hung => hung_members(Survey, Q, Nodes)};
+            _ -> #{answering => [], hung => []}
         end,
-        case {Before, Members} of
-            {#{whole := true, asked := At}, #{hung := []}}
-                when length(Answered) < length(Nodes), Time - At < ?PROCESSES_GRACE, not IsFresh -> {Name, Before};
-            _ ->
-                Led = writer([{N, View} || {N, [View]} <- Answered]),
-                Seen = watched(Survey, heading(Survey#{live => Live}, Q, Restarts, Nodes, Before), Members, Led, Before, Attempt),
-                {Name, doubted(Seen#{now => Now, asked => Time}, Live, Deadline(Node))}
-        end
+        Led = writer([{N, View} || {N, [View]} <- Answered], [N || N <- Unheard, N =:= recorded_writer(kind(Q), Q)]),
+        Heading = heading(Survey#{live => Live}, Q, Restarts, Nodes, Before),
+        Seen = watched(Survey, Heading, Members#{nodes => Nodes, unheard => Unheard}, Led, Before, Attempt),
+        {Name, doubted(Seen#{now => Now, asked => Time}, Live -- late(), Deadlines(Node))}
     end || {Name, #{now := {Q, _} = Now} = Before, Attempt, Questions} <- Due]).
+
+recorded_writer(stream, Q) -> maps:get(leader_node, amqqueue:get_type_state(Q));
+recorded_writer('classic queue', Q) -> is_pid(amqqueue:get_pid(Q)) andalso node(amqqueue:get_pid(Q)).
 
 hung_members(Survey, Stream, Nodes) -> hung(Survey, Nodes, [iolist_to_binary(maps:get(name, amqqueue:get_type_state(Stream)))]).
 
-%% The writer with the latest epoch, and the indexes of the members in that epoch.
-writer(Views) ->
-    case lists:reverse(lists:sort([{Epoch, N} || {N, {writer, Epoch, _}} <- Views])) of
-        [] -> {null, []};
-        [{Epoch, Writer} | _] -> {Writer, [{N, Index} || {N, {_, Its, Index}} <- Views, Its =:= Epoch]}
+%% The writer with the latest epoch, and the indexes of the members in that epoch. If none has answered, it may be a `Late` one.
+writer(Views, Late) ->
+    case {lists:reverse(lists:sort([{Epoch, N} || {N, {writer, Epoch, _}} <- Views])), Late} of
+        {[], []} -> {null, []};
+        {[], [Writer | _]} -> {Writer, [{N, Index} || {N, {_, _, Index}} <- Views]};
+        {[{Epoch, Writer} | _], _} -> {Writer, [{N, Index} || {N, {_, Its, Index}} <- Views, Its =:= Epoch]}
     end.
 
 heading(Survey, Q, Restarts, Nodes, Before) ->
@@ -1142,7 +1292,7 @@ view(_, _) -> [].
 %% Hands watched groups to members that are in sync. All hand-overs have a second together to fail; their ends are not waited for.
 hand_over(Node, Groups) ->
     Survey = survey(Node),
-    Live = running(Survey, rabbit),
+    Live = running(Survey, rabbit) -- late(),
     Able = [N || N <- Live, N =/= Node, element(2, objection(Node, N, Live)) =:= none],
     Begun = [case succession(Survey, Kind, Key) of
         {#{leader := Node, nodes := Nodes, behind := Behind}, Begin} ->
