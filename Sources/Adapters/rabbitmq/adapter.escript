@@ -1519,7 +1519,15 @@ delete_leftover(Node, [Host, Name]) ->
         {_, {ok, Servers, _}} = {"no leader is responding", call(Node, ra, members, [Leader, 1000])},
         {_, false} = {"this node is a member", lists:member({Ra, Node}, Servers)},
         {_, undefined} = {"its replica here is running", call(Node, erlang, whereis, [Ra])},
-        outcome(erpc:send_request(Node, ra, force_delete_server, [quorum_queues, {Ra, Node}]), deadline(1000))
+        Id = call(Node, ra_directory, uid_of, [quorum_queues, Ra]),
+        Answer = outcome(erpc:send_request(Node, ra, force_delete_server, [quorum_queues, {Ra, Node}]), deadline(1000)),
+        Answer =:= #{} andalso (catch unregister_deleted(Node, Ra, Id)),
+        Answer
     catch
         error:{badmatch, {Why, _}} -> #{refused => unicode:characters_to_binary(Why)}
     end.
+
+%% RabbitMQ 3.10 keeps the name of a deleted replica that has not run since the node's start. A new replica has another `Id`.
+unregister_deleted(Node, Ra, Id) ->
+    #{names := #{directory_rev := Table}} = call(Node, ra_system, fetch, [quorum_queues]),
+    call(Node, dets, delete_object, [Table, {Ra, Id}]).
