@@ -4,7 +4,8 @@ enum Invariant: String, CaseIterable, Sendable {
     case incarnationMonotonic = "incarnation-monotonic"
     /// An observer sees the states of one incarnation in the order alive, suspect, dead or left. It may skip some.
     case statesInOrder = "states-in-order"
-    /// A member that was seen as dead or left comes back only with a higher incarnation.
+    /// A member that was seen as dead or left comes back only with a higher incarnation. But an observer may take
+    /// back a verdict that it has reached while no datagram arrived.
     case noResurrection = "no-resurrection"
     /// No node lists a member at an incarnation that the member has not reached.
     case onlyOwnerRaisesIncarnation = "only-owner-raises-incarnation"

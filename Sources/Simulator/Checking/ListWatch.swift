@@ -19,6 +19,8 @@ struct ListWatch {
         /// When the first one arrived since the node's start, or since its last verdict without any.
         var regainedAt: UInt64?
         var lacks: [Lack] = []
+        /// The members that it has declared dead while it heard nobody. Never iterated.
+        var lonelyVerdicts: Set<Int> = []
         /// The absent members that its subscribers were told of, and that it never saw present. Never iterated.
         var tombstones: [Int: MemberState] = [:]
     }

@@ -13,7 +13,9 @@ extension Observer {
         }
         if let state = views.state(of: subject, at: observer) {
             if member.incarnation < held { violate(.incarnationMonotonic, "\(who()), after \(held)", at: time) }
-            if !state.isPresent, member.state.isPresent, member.incarnation <= held {
+            if member.state == .alive, member.incarnation == held, mayWithdraw(state, of: subject, at: observer) {
+                return
+            } else if !state.isPresent, member.state.isPresent, member.incarnation <= held {
                 violate(.noResurrection, "\(who()), after \(state) at \(held)", at: time)
             } else if member.incarnation == held, member.state.rawValue < state.rawValue {
                 violate(.statesInOrder, "\(who()), after \(state)", at: time)
@@ -28,6 +30,15 @@ extension Observer {
         if member.state == .dead {
             checkDeath(of: subject, member.incarnation, who, at: time)
             if isTimer { checkTimer(of: subject, by: observer, member.incarnation, who, at: time) }
+        }
+    }
+
+    /// Whether a node has reached its verdict while no datagram arrived, so that it may take it back.
+    private mutating func mayWithdraw(_ state: MemberState, of subject: Int, at observer: Int) -> Bool {
+        switch state {
+        case .dead: lists.nodes[observer].lonelyVerdicts.remove(subject) != nil
+        case .suspect: suspicions[key(subject, observer)].map { lists.nodes[observer].heardBefore < $0.since } ?? false
+        case .alive, .left: false
         }
     }
 
