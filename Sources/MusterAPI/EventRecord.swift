@@ -75,7 +75,8 @@ public struct EventRecord: Hashable, Codable, Sendable {
     public var revision: UInt64
     /// All members; only in a snapshot.
     public var members: [Member]?
-    /// Only in a snapshot: why it and the following lines may be wrong, until a snapshot without this field.
+    /// In a snapshot: why it and the following lines may be wrong, until a snapshot without this field. A change has it
+    /// if it comes just before such a snapshot.
     public var stale: String?
     /// The change; only in a line of this kind.
     public var change: Change?

@@ -1,7 +1,7 @@
 /// A line of a stream that begins with a snapshot.
 package protocol StreamRecord: Codable, Sendable {
     var isSnapshot: Bool { get }
-    /// Only in a snapshot: why it and the following lines may be wrong.
+    /// Why the line may be wrong. In a snapshot, that holds for the following lines, too.
     var stale: String? { get }
 }
 

@@ -24,7 +24,8 @@ public struct UpdateRecord: Hashable, Codable, Sendable {
     public var members: [EventRecord.Member]?
     /// The words of `include` that the stream follows; only in a snapshot, and only if there are any.
     public var include: [String]?
-    /// Only in a snapshot: why it and the following lines may be wrong, until a snapshot without this field.
+    /// In a snapshot: why it and the following lines may be wrong, until a snapshot without this field. A change has it
+    /// if it comes just before such a snapshot.
     public var stale: String?
     /// The change; only in a line of this kind.
     public var change: EventRecord.Change?

@@ -8,6 +8,11 @@ public struct Effects: ~Copyable {
     public private(set) var datagrams: [Datagram] = []
     /// The changes to publish, in order.
     public private(set) var events: [MembershipEvent] = []
+    /// The arrivals and ends of absent members that were never present here, each with the number of ``events`` before
+    /// it. They are no news about the cluster, but a copy of the list needs them.
+    private var strangerEvents: [(place: Int, event: MembershipEvent)] = []
+    /// The members that are back after a death which this one had declared while it heard nobody.
+    var acquitted: [MemberID] = []
     /// The accusations that this member makes or learns of, each once per suspicion, in order.
     public private(set) var accusations: [Accusation] = []
     /// This process's new boot epoch; nil if it did not change. It was raised to override a claim about this member.
@@ -51,6 +56,8 @@ public struct Effects: ~Copyable {
         // Usually there are one or two datagrams, and it is faster to remove them one by one.
         while !datagrams.isEmpty { datagrams.removeLast() }
         if !events.isEmpty { events.removeAll(keepingCapacity: true) }
+        if !acquitted.isEmpty { acquitted = [] }
+        if !strangerEvents.isEmpty { strangerEvents = [] }
         if !accusations.isEmpty { accusations.removeAll(keepingCapacity: true) }
         used = 0
         roundTrip = nil
@@ -75,6 +82,21 @@ public struct Effects: ~Copyable {
     /// Adds a change to publish.
     package mutating func publish(_ event: MembershipEvent) {
         events.append(event)
+    }
+
+    /// Adds a change of an absent member that was never present here.
+    mutating func publish(ofStranger event: MembershipEvent) {
+        if !MembershipMutant.hidesTombstones.isActive { strangerEvents.append((events.count, event)) }
+    }
+
+    /// Whether there are any ``listChanges``.
+    package var hasListChanges: Bool { !events.isEmpty || !strangerEvents.isEmpty }
+
+    /// All changes of the member list in order, and whether each is one of the ``events``.
+    package var listChanges: [(event: MembershipEvent, isNews: Bool)] {
+        var changes = events.map { (event: $0, isNews: true) }
+        for (place, event) in strangerEvents.reversed() { changes.insert((event, false), at: place) }
+        return changes
     }
 
     /// Adds an accusation.

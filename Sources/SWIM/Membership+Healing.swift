@@ -62,7 +62,9 @@ extension Membership {
         contactDead(slot, into: &effects)
         // Comparisons of lists cover only present members. So the death is sent once more: a member that knows of a
         // leave or a removal then corrects this one.
-        if !MembershipMutant.missesRemovals.isActive { queue.repeatOnce(slot, limit: retransmitLimit) }
+        if !table.records[slot].isDoubtful, !MembershipMutant.missesRemovals.isActive {
+            queue.repeatOnce(slot, limit: retransmitLimit)
+        }
     }
 
     /// Asks to join at an address, unless a present member has it. Returns whether it has asked.
@@ -79,7 +81,7 @@ extension Membership {
     /// Whether a present member is at an address.
     ///
     /// - Complexity: O(members)
-    private func isTaken(_ endpoint: Endpoint) -> Bool {
+    func isTaken(_ endpoint: Endpoint) -> Bool {
         table.peers.contains { table.records[Int($0)].endpoint == endpoint }
     }
 
@@ -109,27 +111,5 @@ extension Membership {
         // The other member may consider this one dead, and does not compare lists with dead members.
         introduceSelf(to: sender, into: &effects)
         reconcileSoon(with: slot)
-    }
-
-    /// A packet arrived. If this member was cut off before, the deaths that it declared meanwhile say nothing about
-    /// those members, only about its own network.
-    ///
-    /// So these deaths are forgotten, and the whole list is fetched again. Otherwise the whole healthy cluster would
-    /// have to refute them.
-    mutating func regainContact(with sender: Sender, into effects: inout Effects) {
-        let silentSince = lastHeard
-        lastHeard = clock
-        guard table.doubtfulCount > 0 else { return }
-        for slot in table.dead.map({ Int($0) }) where table.records[slot].isDoubtful { forget(slot, into: &effects) }
-        // The suspicions of that time are forgotten too.
-        for slot in table.peers.map({ Int($0) }) {
-            if let suspicion = table.suspicion(of: slot), suspicion.since > silentSince { forget(slot, into: &effects) }
-        }
-        healing.preferred.removeAll()
-        guard reconciliation.pull.map({ !$0.isJoin }) ?? true else { return }
-        let sequence = nextSequence()
-        joining.sequence = sequence
-        joining.completedAt = clock
-        sendJoin(to: sender.endpoint, sequence: sequence, into: &effects)
     }
 }

@@ -201,7 +201,7 @@ extension Membership {
         let nextOffset = writer.count
         writer.write(Membership.endOfList)
         let own = table.slot(of: sender.id)
-        if let own, start == 0,
+        if let own, start == 0, !table.records[own].isDoubtful,
             table.records[own].state != .alive || table.records[own].endpoint != sender.endpoint
         {
             // The receiver's own entry goes first, so that it can refute, or find out that it is a copy.
@@ -210,7 +210,8 @@ extension Membership {
         var slot = Int(start)
         while slot < table.records.count {
             let record = table.records[slot]
-            if record.isOccupied, slot != own, ranges == .all || ranges.contains(ViewDigest.range(of: record.id)) {
+            let isShown = record.isOccupied && (!record.isDoubtful || MembershipMutant.spreadsDoubtfulDeaths.isActive)
+            if isShown, slot != own, ranges == .all || ranges.contains(ViewDigest.range(of: record.id)) {
                 guard Update.write(slot: slot, of: table, asPageAt: clock, to: &writer) else { break }
             }
             slot += 1
@@ -330,6 +331,8 @@ extension Membership {
             change(slot, to: .dead, incarnation: update.incarnation, event: .died, into: &effects)
         } else if update.state == .dead, record.state.isPresent {
             if update.incarnation >= record.incarnation { suspectReportedDead(update, of: slot, into: &effects) }
+        } else if update.state == .alive, record.isDoubtful, update.incarnation == record.incarnation {
+            withdrawVerdict(on: slot, into: &effects)
         } else if update.state.isPresent, record.state == .dead, update.incarnation == record.incarnation {
             healing.prefer(update.id)
             reconciliation.pull?.isFollowedUp = true

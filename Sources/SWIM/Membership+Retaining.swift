@@ -1,18 +1,28 @@
 /// Tombstones: dead members stay in the list for a while, so that old claims do not bring them back.
 extension Membership {
-    /// Adds a dead member that was never known here. There is no event and no gossip: the entry only blocks old claims
-    /// that the member is alive.
+    /// Adds an absent member from another list. It is not gossiped.
     mutating func insertTombstone(_ update: Update, from reader: borrowing PacketReader, into effects: inout Effects) {
-        guard let endpoint = update.endpoint, UInt64(update.age) < configuration.retention / .seconds(1) else { return }
-        guard table.count < configuration.maximumMembers, table.tombstoneCount < configuration.maximumTombstones else {
-            refuse(.listFull)
-            return
-        }
+        // It may be too old for a tombstone, or removed, and must not be checked then either.
+        if !doubts.former.isEmpty { doubts.former.removeAll { $0.member.id == update.id } }
+        guard let endpoint = update.endpoint else { return }
         let member = Member(
             id: update.id, name: reader.text(in: update.name), endpoint: endpoint, incarnation: update.incarnation,
             state: update.state)
+        insertTombstone(member, age: update.age, into: &effects)
+    }
+
+    /// Adds an absent member that was never present here. Returns its slot; nil if it is too old, or the list is full.
+    @discardableResult
+    mutating func insertTombstone(_ member: Member, age: UInt32, into effects: inout Effects) -> Int? {
+        guard UInt64(age) < configuration.retention / .seconds(1) else { return nil }
+        guard table.count < configuration.maximumMembers, table.tombstoneCount < configuration.maximumTombstones else {
+            refuse(.listFull)
+            return nil
+        }
         let slot = table.insert(member, at: clock)
-        retain(slot, age: update.age)
+        retain(slot, age: age)
+        effects.publish(ofStranger: MembershipEvent(kind: member.state == .dead ? .died : .left, member: member))
+        return slot
     }
 
     /// Sets the time at which a dead member is dropped from the list.
@@ -47,9 +57,8 @@ extension Membership {
 
     /// Drops a member from the list, in any state.
     mutating func forget(_ slot: Int, into effects: inout Effects) {
-        if table.records[slot].wasPresent {
-            effects.publish(MembershipEvent(kind: .forgotten, member: table.member(at: slot)))
-        }
+        let event = MembershipEvent(kind: .forgotten, member: table.member(at: slot))
+        if table.records[slot].wasPresent { effects.publish(event) } else { effects.publish(ofStranger: event) }
         queue.remove(slot)
         table.remove(at: slot)
         if table.peers.isEmpty { stopProbing() }

@@ -110,7 +110,7 @@ extension Membership {
             startProbing()
             if update.state == .suspect { applySuspicion(update, of: slot, from: reader, into: &effects) }
         case .dead, .left:
-            // No event, since it was never present here.
+            effects.publish(ofStranger: MembershipEvent(kind: member.state == .dead ? .died : .left, member: member))
             setTimer(.retention, for: slot, after: configuration.retention)
         }
     }
@@ -133,6 +133,7 @@ extension Membership {
         }
         if let name { table.rename(slot, to: name) }
         if let endpoint { table.move(slot, to: endpoint) }
+        if table.records[slot].isDoubtful { effects.acquitted.append(before.id) }
         table.update(slot, state: .alive, incarnation: incarnation, at: clock)
         let isRefutation = before.state.isPresent && incarnation.bootEpoch == before.incarnation.bootEpoch
         queue.enqueue(slot, isRefutation ? .doubt : .change)

@@ -61,6 +61,7 @@ public struct Membership: ~Copyable {
     var leaving: Leaving?
     let configuration: MembershipConfiguration
     var healing = Healing()
+    var doubts: Doubts = Doubts()
     var joining = Joining()
     var table: MemberSlots
     var reconciliation = Reconciliation()
@@ -233,6 +234,7 @@ public struct Membership: ~Copyable {
         if let nextGossip { earliest = min(earliest, nextGossip) }
         if let round = joining.nextRound { earliest = min(earliest, round) }
         if let round = healing.nextRound { earliest = min(earliest, round) }
+        if let round = doubts.nextRound { earliest = min(earliest, round) }
         if let reconciliation = reconciliation.deadline { earliest = min(earliest, max(clock, reconciliation)) }
         let isCrowded = table.tombstoneCount > configuration.maximumTombstones
         if let retention = isCrowded ? clock : retentions.first { earliest = min(earliest, retention) }
@@ -265,6 +267,7 @@ public struct Membership: ~Copyable {
         advanceJoining(into: &effects)
         advanceReconciliation(into: &effects)
         advanceHealing(into: &effects)
+        advanceDoubts(into: &effects)
         advanceIdentity(into: &effects)
         advanceGossip(into: &effects)
         finishCall()
@@ -292,6 +295,7 @@ public struct Membership: ~Copyable {
 
     /// Schedules gossip and healing. Ends every call that may have changed anything.
     mutating func finishCall() {
+        if !doubts.former.isEmpty { settleFormerMembers() }
         armGossip()
         armHealing()
         updateDeadline()
@@ -322,7 +326,10 @@ public struct Membership: ~Copyable {
         case .suspicion:
             let since = table.suspicion(of: slot)?.since
             expireSuspicion(of: slot, into: &effects)
-            if let since, lastHeard < since { table.markDoubtful(slot) }
+            if let since, lastHeard < since, table.records[slot].state == .dead {
+                table.markDoubtful(slot)
+                doubts.isCutOff = true
+            }
         case .inquiry:
             inquireAgain(of: slot, into: &effects)
         case .lastCall:

@@ -90,4 +90,14 @@ package enum MembershipMutant: String, Mutant {
     case believesHearsay = "believes-hearsay"
     /// A member that missed the removal of a dead member waits for that one for ever.
     case missesRemovals = "misses-removals"
+    /// A member that was cut off drops those that it has declared dead meanwhile.
+    case forgetsDoubtfulMembers = "forgets-doubtful-members"
+    /// It tells the others of these deaths.
+    case spreadsDoubtfulDeaths = "spreads-doubtful-deaths"
+    /// Its list counts as current before it has checked them.
+    case trustsDoubtfulLists = "trusts-doubtful-lists"
+    /// A member that restarts does not look for those that it has listed before.
+    case forgetsFormerMembers = "forgets-former-members"
+    /// Subscribers do not hear of dead members that were never present here.
+    case hidesTombstones = "hides-tombstones"
 }

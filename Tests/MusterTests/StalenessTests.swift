@@ -1,10 +1,10 @@
 import Cluster
 import MusterAPI
-import SWIM
 import TestSupport
 import Testing
 
 @testable import Muster
+@testable import SWIM
 
 @Suite(.realTime) struct StalenessTests {
     private func time(_ seconds: UInt64) -> Instant { Instant(nanoseconds: .seconds(seconds)) }
@@ -18,25 +18,47 @@ import Testing
         return view
     }
 
-    /// A node that knew n2 and n3 before its restart.
-    private var restarted: StalenessWatch {
-        StalenessWatch(
-            .forgotten, former: [2, 3].map { member($0).member.id }, probeInterval: .seconds(1), at: time(0))
+    private var restarted: StalenessWatch { StalenessWatch(.forgotten, probeInterval: .seconds(1), at: time(0)) }
+
+    private func update(
+        _ watch: inout StalenessWatch, _ members: [MemberView], hasDoubts: Bool = false, isCutOff: Bool = false,
+        at seconds: UInt64
+    ) {
+        let facts = StalenessWatch.Facts(
+            expectsPackets: members.contains { $0.member.state != .left }, hasJoined: true, hasDoubts: hasDoubts,
+            isCutOff: isCutOff)
+        watch.update(
+            facts, members: { members.map(\.member) },
+            hasTags: { members.allSatisfy { $0.areAttributesCurrent || !$0.member.state.isPresent } }, at: time(seconds)
+        )
     }
 
-    private func hear(_ watch: inout StalenessWatch, _ members: [MemberView], at seconds: UInt64) {
+    private func hear(
+        _ watch: inout StalenessWatch, _ members: [MemberView], hasDoubts: Bool = false, at seconds: UInt64
+    ) {
         _ = watch.noteHeard(at: time(seconds))
-        watch.update(members, hasJoined: true, at: time(seconds))
+        update(&watch, members, hasDoubts: hasDoubts, at: seconds)
     }
 
     @Test func theFirstSnapshotWaitsForAllFormerMembersAndTheirTags() {
         var watch = restarted
-        for members in [[member(2)], [member(2, hasTags: false), member(3, .dead)]] {
-            hear(&watch, members, at: 1)
-            #expect(watch.isWithheld && watch.staleness == .syncing)
-        }
+        hear(&watch, [member(2)], hasDoubts: true, at: 1)
+        #expect(watch.isWithheld && watch.staleness == .syncing)
+        hear(&watch, [member(2, hasTags: false), member(3, .dead)], at: 1)
+        #expect(watch.isWithheld && watch.staleness == .syncing)
         hear(&watch, [member(2), member(3, .dead, hasTags: false)], at: 1)
         #expect(!watch.isWithheld && watch.staleness == nil)
+    }
+
+    @Test func aListWithDoubtsNeverBecomesCurrent() {
+        var watch = restarted
+        hear(&watch, [member(2), member(3)], at: 1)
+        update(&watch, [member(2), member(3, .dead)], hasDoubts: true, isCutOff: true, at: 4)
+        #expect(watch.staleness == .isolated)
+        for seconds: UInt64 in [5, 100] { hear(&watch, [member(2), member(3, .dead)], hasDoubts: true, at: seconds) }
+        #expect(watch.staleness == .syncing && watch.deadline == time(105))
+        hear(&watch, [member(2), member(3, .dead)], at: 101)
+        #expect(watch.staleness == nil)
     }
 
     @Test func tagsAreAwaitedForLongerThanMembers() {
@@ -53,12 +75,9 @@ import Testing
     @Test func aNodeThatHearsNobodySaysSoAfterItsPatience() {
         var watch = restarted
         #expect(watch.deadline == time(5))
-        watch.update([], hasJoined: true, at: time(5))
+        update(&watch, [], at: 5)
         #expect(!watch.isWithheld && watch.staleness == .forgotten && watch.deadline == nil)
-        // n3 may have been removed meanwhile.
         hear(&watch, [member(2)], at: 60)
-        #expect(watch.staleness == .syncing && watch.deadline == time(65))
-        hear(&watch, [member(2)], at: 65)
         #expect(watch.staleness == nil)
     }
 
@@ -66,7 +85,7 @@ import Testing
         var watch = restarted
         hear(&watch, [member(2), member(3)], at: 1)
         #expect(watch.deadline == time(6))
-        watch.update([member(2, .suspect), member(3)], hasJoined: true, at: time(6))
+        update(&watch, [member(2, .suspect), member(3)], at: 6)
         #expect(watch.staleness == .isolated && watch.deadline == nil)
         hear(&watch, [member(2), member(3, .dead)], at: 30)
         #expect(watch.staleness == .syncing)
@@ -77,8 +96,22 @@ import Testing
     @Test func membersThatHaveLeftAreNotExpectedToBeHeard() {
         var watch = restarted
         hear(&watch, [member(2), member(3)], at: 1)
-        watch.update([member(2, .left), member(3, .left)], hasJoined: true, at: time(60))
+        update(&watch, [member(2, .left), member(3, .left)], at: 60)
         #expect(watch.staleness == nil && watch.deadline == nil)
+    }
+
+    @Test(arguments: [false, true]) func aDeathThatMakesTheListStaleIsMarked(isSnapshotWaiting: Bool) {
+        var view = ClusterView()
+        view.members = [member(1), member(2)]
+        var feed = UpdateFeed([], expectsOthers: true)
+        let snapshot = MembershipEvents.Element.snapshot(view.members.map(\.member), revision: 1)
+        feed.take([snapshot], areLast: false, Edition(view, number: 1, revision: 1), at: time(0))
+        #expect(feed.next()?.stale == nil)
+        let death = MembershipEvent(kind: .died, member: member(2, .dead).member)
+        let edition = Edition(view, number: 2, revision: 1, staleness: .isolated)
+        feed.take(
+            [.change(death, revision: 2)] + (isSnapshotWaiting ? [snapshot] : []), areLast: false, edition, at: time(4))
+        #expect(feed.next()?.stale == Staleness.isolated.text && feed.needsSnapshot != isSnapshotWaiting)
     }
 
     @Test func aSubscriberGetsASnapshotWheneverTheStalenessChanges() {

@@ -12,6 +12,7 @@ final class Loopback {
         var nameWinners: [Member] = []
         var originals: [Member] = []
         var accusations: [Accusation] = []
+        var detector: CutDetector?
 
         init(_ membership: consuming Membership, local: LocalMember) {
             self.membership = membership
@@ -97,6 +98,8 @@ final class Loopback {
         if let winner = effects.nameWinner { nodes[index].nameWinners.append(winner) }
         if let original = effects.original { nodes[index].originals.append(original) }
         nodes[index].accusations += effects.accusations
+        nodes[index].detector?.observe(effects, at: now)
+        nodes[index].detector?.advance(to: now)
         var flights: [Flight] = []
         for datagram in effects.datagrams {
             onSend(index, datagram)

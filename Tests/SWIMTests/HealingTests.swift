@@ -52,7 +52,28 @@ import Testing
         expectWhole(loopback)
         #expect(loopback.nodes[5].statistics.refutations >= 1)
         expectCalm(loopback)
-        #expect(loopback.nodes[5].events.contains { $0.kind == .forgotten })
+        #expect(!loopback.nodes[5].events.contains { $0.kind == .forgotten })
+    }
+
+    @Test func batchedChangesRestoreTheListSoonAfterACutOff() {
+        let loopback = settled(12)
+        let node = loopback.nodes[5]
+        node.detector = CutDetector(
+            local: node.membership.localMember, members: node.membership.members, at: loopback.now)
+        split(loopback, for: 300) { $0 == 5 ? 1 : 0 }
+        #expect(node.detector?.memberCount == 1)
+        loopback.run(for: .seconds(15))
+        #expect(node.detector?.memberCount == 12)
+    }
+
+    @Test func aSurvivorIsNotCutOffOnceTheDeadMemberIsRemoved() {
+        let loopback = settled(2)
+        loopback.nodes[1].isUp = false
+        loopback.run(for: .seconds(60))
+        let before = loopback.nodes[0].membership.isCutOff
+        loopback.withNode(0) { $0.remove(LocalMember.fixture(1).id, at: $1, into: &$2) }
+        let after = loopback.nodes[0].membership.isCutOff
+        #expect(before && !after)
     }
 
     @Test func aMemberThatWasAloneForShortWithdrawsItsSuspicionsToo() {

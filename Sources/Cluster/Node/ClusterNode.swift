@@ -136,6 +136,13 @@ public struct ClusterNode: ~Copyable {
         return membership.peersToRemember()
     }
 
+    /// Takes the members that an earlier process has saved. Each will be listed again, as alive or as dead.
+    package mutating func recall(_ members: [FormerMember], at now: Instant) {
+        if isRecorded { record(.recall(members), at: now) }
+        defer { if isRecorded { record(ClusterEffects()) } }
+        membership.recall(members)
+    }
+
     // MARK: - The three calls
 
     /// Handles one packet whose sender is authenticated.

@@ -4,6 +4,8 @@ import SWIM
 enum StateMutant: String, Mutant {
     /// A broker that its leader does not hear counts as cut off, although it receives a copy.
     case takesFullLinksForCuts = "takes-full-links-for-cuts"
+    /// A partition wants fewer replicas because one of its members is not in the member list.
+    case wantsOnlyKnownNodes = "wants-only-known-nodes"
     /// Changes and stops go ahead while a broker's answers are late.
     case actsOnLateAnswers = "acts-on-late-answers"
     /// The replicas of a broker whose polls time out count as missing, although their leaders have them in sync.

@@ -18,28 +18,13 @@ extension NodeEngine {
         if !durability.holdsSteps { for step in effects.steps { setup.steps.offer(step) } }
         if effects.desiredChanged { isDesiredStale = true }
         handOverDesired()
-        if !effects.network.events.isEmpty {
-            for event in effects.network.events {
-                log(event, at: now)
-                metrics.record(event, at: now)
-                eventCounts[MembershipEvent.Kind.allCases.firstIndex(of: event.kind)!] &+= 1
-            }
-            // New members are recorded at once, because their operations may be saved next.
-            let hasRoom = origin.map { $0.members.count < StateOrigin.memberLimit } ?? false
-            let hasJoins = effects.network.events.contains { $0.kind == .joined }
-            if hasRoom && hasJoins || node.membership.presentCount <= 1 || origin?.expectsOthers == false {
-                recordOrigin()
-            }
-            setup.hub.publish(effects.network.events)
-            setup.wakeUps.wakeAll()
-            (publishing.isViewStale, publishing.areStatisticsStale) = (true, true)
-        }
+        if effects.network.hasListChanges { publishListChanges(at: now) }
+        noteDoubts()
         if let roundTrip = effects.network.roundTrip { metrics.record(roundTrip: roundTrip) }
         for move in effects.endedMoves { metrics.record(move) }
         if !effects.endedMoves.isEmpty { log(coordinationLog.note(effects.endedMoves)) }
         if let tick = effects.tick { run(tick) }
-        for accusation in effects.network.accusations { detector.observe(accusation, at: now) }
-        for event in effects.network.events { detector.observe(event, at: now) }
+        detector.observe(effects.network, at: now)
         if let winner = effects.network.nameWinner {
             nameWinner = winner
             noteLostName(to: winner, at: now)
@@ -50,6 +35,28 @@ extension NodeEngine {
         effects.removeAll()
         encodeCheckpoint()
         if let conflict { finish(at: now, failure: conflict) }
+    }
+
+    private func publishListChanges(at now: Instant) {
+        for event in effects.network.events {
+            log(event, at: now)
+            metrics.record(event, at: now)
+            eventCounts[MembershipEvent.Kind.allCases.firstIndex(of: event.kind)!] &+= 1
+        }
+        // New members are recorded at once, because their operations may be saved next.
+        let hasRoom = origin.map { $0.members.count < StateOrigin.memberLimit } ?? false
+        let hasJoins = effects.network.events.contains { $0.kind == .joined }
+        if hasRoom && hasJoins || node.membership.presentCount <= 1 || origin?.expectsOthers == false {
+            recordOrigin()
+        }
+        let changes = effects.network.listChanges.map(\.event)
+        if changes.contains(where: { $0.kind != .suspected && $0.kind != .refuted }) { remembering.noteChange(at: now) }
+        // A subscriber must not take such a death for certain.
+        if node.membership.isCutOff, watches.events.staleness == nil { publishView(at: now) }
+        listRevision &+= UInt64(changes.count)
+        setup.hub.publish(changes)
+        setup.wakeUps.wakeAll()
+        (publishing.isViewStale, publishing.areStatisticsStale) = (true, true)
     }
 
     /// Does the coordinator's work on another thread.
@@ -91,20 +98,25 @@ extension NodeEngine {
         setup.desired.replace(with: desired)
     }
 
-    /// Saves the addresses of some members, for a start at which no seed answers.
+    /// Saves the member list, and the addresses of some members for a start at which no seed answers.
     func rememberPeers(at now: Instant) {
         recordOrigin()
         let peers = node.peersToRemember(at: now)
         remembering.note(hasPeers: !peers.isEmpty, at: now)
-        guard !remembering.isWriting else { return }
+        guard !remembering.isWriting || isLeaving else { return remembering.noteChange(at: now) }
         // If this node is alone, it keeps the addresses that it knew before, unless no other member is expected any
         // more.
-        guard !peers.isEmpty || remembering.forgets(isLastMember(at: now)) else { return }
+        let savesPeers = !peers.isEmpty || remembering.forgets(isLastMember(at: now))
+        // A node that has met nobody knows no more than it has saved.
+        guard savesPeers || node.membership.listSize.count > 1 else { return }
+        let members = SavedMembers(
+            unixMilliseconds: BootEpoch.systemMilliseconds(), members: node.membership.membersToRecall(at: now))
         remembering.isWriting = true
         let directory = setup.directory
         setup.disk.run { () -> StateDirectoryError? in
             do throws(StateDirectoryError) {
-                try directory.save(peers: peers)
+                if savesPeers { try directory.save(peers: peers) }
+                try directory.save(members)
                 return nil
             } catch {
                 return error

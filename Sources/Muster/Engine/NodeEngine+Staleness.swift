@@ -8,7 +8,6 @@ extension NodeEngine {
         let awaitsSeeds = setup.configuration.hasRemoteSubscribers && !setup.seeds.isEmpty
         return StalenessWatch(
             setup.directory.expectsOthers ? .forgotten : awaitsSeeds ? .unjoined : nil,
-            former: setup.directory.origin?.members ?? [],
             probeInterval: setup.configuration.cluster.membership.probeInterval, at: now)
     }
 
@@ -24,12 +23,18 @@ extension NodeEngine {
         if events || changes { publishing.isViewStale = true }
     }
 
+    /// A check can end without any change of the list.
+    func noteDoubts() {
+        if hadDoubts, !node.membership.hasDoubts { publishing.isViewStale = true }
+    }
+
     /// Publishes a view together with whether its members are current, and tells the subscribers if that has changed.
     func publishWithStaleness(_ view: ClusterView, revision: UInt64, at now: Instant) {
         let former = watches
         // A view also has members that only groups name.
         let others = view.members.dropFirst().filter { $0.member.endpoint.port != 0 }
         let facts = node.membership.stalenessFacts
+        hadDoubts = node.membership.hasDoubts
         func members() -> [Member] { others.map(\.member) }
         func hasTags() -> Bool { others.allSatisfy { $0.areAttributesCurrent || !$0.member.state.isPresent } }
         watches.events.update(facts, members: members, hasTags: hasTags, at: now)

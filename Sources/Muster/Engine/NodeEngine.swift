@@ -86,6 +86,10 @@ final class NodeEngine {
     /// The members of the batched changes whose tags have not arrived.
     var untagged: Set<MemberID> = []
     var eventCounts = [UInt64](repeating: 0, count: MembershipEvent.Kind.allCases.count)
+    /// The revision of the member list: 1 at the start, and one more with each change.
+    var listRevision: UInt64 = 1
+    /// Whether the node had members to check when its view was last published.
+    var hadDoubts: Bool = false
     /// The last member that was reported to own this node's name.
     var nameWinner: Member?
     /// The differences between members' settings that were logged.
@@ -170,6 +174,9 @@ final class NodeEngine {
     /// Begins to take part: publishes the first view and joins.
     func start() {
         let now = Instant.now()
+        let former = setup.directory.savedMembers.recent(
+            atUnixMilliseconds: BootEpoch.systemMilliseconds(), retention: settings.membership.retention)
+        if !former.isEmpty { node.recall(former, at: now) }
         note(setup.addressFaults)
         checkOrigin(at: now)
         watchHost(at: now)
@@ -483,9 +490,6 @@ extension NodeEngine {
             publishing.noteTraffic(at: now)
         }
     }
-
-    /// The revision of the member list: 1 at the start, and one more with each event.
-    private var listRevision: UInt64 { eventCounts.reduce(1, &+) }
 
     /// Publishes a view, after making those of many partitions on another thread.
     private func renewView(at now: Instant) {

@@ -1,8 +1,10 @@
 import SWIM
 
-/// When the addresses of other members are saved. A plain value.
+/// When the other members and their addresses are saved. A plain value.
 struct PeerMemory {
-    /// The shortest time between two writes.
+    /// How long after a change of the member list it is saved.
+    static let changeDelay: Nanoseconds = .seconds(1)
+    /// The time between two writes without a change.
     static let interval: Nanoseconds = .seconds(60)
     /// The same, after the start and while no other member is known.
     static let firstInterval: Nanoseconds = .seconds(5)
@@ -25,6 +27,9 @@ struct PeerMemory {
         if hasPeers { hasForgotten = false }
         deadline = now + (hasPeers ? PeerMemory.interval : PeerMemory.firstInterval)
     }
+
+    /// A member has come or gone.
+    mutating func noteChange(at now: Instant) { deadline = min(deadline, now + PeerMemory.changeDelay) }
 
     /// Whether to save an empty list: once, when this node has become the last member.
     mutating func forgets(_ isLastMember: Bool) -> Bool {

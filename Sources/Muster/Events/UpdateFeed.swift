@@ -89,9 +89,13 @@ struct UpdateFeed {
             }
         }
         if case .snapshot(_, let first)? = elements.first { revision = max(revision, first) }
+        let wasCurrent = staleness == nil
         noteStaleness(of: edition, hasSnapshot: elements.contains(where: \.isSnapshot), at: now)
         lines = ArraySlice(members.take(elements, edition, at: now))
         if areLast { lines += members.finish(edition) }
+        // The snapshot that says so may come only after these lines.
+        guard wasCurrent, let reason = edition.staleness?.text else { return }
+        for place in lines.indices where lines[place].type == .change { lines[place].stale = reason }
     }
 
     private mutating func noteStaleness(of edition: Edition, hasSnapshot: Bool, at now: Instant) {

@@ -4,11 +4,11 @@ public import SWIM
 import SystemCalls
 
 /// The state that a node keeps over restarts: its identity, the number of its starts, its promises as a voter, and the
-/// addresses of other members.
+/// other members.
 ///
-/// The directory has eight files, and up to three more if members have identities: see `IdentityFiles` and
+/// The directory has nine files, and up to three more if members have identities: see `IdentityFiles` and
 /// `TokenRegister`. `lock` is locked while the node runs, so that no two processes share an identity. `identity`,
-/// `promises`, `directives`, `memory`, `peers`, `cluster` and `tags` have checksums and are replaced atomically. Opening
+/// `promises`, `directives`, `memory`, `peers`, `members`, `cluster` and `tags` have checksums and are replaced atomically. Opening
 /// the directory counts a start: the new boot epoch is on disk before the node uses it.
 ///
 /// `cluster` records which cluster the state belongs to. A node refuses to take it into another one.
@@ -19,8 +19,8 @@ import SystemCalls
 ///   new member.
 /// - `promises` is an error: a voter that forgets a promise could promise the same epoch to another candidate. Only if
 ///   the file does not exist, there are no promises yet.
-/// - `directives`, `memory`, `peers`, `cluster` and `tags` are ignored.
-/// - A file of a newer release, except `peers`, is an error and stays as it is. So after a downgrade the newer release
+/// - `directives`, `memory`, `peers`, `members`, `cluster` and `tags` are ignored.
+/// - A file of a newer release, except `peers` and `members`, is an error and stays as it is. So after a downgrade the newer release
 ///   can be started again.
 ///
 /// `directives` also contains the time at which it was written, because the times in it run on while no process runs.
@@ -37,6 +37,8 @@ public final class StateDirectory: Sendable {
     private let savedAt: SavedMoment?
     /// The addresses of other members in the last run.
     public let rememberedPeers: [Endpoint]
+    /// The member list of the last run.
+    let savedMembers: SavedMembers
     /// Which files could not be used, as sentences for the log.
     public let warnings: [String]
     /// The cluster of the last run; nil if that was a release before 0.6.0, if there was none, or if ``isConfirmed``.
@@ -92,6 +94,9 @@ public final class StateDirectory: Sendable {
         self.restored = restored
         peers = StateFile(kind: .peers, directory: path)
         rememberedPeers = StateDirectory.readPeers(peers, warnings: &warnings)
+        let list = StateDirectory.readOptional(
+            StateFile(kind: .members, directory: path), otherwise: "the saved member list is lost", warnings: &warnings)
+        savedMembers = SavedMembers(payload: list) ?? SavedMembers()
         let last = try StateDirectory.readIdentity(identity, at: now, warnings: &warnings)
         var random = SystemRandomNumberGenerator()
         memberID = last?.id ?? MemberID(high: random.next(), low: random.next())
@@ -148,6 +153,11 @@ public final class StateDirectory: Sendable {
     /// is lost in a power failure, the seeds still lead to the cluster.
     package func save(peers endpoints: [Endpoint]) throws(StateDirectoryError) {
         try peers.replace(with: StateDirectory.encode(endpoints), isDurable: false)
+    }
+
+    /// Saves the member list, also without waiting for the disk: the other members usually have it.
+    func save(_ members: SavedMembers) throws(StateDirectoryError) {
+        try StateFile(kind: .members, directory: path).replace(with: members.payload, isDurable: false)
     }
 
     /// Allows other processes to use the directory. Nothing may be saved afterwards.

@@ -22,6 +22,7 @@ struct StateFile: Sendable {
         case tokens = 6
         case origin = 7
         case tags = 8
+        case members = 9
 
         var name: String {
             switch self {
@@ -33,6 +34,7 @@ struct StateFile: Sendable {
             case .tokens: "tokens"
             case .origin: "cluster"
             case .tags: "tags"
+            case .members: "members"
             }
         }
 
@@ -40,7 +42,7 @@ struct StateFile: Sendable {
         var largestSize: Int {
             switch self {
             case .identity, .promises, .peers: 4_096
-            case .directives, .origin, .tags: 512 * 1_024
+            case .directives, .origin, .tags, .members: 512 * 1_024
             case .memory, .tokens: 4 * 1_024 * 1_024
             }
         }

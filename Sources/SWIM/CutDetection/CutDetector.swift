@@ -97,6 +97,16 @@ public struct CutDetector: Sendable {
         release(place)
     }
 
+    /// Handles all accusations and events of one call. A member that was dead only because this one was cut off was not at
+    /// fault, so it returns as quickly as a new one.
+    package mutating func observe(_ effects: borrowing Effects, at now: Instant) {
+        for accusation in effects.accusations { observe(accusation, at: now) }
+        for id in effects.acquitted {
+            if let place = places[id] { subjects[place]?.wasRemoved = false }
+        }
+        for event in effects.events { observe(event, at: now) }
+    }
+
     /// Handles an accusation. It counts even if the suspicion is refuted later.
     public mutating func observe(_ accusation: Accusation, at now: Instant) {
         clock = max(clock, now)

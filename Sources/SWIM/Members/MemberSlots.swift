@@ -20,7 +20,7 @@ struct MemberSlots: ~Copyable {
         var priorAge: UInt32 = 0
         var state: MemberState
         var isOccupied: Bool
-        /// Whether the member was ever present here. If not, no event reports its death or its removal from the list.
+        /// Whether the member was ever present here. If not, ``Effects/events`` has neither its death nor its end.
         var wasPresent = true
         /// Whether the member was declared dead while this one heard from no other member.
         var isDoubtful = false
@@ -372,6 +372,14 @@ struct MemberSlots: ~Copyable {
         doubtfulCount += 1
     }
 
+    /// Marks such a death as certain.
+    mutating func clearDoubt(_ slot: Int) {
+        guard records[slot].isDoubtful else { return }
+        changeCount &+= 1
+        records[slot].isDoubtful = false
+        doubtfulCount -= 1
+    }
+
     /// Marks a suspicion that comes from a claim of death.
     mutating func markQuestioned(_ slot: Int) {
         changeCount &+= 1
@@ -384,10 +392,7 @@ struct MemberSlots: ~Copyable {
     }
 
     private mutating func removeFromDead(_ slot: Int) {
-        if records[slot].isDoubtful {
-            records[slot].isDoubtful = false
-            doubtfulCount -= 1
-        }
+        clearDoubt(slot)
         let position = Int(positions[slot].death)
         guard position >= 0 else { return }
         positions[slot].death = -1

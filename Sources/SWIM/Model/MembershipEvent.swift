@@ -15,8 +15,7 @@ public struct MembershipEvent: Hashable, Sendable {
         /// A member restarted or moved before it was suspected: same identity, new boot epoch, endpoint or name.
         case updated
         /// A member was dropped from the list. A member that is dead or has left is dropped after the retention time. A
-        /// present one is dropped if an older member has its name, or if this observer was cut off and fetches the
-        /// whole list again.
+        /// present one is dropped if an older member has its name.
         case forgotten
         /// Two present members have the same name. The event carries the one that is rejected, once per retention time.
         case nameConflict

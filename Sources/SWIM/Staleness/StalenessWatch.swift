@@ -1,14 +1,19 @@
 /// Decides whether a node may present its member list as that of the cluster. A plain value.
 ///
 /// After a start, subscribers and queries wait until the list is complete. If that takes too long, or if the node stops
-/// hearing other members, they get the list together with the reason why it may be wrong.
+/// hearing other members, they get the list together with the reason why it may be wrong. That lasts until the node has
+/// checked all members of which it is in doubt.
 package struct StalenessWatch: Sendable {
     /// What the member list says about itself.
-    package struct Facts: Sendable {
+    package struct Facts: Equatable, Sendable {
         /// Whether a member is listed that would be heard if nothing were wrong.
         var expectsPackets: Bool
         /// Whether the node has received a seed's whole list, or has no seed to ask.
         var hasJoined: Bool
+        /// ``Membership/hasDoubts``
+        var hasDoubts: Bool = false
+        /// ``Membership/isCutOff``
+        var isCutOff: Bool = false
     }
 
     /// For how many protocol periods a node may hear nothing. It usually gets two packets in each.
@@ -27,17 +32,14 @@ package struct StalenessWatch: Sendable {
     private let patience: Nanoseconds
     private var heardAt: Instant?
     private var expectsPackets = false
-    /// The members that the node knew before its restart. The list is complete once it has them, in any state.
-    private var former: Set<MemberID>
     /// The members that fell silent together. The list is right again once they are alive. Never iterated.
     private var silent: Set<MemberID> = []
     /// Since when the node has been syncing, and when it will be more lenient.
-    private var syncing: (since: Instant, until: Instant)?
+    private var syncing: (since: Instant, until: Instant?)?
 
     /// - Parameter staleness: the state at the start; nil if nothing has to be waited for.
-    package init(_ staleness: Staleness?, former: [MemberID], probeInterval: Nanoseconds, at now: Instant) {
+    package init(_ staleness: Staleness?, probeInterval: Nanoseconds, at now: Instant) {
         self.staleness = staleness
-        self.former = Set(former)
         silenceLimit = min(probeInterval, .seconds(3_600)) * Self.silentPeriods
         patience = max(Self.leastPatience, silenceLimit)
         withheldUntil = staleness.map { _ in now + Self.leastPatience }
@@ -69,7 +71,7 @@ package struct StalenessWatch: Sendable {
         includes: (MemberID) -> Bool = { _ in true }, at now: Instant
     ) {
         expectsPackets = facts.expectsPackets
-        if let heardAt, expectsPackets, now >= heardAt + silenceLimit {
+        if let heardAt, facts.isCutOff || expectsPackets && now >= heardAt + silenceLimit {
             if staleness != .isolated { silent = Set(members().filter(\.state.isPresent).map(\.id)) }
             (staleness, syncing) = (.isolated, nil)
         } else if heardAt == nil {
@@ -78,23 +80,25 @@ package struct StalenessWatch: Sendable {
             let since = syncing?.since ?? now
             let (membersDue, tagsDue) = (since + patience, since + patience * Self.tagPatienceFactor)
             let hasMembers = now >= membersDue || facts.hasJoined && isComplete(members(), includes: includes)
-            let isOver = hasMembers && (now >= tagsDue || hasTags())
-            (staleness, syncing) = isOver ? (nil, nil) : (.syncing, (since, now < membersDue ? membersDue : tagsDue))
-            if isOver { (former, silent) = ([], []) }
+            let isOver = hasMembers && !facts.hasDoubts && (now >= tagsDue || hasTags())
+            let until = [membersDue, tagsDue].first { $0 > now }
+            (staleness, syncing) = isOver ? (nil, nil) : (.syncing, (since, until))
+            if isOver { silent = [] }
         }
         if let withheldUntil, staleness == nil || now >= withheldUntil { self.withheldUntil = nil }
     }
 
     private func isComplete(_ members: [Member], includes: (MemberID) -> Bool) -> Bool {
         let present = members.filter(\.state.isPresent)
-        return !present.isEmpty && former.isSubset(of: members.lazy.map(\.id))
-            && present.allSatisfy { includes($0.id) }
+        return !present.isEmpty && present.allSatisfy { includes($0.id) }
             && !members.contains { silent.contains($0.id) && [.suspect, .dead].contains($0.state) }
     }
 }
 
 extension Membership {
     package var stalenessFacts: StalenessWatch.Facts {
-        StalenessWatch.Facts(expectsPackets: !table.peers.isEmpty || !table.dead.isEmpty, hasJoined: hasJoined)
+        StalenessWatch.Facts(
+            expectsPackets: !table.peers.isEmpty || !table.dead.isEmpty, hasJoined: hasJoined,
+            hasDoubts: hasDoubts && !MembershipMutant.trustsDoubtfulLists.isActive, isCutOff: isCutOff)
     }
 }

@@ -5,12 +5,11 @@ import SWIM
 /// Checks that no member list forgets a member, and that a list which lacks one says that it is stale.
 extension Engine {
     /// A node has started, and has yet to find the members of its last run.
-    mutating func startWatchingList(of node: Int) {
+    mutating func startWatchingList(of node: Int, among former: [Member]) {
         guard observer.isEnabled else { return }
-        let former = hosts[node].formerMembers
         var watch = ListWatch.Node()
         watch.staleness = StalenessWatch(
-            former.isEmpty ? .unjoined : .forgotten, former: former.map(\.id),
+            former.isEmpty ? .unjoined : .forgotten,
             probeInterval: scenario.configuration.membership.probeInterval, at: hosts[node].clock(at: now))
         watch.lacks = former.compactMap { member in
             observer.index(of: member.id).map {
@@ -34,6 +33,7 @@ extension Engine {
             observer.lists.fates[subject].diedAt = observer.lists.fates[subject].diedAt ?? now
             guard observer.hasHeardNobody(sinceSuspecting: subject, at: node) else { break }
             observer.lists.nodes[node].lacks.append(lack)
+            observer.lists.nodes[node].lonelyVerdicts.insert(subject)
             observer.lists.nodes[node].regainedAt = nil
         case .forgotten:
             guard !isExcused(lack) else { break }
@@ -41,8 +41,20 @@ extension Engine {
                 .membersKept, "\(hosts[node].name) forgets \(hosts[subject].name), which is \(event.member.state)",
                 at: now)
             observer.lists.nodes[node].lacks.append(lack)
-        case .joined, .suspected, .refuted, .updated: break
+        case .joined, .suspected, .refuted, .updated:
+            guard event.member.incarnation > observer.views.incarnation(of: subject, at: node) else { break }
+            observer.lists.nodes[node].lonelyVerdicts.remove(subject)
         }
+    }
+
+    /// A node has told its subscribers of an absent member that it never saw present.
+    mutating func noteTombstone(_ event: MembershipEvent, at node: Int) {
+        guard observer.isEnabled, let subject = observer.index(of: event.member.id) else { return }
+        let isListed = event.kind != .forgotten
+        observer.lists.nodes[node].tombstones[subject] = isListed ? event.member.state : nil
+        if event.kind == .died { observer.lists.fates[subject].diedAt = observer.lists.fates[subject].diedAt ?? now }
+        // One that has left since it was listed has had an event.
+        if !isListed { observer.change(subject, nil, Incarnation(rawValue: 0), at: node, now, hosts) }
     }
 
     /// Brings a node's staleness up to date, and checks its list if that is current.
@@ -56,7 +68,10 @@ extension Engine {
             at: hosts[node].clock(at: now))
         observer.lists.nodes[node].staleness = watch
         guard !observer.lists.nodes[node].lacks.isEmpty else { return }
-        var lacks = observer.lists.nodes[node].lacks.filter { state(of: $0.subject, at: node)?.isPresent != true }
+        var lacks = observer.lists.nodes[node].lacks.filter { lack in
+            guard let state = state(of: lack.subject, at: node) else { return true }
+            return state == .dead && observer.lists.nodes[node].lonelyVerdicts.contains(lack.subject)
+        }
         for place in lacks.indices where !isPlainlyReachable(lacks[place].subject, from: node) {
             lacks[place].unreachableAt = now
         }

@@ -41,6 +41,11 @@ extension Engine {
             if hosts[node].startsBroker { brokers.loseData(of: node, at: now, brokerReach) }
         }
         boot(node, keepsState: keepsState)
+        let former = FormerMember.recent(
+            hosts[node].formerMembers, after: now - hosts[node].stoppedAt,
+            retention: scenario.configuration.membership.retention)
+        nodes[node].recall(former, at: hosts[node].clock(at: now))
+        startWatchingList(of: node, among: former.map(\.member))
         announceStatus(of: node)
         joinThroughContacts(node)
         if !adapters.isEmpty, hasBroker(node) { startAdapter(node, keepsState: keepsState) }
@@ -88,7 +93,6 @@ extension Engine {
         placement.started(node, at: now)
         if case .newIdentity(let original) = scenario.nodes[node].origin { observer.replaced(original) }
         observer.started(node, at: now, hosts: hosts)
-        startWatchingList(of: node)
     }
 
     /// Lets a node join through its seeds.
@@ -107,8 +111,8 @@ extension Engine {
         }
         let peers = nodes[node].peersToRemember(at: hosts[node].clock(at: now))
         if !peers.isEmpty { hosts[node].remembered = peers }
-        let listed = nodes[node].membership.members.dropFirst()
-        if !listed.isEmpty { hosts[node].formerMembers = listed.filter { $0.state != .left } }
+        hosts[node].formerMembers = nodes[node].membership.membersToRecall(at: hosts[node].clock(at: now))
+        hosts[node].stoppedAt = now
         hosts[node].state = state
         unsettleBrokers()
         hosts[node].timerTime = .max

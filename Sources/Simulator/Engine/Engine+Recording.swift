@@ -54,10 +54,7 @@ extension Engine {
         let index = Int(recording.cutPlaces[node])
         guard index >= 0 else { return }
         let clock = hosts[node].clock(at: now)
-        for accusation in effects.network.accusations {
-            recording.cuts[index].detector.observe(accusation, at: clock)
-        }
-        for event in effects.network.events { recording.cuts[index].detector.observe(event, at: clock) }
+        recording.cuts[index].detector.observe(effects.network, at: clock)
         recording.cuts[index].detector.advance(to: clock)
         for change in recording.cuts[index].detector.takeChanges() {
             recording.cuts[index].changes.append((now, change))

@@ -11,6 +11,7 @@ extension Engine {
         var members: [Member] = []
         for node in initial {
             boot(node)
+            startWatchingList(of: node, among: [])
             members.append(nodes[node].membership.localMember)
         }
         let list = SeatedList(members, secret: RandomStream.key(seed: seed, .node, .max, 0))

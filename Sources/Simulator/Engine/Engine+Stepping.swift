@@ -100,7 +100,7 @@ extension Engine {
             hosts[node].persistedAt = now
         }
         let count = effects.network.datagrams.count
-        if count > 0 || !effects.network.events.isEmpty || observer.isEnabled {
+        if count > 0 || effects.network.hasListChanges || observer.isEnabled {
             let incarnation = nodes[node].membership.localIncarnation
             if incarnation > hosts[node].issued {
                 if incarnation.bootEpoch == hosts[node].bootEpoch { observer.raised(node, at: now) }
@@ -111,8 +111,12 @@ extension Engine {
             }
             sealing?.raiseIncarnation(of: node, to: incarnation)
             for index in 0..<count { send(effects.network.datagrams[index], from: node, incarnation) }
-            for event in effects.network.events { publish(event, by: node) }
-            if !effects.network.events.isEmpty { watchList(of: node) }
+            if effects.network.hasListChanges {
+                for (event, isNews) in effects.network.listChanges {
+                    if isNews { publish(event, by: node) } else { noteTombstone(event, at: node) }
+                }
+                watchList(of: node)
+            }
             for accusation in effects.network.accusations { observer.observe(accusation, by: node, at: now) }
         }
         if !recording.cuts.isEmpty { feedCutDetector(of: node) }

@@ -81,7 +81,8 @@ struct SimulatedHost {
     /// The addresses of members that it saved last.
     var remembered: [Endpoint] = []
     /// The members that it listed when it last stopped, unless they had left.
-    var formerMembers: [Member] = []
+    var formerMembers: [FormerMember] = []
+    var stoppedAt: UInt64 = 0
     /// By how many seconds the machine's wall clock is wrong. It matters only at starts.
     var wallOffset = 0
     /// Datagrams (by their handles) and timers (``timerJob``) that wait for the process.

@@ -16,6 +16,7 @@ extension ClusterNode {
         case .remove(let name, let isForced): _ = remove(name, isForced: isForced, at: now, into: &effects)
         case .declare(let topics): _ = declare(topics, at: now, into: &effects)
         case .withdraw(let topic): _ = withdraw(topic: topic, at: now, into: &effects)
+        case .recall(let members): recall(members, at: now)
         case .peersToRemember: _ = peersToRemember(at: now)
         case .adapter(let input): take(input, at: now, into: &effects)
         case .tickEnded: endTick(at: now, into: &effects)

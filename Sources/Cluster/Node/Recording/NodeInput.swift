@@ -27,6 +27,7 @@ package enum NodeInput: Codable, Sendable {
     /// ``ClusterNode/noteSaveFailed(at:into:)``
     case saveFailed
     case host(HostStatus)
+    case recall([FormerMember])
 }
 
 extension NodeInput {
@@ -48,6 +49,7 @@ extension NodeInput {
         case .remove(let name, _): "the removal of \(name)"
         case .declare: "the declaration of topics"
         case .withdraw: "the withdrawal of a topic"
+        case .recall: "the members of the last run"
         case .peersToRemember: "the request for addresses to remember"
         case .adapter(.attach): "the adapter's saved state"
         case .adapter(.look): "a failed poll"

@@ -136,8 +136,12 @@ package struct PartitionSurvey: Sendable {
             ids += group.learners
             replicas = ids.map(replica)
         }
+        // A member that this node has not heard of is a node, too.
+        var unheard = group?.voters.count { evidence.standing(of: $0).agent == nil } ?? 0
+        if StateMutant.wantsOnlyKnownNodes.isActive { unheard = 0 }
         var view = PartitionView(
-            id: row.id, replicationFactor: row.replicationFactor(among: nodes), group: group, replicas: replicas)
+            id: row.id, replicationFactor: row.replicationFactor(among: nodes + unheard), group: group,
+            replicas: replicas)
         // Reports differ for a moment while the number changes, and the row has the one that counts.
         view.brokerDemand =
             row.isDeclared || row.replicationFactor == 0
