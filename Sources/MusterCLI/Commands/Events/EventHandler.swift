@@ -6,10 +6,12 @@ import SystemCalls
 struct EventHandler {
     private static let tagPrefix = "MUSTER_TAG_"
 
-    private let command: ShellCommand
-    private let inherited = ProcessInfo.processInfo.environment.filter {
+    /// The variables of this process that a user's command gets.
+    static let inherited: [String: String] = ProcessInfo.processInfo.environment.filter {
         $0.key != RemoteOptions.tokenVariable && !$0.key.hasPrefix(EventHandler.tagPrefix)
     }
+
+    private let command: ShellCommand
 
     init(_ command: String, timeout: Duration) {
         self.command = ShellCommand(command, timeout: timeout)
@@ -20,7 +22,7 @@ struct EventHandler {
     /// - Parameter staleness: why the event may be wrong; nil if the agent is current.
     func handle(_ event: some SelectableEvent, staleness: String?) async throws {
         let line = try OutputFormat.json(event, isPretty: false) + "\n"
-        let environment = inherited.merging(Self.variables(for: event, staleness: staleness)) { $1 }
+        let environment = Self.inherited.merging(Self.variables(for: event, staleness: staleness)) { $1 }
         guard let failure = await command.run(input: Array(line.utf8), environment: environment) else { return }
         Terminal.say("muster: event \(event.revision) (\(event.kind)): \(failure)")
     }

@@ -30,18 +30,20 @@ struct EventsCommand: AsyncParsableCommand {
             members are in doubt, a batch waits up to 15 seconds longer. These delays scale with 'membership.probe_interval' (1 \
             second by default).
 
-            --follow reconnects after an agent restart, and starts with a new snapshot once the agent has caught up. An agent that \
-            hangs is given up after 15 seconds. One that hears no other member for 5 seconds sends a snapshot that is marked as \
-            stale, and another one once it is current again; with several addresses, --follow moves to an agent that is ready.
+            --follow reconnects after an agent restart, and starts with a new snapshot once the agent has caught up. What has \
+            changed meanwhile follows it as events. An agent that hangs is given up after 15 seconds. One that hears no other member for 5 seconds sends a snapshot that is marked as \
+            stale, and another one once it is current again; with several addresses, --follow moves to an agent that is ready. \
+            --skip-stale leaves out everything in between, and reports afterwards what has really changed.
 
             --exec runs a shell command for each event instead of printing it, one at a time and in order, and implies --follow. \
             The command gets the event's JSON on standard input, and the variables MUSTER_EVENT, MUSTER_REVISION, MUSTER_STALE, \
-            MUSTER_MEMBER_NAME, _ID, _ADDRESS, _STATE and _DOMAIN, and MUSTER_TAG_<KEY>. If it fails, the next event follows.
+            MUSTER_MEMBER_NAME, _ID, _ADDRESS, _STATE and _DOMAIN, and MUSTER_TAG_<KEY>. If it fails, the next event follows. \
+            To keep a list current, use 'muster members --exec'.
 
             EXAMPLES
               muster events
               muster events --follow --tags --partitions
-              muster events --kind died,left --exec 'logger "gone: $MUSTER_MEMBER_NAME"'
+              muster events --kind died,left --skip-stale --exec 'logger "gone: $MUSTER_MEMBER_NAME"'
               muster events --json | jq --unbuffered 'select(.change == "died") | .member.name'
               muster events --json | jq --unbuffered 'select(.change == "left" and .member.departure == "forGood") | .member.name'
               muster events --partitions --json | jq --unbuffered -c '.partitions[]? | [.topic, .index, .leader]'
@@ -73,6 +75,9 @@ struct EventsCommand: AsyncParsableCommand {
 
     @Flag(help: "Print batches of settled changes instead of every event.")
     var changes = false
+
+    @Flag(help: "Leave out events while the agent is cut off or catching up, because they may be wrong.")
+    var skipStale: Bool = false
 
     @Option(
         help: ArgumentHelp(
@@ -110,25 +115,38 @@ struct EventsCommand: AsyncParsableCommand {
         let text = EventText(isColoured: Terminal.hasColour(STDOUT_FILENO))
         let subjects = (tags ? ClusterUpdate.Subjects.tags : []).union(partitions ? .partitions : [])
         try await agent.withClient { client in
+            var told = ToldMembers(followsTags: tags)
             if changes {
-                try await show(client.changes()) { ($0.time, text.lines($0)) }
+                try await show(
+                    client.changes(), completed: { told.lines(for: $0) }, text: { ($0.time, text.lines($0)) })
             } else {
-                try await show(client.updateRecords(including: subjects)) { ($0.time, text.lines($0)) }
+                try await show(
+                    client.updateRecords(including: subjects), completed: { told.lines(for: $0) },
+                    text: { ($0.time, text.lines($0)) })
             }
         }
     }
 
     /// Handles a stream until the agent stops, or for ever with `--follow` or `--exec`.
+    ///
+    /// - Parameter completed: adds to a snapshot the events that it stands for.
     private func show<Record: SelectableEvent>(
-        _ records: RecordStream<Record>, text: (Record) -> (time: String?, lines: [String])
+        _ records: RecordStream<Record>, completed: (Record) -> [Record],
+        text: (Record) -> (time: String?, lines: [String])
     ) async throws {
         let handler = exec.map { EventHandler($0, timeout: execTimeout?.duration ?? .seconds(30)) }
+        let reconnects = follow || handler != nil
         var staleness: String?
         func handle(_ record: Record) async throws {
-            if record.isSnapshot { staleness = record.stale }
-            if let reason = record.stale {
-                Terminal.say("muster: until the next snapshot, this may be out of date: \(reason)")
+            staleness = record.isSnapshot ? record.stale : record.stale ?? staleness
+            if record.isSnapshot, let reason = record.stale {
+                let consequence = skipStale ? "events are left out" : "this may be out of date"
+                Terminal.say("muster: until the next snapshot, \(consequence): \(reason)")
             }
+            guard staleness == nil || !skipStale else { return }
+            for line in reconnects || skipStale ? completed(record) : [record] { try await tell(line) }
+        }
+        func tell(_ record: Record) async throws {
             guard let record = kind.isEmpty ? record : record.selecting(kind) else { return }
             if let handler { return try await handler.handle(record, staleness: staleness) }
             guard !json, output == .text else { return Terminal.print(try OutputFormat.json(record, isPretty: false)) }
@@ -136,7 +154,7 @@ struct EventsCommand: AsyncParsableCommand {
             let prefix = TimeOfDay.text(time) + "  "
             if !lines.isEmpty { Terminal.print(lines.map { prefix + $0 }.joined(separator: "\n")) }
         }
-        guard follow || handler != nil else {
+        guard reconnects else {
             for try await record in records { try await handle(record) }
             return Terminal.say("muster: the agent has stopped")
         }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import MusterAPI
 import MusterClient
+import SystemCalls
 
 /// `muster members`.
 struct MembersCommand: AsyncParsableCommand {
@@ -10,6 +11,10 @@ struct MembersCommand: AsyncParsableCommand {
         discussion: """
             Filters also apply to named members. With a single name, --json prints one object, or null if a filter excludes it.
 
+            --exec runs a shell command with the filtered list as a JSON array on standard input: once at the start, and again \
+            whenever the list has changed. Changes in quick succession cause one run. The command never gets a stale list, and is \
+            retried if it fails. This goes on through restarts of the agent, until you press Ctrl-C.
+
             EXAMPLES
               muster members
               muster members n3
@@ -17,6 +22,7 @@ struct MembersCommand: AsyncParsableCommand {
               muster members --tag role=gateway --rack eu-a
               muster members -o wide                  with versions and keys
               muster members --json | jq -r '.[] | select(.state == "alive") | .address'
+              muster members --tag http --state alive,suspect --exec update-upstreams
 
             EXIT STATUS
               0 done
@@ -45,8 +51,24 @@ struct MembersCommand: AsyncParsableCommand {
             "Show only members in this rack or other failure domain. Can be repeated.", valueName: "name"))
     var rack: [String] = []
 
+    @Option(
+        help: ArgumentHelp("Run this shell command with the list, and again whenever it changes.", valueName: "command")
+    )
+    var exec: String?
+
+    @Option(
+        help: ArgumentHelp("Kill the command and its children after this time. (default: 30s)", valueName: "time"),
+        transform: Span.timeout)
+    var execTimeout: Span?
+
     @OptionGroup
     var query: QueryOptions
+
+    func validate() throws {
+        if exec?.isEmpty == true { throw ValidationError("--exec must not be empty") }
+        if execTimeout != nil, exec == nil { throw ValidationError("--exec-timeout needs --exec") }
+        if exec != nil, query.watch { throw ValidationError("specify either --exec or --watch") }
+    }
 
     private static func state(_ word: String) throws -> MemberRecordState {
         guard let state = MemberRecordState(rawValue: word) else {
@@ -80,9 +102,20 @@ struct MembersCommand: AsyncParsableCommand {
         return members
     }
 
+    private func follow(_ names: [String], with command: String) async throws {
+        let handler = ListHandler(ShellCommand(command, timeout: execTimeout?.duration ?? .seconds(30))) { member in
+            let record = MemberRecord(
+                id: member.id, name: member.name, address: member.address, state: member.state,
+                incarnation: member.incarnation, domain: member.domain ?? [], tags: member.tags ?? [:])
+            return (names.isEmpty || names.contains(member.name) || names.contains(member.id)) && selects(record)
+        }
+        try await query.agent.withClient { try await handler.follow($0) }
+    }
+
     func run() async throws {
         let isWide = query.format == .wide
         let names = node.splitAtCommas
+        if let exec { return try await follow(names, with: exec) }
         if names.count == 1 {
             // The JSON of one member is no array.
             try await query.showView(
