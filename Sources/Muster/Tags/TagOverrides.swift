@@ -4,8 +4,6 @@ import SidecarConfiguration
 
 /// The tags that were set or deleted at runtime. Each overrides the configured tag with its key. A plain value.
 struct TagOverrides: Equatable, Sendable {
-    /// The most bytes of all tags, written as `key=value,`. They share one gossip entry with Muster's own labels.
-    static let sizeLimit = 400
     /// Other members read such labels as the node's state.
     private static let reservedPrefix = "muster."
 
@@ -46,15 +44,15 @@ struct TagOverrides: Equatable, Sendable {
         for tag in configured where request.delete.contains(tag.key) { next.values.updateValue(nil, forKey: tag.key) }
         for (key, value) in request.set { next.values.updateValue(value, forKey: key) }
         let size = next.size(over: configured)
-        // The configuration has no limit, and returning to it must stay possible.
-        guard request.set.isEmpty || size <= max(Self.sizeLimit, self.size(over: configured)) else {
-            throw Self.invalid("the node's tags would have \(size) bytes, but the limit is \(Self.sizeLimit)")
+        // The configuration may exceed the limit, and returning to it must stay possible.
+        guard request.set.isEmpty || size <= max(TagSize.limit, self.size(over: configured)) else {
+            throw Self.invalid("the node's tags would have \(size) bytes, but the limit is \(TagSize.limit)")
         }
         return next
     }
 
     private func size(over configured: [NodeAttributes.Tag]) -> Int {
-        applied(to: configured).reduce(0) { $0 + $1.key.utf8.count + $1.value.utf8.count + 2 }
+        TagSize.bytes(of: NodeAttributes(tags: applied(to: configured)).tagsByKey)
     }
 
     private static func check(_ request: TagRequest) throws(Problem) {

@@ -24,11 +24,12 @@ package enum StatusHeadline {
 
     /// All problems, the worst first. Consequences of an earlier problem are left out.
     package static func problems(_ status: Status) -> [String] {
-        // Warnings about the API explain no fault, so they must not take the place of one.
-        let ofAPI = status.warnings.filter { ["token-unencrypted", "certificate-expiry"].contains($0.rule) }
+        // Warnings about the API and the tags explain no fault, so they must not take the place of one.
+        let rules: [String] = ["token-unencrypted", "certificate-expiry", "tags-too-large"]
+        let harmless = status.warnings.filter { rules.contains($0.rule) }
         var status = status
-        status.warnings.removeAll(where: ofAPI.contains)
-        return clusterProblems(status) + ofAPI.map(\.text)
+        status.warnings.removeAll(where: harmless.contains)
+        return clusterProblems(status) + harmless.map(\.text)
     }
 
     private static func clusterProblems(_ status: Status) -> [String] {

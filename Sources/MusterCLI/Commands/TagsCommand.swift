@@ -43,6 +43,9 @@ struct TagsCommand: AsyncParsableCommand {
         @Argument(help: ArgumentHelp("The tags, separated by spaces or commas.", valueName: "key=value"))
         var tags: [String]
 
+        @Flag(help: "Take each argument as one tag, even if its value has commas and equals signs.")
+        var literal = false
+
         @OptionGroup
         var agent: SocketOptions
 
@@ -50,11 +53,11 @@ struct TagsCommand: AsyncParsableCommand {
         var output: OutputOptions
 
         /// What follows a comma belongs to the value before it, unless it has an equals sign.
-        static func values(in words: [String]) throws -> [String: String] {
+        static func values(in words: [String], areLiteral: Bool = false) throws -> [String: String] {
             var values: [String: String] = [:]
             for word in words {
                 var lastKey: String?
-                for piece in [word].splitAtCommas {
+                for piece in areLiteral ? [word] : [word].splitAtCommas {
                     guard let equals = piece.firstIndex(of: "=") else {
                         guard let lastKey else { throw ValidationError("expected KEY=VALUE, not '\(word.printable)'") }
                         values[lastKey]?.append("," + piece)
@@ -71,8 +74,11 @@ struct TagsCommand: AsyncParsableCommand {
         }
 
         func run() async throws {
-            let values = try Self.values(in: tags)
+            let values = try Self.values(in: tags, areLiteral: literal)
             try await TagsCommand.change(agent, output) { try await $0.updateTags(set: values) }
+            guard values.count > tags.count else { return }
+            let list: [String] = values.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)".printable }
+            Terminal.say("set \(list.joined(separator: " and ")); to keep commas in a value, use --literal")
         }
     }
 

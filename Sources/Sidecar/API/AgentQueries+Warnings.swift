@@ -104,7 +104,12 @@ extension AgentQueries {
     /// A warning for each address that has refused a subscriber lately.
     var subscriberWarnings: [ReasonRecord] { [subscribers.local, subscribers.remote].compactMap(\.warning) }
 
-    var certificateWarnings: [ReasonRecord] { security?.current.certificateWarnings ?? [] }
+    /// Warnings about the API's certificate and the node's tags.
+    var settingWarnings: [ReasonRecord] {
+        let tags: String? = TagSize.warning(about: source.tags.tags)
+        return (security?.current.certificateWarnings ?? [])
+            + (tags.map { [ReasonRecord(rule: "tags-too-large", text: $0)] } ?? [])
+    }
 
     /// A warning if Muster cannot serve the broker's version.
     var versionWarnings: [ReasonRecord] {

@@ -63,7 +63,7 @@ struct AgentQueries: Sendable {
         status.warnings += AgentQueries.warnings(ofVotersIn: view, holds: coordination.holds)
         status.warnings += warnings(of: health.partitions) + versionWarnings + view.warnings.map(ReasonRecord.init)
         if let warning = view.rackWarning { status.warnings.append(ReasonRecord(warning)) }
-        status.warnings += certificateWarnings + [security?.current.plaintextWarning].compactMap(\.self)
+        status.warnings += settingWarnings + [security?.current.plaintextWarning].compactMap(\.self)
         status.refused += broker?.unmanaged ?? []
         (status.broker, status.noun) = (broker?.record(isDetailed: false), words.group)
         // A failed poll has no recovery procedures, so the adapter's error is the best advice.

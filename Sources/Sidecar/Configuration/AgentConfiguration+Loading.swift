@@ -1,3 +1,4 @@
+import Cluster
 import DirectoryBroker
 import Glibc
 import Muster
@@ -62,6 +63,7 @@ extension AgentConfiguration {
         logsJSON = settings.logsJSON
         warnings = settings.warnings + AgentConfiguration.warnings(settings.driver, adapter)
         warnings += listener?.certificateWarnings.map(\.text) ?? []
+        if let warning = TagSize.warning(about: node.cluster.attributes.tagsByKey) { warnings.append(warning) }
         if let listener, listener.access == .loopback {
             warnings.append(
                 "api.listen: every user of this host can drain nodes and change plans at \(listener.address), even without "
