@@ -5,8 +5,10 @@
     import SystemCalls
 
     extension ClientTLS {
-        /// - Parameter caFile: the only CAs to trust; nil for those of the system.
+        /// - Parameter caFile: the only CAs to trust; nil for those in `SSL_CERT_FILE`, or else for those of the system.
         init(caFile: String?) throws(MusterClientError) {
+            let variable: String? = ProcessInfo.processInfo.environment["SSL_CERT_FILE"]
+            let caFile: String? = caFile ?? (variable == "" ? nil : variable)
             var configuration = TLSConfiguration.makeClientConfiguration()
             configuration.minimumTLSVersion = .tlsv12
             configuration.certificateVerification = .fullVerification
@@ -75,6 +77,10 @@
             case let error as NIOSSLExtraError where error == .failedToValidateHostname:
                 MusterClientError.tls(
                     "its certificate has no subject alternative name for \(address.host)", at: address)
+            case let error as NIOSSLExtraError where error == .serverHostnameImpossibleToMatch:
+                MusterClientError.tls(
+                    "no certificate can be verified for \(address.host): use its IP address, or a name of only letters, "
+                        + "digits, hyphens and dots", at: address)
             case NIOSSLError.handshakeFailed(.sslError(let stack)) where stack.contains(.eofDuringHandshake):
                 MusterClientError.disconnected(detail: "\(address) closed it during the TLS handshake")
             case NIOSSLError.handshakeFailed(let failure):
@@ -92,8 +98,11 @@
             guard failure.contains("CERTIFICATE_VERIFY_FAILED") else { return "the TLS handshake failed: \(failure)" }
             let validity = certificate.map { CertificateValidity(from: $0.notValidBefore, to: $0.notValidAfter) }
             if let fault = validity?.fault(at: time(nil)) { return "its certificate \(fault)" }
+            let trusted: String? = caFile.map {
+                "a CA in \($0); the file must contain the root CA, self-signed and with CA:TRUE, not only an intermediate"
+            }
             return "its certificate is from an unknown CA: it has no valid server chain to "
-                + (caFile.map { "a CA in \($0)" } ?? "a CA of this system, and no CA file is given")
+                + (trusted ?? "a CA of this system, and no CA file is given")
         }
     }
 #endif

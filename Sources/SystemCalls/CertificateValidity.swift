@@ -5,11 +5,16 @@ package struct CertificateValidity: Sendable {
     private static let longestNotice = 14 * 86_400
 
     private let start: Int
-    private let end: Int
+    package let end: Int
 
     package init(from start: Int, to end: Int) {
         self.start = start
         self.end = end
+    }
+
+    /// The time in which both are valid.
+    package func intersection(_ other: CertificateValidity) -> CertificateValidity {
+        CertificateValidity(from: max(start, other.start), to: min(end, other.end))
     }
 
     /// Completes "the certificate …"; nil if it is valid.

@@ -73,6 +73,7 @@ import Testing
             #expect(await ask(urls, caFile: ca) == "n2")
             #expect(await ask([urls[1].replacing("localhost", with: "127.0.0.1")], caFile: ca) == "n2")
             #expect(await ask([urls[1]], caFile: nil).contains("unknown CA"))
+            #expect(await ask([urls[1]], caFile: cluster.path("intermediate.crt")).contains("must contain the root CA"))
             #expect(await ask([urls[1]], caFile: cluster.path("token")).contains("no PEM certificate"))
             for (certificate, host, cause) in [
                 ("foreign", "localhost", "unknown CA"), ("misnamed", "localhost", "name for localhost"),
@@ -89,6 +90,10 @@ import Testing
             let variables = ["MUSTER_ADDRESS": urls[1], "MUSTER_CA_FILE": ca, "MUSTER_API_TOKEN": Self.token]
             let members = try await Program.run("members", environment: variables)
             #expect(members.status == 0 && members.output.contains("n2"), "\(members)")
+            let trusting = try await Program.run(
+                "members",
+                environment: ["MUSTER_ADDRESS": urls[1], "SSL_CERT_FILE": ca, "MUSTER_API_TOKEN": Self.token])
+            #expect(trusting.status == 0, "\(trusting)")
             let plain = try await Program.run(
                 ["members", "--address", urls[1].replacing("https://", with: "")], environment: variables)
             #expect(plain.status == 2 && plain.errors.contains("would use plain HTTP"), "\(plain)")
@@ -111,7 +116,8 @@ import Testing
             for (certificate, key, cause) in [
                 ("junk", "valid", "no certificate"), ("valid", "junk", "no private key"),
                 ("foreign", "valid", "does not match"),
-                ("expired", "expired", "expired on"), ("valid", "public", "every user"),
+                ("expired", "expired", "expired on"), ("orphaned", "orphaned", "expired on"),
+                ("valid", "public", "every user"),
             ] {
                 try install(certificate, key: key, on: "n1", in: cluster)
                 let error = await #expect(throws: MusterClientError.self) { try await agent.reload() }
@@ -132,6 +138,47 @@ import Testing
                 settings.replacing(", tls_cert_file: n1.crt, tls_key_file: n1.key", with: ""), to: "n1.yaml")
             let error = await #expect(throws: MusterClientError.self) { try await agent.reload() }
             #expect(error?.description.contains("only a restart turns TLS off") == true)
+        }
+    }
+
+    @Test(.long, .needs("a build with TLS=1", isMet: Program.hasTLS))
+    func aRenewedCertificateIsServedWithoutAReload() async throws {
+        try await LocalCluster.with { cluster in
+            let urls = try await start(["expired"], in: cluster)
+            func expiry() async throws -> Double {
+                let lines = try await cluster.agent("n1").client.metrics().split(separator: "\n")
+                let line = try #require(lines.first { $0.hasPrefix("muster_certificate_expiry_timestamp_seconds ") })
+                return try #require(Double(line.split(separator: " ")[1])) - Date().timeIntervalSince1970
+            }
+            #expect(try await expiry() < 0)
+
+            try install("valid", key: "foreign", on: "n1", in: cluster)
+            try await cluster.wait(for: "the wrong key to be logged", within: .seconds(60)) {
+                cluster.logTail("n1", lines: 50).joined().contains("does not match")
+            }
+            #expect(await ask(urls, caFile: cluster.path("ca.crt")).contains("expired on"))
+
+            for suffix in ["crt", "key"] {
+                unlink(cluster.path("n1.\(suffix)"))
+                try #require(symlink("valid.\(suffix)", cluster.path("n1.\(suffix)")) == 0)
+            }
+            try await cluster.wait(for: "the new certificate", within: .seconds(60)) {
+                await ask(urls, caFile: cluster.path("ca.crt")) == "n1"
+            }
+            #expect(try await expiry() > 29 * 86_400)
+        }
+    }
+
+    @Test(.needs("a build with TLS=1", isMet: Program.hasTLS))
+    func everyCipherHasForwardSecrecy() async throws {
+        try await LocalCluster.with { cluster in
+            let address = try await start(["rsa"], in: cluster)[0].replacing("https://localhost", with: "127.0.0.1")
+            for (cipher, isAccepted) in [("ECDHE-RSA-AES128-GCM-SHA256", true), ("AES128-SHA", false)] {
+                let result = try await Program.run(
+                    executable: "/bin/sh",
+                    ["-c", "openssl s_client -tls1_2 -cipher \(cipher) -connect \(address) </dev/null"])
+                #expect(result.output.contains("Cipher is \(cipher)") == isAccepted, "\(result)")
+            }
         }
     }
 

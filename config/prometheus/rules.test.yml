@@ -122,6 +122,22 @@ tests:
               summary: Muster agent n2 in c reports the warning unknown-key
               runbook: "config/manual/monitoring.md#musterwarning"
 
+  - name: Certificates
+    interval: 1m
+    input_series:
+      - {series: 'muster_certificate_expiry_timestamp_seconds{cluster="c", member="n1", instance="a"}', values: 8400x40}
+      - {series: 'muster_certificate_expiry_timestamp_seconds{cluster="c", member="n2", instance="b"}', values: 8400x40}
+      - {series: 'muster_warnings{cluster="c", member="n1", instance="a", rule="certificate-expiry"}', values: 1x40}
+    alert_rule_test:
+      - {eval_time: 20m, alertname: MusterWarning, exp_alerts: []}
+      - eval_time: 20m
+        alertname: MusterCertificateExpiring
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: c, member: n1}
+            exp_annotations:
+              summary: The certificate of Muster agent n1 in c expires in 2h 0m 0s
+              runbook: "config/manual/monitoring.md#mustercertificateexpiring"
+
   - name: Members
     interval: 1m
     input_series:

@@ -116,8 +116,19 @@ groups:
           summary: "Failed reassignments in {{ $labels.cluster }} in the last hour: {{ $value | humanize }}"
           runbook: "config/manual/monitoring.md#mustermovesfail"
 
+      # The agent decides when it is time, because that depends on the certificate's lifetime.
+      - alert: MusterCertificateExpiring
+        expr: |
+          min by (cluster, member) (muster_certificate_expiry_timestamp_seconds - time())
+            and on (cluster, member) muster_warnings{rule="certificate-expiry"} > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The certificate of Muster agent {{ $labels.member }} in {{ $labels.cluster }} expires in {{ $value | humanizeDuration }}"
+          runbook: "config/manual/monitoring.md#mustercertificateexpiring"
+
       - alert: MusterWarning
-        expr: max by (cluster, member, rule) (muster_warnings{rule!="shutdown-scheduled"}) > 0
+        expr: max by (cluster, member, rule) (muster_warnings{rule!~"shutdown-scheduled|certificate-expiry"}) > 0
         for: 10m
         labels: {severity: warning}
         annotations:

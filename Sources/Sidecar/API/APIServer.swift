@@ -96,7 +96,8 @@ struct APIServer: Service {
                 responder: server.router.make().buildResponder(),
                 configuration: .init(
                     address: .unixDomainSocket(path: socket.path), reuseAddress: false,
-                    availableConnectionsDelegate: MaximumAvailableConnections(server.maximumConnections)),
+                    availableConnectionsDelegate: ConnectionGate(
+                        maximum: server.maximumConnections, on: "api.socket", logger: logger)),
                 logger: logger,
                 isRunning: { channel in
                     do {

@@ -19,9 +19,9 @@ struct RequestService: Service {
     /// Called as soon as requests are answered.
     let isRunning: @Sendable (any Channel) async -> Void
 
-    /// Limits for a connection.
+    /// Limits for a connection. One without a request is closed soon, because it takes the place of a health check.
     private static let limits = HTTP1Channel.Configuration(
-        idleTimeout: .seconds(60),
+        idleTimeout: .seconds(10),
         httpDecoderConfiguration: .init(
             maxHeaderFieldSize: 8 << 10, maxHeaderListSize: 16 << 10, maxHeaderFieldCount: 100))
 

@@ -69,6 +69,13 @@ public struct Agent: Sendable {
             if let manager = parts.manager {
                 watch { await Agent.notify(manager, of: parts.node, socketPath: configuration.socketPath) }
             }
+            if configuration.listener != nil {
+                watch {
+                    while (try? await Task.sleep(for: CertificateWatch.interval)) != nil {
+                        await parts.reloader.renewCertificate()
+                    }
+                }
+            }
             // By then the node has joined, and its broker has reported.
             watch { if (try? await Task.sleep(for: .seconds(60))) != nil { ProgramText.release() } }
             // A large plan takes much memory for a short time.

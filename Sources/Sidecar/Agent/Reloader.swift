@@ -25,6 +25,7 @@ actor Reloader {
     private let logger: Logger
     /// The configuration in force.
     private var configuration: AgentConfiguration
+    private var certificateWatch: CertificateWatch = CertificateWatch()
     /// Whether the node leaves the cluster on SIGTERM.
     let leavesOnTermination: Atomic<Bool>
 
@@ -68,6 +69,24 @@ actor Reloader {
                 "the configuration cannot be applied; nothing has changed",
                 metadata: ["event": "configuration-refused", "error": "\(error)"])
             throw error
+        }
+    }
+
+    /// Serves the API's certificate files if they have been renewed. Nothing else is reloaded.
+    func renewCertificate() {
+        guard let settings = configuration.settings.listener, var listener = configuration.listener,
+            let current = listener.certificate, let finding = certificateWatch.check(settings, serving: current)
+        else { return }
+        switch finding {
+        case .renewed(let certificate):
+            listener.certificate = certificate
+            configuration.listener = listener
+            security?.renew(listener)
+            logger.notice("serving the renewed certificate", metadata: ["event": "certificate-renewed"])
+        case .refused(let reason):
+            logger.error(
+                "the new certificate cannot be served; the former one stays in use",
+                metadata: ["event": "certificate-refused", "error": "\(reason)"])
         }
     }
 

@@ -55,7 +55,8 @@ struct APIListener: Service {
             responder: router.make(for: security).buildResponder(),
             configuration: .init(
                 address: .hostname(address.host, port: Int(address.port)),
-                availableConnectionsDelegate: MaximumAvailableConnections(maximumConnections)),
+                availableConnectionsDelegate: ConnectionGate(
+                    maximum: maximumConnections, on: "api.listen", logger: logger)),
             security: security, logger: logger,
             isRunning: { channel in
                 let bound = channel.localAddress

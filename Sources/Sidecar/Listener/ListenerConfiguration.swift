@@ -32,7 +32,7 @@ struct ListenerConfiguration: Sendable {
         guard let text = certificate?.validity.warning(at: time(nil)) else { return [] }
         return [
             ReasonRecord(
-                rule: "certificate-expiry", text: "the API's certificate \(text): renew it, and run 'muster reload'")
+                rule: "certificate-expiry", text: "the API's certificate chain \(text): renew api.tls_cert_file")
         ]
     }
 
@@ -50,7 +50,7 @@ struct ListenerConfiguration: Sendable {
         if isRenewed, let fault = certificate?.validity.fault(at: time(nil)) {
             throw Problem(
                 type: "bad-configuration", title: "invalid configuration", status: 422,
-                detail: "the certificate in api.tls_cert_file \(fault)")
+                detail: "the certificate chain in api.tls_cert_file \(fault)")
         }
         let files = [
             ("api.token_file", token != former.token), ("api.read_token_file", readToken != former.readToken),

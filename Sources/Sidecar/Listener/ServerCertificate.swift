@@ -13,6 +13,7 @@ import SystemCalls
 struct ServerCertificate: Sendable {
     /// The text of the certificate file.
     let chain: String
+    /// When all certificates of the chain are valid.
     let validity: CertificateValidity
     /// Adds TLS to a new connection.
     let secure: @Sendable (any Channel, Logger) -> EventLoopFuture<Void>
@@ -36,6 +37,8 @@ struct ServerCertificate: Sendable {
             var configuration = TLSConfiguration.makeServerConfiguration(
                 certificateChain: certificates.map { .certificate($0) }, privateKey: .privateKey(key))
             configuration.minimumTLSVersion = .tlsv12
+            // The default for TLS 1.2 includes suites without forward secrecy.
+            configuration.cipherSuites = "ECDHE+AESGCM:ECDHE+CHACHA20"
             // A subscriber that does not read must not hold up the agent's end.
             configuration.shutdownTimeout = .seconds(1)
             guard let tls = try? TLSChannel(BareChannel(), tlsConfiguration: configuration) else {
@@ -43,7 +46,7 @@ struct ServerCertificate: Sendable {
                     keyFile.origin,
                     "the key in \(keyFile.path) does not match the first certificate in \(chainFile.path)")
             }
-            validity = CertificateValidity(from: own.notValidBefore, to: own.notValidAfter)
+            validity = certificates.reduce(own.validity) { $0.intersection($1.validity) }
             secure = { tls.setup(channel: $0, logger: $1).map { _ in } }
         #else
             throw ConfigurationError(
@@ -52,6 +55,12 @@ struct ServerCertificate: Sendable {
         #endif
     }
 }
+
+#if TLS
+    extension NIOSSLCertificate {
+        fileprivate var validity: CertificateValidity { CertificateValidity(from: notValidBefore, to: notValidAfter) }
+    }
+#endif
 
 /// What TLS wraps: nothing. ``APIChannel`` adds HTTP, which outlives a certificate.
 private struct BareChannel: ServerChildChannel {

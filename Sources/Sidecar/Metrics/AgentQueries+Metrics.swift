@@ -3,6 +3,7 @@ import Muster
 import MusterAPI
 import PacketSecurity
 import SWIM
+import SystemCalls
 
 extension AgentQueries {
     /// All metrics in Prometheus' text format: the recorded ones, and those of the present state.
@@ -16,7 +17,16 @@ extension AgentQueries {
             registry.families() + ProcessUsage.families(since: registry.startTime) + Self.members(view)
                 + [needed(view, load, statistics)] + Self.partitions(view)
                 + loadFamilies(load) + Self.moves(view) + Self.proposalFamilies(view) + coordinationFamilies(view)
-                + agentFamilies(view, statistics))
+                + agentFamilies(view, statistics) + certificateFamilies)
+    }
+
+    private var certificateFamilies: [MetricFamily] {
+        guard let validity = security?.current.certificate?.validity else { return [] }
+        return [
+            MetricFamily(
+                "muster_certificate_expiry_timestamp_seconds",
+                "When the API's certificate chain expires, in seconds since 1970.", validity.end)
+        ]
     }
 
     private static func members(_ view: ClusterView) -> [MetricFamily] {
@@ -116,7 +126,7 @@ extension AgentQueries {
 
     private func agentFamilies(_ view: ClusterView, _ statistics: NodeStatistics) -> [MetricFamily] {
         let holds = view.coordination.holds.map { HoldRecord(rule: $0.rule, text: $0.text) }
-        let own = Self.warnings(statistics) + subscriberWarnings + certificateWarnings
+        let own = Self.warnings(statistics) + subscriberWarnings + settingWarnings
         let warnings =
             own + Self.warnings(ofVotersIn: view, holds: holds)
             + view.warnings.map { ReasonRecord(rule: $0.rule, text: $0.text) }

@@ -2,7 +2,8 @@
 import re
 
 # For each alert: a series, the most that it may be, and the seconds for which Prometheus waits. MusterAgentStarved is left out: it
-# tells of this machine. So are MusterAllAgentsDown and MusterAgentMissing, whose causes raise MusterAgentDown here.
+# tells of this machine. So are MusterAllAgentsDown and MusterAgentMissing, whose causes raise MusterAgentDown here, and
+# MusterCertificateExpiring, which counts as MusterWarning.
 LIMITS = {
     "MusterMemberDead": (r'muster_members\{.*state="dead"', 0, 60), "MusterMemberFlapping": ("muster_member_flaps_total", 3, 0),
     "MusterPartitionsTakeNoWrites": ("muster_unavailable_partitions", 0, 120),

@@ -35,6 +35,9 @@ enum SocketClient {
         return try await exchange(request, readsBody: false) { connected(to: port) }.status
     }
 
+    /// Connects over TCP, sends nothing, and throws once the connection is closed.
+    static func staySilent(port: Int) async throws { _ = try await exchange("") { connected(to: port) } }
+
     private static func exchange(
         _ request: String, readsBody: Bool = true, over connection: @escaping @Sendable () -> Int32?
     ) async throws -> (status: Int, head: String, body: String) {

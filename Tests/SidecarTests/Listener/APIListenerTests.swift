@@ -68,6 +68,14 @@ extension ListenerSecurity {
         }
     }
 
+    @Test(.long) func aConnectionWithoutARequestIsClosed() async throws {
+        try await serving(.healthOnly) { port in
+            let start = ContinuousClock.now
+            await #expect(throws: SocketClient.Failure.self) { try await SocketClient.staySilent(port: port) }
+            #expect((.seconds(9) ... .seconds(30)).contains(.now - start))
+        }
+    }
+
     @Test func onLoopbackEverything() async throws {
         try await serving(.loopback) { port in
             #expect(try await SocketClient.get(APIPath.status, port: port).status == 200)
