@@ -14,7 +14,8 @@ extension MusterClient {
 
     /// Asks the agent to leave the cluster although the preflight refuses that.
     ///
-    /// - Parameter flags: `force` if the voters need the node, `now` if it leaves data behind.
+    /// - Parameter flags: `force` if the voters need the node, `now` if it leaves data behind, `uncordon` to end its
+    ///   drain as it leaves.
     public func leave(flags: [String]) async throws(MusterClientError) {
         try requireOneAgent()
         _ = try await send(APIPath.leave + Self.query(flags), method: .POST, accepting: [202], waiting: Self.trialTime)

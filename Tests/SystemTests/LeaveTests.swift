@@ -76,4 +76,21 @@ import Testing
             #expect(cluster.agent("n3").process.isRunning)
         }
     }
+
+    @Test(.long) func theDrainEndsOnlyWithTheLeave() async throws {
+        try await LocalCluster.with { cluster in
+            try await start(
+                cluster, groups: #"{"key": ["orders"], "wants": 2, "leader": "r1", "members": {"r1": 0, "r3": 0}}"#)
+            try await cluster.agent("n3").client.direct(DirectiveRequest(.resume))
+            let result = try await leave(cluster)
+            #expect(result.status == 0, "\(result)")
+            let log = cluster.logTail("n3", lines: 500)
+            #expect(!log.contains { $0.contains("directive-taken") && $0.contains("uncordon") }, "\(log)")
+            try cluster.restart("n3")
+            try await cluster.wait(for: "n3 to take replicas again", within: .seconds(20)) {
+                let member = try await cluster.agent("n1").client.member("n3")
+                return member.state == .alive && member.scheduling == "up"
+            }
+        }
+    }
 }

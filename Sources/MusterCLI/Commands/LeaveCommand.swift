@@ -72,20 +72,30 @@ struct LeaveCommand: AsyncParsableCommand, WaitingCommand {
             }
             let aftermath = await Aftermath(of: status.name, client, namesArrivals: !now)
             let stopsWrites = findings.contains { $0.rule == "stops-writes" }
-            let isEmpty = now ? false : try await empty(status, client, isForced: stopsWrites)
-            // The drain may be unfinished, and another voter may have gone meanwhile.
-            let last = try await client.preflight(
-                PreflightRequest(leave: .immediately, flags: flags), acceptingEarlierAgents: true)
-            if let refusal = last.findings.first(where: \.refuses) { throw Self.failure(of: status.name, refusal) }
-            await aftermath?.tell(client)
+            let load: Load = now ? .remaining : try await empty(status, client, isForced: stopsWrites)
+            do {
+                // The drain may be unfinished, and another voter may have gone meanwhile.
+                let last = try await client.preflight(
+                    PreflightRequest(leave: .immediately, flags: flags), acceptingEarlierAgents: true)
+                if let refusal = last.findings.first(where: \.refuses) { throw Self.failure(of: status.name, refusal) }
+                await aftermath?.tell(client)
+                // The drain ends only with the leave, because replicas would move back. The node gets some if it joins again.
+                try await MusterClient.ordering {
+                    try await client.leave(flags: flags + (load == .drained ? ["uncordon"] : []))
+                }
+            } catch let failure as CommandFailure where load == .drained {
+                // The node stays.
+                try? await client.direct(DirectiveRequest(.uncordon, node: status.name))
+                throw failure
+            }
             let deadline = ContinuousClock().now + wait.duration
-            try await MusterClient.ordering { try await client.leave(flags: flags) }
             while ContinuousClock().now < deadline {
                 do throws(MusterClientError) {
                     _ = try await client.readiness()
                 } catch {
                     if case .noAgent = error {
-                        Terminal.say("the agent has left" + (aftermath == nil ? "" : Self.advice(isEmpty: isEmpty)))
+                        Terminal.say(
+                            "the agent has left" + (aftermath == nil ? "" : Self.advice(isEmpty: load != .remaining)))
                         return
                     }
                 }
@@ -102,26 +112,33 @@ struct LeaveCommand: AsyncParsableCommand, WaitingCommand {
             : "; its broker may still hold replicas, so stop it only after 'muster plan wait' on another node has succeeded"
     }
 
-    /// Moves the node's replicas to other nodes. Returns whether none is left.
-    private func empty(_ status: Status, _ client: MusterClient, isForced: Bool) async throws -> Bool {
+    /// What has become of the node's replicas.
+    private enum Load {
+        case neverHeld
+        case drained
+        case remaining
+    }
+
+    /// Moves the node's replicas to other nodes.
+    private func empty(_ status: Status, _ client: MusterClient, isForced: Bool) async throws -> Load {
         let own = try await client.member(status.name)
         // A broker that has not reported yet may hold anything.
-        guard own.replicas > 0 || status.broker?.state == .waiting else { return true }
+        guard own.replicas > 0 || status.broker?.state == .waiting else { return .neverHeld }
         let drain = Directing(
             client: client, request: DirectiveRequest(.drain, node: own.name, force: isForced ? true : nil))
         let limit = [within, wait.span].compactMap(\.self).min { $0.duration < $1.duration }
         let leavesAtLimit = within != nil && limit == within
         let (failure, isTaken) = try await drain.carryOut(within: limit)
-        if failure == nil || failure?.status == Exit.refused, isTaken {
-            // Ends the drain, so that the node gets replicas if it stays, or ever joins again.
+        if failure?.status == Exit.refused, isTaken {
+            // Ends the drain, because the node stays.
             try? await client.direct(DirectiveRequest(.uncordon, node: own.name))
         }
         if let failure, failure.status != Exit.timedOut || !leavesAtLimit {
             throw Self.stay(of: own.name, because: failure.message, status: failure.status)
         }
-        guard let failure else { return true }
+        guard let failure else { return .drained }
         Terminal.say(failure.message)
-        return false
+        return .remaining
     }
 
     private static func failure(of node: String, _ refusal: PreflightRecord.Finding) -> CommandFailure {

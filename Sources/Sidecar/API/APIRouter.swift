@@ -3,6 +3,7 @@ import Foundation
 import Hummingbird
 import Logging
 import MusterAPI
+import SWIM
 
 /// The routes of the API.
 struct APIRouter: Sendable {
@@ -73,6 +74,9 @@ struct APIRouter: Sendable {
             _ = try await request.body.collect(upTo: Self.bodyLimit)
             try await check(.leave(drainsFirst: false), despite: Self.overrides(in: request))
             logger.info("leave requested over the API")
+            if request.uri.query?.split(separator: "&").contains("uncordon") == true {
+                _ = await queries.source.direct(.uncordon(node: queries.source.localMember.name))
+            }
             leave()
             return try Self.answer(["leaving": true], status: .accepted)
         }
