@@ -60,7 +60,7 @@ import Testing
             for reused in ["n2", "n3"] {
                 let process = cluster.agent(reused).process
                 try await cluster.wait(for: "\(reused) to refuse", within: .seconds(10)) { !process.isRunning }
-                #expect(process.status == 1)
+                #expect(process.status == 2)
             }
             #expect(await cluster.states(at: "m1") == ["m1": .alive])
 
@@ -144,6 +144,40 @@ import Testing
             }
             #expect(try await cluster.agent("n3").client.status().id == identity)
             #expect(try await topics(at: "n3", in: cluster) == ["payroll"])
+        }
+    }
+
+    @Test(.long) func aNewKeyWaitsForNoMemberThatHasLeft() async throws {
+        try await LocalCluster.with { cluster in
+            var agents: [LocalAgentConfiguration] = []
+            let names = ["n1", "n2", "n3", "n4", "n5"]
+            try cluster.start(names.map { ($0, $0) }, cluster: "shop") { agent in
+                agent.voters = ["n1"]
+                agents.append(agent)
+            }
+            try await cluster.wait(for: "all to join", within: .seconds(20)) {
+                await cluster.all(names, see: names, .alive)
+            }
+            let staying = Array(names.prefix(2))
+            for name in names.dropFirst(2) {
+                try await cluster.agent(name).client.leave(flags: ["now"])
+                try await cluster.wait(for: "\(name) to stop", within: .seconds(20)) {
+                    !cluster.agent(name).process.isRunning
+                }
+            }
+            for name in staying { cluster.agent(name).process.send(SIGTERM) }
+            try await cluster.wait(for: "all to stop", within: .seconds(20)) {
+                cluster.agents.allSatisfy { !$0.process.isRunning }
+            }
+            try cluster.makeKey("new.json")
+            for var agent in agents.prefix(2) {
+                agent.keyring = "new.json"
+                try cluster.configure(agent)
+                try cluster.restart(agent.name)
+            }
+            try await cluster.wait(for: "the others to meet", within: .seconds(20)) {
+                await cluster.all(staying, see: staying, .alive)
+            }
         }
     }
 }

@@ -10,7 +10,7 @@ extension NodeEngine {
         let directory = setup.directory
         if let origin {
             originCheck = OriginCheck(origin, keyring: secure.keyring, hasOrders: node.hasOrders, at: now)
-        } else if !directory.isConfirmed {
+        } else if !directory.isConfirmed, !directory.restored.concernsOnly(node: setup.local.name) {
             originCheck = OriginCheck(
                 unrecorded: directory.restored, of: setup.local.id, peers: directory.rememberedPeers,
                 hasOrders: node.hasOrders, at: now)
@@ -90,13 +90,25 @@ extension NodeEngine {
         return view.partitions.contains { $0.replicas.contains { $0.member != own } }
     }
 
-    /// The members of the list, live ones first. The former ones stay while the list may be incomplete.
+    /// The known members without those that have left permanently, who will never confirm anything. If all have, they
+    /// stay, so that the state is still checked.
     private var membersToRecord: [MemberID] {
+        var members: [MemberID] = knownMembers
+        if node.membership.members.contains(where: { $0.state == .left }) {
+            let gone: Set<MemberID> = Set(
+                setup.published.view(at: .now()).members.filter(\.isGoneForGood).map(\.member.id))
+            if !members.allSatisfy(gone.contains) { members.removeAll(where: gone.contains) }
+        }
+        return members.prefix(StateOrigin.memberLimit).sorted()
+    }
+
+    /// The members of the list, live ones first. The former ones stay while the list may be incomplete.
+    private var knownMembers: [MemberID] {
         let former = origin?.members ?? []
         guard node.membership.presentCount > 1 else { return former }
         let others = node.membership.members.dropFirst()
         var members = (others.filter(\.state.isPresent) + others.filter { !$0.state.isPresent }).map(\.id)
         if watches.events.staleness != nil { members += Set(former).subtracting(members) }
-        return members.prefix(StateOrigin.memberLimit).sorted()
+        return members
     }
 }

@@ -30,7 +30,7 @@ struct AgentCommand: AsyncParsableCommand {
             SIGHUP reloads the configuration. 'muster reload' does the same, and prints what changed.
 
             EXIT STATUS
-              2 invalid configuration
+              2 invalid configuration, or the state of another cluster or node
               5 with --check: it is valid, but \(BrokerKind.titles) is not responding,
                 or a move would fail
               6 another process has taken over the agent's identity: find that process
@@ -236,6 +236,8 @@ struct AgentCommand: AsyncParsableCommand {
         } catch {
             var status = Exit.failure
             if case NodeError.superseded = error { status = Exit.superseded }
+            // Only an operator can resolve it, so a service manager must not restart the agent.
+            if case NodeError.contradiction = error { status = Exit.usage }
             // If nothing reads the log, writing the message would block the process's end.
             guard isLogRead else { throw ExitCode(status) }
             throw CommandFailure("\(error)", status: status)

@@ -33,4 +33,16 @@ extension PersistedState {
         let authors = RunningTimes(restored: directives).directives.map(\.author)
         return remembered + authors + [promisedTo].compactMap(\.self)
     }
+
+    /// Whether it has operations for one node, and nothing about the rest of the cluster.
+    package func concernsOnly(node name: String) -> Bool {
+        let times: RunningTimes = RunningTimes(restored: directives)
+        return memory.isEmpty && times.voters == nil && times.observations.isEmpty && !times.directives.isEmpty
+            && times.directives.allSatisfy {
+                switch $0.directive {
+                case .cordon(name), .uncordon(name), .drain(name, _), .maintenance(name, _): true
+                default: false
+                }
+            }
+    }
 }
