@@ -5,7 +5,7 @@ import MusterClient
 import TestSupport
 import Testing
 
-/// `muster tags`, `muster join` and `muster events --exec`.
+/// `muster tags`, `muster join`, `muster events --exec` and `muster members --exec`.
 @Suite(.realTime) struct MemberListTests {
     /// Starts agents without seeds, and returns their gossip addresses.
     private func startApart(_ names: [String], in cluster: LocalCluster) async throws -> [String] {
@@ -53,6 +53,36 @@ import Testing
             try await cluster.wait(for: "the same cluster", within: .seconds(10)) {
                 await cluster.all(names, see: names, .alive)
             }
+        }
+    }
+
+    @Test func joinWarnsOfOtherVoters() async throws {
+        try await LocalCluster.with { cluster in
+            var ports: [UInt16] = []
+            try cluster.start([("n1", "a"), ("n2", "b")], cluster: "system-test") { agent in
+                (agent.voters, agent.seeds) = ([agent.name], [])
+                ports.append(agent.port)
+            }
+            try await cluster.wait(for: "n1", within: .seconds(10)) { await cluster.all(["n1"], see: ["n1"], .alive) }
+            let joined = try await run("join 127.0.0.1:\(ports[1]) --timeout 1m", at: "n1", cluster)
+            #expect(joined.status == 0 && joined.errors.contains("warning: n2 has the voters n2"), "\(joined)")
+        }
+    }
+
+    @Test func tagsKeepTheirCommasAndReportTheirSize() async throws {
+        try await LocalCluster.with { cluster in
+            _ = try await startApart(["n1"], in: cluster)
+            let client = cluster.agent("n1").client
+            #expect(try await run("tags set --literal to=zone=a,role=db", at: "n1", cluster).errors == "")
+            #expect(try await run("tags set a=1,b=2", at: "n1", cluster).errors.contains("set a=1 and b=2"))
+            #expect(try await client.tags().tags == ["to": "zone=a,role=db", "a": "1", "b": "2"])
+
+            let long = String(repeating: "x", count: 250)
+            let file = read(cluster.path("n1.yaml")).replacing(
+                "node:\n", with: "node:\n  tags: {x: \(long), y: \(long)}\n")
+            try cluster.write(file, to: "n1.yaml")
+            #expect(try await client.reload().warnings.contains { $0.contains("the limit is 400") })
+            #expect(try await client.status().warnings.map(\.rule) == ["tags-too-large"])
         }
     }
 
@@ -121,6 +151,32 @@ import Testing
         }
     }
 
+    @Test func aDeathWhileAllOthersRestartReachesTheHandlerOnce() async throws {
+        try await LocalCluster.with { cluster in
+            let names = ["n1", "n2", "n3"]
+            try cluster.start(names.map { ($0, $0) }, cluster: "system-test") { _ in }
+            try await cluster.wait(for: "all", within: .seconds(10)) { await cluster.all(names, see: names, .alive) }
+            let command = "echo $MUSTER_EVENT $MUSTER_MEMBER_NAME >>\(cluster.path("seen"))"
+            let arguments = ["events", "--kind", "snapshot,died", "--skip-stale", "--exec", command]
+            let handler = try ChildProcess(
+                Program.path, arguments: arguments + ["--socket", cluster.path("n1.sock")],
+                output: cluster.path("events.log"))
+            defer { handler.killAndReap() }
+            try await wait(for: "seen", toBe: "snapshot\n", cluster)
+            // The file has 22 bytes, and 50 more for each of these members.
+            try await cluster.wait(for: "the saved list", within: .seconds(10)) {
+                FileManager.default.contents(atPath: cluster.path("n1.state/members"))?.count ?? 0 > 100
+            }
+
+            for name in names { cluster.agent(name).process.killAndReap() }
+            for name in ["n1", "n2"] { try cluster.restart(name) }
+            try await wait(for: "seen", toBe: "snapshot\nsnapshot\ndied n3\n", cluster)
+            #expect(try await cluster.agent("n1").client.member("n3").state == .dead)
+            try cluster.restart("n1")
+            try await wait(for: "seen", toBe: "snapshot\nsnapshot\ndied n3\nsnapshot\n", cluster)
+        }
+    }
+
     @Test(.needs("jq", isMet: access("/usr/bin/jq", X_OK) == 0))
     func theManualsRecipeKeepsALoadBalancerCurrent() async throws {
         let page = read(Repository.path("config/manual/members.md")).components(separatedBy: "\n")
@@ -145,9 +201,10 @@ import Testing
 
             let (second, third) = ("server 192.0.2.2:80;\n", "server 192.0.2.3:80;\n")
             try await wait(for: "loaded", toBe: second, cluster)
-            try await cluster.agent("n1").client.updateTags(set: ["http": "192.0.2.1:80; not an address"])
+            try await cluster.agent("n1").client.updateTags(set: ["http": "1:2.3.4.80"])
             try await cluster.agent("n3").client.updateTags(set: ["http": "192.0.2.3:80"])
             try await wait(for: "loaded", toBe: second + third, cluster)
+            try await cluster.agent("n1").client.updateTags(set: ["http": "192.0.2.1:65536"])
             cluster.agent("n2").process.killAndReap()
             try await wait(for: "loaded", toBe: third, cluster)
             try cluster.restart("n2")

@@ -9,7 +9,7 @@ struct JoinCommand: AsyncParsableCommand {
         abstract: "Introduce the running agent to other members.",
         discussion: """
             The members need the same cluster name and key. One of them is enough, because gossip brings the others. The agent \
-            remembers its peers over a restart.
+            remembers its peers over a restart. The command warns if the members have other voters, topics or placement settings.
 
             EXAMPLES
               muster join n1 n2
@@ -40,8 +40,22 @@ struct JoinCommand: AsyncParsableCommand {
     var output: OutputOptions
 
     func run() async throws {
-        let names = try await place.withClient(join)
-        Terminal.print(output.isJSON ? try OutputFormat.json(names) : "joined \(names.joined(separator: ", "))")
+        try await place.withClient { client in
+            let names = try await join(client)
+            Terminal.print(output.isJSON ? try OutputFormat.json(names) : "joined \(names.joined(separator: ", "))")
+            for warning in try await differences(from: names, client) { Terminal.say("warning: \(warning.text)") }
+        }
+    }
+
+    /// The settings in which the members differ. Waits up to 5 s for those that were met to publish theirs.
+    private func differences(from names: [String], _ client: MusterClient) async throws -> [ReasonRecord] {
+        for _ in 0..<25 {
+            let members: [MemberRecord] = (try? await client.members()) ?? []
+            if members.allSatisfy({ !names.contains($0.name) || $0.version != nil }) { break }
+            try await Task.sleep(for: .milliseconds(200))
+        }
+        let rules: [String] = ["voters-differ", "topics-differ", "placement-differs"]
+        return (try? await client.status().warnings.filter { rules.contains($0.rule) }) ?? []
     }
 
     private func join(_ client: MusterClient) async throws -> [String] {
