@@ -34,6 +34,12 @@ import Testing
         #expect(try !endpoint("127.0.0.1:1").isUnspecified)
     }
 
+    @Test func containerBridgesAreToldFromOtherInterfaces() {
+        let names = ["docker0", "br-3f9a07c2d1e4", "virbr0", "eth0", "br0", "br-storage", "bond0"]
+        #expect(names.filter(HostAddresses.isGuestBridge) == ["docker0", "br-3f9a07c2d1e4", "virbr0"])
+        #expect(HostAddresses.current { _ in false }.isEmpty)
+    }
+
     @Test func theOnlyPrivateAddressIsAdvertised() throws {
         let any = try endpoint("0.0.0.0:7946")
         let all = [try endpoint("10.1.2.3:0"), try endpoint("8.8.8.8:0"), try endpoint("[fd00::1]:0")]

@@ -11,7 +11,9 @@ import SWIM
 /// The addresses of this host's network interfaces.
 enum HostAddresses {
     /// The addresses of all interfaces that are up, loopback excepted, in ascending order, with port 0.
-    static func current() -> [Endpoint] {
+    ///
+    /// - Parameter includes: whether the interface with a name counts.
+    static func current(where includes: (String) -> Bool = { _ in true }) -> [Endpoint] {
         var list: UnsafeMutablePointer<ifaddrs>?
         guard getifaddrs(&list) == 0 else { return [] }
         defer { freeifaddrs(list) }
@@ -21,6 +23,7 @@ enum HostAddresses {
             next = entry.ifa_next
             let flags = Int32(truncatingIfNeeded: entry.ifa_flags)
             guard flags & up != 0, flags & loopback == 0, let address = entry.ifa_addr else { continue }
+            guard includes(String(cString: entry.ifa_name)) else { continue }
             if let endpoint = Endpoint(UnsafePointer(address)), !found.contains(endpoint) { found.append(endpoint) }
         }
         return found.sorted()
@@ -36,6 +39,14 @@ enum HostAddresses {
         let choice = bound.ipv4 != nil || !ipv4.isEmpty ? ipv4 : candidates
         guard choice.count == 1 else { throw .ambiguousAddress(candidates: choice.map(\.host)) }
         return choice[0].withPort(bound.port)
+    }
+
+    /// Whether an interface leads only to this host's containers or virtual machines, by the names that their tools use.
+    static func isGuestBridge(_ name: String) -> Bool {
+        let prefixes: [String] = ["docker", "podman", "cni", "virbr", "lxcbr", "lxdbr", "incusbr"]
+        // Docker names the bridge of a network after its ID.
+        return prefixes.contains { name.hasPrefix($0) }
+            || name.hasPrefix("br-") && name.count == 15 && name.dropFirst(3).allSatisfy(\.isHexDigit)
     }
 
     private static let up = Int32(IFF_UP)

@@ -20,7 +20,7 @@ package enum HostPlace {
     }
 
     /// The address from which this host sends to others: to the first of them that is on another host and that it has a
-    /// route to. Without one, this host's only address, or its only private one.
+    /// route to. Without one, this host's only address, or its only private one. Container bridges do not count.
     ///
     /// - Throws: `NodeError.ambiguousAddress` if this host has several addresses and none can be preferred.
     package static func address(towards hosts: [String], port: UInt16) throws(NodeError) -> String {
@@ -29,9 +29,10 @@ package enum HostPlace {
                 if let own = source(towards: endpoint) { return "\(own.withPort(port))" }
             }
         }
-        let addresses = HostAddresses.current().filter { $0.ipv4 != nil && !$0.isLinkLocal }
+        let reachable: [Endpoint] = HostAddresses.current { !HostAddresses.isGuestBridge($0) }
+        let addresses = reachable.filter { $0.ipv4 != nil && !$0.isLinkLocal }
         if addresses.count == 1 { return "\(addresses[0].withPort(port))" }
-        return "\(try HostAddresses.advertised(for: Endpoint(ipv4: 0, port: port), among: HostAddresses.current()))"
+        return "\(try HostAddresses.advertised(for: Endpoint(ipv4: 0, port: port), among: reachable))"
     }
 
     private static func endpoints(of host: String) -> [Endpoint] {
