@@ -135,6 +135,15 @@ import Testing
         #expect(!isWaitedFor())
     }
 
+    @Test func aScheduledShutdownNamesTheOthersThatAreImminent() throws {
+        let harness = try ReplacementTests.settled(seed: 307)
+        for index in 0...2 { harness.announce(HostStatus(shutdown: .imminent), index) }
+        harness.run(for: .seconds(10))
+        let warning = try #require(harness.view(of: 0).warnings.first { $0.rule == "shutdown-scheduled" })
+        #expect(warning.text.hasPrefix("a shutdown is scheduled on a, and "), "\(warning.text)")
+        #expect(warning.text.contains("are about to stop too"), "\(warning.text)")
+    }
+
     @Test func onlyARestartThatWorsensAFaultHasAnObstacle() throws {
         let harness = try ReplacementTests.settled(seed: 307)
         func obstacle(_ index: Int, _ name: String) -> RollObstacle? {

@@ -19,14 +19,12 @@ struct HostWatch {
         let schedule = (try? Files.read(Self.scheduleFile, limit: 64 << 10)).map { String(decoding: $0, as: UTF8.self) }
         return HostStatus(
             bootID: bootID,
-            shutdown: schedule.flatMap { Self.shutdown(in: $0, unixMilliseconds: BootEpoch.systemMilliseconds()) })
+            shutdown: schedule.map { Self.shutdown(in: $0, unixMilliseconds: BootEpoch.systemMilliseconds()) })
     }
 
     /// The shutdown in systemd's file. One without a valid time may come at any moment.
-    static func shutdown(in schedule: String, unixMilliseconds now: UInt64) -> HostStatus.Shutdown? {
+    static func shutdown(in schedule: String, unixMilliseconds now: UInt64) -> HostStatus.Shutdown {
         let lines = schedule.split(whereSeparator: \.isNewline)
-        // `shutdown -k` only warns the users.
-        guard !lines.contains(where: { $0.hasPrefix("MODE=dry-") }) else { return nil }
         let due = lines.first { $0.hasPrefix("USEC=") }.flatMap { UInt64($0.dropFirst("USEC=".count)) } ?? 0
         return due / 1_000 > now + HostStatus.notice / .milliseconds(1) ? .later : .imminent
     }

@@ -20,11 +20,15 @@ extension ClusterNode {
         if full.count > 0 {
             warnings.append(ClusterWarning.diskFull(full, percent: Int(RoomWatch.fullestPercent)).reason)
         }
-        let scheduled = present.filter {
-            $0.attributes?.stopping == .scheduled || $0.member.id == local && host.stopStage != nil
+        func isScheduled(_ view: MemberView) -> Bool {
+            view.attributes?.stopping == .scheduled || view.member.id == local && host.stopStage != nil
         }
-        if !scheduled.isEmpty {
-            warnings.append(ClusterWarning.shutdownScheduled(on: NameList(scheduled.map(\.member.name))).reason)
+        let scheduled = NameList(present.filter(isScheduled).map(\.member.name))
+        if scheduled.count > 0 {
+            // Other members publish an imminent shutdown like any stop.
+            let stopping = NameList(
+                present.filter { $0.attributes?.stopping == .agreed && !isScheduled($0) }.map(\.member.name))
+            warnings.append(ClusterWarning.shutdownScheduled(on: scheduled, alsoStopping: stopping).reason)
         }
         return warnings
     }

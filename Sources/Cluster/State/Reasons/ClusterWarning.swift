@@ -22,7 +22,7 @@ enum ClusterWarning {
     case anotherBalancer(PartitionID)
     case copiesUnthrottled(from: NameList)
     case diskFull(NameList, percent: Int)
-    case shutdownScheduled(on: NameList)
+    case shutdownScheduled(on: NameList, alsoStopping: NameList)
     /// The broker's cluster lists a node whose agent is gone.
     case nodeStillCounted(String, agent: String?, keeping: String?, command: String?)
     case racksChanged
@@ -51,7 +51,11 @@ enum ClusterWarning {
             return Code.diskFull.reason(
                 "the disk of \(nodes.text) is \(percent) % full or near the broker's own limit, so it "
                     + "gets no new replicas: free up space or add a node")
-        case .shutdownScheduled(let nodes):
+        case .shutdownScheduled(let nodes, let others) where others.count > 0:
+            return Code.shutdownScheduled.reason(
+                "a shutdown is scheduled on \(nodes.text), and \(others.text) \(others.count == 1 ? "is" : "are") about to "
+                    + "stop too, which may stop writes: run 'shutdown -c' on all but one")
+        case .shutdownScheduled(let nodes, _):
             return Code.shutdownScheduled.reason(
                 "a shutdown is scheduled on \(nodes.text), which holds up other stops: wait, or run 'shutdown -c' there"
             )
