@@ -38,8 +38,8 @@ extension APIRouter {
         return Problem(
             type: "member-away", title: "an absent member would be locked out", status: 409,
             detail:
-                "\(names) would be locked out with only the old key: start it, remove it with 'muster remove', or copy a keyring "
-                + "to it and continue with --force")
+                "\(names) would be locked out with only the old key: start it, remove it with 'muster remove', or finish the "
+                + "rotation with --force and only then copy a keyring to it")
     }
 }
 
