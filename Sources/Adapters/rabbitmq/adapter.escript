@@ -1403,7 +1403,12 @@ change_members(Node, #{what := What, key := Key, leader := {Ra, _} = Leader, ser
             repair_record(Node, Key, Target, false),
             Traces =:= [] orelse clear(Node, {Ra, Target}),
             Start(add_member, [5000]);
-        {true, true} -> repair_record(Node, Key, Target, true), Start(delete_member, [])
+        {true, true} ->
+            repair_record(Node, Key, Target, true),
+            case is_recorded(Node, Key, Target) of
+                true -> Start(delete_member, []);
+                false -> remove_unrecorded(Node, Leader, {Ra, Target})
+            end
     end,
     {Answer, StillRoomy}.
 
@@ -1423,9 +1428,15 @@ headroom(Ask) ->
 
 %% After a change that has timed out, a queue's record can disagree with its Raft group. RabbitMQ goes by the record, and would answer
 %% `ok` without doing anything.
-repair_record(Node, [Host, Name], Target, IsMember) ->
+repair_record(Node, Key, Target, IsMember) ->
+    is_recorded(Node, Key, Target) =:= IsMember orelse call(Node, rabbit_quorum_queue, repair_amqqueue_nodes, Key).
+
+is_recorded(Node, [Host, Name], Target) ->
     {ok, Q} = lookup(Node, Host, Name),
-    lists:member(Target, recorded_nodes(Q)) =:= IsMember orelse call(Node, rabbit_quorum_queue, repair_amqqueue_nodes, [Host, Name]).
+    lists:member(Target, recorded_nodes(Q)).
+
+%% RabbitMQ 4.3 does not record a member that has no replica, so only Ra can remove it.
+remove_unrecorded(Node, Leader, Server) -> outcome(erpc:send_request(Node, ra, remove_member, [Leader, Server]), deadline(1000)).
 
 %% Checks a change, and starts it if it only moves the leader. Returns its answer, or what `change_members` needs.
 check(Node, Objections, #{<<"key">> := [Host, Name], <<"now">> := Now, <<"next">> := Next}) ->
@@ -1467,7 +1478,7 @@ dissent(Node, Server, Leader) ->
 outcome(Request, Deadline) ->
     case catch response(Request, Deadline) of
         Done when Done =:= ok; Done =:= already_leader -> #{};
-        {ok, _} -> #{};
+        Done when element(1, Done) =:= ok -> #{};
         {'EXIT', {{erpc, timeout}, _}} -> #{};
         Refusal -> #{refused => text("~0tp", [Refusal])}
     end.
