@@ -62,7 +62,8 @@ extension Engine {
         guard hosts[node].isUp, hosts[node].pausedUntil <= now, var watch = observer.lists.nodes[node].staleness.take()
         else { return }
         let heardAt = observer.lists.nodes[node].heardAt
-        if heardAt > 0 { _ = watch.noteHeard(at: hosts[node].clock(at: heardAt)) }
+        // The clock has no reading from before the last change of its drift.
+        if heardAt > 0 { _ = watch.noteHeard(at: hosts[node].clock(at: max(heardAt, hosts[node].driftBase.time))) }
         watch.update(
             nodes[node].membership.stalenessFacts, members: { Array(nodes[node].membership.members.dropFirst()) },
             at: hosts[node].clock(at: now))

@@ -33,11 +33,14 @@ extension Observer {
         }
     }
 
-    /// Whether a node has reached its verdict while no datagram arrived, so that it may take it back.
+    /// Whether a node has reached its verdict while no datagram arrived, and has received one since.
     private mutating func mayWithdraw(_ state: MemberState, of subject: Int, at observer: Int) -> Bool {
         switch state {
         case .dead: lists.nodes[observer].lonelyVerdicts.remove(subject) != nil
-        case .suspect: suspicions[key(subject, observer)].map { lists.nodes[observer].heardBefore < $0.since } ?? false
+        case .suspect:
+            suspicions[key(subject, observer)].map {
+                lists.nodes[observer].heardBefore < $0.since && $0.since <= lists.nodes[observer].heardAt
+            } ?? false
         case .alive, .left: false
         }
     }

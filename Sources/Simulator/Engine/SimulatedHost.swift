@@ -54,7 +54,7 @@ struct SimulatedHost {
     /// By how many millionths the machine's monotonic clock is too fast.
     private(set) var drift = 0
     /// When the clock began to run at this rate: in virtual time, and on the clock itself, counted from ``clockZero``.
-    private var driftBase: (time: UInt64, clock: UInt64) = (0, 0)
+    private(set) var driftBase: (time: UInt64, clock: UInt64) = (0, 0)
     /// The factor by which the processor is slower than usual, in thousandths.
     var slowness: UInt64 = 1_000
     /// The node's name.
