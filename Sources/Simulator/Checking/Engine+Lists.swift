@@ -87,7 +87,13 @@ extension Engine {
 
     private func isPlainlyReachable(_ subject: Int, from node: Int) -> Bool {
         network.isQuiet && hosts[subject].isUp && !hosts[subject].isHindered(at: now)
-            && !hosts[node].isHindered(at: now)
+            && !hosts[node].isHindered(at: now) && canOpenPackets(of: subject, at: node)
+            && canOpenPackets(of: node, at: subject)
+    }
+
+    private func canOpenPackets(of sender: Int, at receiver: Int) -> Bool {
+        guard let key = sealing?.ring(of: sender)?.primary, let ring = sealing?.ring(of: receiver) else { return true }
+        return ring.keys.contains(key)
     }
 
     private mutating func judge(_ lack: ListWatch.Lack, at node: Int) {
