@@ -45,6 +45,9 @@ import Testing
         guard cluster.run() else { return "it does not settle: \(cluster.model)" }
         if let harm = cluster.harm { return harm }
         let (end, best, coordinator) = (cluster.model, start.bestInSync, cluster.coordinator)
+        // If all followers stall, their leader is the cause, and nothing is rebuilt from it.
+        let blamesLeader = coordinator.holds.contains { if case .starving = $0 { true } else { false } }
+        if blamesLeader { return symptom == .stalled && end.inSync == 1 ? nil : "it blames the leader of \(end)" }
         if end.inSync < best { return "\(best) replicas could be in sync, but it ends as \(end)" }
         if end.canCommit, !end.isLed { return "it ends without a leader: \(end)" }
         if end.voters.count > start.factor || end.voters.count < end.replicas.count { return "it ends as \(end)" }

@@ -75,7 +75,8 @@ struct ModelCluster {
     private mutating func round() {
         // Longer than `recover_after`.
         now = now + .seconds(13)
-        if reported != model || !coordinator.steps.isEmpty { report() }
+        let isCopying = !ledgers.isEmpty && model.replicas.contains { $0.state == .behind }
+        if reported != model || !coordinator.steps.isEmpty || isCopying { report() }
         coordinator.situation.now = now
         coordinator.reviews.request(by: now)
         let input = CoordinatorTick.Input(
@@ -168,7 +169,8 @@ struct ModelCluster {
         if model.kind == .kafka { group.needs = model.minInSync }
         if !model.upcoming.isEmpty { group.becomes = model.upcoming.map { "n\($0)" } }
         if model[node]?.state == .crashed, symptom == .reported { group.failed = ["n\(node)"] }
-        group.position = 1
+        // A replica that is behind is being copied.
+        group.position = model[node]?.state == .behind ? version : 1
         var look = Look(Look.Heading(node: "n\(node)"), groups: [group])
         look.heading.relays = true
         // A ledger keeps its last report for a moment while the leader changes, or while a group forms.
