@@ -46,7 +46,8 @@ import Testing
         "roll": "--exec {node}", "ok-to-stop": "n1", "maintenance": "n1 --for 1h", "cordon": "n1", "uncordon": "n1",
         "drain": "n1", "replace": "n1 n2", "remove": "n1", "plan cancel": "--all", "topics delete": "t",
         "topics set": "t --partitions 1 --replicas 1", "voters set": "n1", "adapter check": "-- program",
-        "events": "--exec true", "join": "n1", "tags set": "a=b", "tags delete": "a", "tags reset": "a",
+        "events": "--exec true", "members": "--exec true", "join": "n1", "tags set": "a=b", "tags delete": "a",
+        "tags reset": "a",
     ]
 
     /// The commands that are no queries: they run something, write a file, or answer with their exit status.

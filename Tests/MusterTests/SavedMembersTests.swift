@@ -1,9 +1,10 @@
 import SWIM
+import TestSupport
 import Testing
 
 @testable import Muster
 
-@Suite struct SavedMembersTests {
+@Suite(.realTime) struct SavedMembersTests {
     private static func former(_ number: UInt64, _ state: MemberState, age: UInt32) -> FormerMember {
         let member = Member(
             id: MemberID(high: 7, low: number), name: "n\(number)", endpoint: Endpoint(ipv4: 0x0A00_0001, port: 7946),
