@@ -244,8 +244,6 @@ public struct ClusterNode: ~Copyable {
         earliest = Instant.earlier(earliest, listKeeper.handsOverUntil)
         stateDeadline = earliest
         updateMembershipDeadline()
-        // A node that has no member to tell has left at once. The next timer reports it.
-        if isLeaving, membership.hasLeft, !hasReportedLeave { nextDeadline = Instant(nanoseconds: 0) }
     }
 
     /// Ends a call in which nothing but the member list can have changed.
@@ -253,6 +251,8 @@ public struct ClusterNode: ~Copyable {
     private mutating func updateMembershipDeadline() {
         let earliest = membership.nextDeadline
         nextDeadline = isSilent ? earliest : Instant.earlier(earliest, stateDeadline)
+        // A node that has no member to tell has left at once. The next timer reports it.
+        if isLeaving, membership.hasLeft, !hasReportedLeave { nextDeadline = Instant(nanoseconds: 0) }
     }
 
     /// Comes before an input changes the node. The events that `effects` holds by now are not handled again.
