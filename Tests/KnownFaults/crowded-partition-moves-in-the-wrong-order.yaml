@@ -1,0 +1,12 @@
+format: 1
+name: crowded-partition-moves-in-the-wrong-order
+about: A drain that also spreads a crowded partition should use the free rack at its first step.
+run: {until: 8s, ends: settled}
+nodes: {count: 5, racks: 3}
+voters: [n1, n2, n3]
+topics: |
+  logs/3 1MB n4 n5 n1
+brokers: {like: nats, bandwidth: 10MB/s, snapshots: true, idle: logs}
+timeline:
+- {at: 5s, direct: {drain: n5}}
+expect: {always: [replicas-in-distinct-racks]}
