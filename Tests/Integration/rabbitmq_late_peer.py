@@ -32,7 +32,6 @@ test_poll(#{answers := Earlier, quorums := Before, groups := #{q := Known}} = Me
     #{answers => Answers, quorums => Quorums, groups => Groups}.
 
 test_call(_, erlang, nodes, _, _) -> [n1];
-test_call(_, rabbit_maintenance, _, [Nodes], _) -> Nodes;
 test_call(_, application, get_env, [_, _, Default], _) -> Default;
 test_call(_, erlang, function_exported, _, _) -> true;
 test_call(_, erl_eval, _, _, _) -> {digest, [q]}.
@@ -41,6 +40,7 @@ test_request(_, erpc, call, [N, Module, Function, Arguments, _]) -> test_request
 test_request(N, _, Function, _) ->
     Value = case Function of
         registered -> [rabbit, rabbitmq_metadata, q];
+        filter_out_drained_nodes_local_read -> [n1, n4];
         expr -> [];
         node_info -> {ok, deadline(0)};
         local_query -> {ok, {{1, 1}, false}, {rabbitmq_metadata, n1}};

@@ -224,6 +224,29 @@ lookup(Node, Host, Name) -> call(Node, rabbit_amqqueue, lookup, [{resource, Host
 %% Those of some nodes that `rabbitmq-upgrade drain` has not put into maintenance mode: it stops their replicas.
 working(Node, Nodes) -> call(Node, rabbit_maintenance, filter_out_drained_nodes_local_read, [Nodes]).
 
+%% The same for a poll. RabbitMQ 3.10 keeps that table on one node only, so the answer can wait behind the copy of a queue. Regular polls
+%% leave a late request open, and use the last answer meanwhile.
+ask_drained(Node, Nodes, IsFresh) ->
+    case get(asked_drained) of
+        undefined ->
+            put(asked_drained, {Nodes, erpc:send_request(Node, rabbit_maintenance, filter_out_drained_nodes_local_read, [Nodes])}),
+            deadline(patience(#{fresh => IsFresh}));
+        {_, Request} when IsFresh ->
+            answer(Request, deadline(0)),       % abandons it
+            erase(asked_drained),
+            ask_drained(Node, Nodes, IsFresh);
+        _ -> deadline(0)
+    end.
+
+%% The nodes in maintenance mode; none before the first answer.
+drained(Deadline) ->
+    {Nodes, Request} = get(asked_drained),
+    case erpc:wait_response(Request, max(0, Deadline - deadline(0))) of
+        {response, Working} -> erase(asked_drained), put(drained, Nodes -- Working);
+        no_response -> ok
+    end,
+    case get(drained) of undefined -> []; Drained -> Drained end.
+
 %% The names of the processes on each node that answers within 2 s. A leader's state does not show that a follower's process is gone:
 %% the follower of an idle queue keeps the leader's index.
 %% Each comes with the time of its answer. A node that is only late keeps its `Earlier` one, or else has the time `never`.
@@ -282,8 +305,9 @@ survey(Node) -> survey(Node, true, 0, []).
 
 survey(Node, IsFresh, Turn, Earlier) ->
     Connected = lists:sort([Node | call(Node, erlang, nodes, [])]),
-    {Time, Up} = {deadline(0), working(Node, Connected)},
+    {Time, Deadline} = {deadline(0), ask_drained(Node, Connected, IsFresh)},
     Answers = processes(Node, Connected, Time, Earlier),
+    Up = Connected -- drained(Deadline),
     put(late, [N || {N, _, At} <- Answers, At =/= Time]),
     #{node => Node, fresh => IsFresh, turn => Turn, time => Time, until => infinity, up => Up, answers => Answers,
       processes => [{N, Names} || {N, Names, _} <- Answers], silent => #{}, hung => #{}}.
@@ -848,7 +872,7 @@ doubted(#{facts := #{members := Members}, awaited := Awaited} = Seen, Serving, D
 %% again. In maintenance mode it stops replicas on purpose.
 has_crashed(#{node := Node, up := Up, answers := Answers}, #{leader := Leader, members := Members}) ->
     Leader =/= null andalso maps:get(Node, Members, 0) =:= null andalso lists:member(Node, Up)
-        andalso lists:keymember(Node, 1, Answers).
+        andalso get(drained) =/= undefined andalso lists:keymember(Node, 1, Answers).
 
 has_only_grown(#{whole := true, facts := Earlier}, #{whole := true, facts := Facts}) -> Earlier#{bytes => 0} =:= Facts#{bytes => 0};
 has_only_grown(_, _) -> false.
