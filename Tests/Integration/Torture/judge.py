@@ -26,8 +26,8 @@ REBUILD = 120
 ADD_SECONDS = 5
 # A run in which the machine starved nodes for a larger share of the time proves too little to pass.
 MOST_STARVED = 0.2
-# The settings of a slow day, in seconds. Its outage is shorter than the recovery delay, and its copies are much longer.
-STALL_AFTER, RECOVER_AFTER = 20, 60
+# The settings of a slow day, in seconds. Its outage is shorter than the recovery delay, and its copies are longer.
+STALL_AFTER, RECOVER_AFTER = 20, 90
 SHORTEST_COPY = 5 * STALL_AFTER
 # How many times the planned bytes the receivers of a copy may get.
 MOST_RECEIVED = 1.1

@@ -663,7 +663,8 @@ class OrdinaryDay(Day):
         for rule in rules:
             wait = re.search(r"for: (\d+)([mh])", rule)
             waits[rule.split()[0]] = int(wait[1]) * {"m": 60, "h": 3600}[wait[2]] if wait else 0
-        self.assertEqual(alerts.WAITS | {"MusterAgentStarved": 600, "MusterAllAgentsDown": 120, "MusterAgentMissing": 600}, waits)
+        unwatched = {"MusterAgentStarved": 600, "MusterAllAgentsDown": 120, "MusterAgentMissing": 600, "MusterCertificateExpiring": 600}
+        self.assertEqual(alerts.WAITS | unwatched, waits)
 
 
 class SlowDay(Day):
@@ -708,7 +709,7 @@ class SlowDay(Day):
             self.assertEqual(is_conclusive(self.history), counts, changes)
 
     def test_an_outage_near_the_recovery_delay_excuses_only_later_discards_and_does_not_count(self):
-        self.fault("stop", "broker", "n2", 130, 183)
+        self.fault("stop", "broker", "n2", 100, 183)
         self.group(50, 52, members=WHOLE.members)
         self.group(185, 187, members=["n1", "n4"])
         self.expect((HARM, 50, "orders"), (HARM, 185, "orders"))
