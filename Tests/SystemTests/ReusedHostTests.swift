@@ -103,7 +103,8 @@ import Testing
         }
     }
 
-    @Test func theLastMemberExpectsNobodyAfterARestart() async throws {
+    /// A member that was only stopped may return, so the agent is not ready if it has saved that member's address.
+    @Test(arguments: [false, true]) func theLastMemberExpectsNobodyAfterARestart(isPermanent: Bool) async throws {
         try await LocalCluster.with { cluster in
             try cluster.start([("n1", "a"), ("n2", "b")], cluster: "shop") { agent in
                 agent.voters = ["n1"]
@@ -112,7 +113,14 @@ import Testing
             try await cluster.wait(for: "both to join", within: .seconds(10)) {
                 await cluster.all(["n1", "n2"], see: ["n1", "n2"], .alive)
             }
-            cluster.agent("n2").process.send(SIGTERM)
+            try await cluster.wait(for: "n2's address to be saved", within: .seconds(10)) {
+                FileManager.default.fileExists(atPath: cluster.path("n1.state/peers"))
+            }
+            if isPermanent {
+                try await cluster.agent("n2").client.leave(flags: ["now"])
+            } else {
+                cluster.agent("n2").process.send(SIGTERM)
+            }
             try await cluster.wait(for: "n2 to leave", within: .seconds(10)) {
                 await cluster.states(at: "n1")["n2"] == .left
             }
@@ -122,7 +130,11 @@ import Testing
             try await cluster.wait(for: "n1 to run", within: .seconds(10)) {
                 await cluster.all(["n1"], see: ["n1"], .alive)
             }
-            #expect(await cluster.agent("n1").client.staleness() == nil)
+            let client = cluster.agent("n1").client
+            var lines = client.updateRecords(including: .tags).makeAsyncIterator()
+            let snapshot = try #require(try await lines.next())
+            #expect(snapshot.stale == nil)
+            #expect((await client.staleness() == nil) == isPermanent)
         }
     }
 
