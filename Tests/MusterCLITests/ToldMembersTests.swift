@@ -38,7 +38,7 @@ extension UpdateRecord {
         ("a:alive", "a:alive:2.0", ["updated a"]), ("a:suspect", "a:alive:1.1", ["refuted a"]),
         ("a:dead", "b:alive c:dead", ["forgotten a", "died c", "joined b"]),
     ])
-    func whatASnapshotChangesFollowsItOnce(before: String, after: String, expected: [String]) {
+    func whatASnapshotChangesIsToldOnce(before: String, after: String, expected: [String]) {
         #expect(events([.snapshot(before), .snapshot(after), .snapshot(after)]) == expected)
     }
 
@@ -56,17 +56,18 @@ extension UpdateRecord {
         #expect(failover.flatMap { told.lines(for: $0) }.last?.members?.map(\.state) == [.dead])
     }
 
-    @Test func changedTagsFollowASnapshot() {
+    @Test func changedTagsOfASnapshotAreTold() {
         var next = UpdateRecord.snapshot("a:alive")
         next.members?[0].tags = ["role": "web"]
         #expect(events([.snapshot("a:alive"), next]) == ["tags a"])
     }
 
-    @Test func aSnapshotOfBatchedChangesIsFollowedByOneBatch() {
+    @Test func oneBatchPrecedesASnapshotOfBatchedChanges() {
         var told = ToldMembers(followsTags: false)
         let lines = ["a:alive b:alive", "b:alive c:alive", "b:alive c:alive"].flatMap {
             told.lines(for: ChangeRecord.snapshot(UpdateRecord.snapshot($0).members ?? [], revision: 0))
         }
+        #expect(lines.map(\.type) == [.snapshot, .change, .snapshot, .snapshot])
         let batches = lines.filter { $0.type == .change }
         #expect(batches.map { [$0.removed?.map(\.name), $0.added?.map(\.name)] } == [[["a"], ["c"]]])
     }

@@ -31,7 +31,7 @@ struct EventsCommand: AsyncParsableCommand {
             second by default).
 
             --follow reconnects after an agent restart, and starts with a new snapshot once the agent has caught up. What has \
-            changed meanwhile follows it as events. An agent that hangs is given up after 15 seconds. One that hears no other member for 5 seconds sends a snapshot that is marked as \
+            changed meanwhile precedes it as events. An agent that hangs is given up after 15 seconds. One that hears no other member for 5 seconds sends a snapshot that is marked as \
             stale, and another one once it is current again; with several addresses, --follow moves to an agent that is ready. \
             --skip-stale leaves out everything in between, and reports afterwards what has really changed.
 

@@ -3,7 +3,7 @@ import MusterAPI
 /// The members as the reader of `muster events` knows them. A plain value.
 ///
 /// A snapshot replaces the lines that were missed, but a reader that reacts to events would never hear of those. So what
-/// a snapshot changes follows it as lines, too.
+/// a snapshot changes precedes it as lines, too. They apply to the list that the reader still has.
 struct ToldMembers {
     private let followsTags: Bool
     /// By identity; nil before the first snapshot.
@@ -37,7 +37,7 @@ struct ToldMembers {
                 lines.append(line(nil, member))
             }
         }
-        return [snapshot] + lines
+        return lines + [snapshot]
     }
 
     /// The same for batched changes, whose snapshots have only present members.
@@ -54,7 +54,7 @@ struct ToldMembers {
         guard !removed.isEmpty || !added.isEmpty else { return [record] }
         var batch = ChangeRecord.change(removed: removed, added: added, revision: record.revision)
         batch.time = record.time
-        return [record, batch]
+        return [batch, record]
     }
 
     /// Returns the lists to compare; nil for the first snapshot, and for a stale one.
