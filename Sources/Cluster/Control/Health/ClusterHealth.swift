@@ -136,8 +136,3 @@ extension ClusterView {
         return voters.filter { name in !members.contains { $0.member.name == name } }
     }
 }
-
-extension MemberView {
-    /// What it says is wrong with it.
-    var troubles: NodeAttributes.Troubles { attributes?.troubles ?? NodeAttributes.Troubles() }
-}

@@ -301,3 +301,8 @@ public struct CoordinationView: Hashable, Sendable {
     /// Creates an empty view.
     public init() {}
 }
+
+extension MemberView {
+    /// What it says is wrong with it.
+    var troubles: NodeAttributes.Troubles { attributes?.troubles ?? NodeAttributes.Troubles() }
+}
