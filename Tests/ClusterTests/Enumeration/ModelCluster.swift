@@ -75,7 +75,7 @@ struct ModelCluster {
     private mutating func round() {
         // Longer than `recover_after`.
         now = now + .seconds(13)
-        let isCopying = !ledgers.isEmpty && model.replicas.contains { $0.state == .behind }
+        let isCopying = model.replicas.contains { $0.state == .behind }
         if reported != model || !coordinator.steps.isEmpty || isCopying { report() }
         coordinator.situation.now = now
         coordinator.reviews.request(by: now)
@@ -151,9 +151,12 @@ struct ModelCluster {
             index: index, epoch: 0, voters: model.voters.map(member),
             learners: model.replicas.filter { !$0.isVoter }.map { member($0.node) }, leader: model.leader.map(member))
         let isInSync = own.state == .inSync
+        // A replica that is behind is being copied, and never completes.
+        let size: UInt64 = 100_000
         return [
             ReplicaReport(
-                partition: Self.id, group: group, bytes: isInSync ? 9 : 1, totalBytes: 9, isCaughtUp: isInSync)
+                partition: Self.id, group: group, bytes: isInSync ? size : version, totalBytes: size,
+                isCaughtUp: isInSync)
         ]
     }
 
