@@ -147,7 +147,7 @@ import Testing
                 log.contains("(snapshot): the command exited with status 1")
                     && log.contains("(tags): the command timed out"))
             try cluster.restart("n1")
-            try await wait(for: "seen", toBe: seen + "snapshot   1\n", cluster)
+            try await wait(for: "seen", toBe: seen + "updated n1 '\"; $(echo x) 1\nsnapshot   1\n", cluster)
         }
     }
 
@@ -170,10 +170,10 @@ import Testing
 
             for name in names { cluster.agent(name).process.killAndReap() }
             for name in ["n1", "n2"] { try cluster.restart(name) }
-            try await wait(for: "seen", toBe: "snapshot\nsnapshot\ndied n3\n", cluster)
+            try await wait(for: "seen", toBe: "snapshot\ndied n3\nsnapshot\n", cluster)
             #expect(try await cluster.agent("n1").client.member("n3").state == .dead)
             try cluster.restart("n1")
-            try await wait(for: "seen", toBe: "snapshot\nsnapshot\ndied n3\nsnapshot\n", cluster)
+            try await wait(for: "seen", toBe: "snapshot\ndied n3\nsnapshot\nsnapshot\n", cluster)
         }
     }
 
