@@ -28,11 +28,18 @@ package enum ContractMessage {
             guard context.codingPath.isEmpty, let fault = JSONFault(in: data) else {
                 return ContractViolation(place(context.codingPath), context.debugDescription)
             }
-            return data.isEmpty
-                ? ContractViolation("the message", "is empty") : ContractViolation(fault.place, fault.problem)
+            guard !data.isEmpty else { return ContractViolation("the message", "is empty") }
+            return ContractViolation(fault.place, fault.problem + quotation(of: data))
         @unknown default:
             return ContractViolation("the message", "\(error)")
         }
+    }
+
+    /// The start of a text that is no message at all, such as a runtime's warning; empty for a malformed message.
+    private static func quotation(of data: Data) -> String {
+        let text: String = String(decoding: data.prefix(200), as: UTF8.self)
+        let line: Substring = text.drop(while: \.isWhitespace).prefix { !$0.isNewline }
+        return line.isEmpty || line.hasPrefix("{") ? "" : "; received \(String(line).debugDescription)"
     }
 
     private static func place(_ keys: [any CodingKey]) -> String {

@@ -186,6 +186,11 @@ import Testing
         }
     }
 
+    @Test func aLineThatIsNoMessageIsQuoted() {
+        let error = #expect(throws: ContractViolation.self) { try Self.read("adapter:7: Warning: \u{1B}old\n{}") }
+        #expect(error?.problem.hasSuffix(#"; received "adapter:7: Warning: \u{1B}old""#) == true)
+    }
+
     @Test(.long) func tooManyReplicas() {
         let records = (0...BrokerContract.largestReport).map { ContractFixture.replica($0) }
         #expect(throws: ContractViolation("replicas", "50001 replicas are more than 50000")) {
