@@ -47,10 +47,17 @@ struct Diagnoser: BrokerEvidence {
         partition.elections = former?.elections ?? Elections()
         partition.elections.note(
             group, isAsked: changing.contains(row.id), isStopping: { self[$0].isStopping },
-            isWell: { self[$0].presence == .present },
-            pause: configuration.flapQuiet, at: now)
+            isWell: isCandidate, pause: configuration.flapQuiet, at: now)
         partition.recheckAt = Instant.earlier(partition.recheckAt, partition.elections.deadline)
         return partition
+    }
+
+    /// Whether a lost election says anything against a node. A broker that drains itself gives up its leaders before its
+    /// agent can report why.
+    private func isCandidate(_ id: MemberID) -> Bool {
+        guard self[id].presence == .present else { return false }
+        if DiagnosisMutant.takesDrainsForDefeats.isActive { return true }
+        return !self[id].isStopping
     }
 
     // MARK: - Replicas

@@ -152,4 +152,6 @@ enum DiagnosisMutant: String, Mutant {
     case discardsBesideFailedCopies = "discards-beside-failed-copies"
     /// The advice for a stalled replica names another node that has one.
     case advisesByRule = "advises-by-rule"
+    /// The elections of a broker's own drain count against it, so it gets no leaders back.
+    case takesDrainsForDefeats = "takes-drains-for-defeats"
 }

@@ -44,7 +44,7 @@ struct Elections: Equatable, Codable {
     /// - Parameters:
     ///   - isAsked: whether Muster is changing the group. Then a new leader is no vote against the former one.
     ///   - isStopping: whether a member leads nothing because it is about to stop.
-    ///   - isWell: whether a member's agent and broker are there. One that was gone may lead again.
+    ///   - isWell: whether a member is there and willing to lead. One that was gone or drained may lead again.
     ///   - pause: how long a member is not to lead after its first defeat.
     mutating func note(
         _ group: GroupConfiguration, isAsked: Bool, isStopping: (MemberID) -> Bool = { _ in false },

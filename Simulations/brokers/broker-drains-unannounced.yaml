@@ -1,6 +1,10 @@
+# RabbitMQ transfers a node's leaders by itself, before its agent reports that it is drained.
+#
+# Why this exists: those elections are no votes against the node, so it gets its leaders back.
 format: 1
 name: broker-drains-unannounced
 about: RabbitMQ drains a node without `muster maintenance`, and revives it.
+seeds: {count: 5, first: 1}
 run: {warmup: 20s, until: 100s}
 nodes: {count: 3, config: {act: on-events}}
 voters: [n1, n2, n3]
