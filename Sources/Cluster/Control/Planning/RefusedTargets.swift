@@ -100,13 +100,13 @@ extension Situation {
     /// How long a member can pause before gossip or its leader is sure to show it.
     private static let unnoticedPause: Nanoseconds = .seconds(8)
 
-    /// How much longer a refusal has to last before a new replica goes to its second choice of racks. A group that needs
-    /// all its members refuses every target while one of them pauses.
+    /// How much longer a refusal has to last before a new replica goes to its second choice of racks. A group refuses
+    /// every target while too many of its members pause.
     func doubt(aboutRefusalOf step: ReplicaStep, _ partition: Diagnosis) -> Nanoseconds {
         guard let (member, isLead) = step.target, !isLead, partition[member] == nil, roster.rack(of: member) != nil,
             !PlanningMutant.blamesTargetsForPauses.isActive
         else { return 0 }
-        return partition.standing.inSync <= partition.standing.neededToDecide ? Self.unnoticedPause : 0
+        return Self.unnoticedPause
     }
 
     /// Forgets the refusals for groups that cannot decide anything: their brokers would refuse every target.

@@ -1,6 +1,10 @@
+# A stream of five has lost a replica. Two more hang too briefly for anyone to notice, and the broker refuses the repair.
+#
+# Why this exists: the target is not to blame, and the second choice is in a rack that has a replica.
 format: 1
 name: majority-hangs-as-repair-starts
 about: Two more replicas hang briefly as a repair starts.
+seeds: {count: 5, first: 1}
 run: {warmup: 20s, until: 90s}
 nodes:
   count: 9
