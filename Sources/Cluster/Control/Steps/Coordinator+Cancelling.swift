@@ -39,8 +39,8 @@ extension Coordinator {
     /// A recovery is not needed once the members that it replaces are back. A drain is not needed once its node is not to
     /// be emptied any more. Both only as long as no new replica has taken their place.
     func reasonToCancel(of goal: Goal, _ partition: Diagnosis) -> Goal.Ending? {
-        guard isReversible(goal, partition) else { return nil }
         let replaced = partition.group.voters.filter { !goal.change.target.contains($0) }
+        guard isReversible(goal, partition) || isOnlyRepairLeft(of: goal, replacing: replaced) else { return nil }
         if goal.lane == .recovery, !replaced.isEmpty, areBack(replaced, for: goal, partition) {
             let names = replaced.map(situation.roster.name).joined(separator: ", ")
             return .needless("\(names) \(replaced.count == 1 ? "is" : "are") back")
@@ -50,8 +50,18 @@ extension Coordinator {
         return .needless(goal.move.remove.count == 1 ? "\(names) keeps its replicas" : "\(names) keep their replicas")
     }
 
+    /// Whether a goal has completed some of its copies, and the others would only replace members that had failed.
+    private func isOnlyRepairLeft(of goal: Goal, replacing replaced: [MemberID]) -> Bool {
+        if StepMutant.finishesCombinedRepairs.isActive { return false }
+        guard let transfer = goal.transfer, !goal.isRollback, !transfer.copied.isEmpty else { return false }
+        return replaced.count == goal.receivers.count - transfer.copied.count
+            && replaced.allSatisfy(transfer.outOfSync.contains)
+    }
+
     private func areBack(_ replaced: [MemberID], for goal: Goal, _ partition: Diagnosis) -> Bool {
-        let voters = partition.group.voters.filter { !goal.receivers.contains($0) }
+        let voters = partition.group.voters.filter {
+            !goal.receivers.contains($0) || goal.transfer?.copied.contains($0) == true
+        }
         guard voters.count >= goal.change.target.count else { return false }
         // A drain would begin the same copy again.
         if replaced.contains(where: { situation.diagnoses[node: $0].isEmptied }),

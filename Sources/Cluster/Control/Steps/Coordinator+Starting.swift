@@ -108,6 +108,7 @@ extension Coordinator {
                 partition[$0]?.condition == .failed && !goal.change.target.contains($0)
             }
         }
+        transfer.outOfSync = partition?.voters.filter { $0.condition != .inSync }.map(\.id) ?? []
         let addsReplicas = !goal.change.isCreation && !goal.receivers.isEmpty
         bandwidth.start(
             &transfer, in: goal.lane, addsReplicas: addsReplicas, from: source(of: goal, partition), at: now)

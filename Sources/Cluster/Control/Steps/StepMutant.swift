@@ -122,4 +122,6 @@ enum StepMutant: String, Mutant {
     case slownessBlocksAll = "slowness-blocks-all"
     /// A copy that starts again and again is shown as making progress.
     case hidesRestartingCopies = "hides-restarting-copies"
+    /// A repair of several replicas is never cancelled once its first copy is complete.
+    case finishesCombinedRepairs = "finishes-combined-repairs"
 }

@@ -22,6 +22,8 @@ struct Transfer: Codable {
     var waitedAt: Instant?
     /// The stalled followers that it replaces.
     var stalled: [MemberID] = []
+    /// The voters that were out of sync at the start.
+    var outOfSync: [MemberID] = []
     /// The most bytes that the new members have had so far.
     private(set) var copiedBytes: UInt64 = 0
     private var lastBytes: UInt64 = 0
