@@ -142,11 +142,9 @@ extension Coordinator {
         {
             // A further replica is copied at the usual pace, and leaves the capacity for repairs free.
             (move.class, move.cause) = (.spread, .rule)
-            move.reasons =
-                [Self.reason(forResizingTo: ordered)]
-                + move.reasons.dropFirst().filter { !$0.rule.hasPrefix("leader-") }
+            move.reasons = [Self.reason(forResizingTo: ordered)] + move.reasons.dropFirst()
             // The order is about replicas, so the leader stays.
-            if let leader = move.leaderBefore, !move.remove.contains(leader) { move.leaderAfter = leader }
+            move.keepLeader()
         }
         let added = move.add.compactMap { roster.id(named: $0) }
         let removed = move.remove.compactMap { roster.id(named: $0) }
@@ -250,6 +248,13 @@ extension Coordinator {
 }
 
 extension Move {
+    /// Leaves the leader where it is, unless its replica is removed.
+    mutating func keepLeader() {
+        guard let leader = leaderBefore, !remove.contains(leader) else { return }
+        leaderAfter = leader
+        reasons.removeAll { $0.rule.hasPrefix("leader-") }
+    }
+
     /// Whether it only balances. A move does more if it empties a node, relieves one that is too full, or replaces a
     /// leader. So does the removal of a surplus replica: that costs nothing, and until then the replica counts for the
     /// majority.

@@ -49,7 +49,7 @@ extension Coordinator {
         basis = input.basis
         do {
             let isPartial = isReplacing
-            let plan = returningLeaders(try permittedPlan(), in: table)
+            let plan = returningLeaders(postponingLeaderBalance(try permittedPlan(), in: table), in: table)
             unplaced.notePlanner(error: nil)
             adopt(plan, input: input, in: table, isPartial: isPartial)
         } catch {
@@ -60,6 +60,27 @@ extension Coordinator {
         basis.open = target.open
         basis.permissions.isCalm = isCalm
         basis.nodes = nodes.compactMap(\.self)
+    }
+
+    /// The plan without the leader changes that would slow down its repairs. The next plan rebalances the leaders.
+    ///
+    /// This applies where a new leader costs an election. Other brokers get it with the change of the replicas.
+    private func postponingLeaderBalance(_ planned: Plan, in table: ReplicaTable) -> Plan {
+        if PlanningMutant.balancesLeadersInRepairs.isActive { return planned }
+        var plan: Plan = planned
+        var isPostponed: Bool = false
+        for (index, move) in planned.moves.enumerated() where move.class == .recover {
+            guard let partition = situation.diagnosis(of: move.partition, in: table), partition.voting == .atOnce,
+                partition.isLed, let leader = partition.group.leader, move.leaderAfter != move.leaderBefore,
+                move.leaderBefore == situation.roster.name(of: leader),
+                !situation.lastToLead(of: partition).contains(leader)
+            else { continue }
+            plan.moves[index].keepLeader()
+            isPostponed = true
+        }
+        // The other leader changes were chosen to fit these.
+        if isPostponed { plan.moves.removeAll { $0.class == .leader && $0.isBalance } }
+        return plan
     }
 
     // MARK: - Input

@@ -172,4 +172,6 @@ enum PlanningMutant: String, Mutant {
     case leadsAgainAfterCopies = "leads-again-after-copies"
     /// Rebalancing still needs approval once the replicas fit the new racks.
     case waitsForRacksForever = "waits-for-racks-forever"
+    /// Repairs also rebalance the leaders, while other replicas are still missing.
+    case balancesLeadersInRepairs = "balances-leaders-in-repairs"
 }
