@@ -141,7 +141,7 @@ let package = Package(
                 hummingbird, hummingbirdTLS, nioCore, nioSSL, logging, metrics, lifecycle, unixSignals,
             ], exclude: ["Page"]),
         // Runs agents as child processes on one host, for the demonstration, the benchmarks and the system tests.
-        target("LocalCluster", ["MusterClient", "PacketSecurity", "SystemCalls", unixSignals]),
+        target("LocalCluster", ["CProcess", "MusterClient", "PacketSecurity", "SystemCalls", unixSignals]),
         executable(
             "MusterCLI",
             [

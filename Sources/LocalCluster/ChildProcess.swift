@@ -1,3 +1,4 @@
+import CProcess
 import Foundation
 import Glibc
 import Synchronization
@@ -36,6 +37,8 @@ package final class ChildProcess: Sendable {
         do throws(ProcessGroup.Failure) {
             identifier = try ProcessGroup.start(executable, arguments: arguments, environment: variables) { actions in
                 posix_spawn_file_actions_adddup2(&actions, ends[0], STDIN_FILENO)
+                // SwiftNIO's sockets would stay open for as long as the child runs.
+                muster_spawn_close_from(&actions, STDERR_FILENO + 1)
                 guard let output else { return }
                 posix_spawn_file_actions_addopen(&actions, STDOUT_FILENO, output, O_WRONLY | O_CREAT | O_APPEND, 0o600)
                 guard let errors else {

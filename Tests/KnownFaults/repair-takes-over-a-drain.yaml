@@ -1,10 +1,6 @@
-# A follower is given up during a drain of its stream, and returns before the drain's copy is complete.
-#
-# Why this exists: one move then serves the drain and the repair, and only its second half is needless.
 format: 1
 name: repair-takes-over-a-drain
 about: A follower returns while its repair uses the copy of a drain, and should keep its replica.
-seeds: [1, 502838]
 run: {until: 1826s, quiet: 1440s, ends: settled}
 nodes: {count: 5, config: {recover_after: 20s}}
 voters: [n1, n2, n3]
