@@ -124,4 +124,6 @@ enum StepMutant: String, Mutant {
     case hidesRestartingCopies = "hides-restarting-copies"
     /// A repair of several replicas is never cancelled once its first copy is complete.
     case finishesCombinedRepairs = "finishes-combined-repairs"
+    /// A repair's copy is cancelled because the stream has lost another member.
+    case restartsRepairsForSecondLosses = "restarts-repairs-for-second-losses"
 }

@@ -68,7 +68,16 @@ struct StepRules {
         {
             return .step(.demote(undone), .removing)
         }
-        return isStuck ? nil : .wait(.catchingUp)
+        return isStuck && !isRepairing(to: upcoming) ? nil : .wait(.catchingUp)
+    }
+
+    /// Whether a broker that replaces one member at a time is copying in place of a lost one. If that were cancelled for
+    /// another lost member, the same copy would begin again.
+    private func isRepairing(to upcoming: [MemberID]) -> Bool {
+        if StepMutant.restartsRepairsForSecondLosses.isActive { return false }
+        return partition.voting == .atOnce && !isTakenBack
+            && leaving.contains { !upcoming.contains($0) && !partition.isAnswering($0) }
+            && upcoming.contains { target.contains($0) && partition.isCatchingUp($0) }
     }
 
     /// Whether the broker's reassignment is a part of this change: it only removes members that are to go, and can end.
