@@ -28,10 +28,6 @@ def need(tool: str, why: str) -> None:
         raise Failure(f"{tool} is missing: {why}")
 
 
-def debian_mirror() -> str:
-    return subprocess.run([ROOT / "Tests/Tools/debian-mirror"], check=True, stdout=subprocess.PIPE, text=True).stdout.strip()
-
-
 class Check(ABC):
     """Nodes without an agent, and what the adapter says of them."""
 
