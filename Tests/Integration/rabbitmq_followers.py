@@ -1,5 +1,5 @@
 """usage: rabbitmq_followers.py: checks that the adapter reports a hung follower within two polls, and no follower that is merely late.
-It also checks positions, zones, sizes and changes, because starting another cluster would take longer than these checks.
+It also checks positions, zones, sizes, changes and leftovers, because starting another cluster would take longer than these checks.
 
 It starts three nodes of the RabbitMQ in PATH, and needs no build of Muster. All processes end with this one.
 """
@@ -19,6 +19,7 @@ import rabbitmq_grace
 import rabbitmq_late_peer
 import rabbitmq_positions
 import rabbitmq_sizes
+import rabbitmq_strays
 import rabbitmq_zones
 from children import wait_until
 from rabbitmq import RabbitMQ
@@ -72,6 +73,8 @@ class FollowersCheck(Check):
             rabbitmq_grace.check_late_node(self.broker, self.evaluate)
             with self.program("n3") as receiver:
                 rabbitmq_positions.check(self.broker, self.evaluate, receiver, self.hung)
+                rabbitmq_strays.deletes_removed_replica(self.broker, self.evaluate, receiver)
+            rabbitmq_strays.explains_wrong_names(self.broker)
             self.waits_for_data_in_flight()
             self.waits_for_new_leader()
             self.waits_for_deletion()

@@ -3,10 +3,12 @@
 The nodes are real. A copy of the adapter has a clock that a test can advance, and gets no answer to the questions that the test names.
 """
 import json
+import shutil
 import subprocess
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from pathlib import Path
 from typing import Any
 
 from foreign_brokers import Failure
@@ -34,6 +36,18 @@ N1, N2, N3 = "n1@localhost", "n2@localhost", "n3@localhost"
 CHATTER = "register(chatter, spawn(fun Send() -> [{nobody, N} ! hello || N <- nodes()], timer:sleep(50), Send() end))"
 
 
+def with_hooks(adapter: Path, folder: Path, hooks: str, calls: dict[str, str]) -> Path:
+    """A copy of the adapter in which the module `remote`, which has its clock and its calls, uses other functions."""
+    shutil.copytree(adapter.resolve().with_name("erlang"), folder / "erlang", dirs_exist_ok=True)
+    module = folder / "erlang/asks/remote.erl"
+    text = module.read_text()
+    for call, hook in calls.items():
+        expect(f"how often {module.name} calls {call}", text.count(call), 1)
+        text = text.replace(call, hook)
+    module.write_text(text + hooks)
+    return Path(shutil.copy(adapter, folder))
+
+
 class LateAdapter:
     """The adapter of a node."""
 
@@ -41,10 +55,8 @@ class LateAdapter:
         self.faults, self.skipped = broker.directory / "faults", 0
         self.withhold(NOTHING)
         escript, original, *arguments = broker.adapter(name)
-        with open(original) as file:
-            text = file.read().replace("erlang:monotonic_time(millisecond)", "test_time()")
-        text = text.replace("erpc:send_request(Node,", "test_request(Node,")
-        (copy := broker.directory / "late.escript").write_text(text + HOOKS % self.faults)
+        copy = with_hooks(Path(original), broker.directory / "late", HOOKS % self.faults, {
+            "erlang:monotonic_time(millisecond)": "test_time()", "erpc:send_request(": "test_request("})
         self.process = subprocess.Popen(
             [escript, copy, *arguments], env=broker.environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
 

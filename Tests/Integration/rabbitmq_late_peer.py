@@ -9,32 +9,38 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from foreign_brokers import Failure
+from rabbitmq_grace import with_hooks
 
 ADAPTER = Path(__file__).parents[2] / "Sources/Adapters/rabbitmq/adapter.escript"
-HOOKS = """
+# Takes the place of the module `adapter`.
+POLLS = """
+-module(adapter).
+-export([main/1]).
+
 main([Delay, Leader, Patience]) ->
-    true = position((1 bsl 40) - 1, 1 bsl 40) < 1 bsl 53,       % the agent's largest number
     put(look, #{<<"patience">> => list_to_integer(Patience)}),
     Members = lists:usort([n4, list_to_atom(Leader)]),
-    [put(Key, Value) || {Key, Value} <- [{delay, 0}, {leader, list_to_atom(Leader)}, {members, Members}]],
-    First = test_poll(#{answers => [], quorums => #{}, groups => #{q => #{whole => false, now => {q, Members, {8, false}}}}}),
+    [put(Key, Value) || {Key, Value} <- [{delay, 0}, {members, Members}]],
+    Queue = #{name => {resource, <<"/">>, queue, <<"q">>}, pid => {q, list_to_atom(Leader)}, type_state => #{nodes => [n1, n4]},
+        arguments => [], policy => undefined, operator_policy => undefined},
+    First = poll(#{answers => [], quorums => #{}, groups => #{q => #{whole => false, now => {Queue, Members, {8, false}}}}}),
     timer:sleep(10),
     [put(Key, Value) || {Key, Value} <- [{delay, list_to_integer(Delay)}, {members, [n1, n4]}]],
-    test_poll(test_poll(test_poll(First))).
+    poll(poll(poll(First))).
 
-test_poll(#{answers := Earlier, quorums := Before, groups := #{q := Known}} = Memory) ->
-    #{answers := Answers, time := Time} = Nodes = survey(n4, false, 1, Earlier),
-    Survey = with_progress(Nodes#{until => wait_limit(Nodes, get(look), Memory)}, #{replicas => #{}}),
-    #{q := #{facts := #{leader := Leader, members := Members}}} = Groups = groups(Survey, #{q => outdated(Known)}),
-    Quorums = quorums(Survey, [<<"Khepri">>], Before),
+poll(#{answers := Earlier, quorums := Before, groups := #{q := Known}} = Memory) ->
+    #{answers := Answers, time := Time} = Nodes = survey:take(n4, false, 1, Earlier),
+    Survey = survey:with_progress(Nodes#{until => poll_answer:wait_limit(Nodes, get(look), Memory)}, #{replicas => #{}}),
+    #{q := #{facts := #{leader := Leader, members := Members}}} = Groups = leaders:poll(Survey, #{q => inventory:outdated(Known)}),
+    Quorums = watch:quorums(Survey, [<<"Khepri">>], Before),
     #{<<"Khepri">> := #{facts := #{leader := n1, members := #{n1 := 0, n4 := 0}}}} = Quorums,
-    io:format("poll ~b leader ~s, lag ~w, late ~w~n", [deadline(0) - Time, Leader, maps:get(n1, Members, none), late()]),
+    io:format(user, "poll ~b leader ~s, lag ~w, late ~w~n",
+        [remote:deadline(0) - Time, Leader, maps:get(n1, Members, none), remote:late()]),
     #{answers => Answers, quorums => Quorums, groups => Groups}.
-
+"""
+HOOKS = """
 test_call(_, erlang, nodes, _, _) -> [n1];
-test_call(_, application, get_env, [_, _, Default], _) -> Default;
-test_call(_, erlang, function_exported, _, _) -> true;
-test_call(_, erl_eval, _, _, _) -> {digest, [q]}.
+test_call(_, application, get_env, [_, _, Default], _) -> Default.
 
 test_request(_, erpc, call, [N, Module, Function, Arguments, _]) -> test_request(N, Module, Function, Arguments);
 test_request(N, _, Function, _) ->
@@ -55,22 +61,14 @@ test_request(N, _, Function, _) ->
 
 test_peer(n1, n4) -> #{match_index => 0, voter_status => #{membership => promotable}};
 test_peer(_, _) -> #{match_index => 1}.
-
-test_queue(pid) -> {q, get(leader)};
-test_queue(name) -> {resource, <<"/">>, queue, <<"q">>};
-test_queue(type_state) -> #{nodes => [n1, n4]};
-test_queue(_) -> [].
 """
 
 
 def polls(delay: int, leader: str, patience: int) -> list[tuple[int, str]]:
     """The milliseconds of four polls, and what each has found. After the first, the delay begins and n1 has a replica."""
-    text = ADAPTER.read_text().replace("main(", "unused_main(").replace("-mode(compile).", "-mode(compile).\n-export([unused_main/1]).")
-    text = text.replace("erpc:send_request(Node,", "test_request(Node,").replace("erpc:call(Node,", "test_call(Node,")
-    for field in ["pid", "name", "type_state", "arguments", "policy", "operator_policy"]:
-        text = text.replace(f"amqqueue:get_{field}(Q)", f"(begin _ = Q, test_queue({field}) end)")
     with tempfile.TemporaryDirectory() as directory:
-        (copy := Path(directory) / "late.escript").write_text(text + HOOKS)
+        copy = with_hooks(ADAPTER, Path(directory), HOOKS, {"erpc:send_request(": "test_request(", "erpc:call(": "test_call("})
+        (copy.parent / "erlang/asks/adapter.erl").write_text(POLLS)
         printed = subprocess.check_output(["escript", copy, str(delay), leader, str(patience)], text=True, timeout=90)
     return [(int(took), text) for took, text in re.findall(r"^poll (\d+) (.*)$", printed, re.MULTILINE)]
 

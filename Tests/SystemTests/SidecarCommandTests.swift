@@ -131,8 +131,14 @@ extension SystemTests {
         try FileManager.default.createSymbolicLink(
             atPath: adapters + "/nats", withDestinationPath: Program.path + "-nats")
         try await Program.writeScript("#!/bin/sh\n", to: adapters + "/kafka")
-        let result = try await Program.run("sidecar", "copy", copy, environment: ["MUSTER_ADAPTERS": adapters])
-        #expect(result.status == 0, "\(result)")
+        try FileManager.default.createDirectory(atPath: adapters + "/erlang/asks", withIntermediateDirectories: true)
+        for module in ["former.erl", "poll.erl"] {
+            try? FileManager.default.removeItem(atPath: adapters + "/erlang/asks/former.erl")
+            try Data().write(to: URL(filePath: "\(adapters)/erlang/asks/\(module)"))
+            let result = try await Program.run("sidecar", "copy", copy, environment: ["MUSTER_ADAPTERS": adapters])
+            #expect(result.status == 0, "\(result)")
+            #expect(try FileManager.default.contentsOfDirectory(atPath: copy + "/lib/muster/erlang/asks") == [module])
+        }
         #expect(FileManager.default.isExecutableFile(atPath: copy + "/lib/muster/kafka"))
         for program in ["bin/muster", "lib/muster/nats"] {
             let output = directory.path + "/" + program.replacing("/", with: "-")

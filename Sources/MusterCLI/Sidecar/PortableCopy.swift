@@ -29,7 +29,8 @@ struct PortableCopy {
         try copy(program, as: "muster", besides: &files)
         let source = InstalledAdapters(environment: ProcessInfo.processInfo.environment).folder
         for name in try Files.names(in: source) {
-            guard let program = try ProgramFile(path: "\(source)/\(name)") else {
+            guard !Files.isDirectory("\(source)/\(name)"), let program = try ProgramFile(path: "\(source)/\(name)")
+            else {
                 try copy("\(source)/\(name)", to: "\(adapters)/\(name)")
                 continue
             }
@@ -52,14 +53,15 @@ struct PortableCopy {
         try copy(program.path, to: "\(bin)/\(name)") { try program.redirect(copy: $0, toLoader: "\(bin)/\(loader)") }
     }
 
-    /// Replaces a file in one step.
+    /// Replaces a file in one step, and a directory in two.
     private func copy(_ source: String, to target: String, adjust: (String) throws -> Void = { _ in }) throws {
         let temporary = target + ".new"
-        try Files.remove(temporary)
-        defer { unlink(temporary) }
+        try Files.removeDirectory(temporary)
+        defer { try? Files.removeDirectory(temporary) }
         try FileManager.default.copyItem(
             atPath: URL(filePath: source).resolvingSymlinksInPath().path, toPath: temporary)
         try adjust(temporary)
+        if Files.isDirectory(target) { try Files.removeDirectory(target) }
         try Files.rename(temporary, to: target, isDurable: false)
     }
 
