@@ -44,10 +44,14 @@ SEED ?= 1
 # The start of a command that uses the nats-server of VERSION: 2.9, 2.10, newest, or system for the one in PATH.
 WITH_NATS = $(if $(filter system,$(VERSION)),,nats=$$(python3 -B Tests/Integration/nats_versions.py $(or $(VERSION),newest)) && \
 	export PATH="$$nats:$$PATH" &&)
+# The same for RabbitMQ and its Erlang: 4.3, 4.2, or system.
+WITH_RABBITMQ = $(if $(filter system,$(VERSION)),,rabbitmq=$$(python3 -B Tests/Integration/rabbitmq_versions.py $(VERSION)) && \
+	export PATH="$$rabbitmq:$$PATH" &&)
+WITH_BROKER = $(if $(filter nats,$(BROKER)),$(WITH_NATS))$(if $(filter rabbitmq,$(BROKER)),$(WITH_RABBITMQ))
 
 .PHONY: setup setup-lint setup-image setup-release build dist image demo test build-tests build-previous bench release-check \
 	release-table search check-agent-faults check-kubernetes check-rabbitmq check-nats check-pace check-rehearsal check-lint check-tools \
-	check-remedies publish torture soak mutants fuzz fuzz-corpus lint format docs screenshot clean
+	check-remedies check-erlang publish torture soak mutants fuzz fuzz-corpus lint format docs screenshot clean
 
 # The long tests, and the checks that simulate much or time real brokers, need the core modules optimised.
 ifneq ($(filter-out 0 false,$(LONG)),)
@@ -163,8 +167,12 @@ check-agent-faults: build-previous
 	$(TESTED) --product MusterSubscriber
 	@$(SUDO) python3 -B Tests/Integration/AgentFaults .build/debug/muster --previous .build/previous/muster
 
-# Runs the adapter and the short demonstration with the system's RabbitMQ, 4.0 and 4.2. VERSION=system, 4.0 or 4.2 selects one. 4.0 needs
-# root and debootstrap, 4.2 needs micromamba.
+# Compiles RabbitMQ's adapter with warnings as errors, and runs its unit tests and Dialyzer. Needs micromamba, or VERSION=system.
+check-erlang:
+	@$(WITH_RABBITMQ) Tests/RabbitMQAdapter/check
+
+# Runs the adapter and the short demonstration with the system's RabbitMQ, 4.0, 4.2 and 4.3. VERSION selects one. 4.0 needs root and
+# debootstrap, 4.2 and 4.3 need micromamba.
 check-rabbitmq: setup
 	@SUDO="$(SUDO)" Sources/Adapters/demo/install rabbitmq
 	$(TESTED) --product muster
@@ -198,7 +206,7 @@ torture: setup
 	$(if $(BROKER),,$(error name a broker: make torture BROKER=nats))
 	$(TESTED) --product muster
 	$(if $(filter nats,$(BROKER)),$(TESTED) --product muster-nats)
-	@$(if $(filter nats,$(BROKER)),$(WITH_NATS)) \
+	@$(WITH_BROKER) \
 		/usr/bin/python3 -B Tests/Integration/Torture $(BROKER) --seed $(SEED) $(if $(ROUNDS),--rounds $(ROUNDS)) \
 		$(if $(GROUPS),--groups $(GROUPS)) $(if $(DAY),--day $(DAY)) $(if $(SET_UP),--set-up $(SET_UP)) $(TASKS:%=--task %)
 
@@ -208,7 +216,7 @@ check-remedies: setup
 	$(if $(BROKER),,$(error name a broker: make check-remedies BROKER=nats))
 	$(TESTED) --product muster
 	$(if $(filter nats,$(BROKER)),$(TESTED) --product muster-nats)
-	@$(if $(filter nats,$(BROKER)),$(WITH_NATS)) /usr/bin/python3 -B Tests/Integration/Remedies $(BROKER) $(FAULTS:%=--fault %)
+	@$(WITH_BROKER) /usr/bin/python3 -B Tests/Integration/Remedies $(BROKER) $(FAULTS:%=--fault %)
 
 # Checks that `make lint` rejects bad Python, shell and Java, and additions to its exemptions.
 check-lint: setup-lint

@@ -23,7 +23,11 @@ jobs:
       options: --privileged --init
     steps:
       - name: Install make
-        run: apt-get update -q && apt-get install -q -y --no-install-recommends make procps
+        run: apt-get update -q && apt-get install -q -y --no-install-recommends make procps bzip2
+      # RabbitMQ 4.3 runs on conda-forge's Erlang.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - uses: actions/checkout@v4
         with:
           # `make lint` compares its exemptions with those of earlier commits.

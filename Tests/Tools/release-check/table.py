@@ -55,18 +55,19 @@ def packaged(name: str, inputs: tuple[str, ...], command: str, *requires: Requir
 def with_broker(broker: str, name: str, inputs: str, command: str, uses_previous: bool = False) -> Check:
     others = " ".join(f":!*/{other}*.py :!*/set_up_{other}.py :!*/rows_{other}.py" for other in WITH_BROKER if other != broker)
     program = PROGRAM + "".join(f" :!Sources/Adapters/{other}" for other in WITH_BROKER if other != broker)
+    shared = scripts("foreign_brokers.py", "debian_programs.py", f"{broker}_*")
     return Check(
-        f"{broker}-{name}", (program, f"{DEMO} {scripts('foreign_brokers.py', f'{broker}_*')} {inputs} {others} :!*/test_judge.py"),
+        f"{broker}-{name}", (program, f"{DEMO} {shared} {inputs} {others} :!*/test_judge.py"),
         f"{WITH_BROKER[broker]}; {command}" + f" # from {PREVIOUS_COMMIT}" * uses_previous,
         uses=("package", "previous") if uses_previous else ("package",),
         requires=(NAMESPACES, *{"kafka": [KAFKA], "rabbitmq": [MICROMAMBA]}.get(broker, [])),
         variables=("KAFKA_HOME",) * (broker == "kafka") + ("PREVIOUS_PACKAGE",) * uses_previous)
 
 
-def adapter(broker: str, version: str = "") -> Check:
+def adapter(broker: str, version: str = "", name: str = "adapter") -> Check:
     inputs = scripts(f"check-{broker}", "check-read-only", "written_bytes.py", "own_tools.py", *["Kafka"] * (broker == "kafka"))
     inputs += f" {scripts('example_agents.py')} config/{broker}"
-    return with_broker(broker, "adapter", inputs, f"Tests/Integration/check-{broker} {MUSTER} {version}")
+    return with_broker(broker, name, inputs, f"Tests/Integration/check-{broker} {MUSTER} {version}")
 
 
 def day(broker: str, name: str, seed: int) -> Check:
@@ -150,7 +151,8 @@ CHECKS = [
     day("nats", "slow", seed=7),
     remedies("nats"),
     adapter("kafka"),
-    adapter("rabbitmq", "4.2"),
+    adapter("rabbitmq", "4.3"),
+    adapter("rabbitmq", "4.2", name="4.2-adapter"),
     Check(
         "kubernetes", (PROGRAM, f"{scripts('Kubernetes', 'check-kubernetes')} config/kubernetes config/examples {NO_PAGES}"),
         f"""{PYTHON} Tests/Integration/Kubernetes "$IMAGE"/*-image.tar
