@@ -22,6 +22,14 @@ import Testing
         )
     }
 
+    @Test(arguments: [("2.11.17", "one at a time", "forgets all streams"), ("2.12.0", "before 2.15", "are lost")])
+    func withoutARescueTheAdviceStatesItsRisk(version: String, action: String, risk: String) throws {
+        host.greeting["version"] = version
+        host.reports = [report("n1")]
+        let advice = try #require((host.look(contract: 7)["recovery"] as? [Object])?.first)
+        #expect(advice.json("action")?.contains(action) == true && advice.json("risk")?.contains(risk) == true)
+    }
+
     @Test func aRescueWaitsUntilNoServerKnowsALeader() {
         host.greeting["version"] = "2.15.0"
         host.reports = [report("n1")]

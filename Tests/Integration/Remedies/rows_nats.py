@@ -101,7 +101,16 @@ def free_disk(trial: Trial) -> None:
     trial.restart(trial.victim)
 
 
-MANUAL: dict[str, Callable[..., object]] = {r"add a node": Trial.add_node, r"restart (?:the broker on )?(n\d)": Trial.restart}
+def start_empty_servers(trial: Trial) -> None:
+    """The new hosts get agents, too."""
+    for node in trial.lost:
+        trial.restart(node)
+        trial.start("agent", node)
+    trial.lost = []
+
+
+MANUAL: dict[str, Callable[..., object]] = {
+    r"add a node": Trial.add_node, r"restart (?:the broker on )?(n\d)": Trial.restart, r"start empty servers": start_empty_servers}
 row = partial(Row, prepare=prepare, manual=MANUAL, verify=verify)
 ROWS = [
     row("lost-host", Small, partial(lose_member, ORDERS)),

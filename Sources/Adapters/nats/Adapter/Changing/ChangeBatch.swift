@@ -22,6 +22,7 @@ final class ChangeBatch {
     /// By account; nil is the system account.
     private var connections: [String?: Connection] = [:]
     private var reports: [String: (report: ServerReport?, at: Duration)] = [:]
+    private var totals: (census: Census, at: Duration)?
     private var streams: [String: (groups: [GroupKey: StreamGroup], at: Duration)] = [:]
 
     init(_ servers: Servers) { self.servers = servers }
@@ -97,6 +98,14 @@ final class ChangeBatch {
         }
         reports[name] = (found, servers.host.now)
         return found
+    }
+
+    /// The reports of all servers, without their streams.
+    func census() throws(Failure) -> Census {
+        if let totals, servers.host.now < totals.at + Self.freshness { return totals.census }
+        let census: Census = try Census(.totals, through: try system())
+        totals = (census, servers.host.now)
+        return census
     }
 
     /// A stream as its servers list it; nil if none does.

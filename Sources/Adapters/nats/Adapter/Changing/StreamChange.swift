@@ -4,8 +4,6 @@ struct StreamChange {
     private static let unknownServer: UInt64 = 10044
     /// NATS's errors "account not found" and "JetStream not enabled for account".
     private static let unloadedAccount: [UInt64] = [10035, 10039]
-    /// NATS's error for a server that is no member of the stream.
-    private static let notAMember: UInt64 = 10040
     /// NATS's error "peer remap failed".
     private static let noReplacement: UInt64 = 10075
 
@@ -59,6 +57,8 @@ struct StreamChange {
         // NATS takes a target that has just died, and drops the old replica once a majority of the new set is current.
         guard let target = try batch.report(of: coming) else { return .over(silence(of: coming, system)) }
         if let refusal = refusal(of: target, system) { return .over(refusal) }
+        let removal = PeerRemoval(key: key, members: present, dead: going, target: target)
+        if request["replacedIsDead"].isTrue, try removal.begin(in: batch) { return .over(.begun) }
         guard !system.greeting.resetsLogsAfterMoves else { return try renewSnapshot(beforeMoveFrom: going, to: target) }
         guard let heir = try heir(of: going) else { return .over(try move(from: going, to: target)) }
         let election = Election(key, wish: ["placement": ["preferred": .text(heir)]]) { leader, _ in leader != going }
@@ -118,11 +118,8 @@ struct StreamChange {
         guard let account = try batch.account(key.account) else {
             return servers.noUser(of: key.account, to: "replace \(going), which NATS has forgotten")
         }
-        for tag in try account.ask(Subject.info(key))["config"]["placement"]["tags"].texts {
-            let isExcluded = tag.hasPrefix("!")
-            let name = tag.dropFirst(isExcluded ? 1 : 0)
-            guard target.tags.contains(name.lowercased()) == isExcluded else { continue }
-            return .refused("\(target.name) \(isExcluded ? "has" : "lacks") the tag \(name)")
+        if let tag = target.unmetTag(among: try account.ask(Subject.info(key))["config"]["placement"]["tags"].texts) {
+            return .refused("\(target.name) \(tag.hasPrefix("!") ? "has" : "lacks") the tag \(tag.trimmingPrefix("!"))")
         }
         return Outcome(try account.ask(Subject.removePeer(key), ["peer": .text(going)]))
     }
@@ -172,7 +169,7 @@ struct StreamChange {
         let answer = try account.ask(Subject.removePeer(key), ["peer": .text(going)])
         // Up to 2.10 NATS removes the member, and then complains that it has found no further server.
         let code = answer["error"]["err_code"].number
-        return code == Self.notAMember || code == Self.noReplacement ? .begun : Outcome(answer)
+        return code == PeerRemoval.notAMember || code == Self.noReplacement ? .begun : Outcome(answer)
     }
 
     /// Stops the move that the agent has seen. NATS removes the new replica.

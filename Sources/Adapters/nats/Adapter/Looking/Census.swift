@@ -23,7 +23,7 @@ struct Census {
     }
 
     /// NATS places nothing on a server with this tag.
-    private static let barringTag = "!jetstream"
+    static let barringTag = "!jetstream"
     static let mostAnswers = 4096
     /// The most bytes of all answers together.
     private static let largestSize = 1 << 30

@@ -60,9 +60,7 @@ struct Recovery {
 
     private var rescue: JSONValue {
         let fault: [(String, JSONValue)] = [("when", "quorum-lost"), ("kind", .text(WatchedGroup.metaKind))]
-        guard greeting.rescuesMetaGroup else {
-            return .object(fault + [("action", "start empty servers with the names of the lost ones")])
-        }
+        guard greeting.rescuesMetaGroup else { return .object(fault + refill) }
         guard census.reports.values.allSatisfy({ $0.meta?.leader == nil }) else {
             return .object(fault + [("action", "wait up to 30 s, until NATS has noticed that and allows a rescue")])
         }
@@ -75,6 +73,30 @@ struct Recovery {
                 ),
                 ("command", .text(Advice.rescueMetaGroup(quorum: max(1, census.reports.count)))),
             ])
+    }
+
+    /// The way back to a majority before 2.15, which has no rescue.
+    private var refill: [(String, JSONValue)] {
+        guard greeting.letsEmptyServersLead else {
+            return [
+                (
+                    "action",
+                    "start empty servers with the names of all lost ones, because NATS before 2.15 has no rescue"
+                ),
+                ("risk", "streams and consumers that only the lost servers knew are lost"),
+            ]
+        }
+        return [
+            (
+                "action",
+                "back up store_dir on the remaining servers, then start empty servers with the names of the lost ones, "
+                    + "one at a time, until a remaining server leads"
+            ),
+            (
+                "risk",
+                "before NATS 2.12 two empty servers can elect each other, and the cluster then forgets all streams"
+            ),
+        ]
     }
 
     private func restart(kind: String) -> JSONValue {

@@ -157,6 +157,11 @@ struct ServerReport {
     /// Whether no move can name this server.
     var lacksNodeTag: Bool { meta != nil && !tags.contains(nodeTag) }
 
+    /// The first of a stream's placement tags that rules this server out. One that begins with `!` excludes servers.
+    func unmetTag(among placement: [String]) -> String? {
+        placement.first { tags.contains(String($0.lowercased().trimmingPrefix("!"))) == $0.hasPrefix("!") }
+    }
+
     /// What follows `unique_tag` in one of its tags.
     var rack: String? {
         guard let uniqueTag, !uniqueTag.isEmpty, let tag = tags.first(where: { $0.hasPrefix(uniqueTag) }),

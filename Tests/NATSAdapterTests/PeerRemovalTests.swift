@@ -1,0 +1,81 @@
+import Testing
+
+@testable import NATSAdapter
+
+/// The stream is on n1, n2 and n3, of which n3 is dead. The plan wants n4.
+@Suite struct PeerRemovalTests {
+    let host = FakeHost()
+    static let (move, remove, info) = (ChangeTests.move, ChangeTests.remove, "$JS.API.STREAM.INFO.s")
+
+    init() {
+        host.greeting["version"] = "2.15.1"
+        host.answers = [Self.move: [[:]], Self.remove: [[:]], Self.info: [[:]]]
+        run()
+    }
+
+    /// Each of the four servers has a zone of its own.
+    private func run(fifth: Object? = nil, peers more: [Object] = [], third: Object? = nil) {
+        let peers = [peer("n2"), third ?? peer("n3", current: false, active: 60_000_000_000), peer("n4")] + more
+        host.reports =
+            [1, 2, 4].map { number in
+                report(
+                    "n\(number)", tags: ["node:n\(number)", "az:\(number)"],
+                    data: ["meta_cluster": raft("n1", number == 1 ? peers : []), "config": ["unique_tag": "az:"]])
+            } + [fifth].compactMap(\.self)
+    }
+
+    /// The subjects of the requests that change the stream.
+    private func repair(isDead: Bool = true) -> [String] {
+        let answer = host.ask([
+            "do": "change", "key": ["APP", "s"], "next": ["add": "n4"], "now": ["n1", "n2", "n3"],
+            "replicas": ["n1", "n2", "n4"], "replacedIsDead": isDead,
+        ])
+        #expect(answer.isEmpty)
+        return host.requests.map(\.subject).filter([Self.move, Self.remove].contains)
+    }
+
+    @Test func theOnlyFreeServerNeedsNoMove() {
+        #expect(repair() == [Self.remove])
+        #expect(host.orders == [Self.remove + #" {"peer":"n3"}"#])
+    }
+
+    @Test func aDrainMoves() { #expect(repair(isDead: false) == [Self.move]) }
+
+    @Test func aServerThatNATSStillHearsIsMoved() {
+        run(third: peer("n3"))
+        #expect(repair() == [Self.move])
+    }
+
+    @Test func olderVersionsMove() {
+        host.greeting["version"] = "2.14.5"
+        #expect(repair() == [Self.move])
+    }
+
+    @Test func anAccountWithoutAUserMoves() {
+        host.files["users"] = "nats://sys:pw@h"
+        #expect(repair() == [Self.move])
+    }
+
+    @Test func aServerThatIsOfflineCouldBeChosen() {
+        run(peers: [peer("n5", current: false, active: 60_000_000_000)])
+        #expect(repair() == [Self.move])
+    }
+
+    @Test(arguments: [
+        (["az:5"], [], "c", true), (["az:4"], [], "c", true), (["az:1"], ["!AZ:9"], "c", true),
+        (["az:5", "ssd"], ["SSD"], "c", true), (["az:1"], [], "c", false), (["az:5"], ["ssd"], "c", false),
+        (["az:5", "old"], ["!old"], "c", false), (["az:5", "!jetstream"], [], "c", false), (["az:5"], [], "far", false),
+    ])
+    func aFifthServerMattersIfNATSCouldChooseIt(tags: [String], placement: [String], cluster: String, matters: Bool) {
+        run(
+            fifth: report("n5", tags: tags, cluster: cluster, data: ["config": ["unique_tag": "az:"]]),
+            peers: [peer("n5")])
+        host.answers[Self.info] = [["config": ["placement": ["tags": placement]]]]
+        #expect(repair() == [matters ? Self.move : Self.remove])
+    }
+
+    @Test(arguments: [(10075, true), (10040, false)]) func aRefusedRemovalIsTriedAsAMove(code: Int, moves: Bool) {
+        host.answers[Self.remove] = [["error": ["err_code": code]]]
+        #expect(repair() == [Self.remove] + (moves ? [Self.move] : []))
+    }
+}
