@@ -62,6 +62,12 @@ import Testing
         #expect(rules.starts(with: [.quorumDown, .noLeader, .nodeDown]))
     }
 
+    @Test func aStreamWithoutANamedLeaderIsLedByItsNode() throws {
+        let streams = ["b", "c"].map { queue($0, ["type": "stream", "leader": NSNull(), "node": $0]) }
+        let watched = try look(streams, down: ["c"]).watched.filter { $0.key != ["Khepri"] }
+        #expect(watched.map(\.leader) == ["b", nil])
+    }
+
     @Test func theReportHasTheFreeSpaceAndTheAlarms() throws {
         let inspection = try inspect(look([queue("q")]))
         let text = InspectionTable(inspection, showsAll: false, isColoured: false, width: 120).text

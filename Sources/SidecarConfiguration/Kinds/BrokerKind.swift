@@ -107,7 +107,7 @@ private enum NATS {
         firstSound: ([2, 11], "it can lose acknowledged messages while replicas move"),
         topics: BrokerTopics(
             ownsReplicas: true, create: "nats stream add {topic} --subjects {topic} --replicas {replicas} --defaults",
-            resize: "nats stream edit {topic} --replicas {replicas} # in the account {scope}"),
+            resize: "nats stream edit {topic} --replicas {replicas} --force # in the account {scope}"),
         keys: [.init("driver.nats.users", .path, "the file with the agent's NATS credentials", fallback: users)],
         arguments: { _, path throws(ConfigurationError) in [try path("driver.nats.users") ?? ""] },
         secrets: NATSInstallation.secrets,

@@ -180,6 +180,8 @@ extension RabbitMQManagement {
                 (online, inSync) = (named, own + (fields["synchronised_slave_nodes"] ?? []))
             } else {
                 (named, online, leader) = (fields["members"] ?? [], fields["online"] ?? [], fields["leader"])
+                // RabbitMQ 3.10 can give a stream no `leader`. Its `node` is that of its writer.
+                if type == "stream", leader == nil { leader = fields["node"] }
                 inSync = online
             }
             if ["down", "crashed", "stopped", "minority"].contains(fields["state"] ?? "") { leader = nil }
