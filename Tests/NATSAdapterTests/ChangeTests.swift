@@ -180,6 +180,15 @@ import Testing
         #expect(drop() == "{}" && host.orders.isEmpty)
     }
 
+    @Test func theServerThatReplacesARemovedPeerIsAMemberAtOnce() {
+        let desired: Object = ["replicas": ["n1", "n2", "n3"].map { peer($0) }]
+        host.reports = [
+            report("n1", [stream(raft("n1", [peer("n2")], ["desired": desired]))]), report("n2", [stream(raft("n1"))]),
+            report("n3"),
+        ]
+        #expect(host.stream.json("members") == #"{"n1":0,"n2":0,"n3":7}"# && host.stream["becomes"] == nil)
+    }
+
     @Test func onlyAUserOfTheAccountCanEndAMove() {
         host.files["users"] = "nats://sys:pw@h"
         moving()

@@ -172,15 +172,18 @@ func consumer(_ name: String, _ cluster: Object, isDurable: Bool = true) -> Obje
 
 /// A server's answer to `JSZ`. By default n1 leads the meta group of n1, n2 and n3.
 func report(
-    _ name: String, _ streams: [Object] = [], account: String = "APP", tags: [String]? = nil, cluster: String = "c",
-    data: Object = [:]
+    _ name: String, _ streams: [Object] = [], account: String = "APP", tags: [String]? = nil,
+    version: String = "2.15.1",
+    cluster: String = "c", data: Object = [:]
 ) -> Object {
     let meta = raft("n1", name == "n1" ? [peer("n2"), peer("n3")] : [], ["cluster_size": 3])
     let usual: Object = [
         "meta_cluster": meta, "account_details": [["id": account, "stream_detail": streams] as Object],
     ]
     return [
-        "server": ["name": name, "id": "ID" + name, "cluster": cluster, "tags": tags ?? ["node:\(name)"]] as Object,
+        "server": [
+            "name": name, "id": "ID" + name, "ver": version, "cluster": cluster, "tags": tags ?? ["node:\(name)"],
+        ] as Object,
         "data": usual.merging(data) { $1 },
     ]
 }

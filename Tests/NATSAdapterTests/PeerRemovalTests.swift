@@ -9,17 +9,17 @@ import Testing
 
     init() {
         host.greeting["version"] = "2.15.1"
-        host.answers = [Self.move: [[:]], Self.remove: [[:]], Self.info: [[:]]]
+        host.answers = [Self.move: [[:]], Self.remove: [[:]], Self.info: [["state": ["consumer_count": 0]]]]
         run()
     }
 
     /// Each of the four servers has a zone of its own.
-    private func run(fifth: Object? = nil, peers more: [Object] = [], third: Object? = nil) {
+    private func run(fifth: Object? = nil, peers more: [Object] = [], third: Object? = nil, leader: String = "2.15.1") {
         let peers = [peer("n2"), third ?? peer("n3", current: false, active: 60_000_000_000), peer("n4")] + more
         host.reports =
             [1, 2, 4].map { number in
                 report(
-                    "n\(number)", tags: ["node:n\(number)", "az:\(number)"],
+                    "n\(number)", tags: ["node:n\(number)", "az:\(number)"], version: number == 1 ? leader : "2.15.1",
                     data: ["meta_cluster": raft("n1", number == 1 ? peers : []), "config": ["unique_tag": "az:"]])
             } + [fifth].compactMap(\.self)
     }
@@ -46,8 +46,13 @@ import Testing
         #expect(repair() == [Self.move])
     }
 
-    @Test func olderVersionsMove() {
-        host.greeting["version"] = "2.14.5"
+    @Test func anOlderMetaLeaderMoves() {
+        run(leader: "2.14.5")
+        #expect(repair() == [Self.move])
+    }
+
+    @Test func aStreamWithConsumersMoves() {
+        host.answers[Self.info] = [["state": ["consumer_count": 1]]]
         #expect(repair() == [Self.move])
     }
 
@@ -70,7 +75,7 @@ import Testing
         run(
             fifth: report("n5", tags: tags, cluster: cluster, data: ["config": ["unique_tag": "az:"]]),
             peers: [peer("n5")])
-        host.answers[Self.info] = [["config": ["placement": ["tags": placement]]]]
+        host.answers[Self.info] = [["config": ["placement": ["tags": placement]], "state": ["consumer_count": 0]]]
         #expect(repair() == [matters ? Self.move : Self.remove])
     }
 

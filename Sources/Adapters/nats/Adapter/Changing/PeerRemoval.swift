@@ -13,24 +13,24 @@ struct PeerRemoval {
 
     /// Whether the replacement has begun. If not, nothing has changed.
     func begin(in batch: ChangeBatch) throws(Failure) -> Bool {
-        guard try batch.system().greeting.refusesIrreplaceableRemovals, let account = try? batch.account(key.account)
-        else { return false }
+        guard target.refusesIrreplaceableRemovals, let account = try? batch.account(key.account) else { return false }
         let census: Census = try batch.census()
         guard let rivals = rivals(in: census) else { return false }
-        if !rivals.isEmpty {
-            let info: JSON = try account.ask(Subject.info(key))
-            let placement: [String] = info["config"]["placement"]["tags"].texts
-            guard !rivals.contains(where: { isEligible($0, placement: placement, in: census) }) else { return false }
-        }
+        let info: JSON = try account.ask(Subject.info(key))
+        let placement: [String] = info["config"]["placement"]["tags"].texts
+        // NATS would at once reset a consumer whose only replica is on the dead server. During a move, it can still return.
+        guard info["state"]["consumer_count"].number == 0,
+            !rivals.contains(where: { isEligible($0, placement: placement, in: census) })
+        else { return false }
         let error: JSON = try account.ask(Subject.removePeer(key), ["peer": .text(dead)])["error"]
         return !error.exists || error["err_code"].number == Self.notAMember
     }
 
-    /// The other servers of the target's cluster that have no replica. Nil if the dead server may be running, or if
-    /// another one has not responded: NATS can choose a server that is offline.
+    /// The other servers of the target's cluster that have no replica. Nil if the meta leader is too old, if the dead
+    /// server may be running, or if another one has not responded: NATS can choose a server that is offline.
     private func rivals(in census: Census) -> [ServerReport]? {
         guard let leader = target.meta?.leader, let meta = census.reports[leader]?.meta, meta.leader == leader,
-            census.reports[dead] == nil,
+            census.reports[leader]?.refusesIrreplaceableRemovals == true, census.reports[dead] == nil,
             meta.peers.contains(where: { $0.name == dead && ($0.isSilent || $0.isOffline) })
         else { return nil }
         let names: [String] = ([leader] + meta.peers.map(\.name)).filter { $0 != target.name && !members.contains($0) }

@@ -89,8 +89,10 @@ struct Recovery {
         return [
             (
                 "action",
-                "back up store_dir on the remaining servers, then start empty servers with the names of the lost ones, "
-                    + "one at a time, until a remaining server leads"
+                """
+                back up store_dir on the remaining servers, then start empty servers with the names of the lost ones, \
+                one at a time, until a remaining server leads
+                """
             ),
             (
                 "risk",

@@ -23,6 +23,8 @@ struct ServerReport {
         var cluster: String?
         /// The servers that it is being moved to. NATS says so since 2.15.
         var destination: [RaftView.Peer] = []
+        /// Its members after a `peer-remove`, until the new one has joined the Raft group.
+        var assigned: [RaftView.Peer] = []
 
         init(_ stream: JSON, of server: String) {
             let (cluster, state, configuration) = (stream["cluster"], stream["state"], stream["config"])
@@ -41,8 +43,11 @@ struct ServerReport {
             isInMemory = configuration["storage"].text == "memory"
             placement = configuration["placement"]["tags"].texts.map { $0.lowercased() }
             self.cluster = configuration["placement"]["cluster"].text.flatMap { $0.isEmpty ? nil : $0 }
+            let desired: [RaftView.Peer] = cluster["desired"]["replicas"].elements.map(RaftView.Peer.init)
             if cluster["desired"]["origin"]["replicas"].number == wants {
-                destination = cluster["desired"]["replicas"].elements.map(RaftView.Peer.init)
+                destination = desired
+            } else if !cluster["desired"]["origin"].exists, desired.count == wants {
+                assigned = desired
             }
         }
     }
@@ -73,6 +78,9 @@ struct ServerReport {
     }
 
     var name: String
+    /// Whether, as the meta leader, it refuses a `peer-remove` if no server can take the replica. Before 2.15 it shrinks
+    /// the stream.
+    var refusesIrreplaceableRemovals: Bool
     /// The server's clock, in seconds since 1970.
     var time: UInt64?
     var budgets: [Limits.Storage: Budget] = [:]
@@ -103,6 +111,7 @@ struct ServerReport {
         let (server, data) = (answer["server"], answer["data"])
         guard let name = server["name"].text, data.exists else { return nil }
         self.name = name
+        refusesIrreplaceableRemovals = !Greeting.isOlder(server["ver"].text ?? "", than: [2, 15])
         cluster = server["cluster"].text
         domain = server["domain"].text
         tags = server["tags"].texts.map { $0.lowercased() }

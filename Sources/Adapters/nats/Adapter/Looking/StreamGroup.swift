@@ -56,7 +56,8 @@ struct StreamGroup {
                 if group.members[own] != nil, !group.isInSync(own), let server = census.reports[own] {
                     (stream.stored, stream.position) = (server.streams[key]?.bytes, server.streams[key]?.end ?? 0)
                 }
-                stream.noteMove(to: copy.destination.map { names.name(of: $0) }, from: leaving[key], in: census)
+                stream.noteReceivers(among: (copy.destination + copy.assigned).map { names.name(of: $0) }, in: census)
+                stream.noteMove(to: copy.destination.map { names.name(of: $0) }, from: leaving[key])
                 streams[key] = stream
             }
         }
@@ -68,15 +69,19 @@ struct StreamGroup {
     }
 
     /// Since 2.15 NATS says where a stream moves. Before that, only an adapter that has heard the request knows.
-    private mutating func noteMove(to destination: [String], from leaver: String?, in census: Census) {
+    private mutating func noteMove(to destination: [String], from leaver: String?) {
         if !destination.isEmpty {
             becomes = Set(destination).sorted()
-            for name in destination where group.members[name] == nil {
-                let isReached = group.leader != nil && census.reports[name] != nil
-                group.members.updateValue(isReached ? max(1, end) : nil, forKey: name)
-            }
         } else if let leaver, group.members[leaver] != nil, group.members.count - 1 == wants {
             becomes = group.members.keys.filter { $0 != leaver }.sorted()
+        }
+    }
+
+    /// Adds the servers that NATS has chosen, and that the Raft group does not list yet.
+    private mutating func noteReceivers(among chosen: [String], in census: Census) {
+        for name in chosen where group.members[name] == nil {
+            let isReached = group.leader != nil && census.reports[name] != nil
+            group.members.updateValue(isReached ? max(1, end) : nil, forKey: name)
         }
     }
 

@@ -43,13 +43,12 @@ struct Greeting {
     /// Whether an operator can lower the quorum of a meta group that has lost its majority.
     var rescuesMetaGroup: Bool { !isOlder(than: [2, 15]) }
 
-    /// Whether `peer-remove` leaves a stream as it is if no server can take the replica. Before 2.15 it shrinks it.
-    var refusesIrreplaceableRemovals: Bool { !isOlder(than: [2, 15]) }
-
     /// Whether servers that start without their data can elect one another, and so overrule those that have it.
     var letsEmptyServersLead: Bool { isOlder(than: [2, 12]) }
 
-    private func isOlder(than other: [Int]) -> Bool {
+    private func isOlder(than other: [Int]) -> Bool { Self.isOlder(version, than: other) }
+
+    static func isOlder(_ version: String, than other: [Int]) -> Bool {
         version.split { !$0.isNumber }.compactMap { Int($0) }.lexicographicallyPrecedes(other)
     }
 }
