@@ -136,15 +136,15 @@ def check_with_agents(broker: str, program: Path) -> None:
 
 
 def main(check: type[Check], versions: Mapping[str, Install]) -> int:
-    """Tries the versions that the command line names, or all: first without an agent, then with agents."""
+    """Tries the versions that the command line names, or all: first without an agent, then with agents. A folder names its programs."""
     tool, program = Path(sys.argv[0]).name, Path(sys.argv[1]).resolve()
-    if unknown := [version for version in sys.argv[2:] if version not in versions]:
-        print(f"{tool}: VERSION is {', '.join(versions)}, and not {unknown[0]}", file=sys.stderr)
+    if unknown := [version for version in sys.argv[2:] if version not in versions and not Path(version).is_dir()]:
+        print(f"{tool}: VERSION is {', '.join(versions)} or a folder, and not {unknown[0]}", file=sys.stderr)
         return 2
     broker, path, start = tool.removeprefix("check-"), os.environ["PATH"], time.monotonic()
     for version in sys.argv[2:] or versions:
         try:
-            folder = versions[version](ROOT / f".build/{broker}-{version}")
+            folder = versions[version](ROOT / f".build/{broker}-{version}") if version in versions else Path(version).resolve()
             os.environ["PATH"] = f"{folder}:{path}" if folder else path
             with tempfile.TemporaryDirectory(prefix=f"muster-{broker}.", ignore_cleanup_errors=True) as directory:
                 with check(Path(directory)).running() as nodes:
