@@ -38,8 +38,8 @@ extension SystemTests {
         #expect(option.errors.contains("--output"), "\(option.errors)")
         let replay = try await Program.run("sim", "replay", directory.path + "/none.yaml", "--until", "soon")
         #expect(replay.status == 2 && replay.errors.contains("muster sim replay"), "\(replay.errors)")
-        let list = try await Program.run("sim", "list", "nowhere")
-        #expect(list.status == 2 && list.errors.contains("there is no folder nowhere in /"), "\(list.errors)")
+        let list = try await Program.run("sim", "list", "./nowhere")
+        #expect(list.status == 2 && list.errors.contains("there is no folder ./nowhere in /"), "\(list.errors)")
 
         for wrong in [["frobnicate"], ["members", "--output", "xml"], ["partitions", "who", "orders"], ["agent"]] {
             let refused = try await Program.run(wrong)

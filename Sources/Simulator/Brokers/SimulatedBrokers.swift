@@ -204,6 +204,7 @@ struct SimulatedBrokers {
                 model.topicLoads.first { $0.topic == topic.name } ?? TopicLoad(topic: topic.name),
                 to: groups.count - topic.partitions..<groups.count, seed: seed)
         }
+        if scenario.seatsTopics { seatTopics(of: scenario) }
         order = groups.indices.sorted { groups[$0].partition < groups[$1].partition }
         places = order
         for (place, index) in order.enumerated() { places[index] = place }

@@ -17,7 +17,9 @@ extension Engine {
         case .start(let node): start(node, keepsState: true)
         case .begin(let fault):
             if now >= scenario.warmup {
-                impacts?.begin(fault, copied: brokers.copiedBytes, isMoving: brokers.movingGroups > 0, at: now)
+                impacts?.begin(
+                    fault, copied: brokers.copiedBytes, isMoving: brokers.movingGroups > 0,
+                    hasPartitions: brokers.groups.contains { $0.exists || !$0.isWanted }, at: now)
             }
             begin(fault)
         case .end(let fault): end(fault)

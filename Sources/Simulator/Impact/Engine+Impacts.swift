@@ -136,7 +136,7 @@ extension Engine {
 
 extension SimulatedBrokers {
     /// Whether applications can write to a group, and how many of its replicas are in sync; nil if it does not exist.
-    fileprivate func service(of index: Int, at time: UInt64, _ reach: Reach) -> (takesWrites: Bool, inSync: Int?) {
+    func service(of index: Int, at time: UInt64, _ reach: Reach) -> (takesWrites: Bool, inSync: Int?) {
         guard groups[index].exists else { return (true, nil) }
         guard let leader = node(leading: index), reach(leader, leader) else { return (false, 0) }
         let voters = nodes(of: groups[index].configuration.voters)

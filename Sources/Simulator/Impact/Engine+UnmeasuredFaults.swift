@@ -15,9 +15,10 @@ extension Engine {
     /// A failed result if the scenario has such a limit, and the run has not measured some line in full.
     func unmeasuredFaults() -> [SimulationReport.Result] {
         guard scenario.measuredMetrics.contains(where: \.isImpact) else { return [] }
-        let gaps = scenario.timeline.indices.compactMap { line in
+        var gaps = scenario.timeline.indices.compactMap { line in
             gap(in: line).map { "'\(scenario.timeline[line].words)' \($0)" }
         }
+        if scenario.timeline.isEmpty { gaps.append("the timeline has no fault") }
         guard !gaps.isEmpty else { return initialState }
         return [.init(name: "every fault is measured", passed: false, detail: gaps.joined(separator: "; "))]
     }
@@ -37,6 +38,7 @@ extension Engine {
             if let first = records.first, scenario.timeline[line].isInitialState(at: first.at) { return nil }
             return "begins during the warm-up: move it to \(Quantity.describe(duration: scenario.warmup)) or later"
         }
+        if !record.hasPartitions { return "begins before any partition was created: check the voters and the warm-up" }
         // A scenario that counts refusals expects them.
         if record.isRefused { return observer.wants(.objections) ? nil : "was refused, or has failed" }
         if rolls.contains(where: { $0.fault == line }) { return "has not finished when the run ends" }

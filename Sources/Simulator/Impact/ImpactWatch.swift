@@ -16,6 +16,8 @@ struct ImpactWatch {
         var movedAt: UInt64?
         /// Whether the line is an operation that an agent has refused, or that has failed.
         var isRefused = false
+        /// Whether any partition existed when the line began.
+        var hasPartitions: Bool = true
         /// By group: for how long it took no writes, apart from a time that still lasts.
         var stopped: [Int: UInt64] = [:]
         var fullest: Filling?
@@ -61,7 +63,9 @@ struct ImpactWatch {
     /// A line begins. That ends the records of earlier lines, if the cluster has recovered from them.
     ///
     /// - Parameter isMoving: whether copies are under way. If so, the end of the earlier lines' moves is unknown.
-    mutating func begin(_ line: Int, copied: UInt64, isMoving: Bool = false, at time: UInt64) {
+    mutating func begin(
+        _ line: Int, copied: UInt64, isMoving: Bool = false, hasPartitions: Bool = true, at time: UInt64
+    ) {
         // What has stopped in the warm-up counts for the first line.
         if records.isEmpty { stops = stops.map { $0.map { _ in (since: time, records: 1) } } }
         if counts == (0, 0), records.last?.at != time {
@@ -71,7 +75,7 @@ struct ImpactWatch {
             }
             firstOpen = records.count
         }
-        records.append(Record(line: line, at: time, copied: (copied, nil)))
+        records.append(Record(line: line, at: time, copied: (copied, nil), hasPartitions: hasPartitions))
         disksSeen = SimulatedBrokers.Bookmark()
     }
 

@@ -39,6 +39,8 @@ public struct Scenario: Sendable {
     package var joinOver: UInt64 = 1_000_000_000
     /// Whether the run begins with a formed, idle cluster instead of letting the nodes join.
     package var startsFormed = false
+    /// Whether the data of a list of topics is in place when the run begins; nil: if it is too much to copy in time.
+    var startsInPlace: Bool?
     /// How the brokers beside the nodes behave.
     package var brokers = BrokerModel()
 
@@ -243,6 +245,9 @@ public struct Scenario: Sendable {
         var placed: [PlacedPartition] = []
         /// The sets of nodes to which some of them are confined.
         var confinements: [[Int]] = []
+
+        /// The broker that foreign ones behave like; nil for brokers that were written for Muster.
+        package var foreignName: String? { areForeign ? kind.rawValue : nil }
 
         /// The word for `like`, if the file has one.
         package var likenessName: String? { likeness?.rawValue }

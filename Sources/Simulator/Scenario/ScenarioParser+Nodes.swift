@@ -185,6 +185,15 @@ extension ScenarioParser {
         scenario.configuration.voters = try voters(node)
     }
 
+    /// Makes the first three nodes the voters if only a coordinator can create the topics, and the file names none.
+    mutating func chooseMissingVoters() {
+        guard scenario.configuration.voters.isEmpty, scenario.nodes.allSatisfy({ $0.own.voters == nil }),
+            !scenario.brokers.areForeign, !scenario.brokers.topicBytes.isEmpty
+        else { return }
+        let names: [String] = scenario.nodes.filter(\.isInitial).map(\.name)
+        scenario.configuration.voters = Array(names.prefix(names.count < 3 ? 1 : 3))
+    }
+
     /// The names of 1, 3 or 5 nodes.
     func voters(_ node: ScenarioNode) throws(ScenarioError) -> [String] {
         guard let voters = try selector(node, name: "voters", allowing: .fixed).fixedNodes,

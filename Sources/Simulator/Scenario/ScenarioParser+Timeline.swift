@@ -25,7 +25,10 @@ extension ScenarioParser {
         if case .mapping(let lines) = node.content, lines.contains(where: { $0.key == "pick" || $0.key == "every" }) {
             return try readGenerator(node)
         }
-        if case .mapping(let lines) = node.content { try rejectBareDirective(in: lines) }
+        if case .mapping(let lines) = node.content {
+            try rejectBareDirective(in: lines)
+            try rejectGuessedVerb(in: lines)
+        }
         let reader = try MappingReader(
             node, name: "timeline", allowed: ["at", "when", "for", "mode"] + ScenarioParser.verbs, file: file)
         let trigger = try reader["when"].map { node throws(ScenarioError) in try self.trigger(node) }

@@ -30,7 +30,7 @@ struct ScenarioParser {
         let name = try top.value("name", "ASCII letters, digits, '-', '_' and '.'", ScenarioParser.name) ?? ""
         let run = try MappingReader(
             try top.required("run"), name: "run",
-            allowed: ["until", "warmup", "quiet", "sealed", "identities", "ends"],
+            allowed: ["until", "warmup", "quiet", "sealed", "identities", "ends", "data"],
             file: file)
         _ = try run.required("until")
         let until = try run.duration("until") ?? 0
@@ -43,6 +43,8 @@ struct ScenarioParser {
         parser.scenario.warmup = warmup
         parser.scenario.endsSettled =
             try run.value("ends", "settled or on-time") { ["settled": true, "on-time": false][$0] } ?? false
+        parser.scenario.startsInPlace =
+            try run.value("data", "in-place or copied") { ["in-place": true, "copied": false][$0] }
         parser.scenario.sealsByFile = try run.flag("sealed")
         parser.scenario.isSealed = parser.scenario.sealsByFile ?? false
         if let identities = run["identities"] {
@@ -62,6 +64,7 @@ struct ScenarioParser {
         try parser.readTopics(top["topics"])
         try parser.readVoters(top["voters"])
         try parser.readBrokers(top["brokers"])
+        parser.chooseMissingVoters()
         try parser.checkTable()
         try parser.readLinks(top["links"])
         for entry in timeline { try parser.readFault(entry) }

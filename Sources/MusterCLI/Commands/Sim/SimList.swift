@@ -1,4 +1,5 @@
 import ArgumentParser
+import Cluster
 import Foundation
 import InputDiagnostics
 import Simulator
@@ -12,16 +13,18 @@ struct SimList: ParsableCommand {
             EXAMPLES
               muster sim list                     a dozen to start with
               muster sim list --all
+              muster sim list kafka               those with this word in their name, broker or description
               muster sim list membership
               muster sim list some/folder
 
             EXIT STATUS
               0 done
-              2 the folder or a file cannot be read
+              2 the folder or a file cannot be read, or no scenario has the word
             """)
 
     @Argument(
-        help: "The folder with the files. Its subfolders are listed, too. (default: Muster's own scenarios)",
+        help:
+            "A folder, whose subfolders are listed, too; or a word to search for in Muster's own scenarios. (default: those)",
         completion: .directory)
     var folder: String?
 
@@ -45,11 +48,18 @@ struct SimList: ParsableCommand {
         var name: String
         var about: String
         var seeds: Int
+        /// `kafka`, `rabbitmq`, `nats`, or `native` for one that was written for Muster. Nil without topics.
+        var broker: String?
+
+        func mentions(_ word: String) -> Bool {
+            [name, about, broker ?? ""].contains { $0.lowercased().contains(word.lowercased()) }
+        }
     }
 
     func run() throws {
         let search = ScenarioSearch()
-        let folder = folder.map(search.path) ?? search.library
+        let word = folder.flatMap { $0.contains("/") || ScenarioSearch.isFolder(search.path($0)) ? nil : $0 }
+        let folder = word == nil ? folder.map(search.path) ?? search.library : search.library
         guard ScenarioSearch.isFolder(folder) else {
             let place = FileManager.default.currentDirectoryPath
             throw CommandFailure(
@@ -60,9 +70,18 @@ struct SimList: ParsableCommand {
         }
         let files = try ScenarioSearch.files(in: folder)
         let shown = selection(from: files)
-        let rows = try shown.map { file in
+        var rows = try shown.map { file in
             let scenario = try ScenarioFile.read(file)
-            return Row(file: file, name: scenario.name, about: scenario.about, seeds: scenario.seeds.count)
+            return Row(
+                file: file, name: scenario.name, about: scenario.about, seeds: scenario.seeds.count,
+                broker: scenario.configuration.topics.isEmpty ? nil : scenario.brokers.foreignName ?? "native")
+        }
+        if let word {
+            rows.removeAll { !$0.mentions(word) }
+            guard !rows.isEmpty else {
+                throw CommandFailure(
+                    "there is no folder \(word.printable), and no scenario has this word", status: Exit.usage)
+            }
         }
         if json {
             for row in rows { Terminal.print(try OutputFormat.json(row, isPretty: false)) }
@@ -73,10 +92,12 @@ struct SimList: ParsableCommand {
         }
         let hasSubfolders = subfolders.contains { !$0.isEmpty }
         var table = Table(
-            ["SCENARIO", Table.Column("SEEDS", isNumber: true)] + (hasSubfolders ? ["FOLDER", "ABOUT"] : ["ABOUT"]))
+            ["SCENARIO", Table.Column("SEEDS", isNumber: true), "BROKER"]
+                + (hasSubfolders ? ["FOLDER", "ABOUT"] : ["ABOUT"]))
         for (row, subfolder) in zip(rows, subfolders) {
             let place = hasSubfolders ? [subfolder.isEmpty ? "." : subfolder] : []
-            table.add(([row.name, "\(row.seeds)"] + place + [row.about]).map { Table.Cell($0.printable) })
+            table.add(
+                ([row.name, "\(row.seeds)", row.broker ?? "-"] + place + [row.about]).map { Table.Cell($0.printable) })
         }
         Terminal.print(table.render(isColoured: Terminal.hasColour(1)))
         if shown.count < files.count {
