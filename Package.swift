@@ -95,7 +95,7 @@ let package = Package(
         // Fetches memory into the processor's cache ahead of its use.
         .systemLibrary(name: "CPrefetch"),
         // The web pages and the API description. SwiftPM's `embedInCode` would compile them byte by byte.
-        .target(name: "CPages"),
+        .target(name: "CPages", exclude: ["Web"]),
 
         // Pure: no I/O, no clock, no Foundation, no async, no system randomness (PurityTests enforces it).
         core("SWIM", ["CPrefetch", heap]),
@@ -114,7 +114,7 @@ let package = Package(
             [
                 "Cluster", "SWIM", "Placement", "PacketSecurity", "InputDiagnostics", "CPrefetch", "CPages", containers,
                 yams,
-            ], exclude: ["History/history.html"]),
+            ]),
         target(
             "Muster",
             [
@@ -147,7 +147,7 @@ let package = Package(
             [
                 "Sidecar", "SidecarConfiguration", "DirectoryBroker", "Muster", "LocalCluster", "MusterClient",
                 "MusterAPI", "PacketSecurity", "Placement", "PlacementFiles", "SystemCalls", "Simulator", "Cluster",
-                "InputDiagnostics", "CLocaleData", argumentParser, logging, unixSignals,
+                "InputDiagnostics", "CLocaleData", "CPages", argumentParser, logging, unixSignals,
             ]),
         // Makes the released program 34 MB smaller. Only for this program: other programs may need what it leaves out.
         .target(name: "CLocaleData"),

@@ -25,10 +25,18 @@ public enum APIPath {
     /// Tests how the queried agent reaches the other members, as an array of ``ExaminationRecord``. Takes about a
     /// second.
     public static let examination = "/v1/examination"
-    /// All partitions as an array of ``PartitionRecord``; `?topic=` keeps those of one topic.
+    /// Topics, the hottest partitions and what each failure would stop, as a ``SummaryRecord``. `?search=` keeps the topics
+    /// whose names contain a text, and `?limit=` so many of them.
+    public static let summary = "/v1/summary"
+    /// What the agent has seen happen since its start, as an array of at most a thousand ``HistoryRecord``s, the oldest first.
+    /// `?limit=` keeps the newest ones.
+    public static let history = "/v1/history"
+    /// All partitions as an array of ``PartitionRecord``. `?topic=` keeps those of one topic, and `?member=` those with a replica
+    /// on one member. With `?limit=` the unhealthy ones come first.
     /// `/v1/partitions/{topic}/{index}` is one of them.
     public static let partitions = "/v1/partitions"
-    /// The newest plan as a ``PlanRecord``; a ``Problem`` with status 404 if there is none yet.
+    /// The newest plan as a ``PlanRecord``; a ``Problem`` with status 404 if there is none yet. With `?limit=` it lists
+    /// only so many open moves, the running ones first, and so many of the proposal and of the refusals.
     public static let plan = "/v1/plan"
     /// `POST`: an ``ApprovalRecord`` that names the present proposal. The answer has status 202 if it is accepted.
     /// Otherwise it is a ``Problem`` with status 409.

@@ -51,7 +51,7 @@ struct MusterCommand: AsyncParsableCommand {
                 name: "Query",
                 subcommands: [
                     StatusCommand.self, HealthCommand.self, MembersCommand.self, PartitionsCommand.self,
-                    EventsCommand.self, ScaleCommand.self,
+                    EventsCommand.self, HistoryCommand.self, ScaleCommand.self,
                 ]),
             CommandGroup(
                 name: "Node",

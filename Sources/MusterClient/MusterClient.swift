@@ -226,6 +226,11 @@ public final class MusterClient: Sendable {
         _ = try await send(APIPath.stop, method: .DELETE, accepting: [200])
     }
 
+    /// What the agent has seen happen since its start, the oldest first.
+    public func history() async throws(MusterClientError) -> [HistoryRecord] {
+        try await get(APIPath.history)
+    }
+
     /// Whether the cluster needs more members, and why.
     public func scale() async throws(MusterClientError) -> ScaleRecord {
         try await get(APIPath.scale)

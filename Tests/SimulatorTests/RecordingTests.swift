@@ -99,6 +99,8 @@ import Testing
         }
         #expect(["n1", "n2", "n4"].map(gaps) == [[], [.unrecorded], [.unrecorded, .down]])
         #expect(history.source.contains("2023-11-1") && history.marks.allSatisfy { !$0.isFalse })
+        let dead = try #require(history.lanes.firstIndex { $0.name == "n4" })
+        #expect([10, 38].map { history.tracks[0].node(dead, atSecond: $0).state } == [.up, .down])
         #expect(history.faults.map(\.text) == ["cordon n3"])
         // The recording begins with the node's first input.
         let heardAt = try #require(history.faults.first).from + (run.start - epoch - engine.hosts[0].clockZero)

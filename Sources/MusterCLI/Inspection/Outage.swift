@@ -1,4 +1,5 @@
 import Cluster
+import Sidecar
 
 /// What would stop if one node or one rack failed now. What has stopped already does not count.
 struct Outage: Encodable, Equatable {
@@ -45,29 +46,18 @@ struct Outage: Encodable, Equatable {
             }
             causes[node.name]? += [rackPlaces[rack]].compactMap(\.self)
         }
-        for group in groups ?? cluster.groups where group.standing.isLed {
-            let inSync = group.inSync
-            var places: [Int] = []
-            for place in inSync.flatMap({ causes[$0] ?? [] }) where !places.contains(place) { places.append(place) }
-            for place in places {
-                outages[place].note(group, losing: inSync.filter { causes[$0]?.contains(place) == true })
+        for group in groups ?? cluster.groups {
+            group.standing.forEachHarmfulFailure(isQuorum: group.isQuorum, among: { causes[$0] ?? [] }) {
+                place, effect in
+                switch effect {
+                case .quorumLost: outages[place].quorums.add(group)
+                case .offline: outages[place].offline.add(group)
+                case .stalled: outages[place].stalled.add(group)
+                }
             }
         }
         return outages.sorted { $0.harm > $1.harm }
     }
 
     private var harm: (Int, Int, Int) { (quorums.count, offline.count, stalled.count) }
-
-    private mutating func note(_ group: InspectedCluster.Group, losing lost: [String]) {
-        let rest = group.standing.without(lost)
-        // Another member takes over the lead.
-        let stalls = group.standing.takesWrites && rest.spareReplicas < 0
-        if group.isQuorum {
-            if stalls { quorums.add(group) }
-        } else if rest.inSync == 0 {
-            offline.add(group)
-        } else if stalls {
-            stalled.add(group)
-        }
-    }
 }

@@ -2,16 +2,6 @@ import MusterAPI
 
 /// Directives in words.
 enum DirectiveText {
-    /// `drain n3`, `replace n3 by n7`, `cancel orders/3`.
-    static func name(_ request: DirectiveRequest) -> String {
-        var words = [request.action.rawValue]
-        if let node = request.node { words.append(node) }
-        if let successor = request.successor { words += ["by", successor] }
-        if let partition = request.partition { words.append(partition) }
-        if request.action == .cancel, request.partition == nil { words.append("everything") }
-        return words.joined(separator: " ")
-    }
-
     /// `drain n3: 4 replicas left, 12m04s to go (accepted by n1 3m05s ago)`.
     static func line(_ record: DirectiveRecord) -> String {
         var notes: [String] = []
@@ -31,14 +21,14 @@ enum DirectiveText {
         if record.state == .active, let seconds = record.remainingSeconds {
             notes.append(seconds > 0 ? "\(Units.duration(seconds)) left" : "overdue")
         }
-        return name(record.request) + (notes.isEmpty ? "" : ": " + notes.joined(separator: ", "))
+        return record.request.text + (notes.isEmpty ? "" : ": " + notes.joined(separator: ", "))
             + " (accepted by \(record.author) \(Units.duration(record.ageSeconds)) ago)"
     }
 
     static func watched(_ record: DirectiveRecord) -> WatchedLine {
         WatchedLine(
             "directive: " + line(record),
-            key: "directive \(name(record.request)) \(record.state.rawValue) \(record.left)",
-            counting: "directive \(name(record.request)) \(record.state.rawValue)")
+            key: "directive \(record.request.text) \(record.state.rawValue) \(record.left)",
+            counting: "directive \(record.request.text) \(record.state.rawValue)")
     }
 }

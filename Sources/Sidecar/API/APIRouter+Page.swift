@@ -11,6 +11,9 @@ extension APIRouter {
                 body: ResponseBody(byteBuffer: ByteBuffer(string: APIDescription.document)))
         }
         let page = String(cString: muster_status_page())
+            .replacing("{{style}}", with: String(cString: muster_status_style()))
+            .replacing("{{script}}", with: String(cString: muster_status_script()))
+            .split(separator: "{{nonce}}", omittingEmptySubsequences: false)
         router.get(RouterPath(APIPath.page)) { _, _ in
             // The browser runs only scripts with this response's nonce, whatever names and texts the cluster contains.
             let nonce = (0..<2).map { _ in String(UInt64.random(in: .min ... .max), radix: 16) }.joined()
@@ -24,7 +27,7 @@ extension APIRouter {
                         "default-src 'none'; script-src \(own); style-src \(own); connect-src 'self'; "
                         + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
                 ],
-                body: ResponseBody(byteBuffer: ByteBuffer(string: page.replacing("NONCE", with: nonce))))
+                body: ResponseBody(byteBuffer: ByteBuffer(string: page.joined(separator: nonce))))
         }
     }
 }

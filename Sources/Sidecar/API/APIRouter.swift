@@ -45,7 +45,9 @@ struct APIRouter: Sendable {
         addRecording(to: router)
         router.get(route(APIPath.partitions)) { request, _ in
             let topic = request.uri.queryParameters["topic"].map(String.init)
-            let records = try await queries.caughtUp().partitions(topic: topic)
+            let member = request.uri.queryParameters["member"].map(String.init)
+            let records = try await queries.caughtUp().partitions(
+                topic: topic, member: member, limit: Self.limit(in: request))
             return Self.response(PartitionList(records).bytes, .ok, MediaType.json)
         }
         router.get(route(APIPath.partitions + "/:topic/:index")) { _, context in
@@ -57,7 +59,14 @@ struct APIRouter: Sendable {
             try await Self.answer(
                 queries.explanation(topic: Self.parameter("topic", context), index: Self.parameter("index", context)))
         }
-        router.get(route(APIPath.plan)) { _, _ in try Self.answer(queries.plan()) }
+        router.get(route(APIPath.plan)) { request, _ in try Self.answer(queries.plan(limit: Self.limit(in: request))) }
+        router.get(route(APIPath.summary)) { request, _ in
+            let search = request.uri.queryParameters["search"].map(String.init) ?? ""
+            return try await Self.answer(queries.caughtUp().summary(search: search, limit: Self.limit(in: request)))
+        }
+        router.get(route(APIPath.history)) { request, _ in
+            try Self.answer(Array(queries.history.records.suffix(Self.limit(in: request) ?? .max)))
+        }
         router.get(route(APIPath.scale)) { _, _ in try Self.answer(queries.scale()) }
         router.get(route(APIPath.setup)) { _, _ in try await Self.answer(queries.setup()) }
         addStreams(to: router, within: access == .socket ? queries.subscribers.local : queries.subscribers.remote)
@@ -93,6 +102,16 @@ struct APIRouter: Sendable {
     static func parameter(_ name: String, _ context: ConnectionContext) -> String {
         let text = context.parameters.get(name) ?? ""
         return text.removingPercentEncoding ?? text
+    }
+
+    /// The value of `?limit=`.
+    private static func limit(in request: Request) throws(Problem) -> Int? {
+        guard let text = request.uri.queryParameters["limit"] else { return nil }
+        guard let limit = Int(text), limit >= 0 else {
+            throw Problem(
+                type: "bad-limit", title: "not a limit", status: 400, detail: "limit must be a non-negative integer")
+        }
+        return limit
     }
 
     /// A value as JSON with sorted keys.

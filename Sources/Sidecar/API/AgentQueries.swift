@@ -19,6 +19,7 @@ struct AgentQueries: Sendable {
     let broker: BrokerExchange?
     /// Whether the agent has a broker. An agent without a driver only knows members.
     let hasBroker: Bool
+    let history: HistoryKeeper
     var words = BrokerWords()
     /// How often the adapter is asked; nil if there is none.
     var lookInterval: Duration?
@@ -38,6 +39,7 @@ struct AgentQueries: Sendable {
         self.source = source
         self.cluster = cluster
         self.hasSeeds = hasSeeds
+        history = HistoryKeeper(agent: source.localMember.name)
     }
 
     /// The names of the voters in force. The first view has none yet.
@@ -116,18 +118,31 @@ struct AgentQueries: Sendable {
         return found
     }
 
-    /// All partitions, or those of one topic.
-    func partitions(topic: String?) throws(Problem) -> [PartitionRecord] {
+    /// All partitions, or those of one topic or member. With a limit, the unhealthy ones come first.
+    func partitions(topic: String?, member: String? = nil, limit: Int? = nil) throws(Problem) -> [PartitionRecord] {
         let view = source.view
-        guard let topic else { return AgentQueries.records(view.partitions, of: view) }
-        let records = AgentQueries.records(view.partitions.filter { $0.id.topic == topic }, of: view)
-        guard !records.isEmpty else {
-            throw Problem(
-                type: "topic-not-found", title: "no such topic", status: 404,
-                detail: "no topic is named \"\(topic)\"" + AgentQueries.hint(AgentQueries.topic(like: topic, in: view))
-            )
+        var partitions = view.partitions
+        if let topic {
+            partitions = partitions.filter { $0.id.topic == topic }
+            guard !partitions.isEmpty else {
+                throw Problem(
+                    type: "topic-not-found", title: "no such topic", status: 404,
+                    detail: "no topic is named \"\(topic)\""
+                        + AgentQueries.hint(AgentQueries.topic(like: topic, in: view)))
+            }
         }
-        return records
+        if let member {
+            let id = try memberView(member).member.id
+            partitions = partitions.filter { $0.replicas.contains { $0.member == id } }
+        }
+        if let limit { partitions = partitions.first(limit) { !$0.standing.isHealthy } }
+        return AgentQueries.records(partitions, of: view)
+    }
+
+    /// Figures over all partitions.
+    func summary(search: String, limit: Int?) async -> SummaryRecord {
+        let look = await source.setup()?.look
+        return SummaryRecord(source.view, look: look, search: search, limit: limit ?? .max)
     }
 
     /// One partition.
@@ -174,17 +189,22 @@ struct AgentQueries: Sendable {
 
     private static func hint(_ word: String?) -> String { word.map { "; did you mean \"\($0)\"?" } ?? "" }
 
-    /// The newest plan.
-    func plan() throws(Problem) -> PlanRecord {
+    /// The newest plan. With a limit it has only open moves, the running ones first.
+    func plan(limit: Int? = nil) throws(Problem) -> PlanRecord {
         let view = source.view
-        guard let plan = view.plan ?? view.proposal.map({ _ in PlanView(emptyIn: view.coordination.epoch) }) else {
+        guard var plan = view.plan ?? view.proposal.map({ _ in PlanView(emptyIn: view.coordination.epoch) }) else {
             throw Problem(type: "no-plan", title: "no plan", status: 404, detail: "no coordinator has made a plan yet")
+        }
+        if let limit {
+            plan.moves = plan.moves.filter { !$0.state.isOver }.first(limit) { $0.state != .waiting }
+            plan.refused = Array(plan.refused.prefix(limit))
         }
         let name = AgentQueries.names(view)
         var record = PlanRecord(
             plan, holds: coordination(view, ClusterHealth(view)).holds,
             directives: view.directives.map { DirectiveRecord($0, name: name) })
         record.proposal = view.proposal.map { ProposalRecord($0) }
+        if let limit, let moves = record.proposal?.moves { record.proposal?.moves = Array(moves.prefix(limit)) }
         let answers = broker?.words ?? [:]
         for (index, move) in plan.moves.enumerated() {
             record.moves[index].committer = move.step.map { name($0.leader) }
@@ -224,5 +244,20 @@ struct AgentQueries: Sendable {
     static func names(_ view: ClusterView) -> (MemberID) -> String {
         let names = view.names
         return { names[$0] ?? $0.description }
+    }
+}
+
+extension Array {
+    /// At most so many elements: the preferred ones, and then the others, each in their order.
+    fileprivate func first(_ count: Int, preferring isPreferred: (Element) -> Bool) -> [Element] {
+        var (preferred, others): ([Element], [Element]) = ([], [])
+        for element in self where preferred.count < count {
+            if isPreferred(element) {
+                preferred.append(element)
+            } else if others.count < count {
+                others.append(element)
+            }
+        }
+        return preferred + others.prefix(count - preferred.count)
     }
 }

@@ -76,6 +76,7 @@ public struct Agent: Sendable {
                     }
                 }
             }
+            watch { await parts.queries.history.run(parts.queries) }
             // By then the node has joined, and its broker has reported.
             watch { if (try? await Task.sleep(for: .seconds(60))) != nil { ProgramText.release() } }
             // A large plan takes much memory for a short time.
@@ -98,6 +99,7 @@ public struct Agent: Sendable {
     /// What a running agent consists of.
     private struct Parts: Sendable {
         let node: MusterNode
+        let queries: AgentQueries
         let services: ServiceGroup
         let reloader: Reloader
         let manager: ServiceNotification?
@@ -136,8 +138,8 @@ public struct Agent: Sendable {
             reload: { () async throws(Problem) in try await reloader.reload() }, registry: registry,
             port: configuration.listener?.address.port)
         return Parts(
-            node: node, services: services(for: node, router, at: socket, within: connections), reloader: reloader,
-            manager: manager,
+            node: node, queries: queries, services: services(for: node, router, at: socket, within: connections),
+            reloader: reloader, manager: manager,
             leaveRequests: left)
     }
 

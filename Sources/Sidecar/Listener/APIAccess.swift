@@ -21,7 +21,7 @@ enum APIAccess: Hashable, Sendable {
         APIPath.status, APIPath.members, APIPath.members + "/*", APIPath.tags, APIPath.events, APIPath.changes,
         APIPath.partitions, APIPath.partitions + "/*/*", APIPath.partitions + "/*/*/" + APIPath.explanation,
         APIPath.topics, APIPath.plan, APIPath.directives, APIPath.resizes, APIPath.voters, APIPath.scale,
-        APIPath.scrapeTargets,
+        APIPath.scrapeTargets, APIPath.summary, APIPath.history,
     ]
 
     /// The headers that decide.

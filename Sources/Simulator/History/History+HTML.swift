@@ -1,10 +1,8 @@
 import CPages
-import Foundation
-import PacketSecurity
 
 extension History {
     /// The data for the page's script.
-    private struct PageData: Encodable {
+    private struct Script: Encodable {
         struct Row: Encodable {
             var y: Double
             var height: Double
@@ -18,31 +16,21 @@ extension History {
     /// The history as a self-contained HTML page. It loads nothing from other files or servers.
     package func html() -> String {
         let drawing = HistoryDrawing(self)
-        let rows = drawing.layout.rows.map { PageData.Row(y: $0.y, height: $0.height) }
-        let plot = drawing.plot()
-        // Encoding numbers and texts cannot fail.
-        let encoder = JSONEncoder()
-        encoder.outputFormatting = .sortedKeys
-        let json = (try? encoder.encode(PageData(history: self, rows: rows))).map {
-            String(decoding: $0, as: UTF8.self)
-        }
-        // JSON has '<' only inside texts, where it can be escaped. So the data cannot end the script element or begin a
-        // comment.
-        let data = (json ?? "").replacing("<", with: "\\u003c")
+        let rows = drawing.layout.rows.map { Script.Row(y: $0.y, height: $0.height) }
+        let data = PageData(Script(history: self, rows: rows))
         let values = [
             "title": Markup.escape(title), "about": Markup.escape(about), "source": Markup.escape(source),
-            "style": HistoryDrawing.style, "symbols": "<svg width=\"0\" height=\"0\">\(HistoryDrawing.symbols)</svg>",
+            "style": HistoryDrawing.style + String(cString: muster_replay_style()),
+            "symbols": "<svg width=\"0\" height=\"0\">\(HistoryDrawing.symbols)</svg>",
             "verdict": verdict, "axis": drawing.axis(height: 20), "faults": drawing.faults(),
             "accounts": accountsMarkup, "nameWidth": Markup.number(nameWidth),
             "legend": drawing.legend.map { "<span><svg>\($0.shape)</svg> \($0.text)</span>" }.joined(
                 separator: " "),
             "top": Markup.number(20 + drawing.layout.stripsHeight),
-            "height": Markup.number(drawing.layout.height), "names": drawing.names(indent: 2), "plot": plot,
-            "data": data,
-            // The nonce depends on the whole content, so that injected text cannot guess it and run a script.
-            "nonce": String(BLAKE2b.digest(of: Array((plot + data).utf8)).prefix(32)),
+            "height": Markup.number(drawing.layout.height), "names": drawing.names(indent: 2), "plot": drawing.plot(),
+            "data": data.json, "nonce": data.nonce, "script": String(cString: muster_replay_script()),
         ]
-        let template = String(cString: muster_history_page())
+        let template = String(cString: muster_replay_page())
         let pieces = template.split(separator: "{{", omittingEmptySubsequences: false)
         return pieces.dropFirst().reduce(into: String(pieces[0])) { page, piece in
             let parts = piece.split(separator: "}}", maxSplits: 1, omittingEmptySubsequences: false)
@@ -64,10 +52,11 @@ extension History {
             let lines = account.lines.map {
                 "<dt>\(Markup.escape($0.label))</dt><dd><bdi>\(Markup.escape($0.text))</bdi></dd>"
             }
-            return "<h2><bdi>\(Markup.escape(account.title))</bdi></h2><dl>\(lines.joined())</dl>"
+            return "<div><h3><bdi>\(Markup.escape(account.title))</bdi></h3><dl>\(lines.joined())</dl></div>"
         }
         let state = accounts.count <= 2 ? " open" : ""
-        return #"<details id="accounts"\#(state)><summary>Impact of each fault</summary>\#(parts.joined())</details>"#
+        return #"<details id="accounts" class="panel"\#(state)><summary>Impact of each fault</summary>"#
+            + parts.joined() + "</details>"
     }
 
     /// Whether all expectations were met, and the failed ones.

@@ -135,6 +135,8 @@ package struct History: Hashable, Sendable, Encodable {
     /// How many further marks were left out, because a page cannot hold them.
     package var omittedMarks = 0
     package var breaches: [Breach] = []
+    /// The truth if it is known, and then the beliefs of some nodes.
+    package var tracks: [ClusterTrack] = []
     /// When it began, in milliseconds since 1970; nil for simulated time.
     package var epoch: UInt64?
 

@@ -19,17 +19,23 @@ extension Simulation {
         var engine = Engine(scenario, seed: seed, isLogging: true)
         engine.observer.log?.messages = MessageLog(nodeCount: engine.hosts.count)
         var recorder = HistoryRecorder(History(of: scenario, seed: seed))
+        var pictures = TrackRecorder(nodeCount: engine.hosts.count)
         let limit = min(until ?? scenario.until, scenario.until)
         var time: UInt64 = 0
         repeat {
             time = min(limit, time + historyChunk)
             engine.run(until: time)
-            for transition in engine.observer.log?.take() ?? [] { recorder.add(transition) }
+            let transitions = engine.observer.log?.take() ?? []
+            for transition in transitions { recorder.add(transition) }
+            // Only lines of the timeline are about no node.
+            pictures.record(&engine, isForced: transitions.contains { $0.node == nil })
             for node in recorder.planners where !engine.hasOpenMoves(node) { recorder.endPlan(of: node, at: time) }
             for (node, copies) in engine.foreignCopies.enumerated() { recorder.note(copies: copies, at: node, time) }
             progress(time)
         } while time < min(limit, engine.settling.endedAt)
         var history = recorder.finish(at: engine.now)
+        pictures.record(&engine, isForced: true)
+        history.tracks = pictures.tracks
         history.faults = engine.faults(until: engine.now)
         let report = limit == scenario.until ? engine.report() : nil
         history.breaches = engine.observer.breaches.map { breach in

@@ -26,6 +26,8 @@ extension RecordedRun {
         }
         history = recorder.finish(at: end)
         (history.spans, history.faults) = (gaps(until: end) + history.spans, orders(until: end))
+        history.tracks = tracks
+        for index in tracks.indices { history.tracks[index].shift(by: start) }
         // Only its own recording shows that a member was up.
         for (index, mark) in history.marks.enumerated() where mark.isFalse {
             history.marks[index].isFalse = isRecorded(mark.lane, at: start &+ mark.from)

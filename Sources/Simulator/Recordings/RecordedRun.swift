@@ -31,6 +31,8 @@ package struct RecordedRun: Sendable {
     private(set) var directory = MemberDirectory()
     /// In the order of time. Times are in nanoseconds since 1970.
     private(set) var moments: [Moment] = []
+    /// What each recorded node believed. Times are in nanoseconds since 1970.
+    private(set) var tracks: [ClusterTrack] = []
     /// The members that were dead or had left when a recording began, and when that was.
     private(set) var absences: [(member: Int, time: UInt64)] = []
 
@@ -73,6 +75,7 @@ package struct RecordedRun: Sendable {
             var reader = RecordingReader(recording, directory)
             outcomes.append(try RecordedRun.naming(name) { try reader.play() })
             found += reader.moments
+            tracks.append(reader.track)
             absences += reader.absent.map { ($0, outcomes[outcomes.count - 1].from) }
             directory = reader.directory
         }

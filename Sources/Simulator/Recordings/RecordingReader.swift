@@ -18,7 +18,12 @@ struct RecordingReader {
     private(set) var moments: [RecordedRun.Moment] = []
     /// The members that were dead or had left when the recording began.
     private(set) var absent: [Int] = []
+    /// What the node believed. Times are in nanoseconds since 1970.
+    private(set) var track: ClusterTrack
     private var view: ClusterView?
+    private var beganAt: UInt64 = 0
+    private var picturedAt: UInt64 = 0
+    private var pictureDueAt: UInt64 = 0
     private var isViewStale = false
     /// The directives in the last view, and when each was given.
     private var directives: [Directive: UInt64] = [:]
@@ -32,6 +37,7 @@ struct RecordingReader {
         self.recording = recording
         node = directory.number(of: recording.member, name: recording.name)
         self.directory = directory
+        track = ClusterTrack(observer: node)
     }
 
     /// Replays it to the end, or to the first difference.
@@ -42,6 +48,8 @@ struct RecordingReader {
         noteMembers(in: view)
         noteDirectives(in: view, at: recording.time(of: first.beganAt))
         absent = view.members.filter { !$0.member.state.isPresent }.map { directory.number(of: $0.member.id) }
+        beganAt = recording.time(of: first.beganAt)
+        takePicture(of: view, at: beganAt)
         var last = first.beganAt
         var outcome = RecordedRun.Outcome(
             node: recording.name, from: recording.time(of: first.beganAt), to: recording.time(of: recording.endedAt),
@@ -61,6 +69,8 @@ struct RecordingReader {
             }
         }
         if isViewStale { look(at: player.node, last, recording.time(of: last)) }
+        takePicture(of: self.view ?? view, at: max(lookedAt, beganAt))
+        track.add([], at: outcome.to &+ 1)
         return outcome
     }
 
@@ -93,6 +103,17 @@ struct RecordingReader {
         }
         isViewStale = isViewStale || effects.viewChanged
         if isViewStale, time &- lookedAt >= RecordingReader.lookInterval { look(at: core, step.time, time) }
+        if let view, time >= pictureDueAt, lookedAt > picturedAt { takePicture(of: view, at: time) }
+    }
+
+    private mutating func takePicture(of view: ClusterView, at time: UInt64) {
+        picturedAt = max(picturedAt, time)
+        pictureDueAt = picturedAt &+ ClusterTrack.interval(at: picturedAt - min(picturedAt, beganAt))
+        let nodes = view.picture { directory.number(of: $0) }
+        track.add(nodes, at: picturedAt)
+        guard !view.partitions.isEmpty else { return }
+        let names = directory.names
+        track.add(view.totals(lane: names.firstIndex), at: picturedAt)
     }
 
     private mutating func look(at core: borrowing ClusterNode, _ instant: Instant, _ time: UInt64) {

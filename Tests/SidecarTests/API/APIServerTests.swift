@@ -75,6 +75,9 @@ import Testing
             #expect(try await SocketClient.get("/v1/partitions?topic=orders", at: path).status == 200)
             #expect(try await SocketClient.get("/v1/partitions/orders/0", at: path).status == 200)
             #expect(try await SocketClient.get("/v1/partitions/orders/0/explanation", at: path).status == 200)
+            #expect(try await SocketClient.get("/v1/summary?search=ord&limit=1", at: path).body.contains("orders"))
+            #expect(try await SocketClient.get("/v1/history?limit=1", at: path).body.contains("started"))
+            #expect(try await SocketClient.get("/v1/partitions?limit=-1", at: path).status == 400)
             #expect(try await SocketClient.get(APIPath.live, at: path).status == 200)
             let readiness = try await SocketClient.get(APIPath.ready, at: path)
             #expect(readiness.status == 503 && readiness.body.contains("has the name n1"), "it is refused for its name")
@@ -102,7 +105,7 @@ import Testing
                 #expect(answer.status == 200 && answer.head.contains("content-type: text/html; charset=utf-8"))
                 let nonce = try #require(answer.head.firstMatch(of: /script-src 'nonce-(\w+)'/)).1
                 #expect(answer.head.contains("default-src 'none'") && !answer.head.contains("unsafe"))
-                #expect(answer.body.contains("<script nonce=\"\(nonce)\">") && !answer.body.contains("NONCE"))
+                #expect(answer.body.contains("<script nonce=\"\(nonce)\">") && !answer.body.contains(/\{\{\w+\}\}/))
                 return nonce
             }
             #expect(nonces[0] != nonces[1])

@@ -64,7 +64,7 @@ struct Directing: Sendable {
             // Without a coordinator nothing happens yet.
             let coordination = try? await client.status().coordination
             if let coordination, coordination.coordinator == nil {
-                let name = DirectiveText.name(request)
+                let name = request.text
                 Terminal.say(
                     "\(name) is accepted; it starts once there is a coordinator\(coordination.vacancy)")
             } else if !options.isJSON {
@@ -78,7 +78,7 @@ struct Directing: Sendable {
         if options.isJSON { Terminal.print(try OutputFormat.json(record, isPretty: false)) }
         if let failure { throw failure }
         if !options.isJSON {
-            Terminal.say("\(DirectiveText.name(request)): done after \(Units.duration(record.ageSeconds))")
+            Terminal.say("\(request.text): done after \(Units.duration(record.ageSeconds))")
         }
     }
 
@@ -158,7 +158,7 @@ struct Directing: Sendable {
         do {
             return try await Interruption.ending { try await follow(since: start, limit: limit) }
         } catch let interruption as Interruption {
-            Terminal.say("\(DirectiveText.name(request)) continues; run the same command to wait for it again")
+            Terminal.say("\(request.text) continues; run the same command to wait for it again")
             throw ExitCode(interruption.exitStatus)
         }
     }
@@ -182,7 +182,7 @@ struct Directing: Sendable {
                 if record == nil || record?.state == .void, let last = record ?? last,
                     let other = successor(of: record, among: records)
                 {
-                    let text = "\(DirectiveText.name(request)) was cancelled by '\(DirectiveText.name(other.request))'"
+                    let text = "\(request.text) was cancelled by '\(other.request.text)'"
                     return (last, CommandFailure("\(text), which \(other.author) accepted", status: refusedStatus))
                 }
                 if let record {
@@ -196,14 +196,14 @@ struct Directing: Sendable {
             }
             if let limit, .now - start >= limit.duration {
                 let failure = CommandFailure(
-                    outlook.obstacle ?? "\(DirectiveText.name(request)) is not done after \(limit); it continues",
+                    outlook.obstacle ?? "\(request.text) is not done after \(limit); it continues",
                     status: outlook.obstacle == nil ? timedOutStatus : refusedStatus)
                 if let last { return (last, failure) }
                 return (try await unknown(), failure)
             }
             guard .now - lastSeen <= Directing.patience else {
                 throw CommandFailure(
-                    "the agent has not reported \(DirectiveText.name(request)) for 30 seconds; see 'muster status'",
+                    "the agent has not reported \(request.text) for 30 seconds; see 'muster status'",
                     status: Exit.failure)
             }
             try await Task.sleep(for: Directing.interval)

@@ -36,7 +36,7 @@ struct DirectiveOutlook {
         case .active: break
         case .void:
             let reason = record.reason.map { ": \($0.text) (\($0.rule))" } ?? ""
-            return .ended("\(DirectiveText.name(request)) is no longer active\(reason)")
+            return .ended("\(request.text) is no longer active\(reason)")
         }
         let verdict = PlanVerdict(status)
         obstacle = verdict == .infeasible ? text(record, status) : nil

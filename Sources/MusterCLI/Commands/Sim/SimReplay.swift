@@ -10,8 +10,8 @@ struct SimReplay: ParsableCommand {
             Each line is a change that a node publishes: the time in seconds, the node, the change and the affected member. It \
             ends with that member's state and incarnation, the size of the node's member list, and the number of known accusers.
 
-            --html and --svg draw the run: a lane for each node, with faults, suspicions, deaths, plans and copies. In the HTML page, \
-            select a mark to see the messages behind it.
+            --html writes a page that plays the run: the cluster at each moment, what each node believed, and a timeline with \
+            faults, suspicions, deaths, plans and copies. Open the file in a browser. --svg draws only the timeline.
 
             --recording replays bundles from 'muster debug bundle' by feeding the recorded inputs to this binary. Times are in \
             UTC, from the hosts' clocks. If a node now behaves differently, the output shows where.

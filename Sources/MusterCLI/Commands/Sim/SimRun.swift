@@ -115,6 +115,9 @@ struct SimRun: ParsableCommand {
                 Terminal.print((chosen.count > 1 ? "\nthe worst run, with the seed \(worst.seed):\n" : "\n") + text)
             }
             if !json, let failure { SimRun.explain(failure, scenario, file: file) }
+            if !json, failure == nil, scenarios.count == 1, file != "-", let worst {
+                Terminal.print("\nto watch the run in a browser:\n  " + SimRun.drawing(of: worst, scenario, file: file))
+            }
         }
         if !json, scenarios.count > 1 {
             Terminal.say("\(scenarios.count - failedFiles) of \(scenarios.count) files passed")
@@ -169,9 +172,15 @@ struct SimRun: ParsableCommand {
         Terminal.print(
             """
               to see the run in a browser, or to find a smaller scenario:
-                muster sim replay \(run) --html \(scenario.name)-\(failure.seed).html
+                \(drawing(of: failure, scenario, file: file))
                 muster sim shrink \(run) > \(scenario.name)-\(failure.seed).yaml
             """)
+    }
+
+    /// The command that writes the page of a run.
+    private static func drawing(of report: SimulationReport, _ scenario: Scenario, file: String) -> String {
+        "muster sim replay \(ShellWord.quoted(file)) --seed \(report.seed)\(scenario.repeatingOptions) "
+            + "--html \(scenario.name)-\(report.seed).html"
     }
 
     /// One job for each core, or fewer if the machine's memory would not hold so many runs.

@@ -1,0 +1,127 @@
+// The title bar, the faults with their remedies, and the history. Also the parts that the page's other scripts share.
+
+/** How many records of each list are shown, once a reader has asked for more than the first ones. @type {Map<string, number>} */
+const limits = new Map();
+
+/** @type {(list: string, usual: number) => number} */
+const limitOf = (list, usual) => limits.get(list) ?? usual;
+
+/** The button below a list of which `shown` records are on the page. */
+function moreButton(list, shown, total) {
+  return total > shown && make("button", {
+    type: "button", "data-key": `more:${list}`,
+    onclick: () => {
+      limits.set(list, shown + Math.max(50, shown));
+      redraw();
+    },
+  }, Number.isFinite(total) ? `Show more (${figure(total - shown)})` : "Show more");
+}
+
+/** @type {(titles: string[], rows: any[][]) => HTMLElement} a cell is a `td`, or what goes into one */
+function table(titles, rows) {
+  const cell = (content) => (content?.tagName === "TD" ? content : make("td", {}, content));
+  return make("div.wide", {}, make("table", {},
+    make("thead", {}, make("tr", {}, titles.map((title) => make("th", { scope: "col" }, title)))),
+    make("tbody", {}, rows.map((row) => make("tr", {}, row.map(cell))))));
+}
+
+/** @type {(title: string, note?: string) => HTMLElement} */
+const panelTitle = (title, note) => make("h2", {}, title, Boolean(note) && make("small", {}, note));
+
+/** @type {(tone: string, text: string) => HTMLElement} */
+const tag = (tone, text) => make("span.tag", { "data-tone": tone }, text);
+
+/** @type {(word: string) => string} */
+const shellWord = (word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
+
+/** A command with a button that copies it. Without HTTPS there is no `navigator.clipboard`. */
+function command(text) {
+  const code = make("code", {}, text);
+  const button = make("button", { type: "button", "data-key": `copy:${text}`, "aria-label": `Copy ${text}` }, "Copy");
+  button.onclick = async () => {
+    getSelection().selectAllChildren(code);
+    const isCopied = await (navigator.clipboard?.writeText(text).then(() => true, () => false) ?? false) || document.execCommand("copy");
+    if (isCopied) getSelection().removeAllRanges();
+    button.textContent = isCopied ? "Copied" : "Press Ctrl-C";
+  };
+  return make("div.command", {}, code, button);
+}
+
+function showTitle(status) {
+  const hasWarnings = status.problems.length > 0;
+  const [tone, word] = !status.ready ? ["watch", "Stale"] : !status.healthy ? ["bad", "Not healthy"]
+    : hasWarnings ? ["watch", "Healthy, with warnings"] : ["good", "Healthy"];
+  at("cluster").textContent = status.cluster;
+  at("source").textContent = `as seen by ${status.name}`;
+  showState(tone, word, status.ready ? undefined
+    : `This page may be out of date, because the agent on ${status.name} is not ready: ${status.unreadyReason ?? "it has found no other member"}.`);
+}
+
+/** @type {(tone: string, word: string, trouble?: string) => void} */
+function showState(tone, word, trouble) {
+  // A screen reader repeats whatever is set again.
+  if (at("state").textContent !== word) at("state").textContent = word;
+  at("state").dataset.tone = tone;
+  document.title = [word, at("cluster").textContent, "Muster"].filter(Boolean).join(" – ");
+  at("trouble").hidden = !trouble;
+  if (at("trouble").textContent !== (trouble ?? "")) fill(at("trouble"), Boolean(trouble) && make("li.sign", { "data-tone": tone }, trouble));
+}
+
+function remedyOf(remedy) {
+  const line = remedy.shell ?? (remedy.command && ["muster", ...remedy.command].map(shellWord).join(" "));
+  return make("div.remedy", {}, make("p", {}, remedy.text), Boolean(line) && command(line),
+    Boolean(remedy.risk) && !remedy.text.includes(remedy.risk) && make("p.risk", {}, `Risk: ${remedy.risk}`));
+}
+
+/** Faults, then what blocks moves, then warnings. Each has the remedies of its rule, unless an earlier one has them. */
+function showFaults(status) {
+  const holds = status.coordination.holds.map((hold) => ({
+    ...hold, tone: "watch", text: `Blocked: ${hold.text}`,
+    note: [hold.holdsUp && `affects ${hold.holdsUp}`, hold.remainingSeconds !== undefined && `ends in ${duration(hold.remainingSeconds)}`]
+      .filter(Boolean).join(", "),
+  })).filter((hold) => !status.faults.some((fault) => hold.text.endsWith(fault.text)));
+  const notices = [
+    ...status.faults.map((fault) => ({ ...fault, tone: "bad" })), ...holds,
+    ...status.warnings.map((warning) => ({ ...warning, tone: "watch" })),
+    ...(status.act === "never" ? [{ tone: "info", text: "Muster only monitors this cluster, because placement.act is never" }] : []),
+  ];
+  const remedies = (status.remedies ?? []).map((remedy) => ({ remedy, place: Math.max(0, notices.findIndex(({ rule }) => rule === remedy.rule)) }));
+  const shown = notices.slice(0, limitOf("faults", 6));
+  at("faults").hidden = !notices.length;
+  fill(at("faults"), make("ul.notices", {}, shown.map((notice, index) => make("li", { "data-tone": notice.tone },
+    make("p.sign", {}, notice.text, Boolean(notice.note) && make("small", {}, ` ${notice.note}`)),
+    remedies.filter(({ place }) => place === index).map(({ remedy }) => remedyOf(remedy))))),
+  moreButton("faults", shown.length, notices.length));
+}
+
+function showFigures(status, hasBroker) {
+  const { members, partitions, coordination } = status;
+  const tile = (label, value, tone) => make("li.panel", { "data-tone": tone }, make("small", {}, label), make("b", {}, value));
+  const harm = (label, number, tone) =>
+    tile(label, number ? selectionLink("partitions", "unhealthy", figure(number)) : "0", number ? tone : undefined);
+  const listed = members.alive + members.suspect + members.dead;
+  const noun = status.noun ?? "partition";
+  fill(at("figures"), tile("Members alive", `${figure(members.alive)} of ${figure(listed)}`, members.dead ? "bad" : undefined),
+    hasBroker ? [
+      tile(`${noun[0].toUpperCase()}${noun.slice(1)}s`, figure(partitions.total)),
+      harm("Under-replicated", partitions.underReplicated, "watch"), harm("Unavailable", partitions.unavailable ?? 0, "bad"),
+      tile("Open moves", figure(status.moves ? status.moves.running + status.moves.waiting : 0)),
+      tile("Coordinator", coordination.coordinator ?? "none", coordination.coordinator ? undefined : "bad"),
+    ] : [tile("Suspect", figure(members.suspect), members.suspect ? "watch" : undefined),
+      tile("Dead", figure(members.dead), members.dead ? "bad" : undefined), tile("Left", figure(members.left))]);
+}
+
+const historyTones = { died: "bad", unhealthy: "watch", healthy: "good", joined: "good", operation: "info", plan: "info", proposal: "info" };
+
+/** The newest first, under their days, in the browser's time zone. */
+function showHistory(records, search) {
+  const found = records.filter((record) => matches(search, record.text, ...record.members)).reverse();
+  const shown = found.slice(0, limitOf("history", 12));
+  const day = (record) => new Date(record.time).toLocaleDateString("en", { weekday: "long", month: "long", day: "numeric" });
+  fill(at("history"), panelTitle("History"), make("ol", {}, shown.flatMap((record, index) => [
+    (index === 0 || day(record) !== day(shown[index - 1])) && make("li.day", {}, day(record)),
+    make("li", { "data-tone": historyTones[record.event] ?? "plain" },
+      make("time", { dateTime: record.time, title: new Date(record.time).toString() }, new Date(record.time).toTimeString().slice(0, 5)),
+      make("span.sign"), make("span", {}, record.text)),
+  ])), !found.length && make("p.quiet", {}, "Nothing matches."), moreButton("history", shown.length, found.length));
+}
