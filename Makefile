@@ -218,7 +218,7 @@ check-remedies: setup
 	$(if $(filter nats,$(BROKER)),$(TESTED) --product muster-nats)
 	@$(WITH_BROKER) /usr/bin/python3 -B Tests/Integration/Remedies $(BROKER) $(FAULTS:%=--fault %)
 
-# Checks that `make lint` rejects bad Python, shell and Java, and additions to its exemptions.
+# Checks that `make lint` rejects bad Python, shell, Java, JavaScript and CSS, and additions to its exemptions.
 check-lint: setup-lint
 	@Tests/Integration/check-lint
 
@@ -245,8 +245,8 @@ fuzz: setup
 fuzz-corpus: setup
 	@SWIFT="$(SWIFT)" Tests/Fuzz/run corpus $(TARGET)
 
-# Checks Swift's format, the description of the API, the pages' links, and all Python, shell and Java files but those in
-# Tests/Tools/lint/exempt.txt. Needs PyPI.
+# Checks Swift's format, the description of the API, the pages' links, and all Python, shell, Java, JavaScript and CSS files but those
+# in Tests/Tools/lint/exempt.txt. Needs PyPI and micromamba.
 lint: setup-lint
 	$(SWIFT) format lint --strict --parallel --recursive $(FORMATTED)
 	@python3 -B Tests/Tools/lint
@@ -272,7 +272,7 @@ docs: setup
 
 # Renews the README's picture of the status page, from real agents.
 screenshot: setup
-	$(call install,chromium fonts-dejavu-core)
+	$(call install,chromium fonts-dejavu-core fonts-inter)
 	$(TESTED) --product muster
 	@Tests/Tools/screenshot .build/debug/muster
 

@@ -2,6 +2,7 @@
 
 Checks the Python, shell and Java files of the repository in the current directory, except those in exempt.txt: ruff and shellcheck
 for all, `mypy --strict` for Python that is no test, and javac with warnings as errors. Installs ruff and mypy in .build/lint.
+web.py checks JavaScript and CSS.
 """
 import shutil
 import subprocess
@@ -12,6 +13,7 @@ from pathlib import Path
 
 import exemptions
 import repository
+import web
 
 ROOT = Path(__file__).resolve().parents[3]
 REQUIREMENTS = Path(__file__).resolve().with_name("requirements.txt")
@@ -68,6 +70,8 @@ def faults() -> Iterator[str]:
         yield "shellcheck failed"
     if java and not compiles_without_warnings(java, [path for path in programs if programs[path] == "java"]):
         yield "javac failed"
+    if pages := [path for path in programs if programs[path] == "web"]:
+        yield from web.faults(pages)
 
 
 def main() -> int:

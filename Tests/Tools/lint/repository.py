@@ -4,9 +4,10 @@ import subprocess
 from pathlib import Path
 from typing import Literal
 
-Language = Literal["python", "shell", "java"]
+Language = Literal["python", "shell", "java", "web"]
 
-SUFFIXES: dict[str, Language] = {".py": "python", ".pyi": "python", ".sh": "shell", ".bash": "shell", ".java": "java"}
+SUFFIXES: dict[str, Language] = {
+    ".py": "python", ".pyi": "python", ".sh": "shell", ".bash": "shell", ".java": "java", ".js": "web", ".css": "web"}
 INTERPRETERS: dict[bytes, Language] = {rb"#!.*\bpython": "python", rb"#!.*[/ ](ba|da|k)?sh\b": "shell"}
 # A fuzzer made these files, and their first bytes may be anything.
 FUZZ_INPUTS = ("Tests/Fuzz/Corpus/", "Tests/Fuzz/Findings/")
