@@ -51,7 +51,11 @@ class Agents:
 
     def __init__(
             self, program: Path, folder: Path, voters: str = "n1, n2, n9", names: Sequence[str] = NAMES,
-            topics: Sequence[tuple[str, int]] = (("orders", 8),), has_tokens: bool = False) -> None:
+            topics: Sequence[tuple[str, int]] = (("orders", 8),), has_tokens: bool = False,
+            node: Callable[[str], str] = lambda _: "", placement: str = "", directory: str | None = "partition_bytes: 64KiB",
+            cluster: str = "check") -> None:
+        """`node` and `placement` add settings, each after a comma. `directory` has those of the driver; None: there is no broker."""
+        self.node, self.placement, self.directory, self.cluster = node, placement, directory, cluster
         # A voter that nobody knows is worth a warning, and the other two are a majority.
         self.voters: str = voters
         self.topics = topics
@@ -71,15 +75,16 @@ class Agents:
     def start(self, program: Path, folder: Path, name: str, environment: dict[str, str]) -> Child:
         seeds = ", ".join(f'"127.0.0.1:{port}"' for other, port in self.ports.items() if other != name)
         topics = ", ".join(f"{{name: {topic}, partitions: {count}, replication_factor: 3}}" for topic, count in self.topics)
+        driver = f"directory: {{root: replicas, segment_bytes: 64KiB, {self.directory}}}" if self.directory else "kind: none"
         (folder / f"{name}.yaml").write_text(f"""\
-cluster: {{name: check, voters: [{self.voters}], expected_members: {len(self.ports)}}}
-node: {{name: {name}, bind: "127.0.0.1:{self.ports[name]}", seeds: [{seeds}], state_directory: {name}.state}}
+cluster: {{name: {self.cluster}, voters: [{self.voters}], expected_members: {len(self.ports)}}}
+node: {{name: {name}, bind: "127.0.0.1:{self.ports[name]}", seeds: [{seeds}], state_directory: {name}.state{self.node(name)}}}
 security: {{keyring: keyring.json}}
 api: {{socket: {name}.sock, listen: "127.0.0.1:{self.web[name]}"{self.tokens}}}
 topics: [{topics}]
 membership: {{probe_interval: 400ms, probe_timeout: 150ms}}
-placement: {{stabilize: 1s}}
-driver: {{directory: {{root: replicas, partition_bytes: 64KiB, segment_bytes: 64KiB}}}}
+placement: {{stabilize: 1s{self.placement}}}
+driver: {{{driver}}}
 """)
         return Child([program, "agent", "--config", folder / f"{name}.yaml"], folder / f"{name}.log", environment)
 

@@ -79,10 +79,39 @@ class Browser:
             time.sleep(0.2)
         print(f"{what}: seen")
 
+    def expect(self, what: str, expression: str, wanted: object) -> None:
+        """Waits until an expression has a value."""
+        deadline = time.monotonic() + PATIENCE
+        while (found := self.value(expression)) != wanted:
+            if time.monotonic() > deadline:
+                raise Failure(f"{what}: {expression} is {found!r} instead of {wanted!r}")
+            time.sleep(0.2)
+        print(f"{what}: seen")
+
+    def press(self, key: str, code: int = 0) -> None:
+        """The browser's own controls need the key's code."""
+        text = {"Enter": "\r", " ": " "}.get(key, key if len(key) == 1 else "")
+        for kind in ("keyDown", "keyUp"):
+            self.ask("Input.dispatchKeyEvent", type=kind, key=key, windowsVirtualKeyCode=code, text=text if kind == "keyDown" else "")
+
+    def click(self, selector: str) -> None:
+        """With the mouse, so that the element has to be visible."""
+        point = json.loads(self.value(f"""(() => {{
+            const element = document.querySelector({json.dumps(selector)});
+            element.scrollIntoView({{block: "center", inline: "nearest"}});
+            const box = element.getBoundingClientRect();
+            return JSON.stringify({{x: box.x + box.width / 2, y: box.y + box.height / 2}});
+        }})()""") or "null")
+        if not point:
+            raise Failure(f"the page has no {selector}")
+        for kind in ("mousePressed", "mouseReleased"):
+            self.ask("Input.dispatchMouseEvent", type=kind, button="left", clickCount=1, **point)
+
     def picture(self, name: str, width: int, height: int, is_dark: bool = False) -> None:
         scheme = {"name": "prefers-color-scheme", "value": "dark" if is_dark else "light"}
         self.ask("Emulation.setEmulatedMedia", features=[scheme])
         self.ask("Emulation.setDeviceMetricsOverride", width=width, height=height, deviceScaleFactor=1, mobile=width < 600)
+        self.value("scrollTo(0, 0)")
         time.sleep(0.5)
         data = self.ask("Page.captureScreenshot")["data"]
         (self.pictures / f"{name}.png").write_bytes(base64.b64decode(data))

@@ -131,7 +131,7 @@ CHECKS = [
         "prometheus", (scripts("check-prometheus"), LOOPBACK, "config/prometheus config/grafana config/manual/monitoring.md"),
         f"Tests/Integration/check-prometheus {MUSTER}"),
     packaged(
-        "web-pages", (scripts("check-page", "check-replay", "headless_browser.py"), LOOPBACK, SCENARIOS),
+        "web-pages", (scripts("check-page", "check-replay", "headless_browser.py", "page_cluster.py"), LOOPBACK, SCENARIOS),
         f"Tests/Integration/check-replay {MUSTER}; Tests/Integration/check-page {MUSTER}"),
     packaged(
         "tls", (scripts("check-tls", "make-certificates", "headless_browser.py"), LOOPBACK, "config/prometheus"),
