@@ -173,7 +173,7 @@ func consumer(_ name: String, _ cluster: Object, isDurable: Bool = true) -> Obje
 /// A server's answer to `JSZ`. By default n1 leads the meta group of n1, n2 and n3.
 func report(
     _ name: String, _ streams: [Object] = [], account: String = "APP", tags: [String]? = nil,
-    version: String = "2.15.1",
+    version: String = "2.14.5",
     cluster: String = "c", data: Object = [:]
 ) -> Object {
     let meta = raft("n1", name == "n1" ? [peer("n2"), peer("n3")] : [], ["cluster_size": 3])

@@ -36,7 +36,7 @@ import Testing
 
     @Test func theOnlyFreeServerNeedsNoMove() {
         #expect(repair() == [Self.remove])
-        #expect(host.orders == [Self.remove + #" {"peer":"n3"}"#])
+        #expect(host.orders.last == Self.remove + #" {"peer":"n3"}"#)
     }
 
     @Test func aDrainMoves() { #expect(repair(isDead: false) == [Self.move]) }

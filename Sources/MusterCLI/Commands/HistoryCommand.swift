@@ -15,6 +15,10 @@ struct HistoryCommand: AsyncParsableCommand {
             EXAMPLES
               muster history
               muster history --json | jq '.[] | select(.event == "died")'
+
+            EXIT STATUS
+              0 done
+              1 no agent is listening
             """)
 
     @OptionGroup

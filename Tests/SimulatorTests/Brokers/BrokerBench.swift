@@ -20,6 +20,7 @@ struct BrokerBench {
         var scenario = Scenario(name: "brokers", nodeCount: nodes, racks: racks, until: 1)
         scenario.configuration.topics = [TopicDeclaration(name: "t", partitions: partitions, replicationFactor: 3)]
         scenario.brokers.topicBytes = [size]
+        scenario.startsInPlace = false
         scenario.brokers.bandwidth = 1_000_000
         scenario.brokers.contract = contract
         scenario.brokers.election = election
