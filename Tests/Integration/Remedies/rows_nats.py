@@ -102,9 +102,11 @@ def free_disk(trial: Trial) -> None:
 
 
 def start_empty_servers(trial: Trial) -> None:
-    """The new hosts get agents, too."""
+    """The meta group has no leader until all of them run. The new hosts get agents, too."""
     for node in trial.lost:
-        trial.restart(node)
+        trial.start("broker", node)
+    for node in trial.lost:
+        trial.broker.wait(node)
         trial.start("agent", node)
     trial.lost = []
 
