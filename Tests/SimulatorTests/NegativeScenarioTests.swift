@@ -75,7 +75,9 @@ import Testing
     @Test func partitionsThatNobodyPlaces() throws {
         let failures = try failures(
             """
+            voters: [n1]
             topics: [{name: t, partitions: 2, replicas: 3}]
+            timeline: [{at: 0s, crash: n1}]
             expect: {eventually: [{partitions: replicated, within: 30s}, {partitions: known, within: 30s}]}
             """)
         #expect(failures.first?.detail == "at 40.000 s: t/0, t/1 not fully replicated")
