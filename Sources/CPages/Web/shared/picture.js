@@ -119,6 +119,8 @@ const drawn = new WeakMap();
 
 function drawCopies(element) {
   const layer = element.querySelector(".copies");
+  // A page can put a message in place of the picture.
+  if (!layer) return;
   const origin = layer.getBoundingClientRect();
   const box = (key) => {
     const found = element.querySelector(`[data-key="${CSS.escape(`node:${key}`)}"]`)?.getBoundingClientRect();
