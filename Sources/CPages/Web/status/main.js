@@ -3,7 +3,7 @@
 const selectionKinds = ["node", "rack", "topic", "partitions"];
 const selectionLimit = 15;
 /** In milliseconds: the pause between two updates with and without moves, and for how long costly answers are kept. */
-const pauses = { moving: 2000, idle: 5000, costly: 20000 };
+const pauses = { moving: 4000, idle: 5000, costly: 40000 };
 /** An update is followed by a pause of so many times its duration, so that a large cluster is asked less often. */
 const thrift = 30;
 
