@@ -213,6 +213,7 @@ struct Draft {
         if policy.balancesTopics { balanceTopics() }
         lead()
         if isExact, purposes.leads { minimiseLeaderChanges() }
+        if policy.balancesTopics, purposes.leads { balanceTopicLeaders() }
         return false
     }
 

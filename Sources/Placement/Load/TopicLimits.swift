@@ -10,7 +10,7 @@ struct TopicLimits {
         let least, most: Int32
 
         /// Allows `gap` items around the rounded share, or a tenth if that is more. A small share may be missed by
-        /// half, and two items are never too many.
+        /// half, and two items are never too many unless `gap` is 0.
         ///
         /// - Parameter share: in `Shares.fraction`.
         init(share: Int64, gap: Int32) {
@@ -20,7 +20,7 @@ struct TopicLimits {
             }
             (low, high) = (down(10), up(10))
             least = max(down(5), min(low - gap, up(9)))
-            most = max(2, min(up(15), max(high + gap, down(11))))
+            most = max(gap > 0 ? 2 : 1, min(up(15), max(high + gap, down(11))))
         }
     }
 
@@ -31,6 +31,8 @@ struct TopicLimits {
         /// The node of each item that stays on a node without a share.
         var fixed: [Int32] = []
         var items: Int64 = 0
+        /// How many items a node may be away from its rounded share.
+        var gap: Int32
     }
 
     /// The partitions of each topic that has limits. A topic with one or two partitions has none, and the limits of
@@ -49,7 +51,7 @@ struct TopicLimits {
         var known: [Shape: Int] = [:]
         rows = [Int](repeating: -1, count: draft.catalog.topics)
         for partitions in draft.catalog.partitionsByTopic where partitions.count > 2 && draft.catalog.topics > 1 {
-            var shape = Shape(classes: draft.catalog.class[partitions])
+            var shape = Shape(classes: draft.catalog.class[partitions], gap: Self.gap(for: partitions, loads, role))
             for node in role == .replica ? draft.slots[draft.range(of: partitions)] : draft.leader[partitions]
             where node >= 0 && draft.topology.keeps[Int(node)] {
                 shape.items += 1
@@ -59,9 +61,8 @@ struct TopicLimits {
             let row = known[shape] ?? bands.count
             if row == bands.count {
                 known[shape] = row
-                // Leaders move without a copy, so they are kept closer.
                 bands += Self.shares(of: shape, weights, draft, loads, role).ideal.map {
-                    Band(share: $0, gap: role == .replica ? 2 : 1)
+                    Band(share: $0, gap: shape.gap)
                 }
             }
             rows[Int(draft.catalog.topic[partitions.lowerBound])] = row
@@ -72,6 +73,17 @@ struct TopicLimits {
     @inline(__always)
     subscript(topic: Int32, node: Int32) -> Band? {
         topics.isEmpty || rows[Int(topic)] < 0 ? nil : bands[rows[Int(topic)] + Int(node)]
+    }
+
+    /// How many items of a topic a node may be away from its rounded share.
+    ///
+    /// Leaders move without a copy, so they are kept closer. If no traffic is known, nothing else tells a busy leader
+    /// from an idle one. So a topic whose partitions have at least twice the mean size gets no gap.
+    private static func gap(for partitions: Range<Int>, _ loads: PartitionLoads, _ role: Load.Role) -> Int32 {
+        guard role == .leader else { return 2 }
+        guard loads.largest.traffic == 0 else { return 1 }
+        let bytes: Int64 = partitions.reduce(0) { $0 + loads[$1, .replica].bytes }
+        return bytes >= 2 * loads.mean * Int64(partitions.count) ? 0 : 1
     }
 
     private static func shares(

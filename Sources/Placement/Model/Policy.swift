@@ -42,7 +42,9 @@ public struct Policy: Hashable, Sendable {
     /// no effect.
     public var loadTolerance: UInt32?
     /// Whether data may move only to spread each topic evenly over the nodes. The planner exchanges replicas one for
-    /// one until nothing improves. Otherwise an even spread of topics only decides which replicas move if some have to.
+    /// one until nothing improves, and then leaders. Otherwise an even spread of topics only decides which replicas
+    /// move if some have to.
+    ///
     /// Has no effect if `loadTolerance` is set: such a plan spreads topics as far as the load allows.
     public var balancesTopics: Bool
     /// The purposes of the plan. Everything else stays as it is: with `leader` alone no replica is copied, and with
