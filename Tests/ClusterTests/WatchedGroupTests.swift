@@ -57,7 +57,26 @@ import Testing
         bench.watched = [Self.watched("controllers", ["r1": 0, "r2": 0, "r3": 0, "r4": nil, "9": nil])]
         bench.watched[0].id.kind = WatchedGroup.quorum
         bench.look([])
-        #expect(bench.ledger.complaints.map(\.text) == ["quorum controllers, which misses 9"])
+        #expect(bench.ledger.complaints.map(\.text) == ["controllers 9, r4 are down; 3 of 5 are left"])
+    }
+
+    @Test(arguments: [
+        ("controllers", "controller 11 is down; 2 of 3 are left"),
+        ("meta group", "meta group member 11 is down; 2 of 3 are left"),
+    ])
+    func aWarningSaysHowManyMembersOfAQuorumAreLeft(name: String, statement: String) {
+        var bench: LedgerBench = LedgerBench()
+        bench.watched = [Self.watched(name, ["r1": 0, "r2": 0, "11": nil])]
+        bench.watched[0].id.kind = WatchedGroup.quorum
+        bench.look([])
+        let sentences: [String] = bench.ledger.complaints.map { $0.sentence(about: "n1", others: 0) }
+        #expect(sentences == ["\(statement) (reported by n1): start the missing members, or check their network"])
+    }
+
+    @Test func aWarningListsUnavailableGroups() {
+        let complaint: BrokerComplaint = BrokerComplaint(.watchedGroup, text: "consumer a, consumer b")
+        let sentence: String = complaint.sentence(about: "n1", others: 0)
+        #expect(sentence.hasPrefix("members of consumer a, consumer b are down or out of sync (reported by n1)"))
     }
 
     @Test func aNewLeaderHasAMomentToHearItsFollowers() {

@@ -14,6 +14,8 @@ extension PolledBroker {
         var kind: BrokerComplaint.Kind
         var text: String
         var remedy: String?
+        /// Replaces `text` if no other group has a lack of this kind. See ``BrokerComplaint/text``.
+        var statement: String?
     }
 
     /// What the broker says is wrong with its node.
@@ -24,7 +26,8 @@ extension PolledBroker {
         let lacks = look.watched.compactMap { lack(in: $0, of: look) }.sorted { $0.text < $1.text }
         let watched = BrokerComplaint.Kind.allCases.compactMap { kind in
             let alike = lacks.filter { $0.kind == kind }
-            return BrokerComplaint(kind, about: alike.map(\.text), remedy: alike.first?.remedy)
+            let subjects: [String] = alike.map { alike.count == 1 ? $0.statement ?? $0.text : $0.text }
+            return BrokerComplaint(kind, about: subjects, remedy: alike.first?.remedy)
         }
         let other = BrokerComplaint(
             .otherCluster, about: look.heading.isOfOtherCluster ? [look.rules.cluster ?? ""] : [])
@@ -72,13 +75,17 @@ extension PolledBroker {
         let remedy = missed.first.flatMap { look.rules.remedy(for: group, lacking: $0) }
         guard standing.takesWrites else {
             guard !AdapterMutant.overlooksDownGroups.isActive else { return nil }
-            return Lack(kind: .watchedGroup, text: group.id.description, remedy: remedy)
+            return Lack(
+                kind: .watchedGroup, text: group.id.description, remedy: remedy,
+                statement: group.id.kind == WatchedGroup.quorum ? group.describeOutage(standing) : nil)
         }
         if group.id.kind == WatchedGroup.quorum {
             // Nothing else would tell of a member that never had an agent.
-            let strangers = NameList(missed.filter { names[$0] == nil })
-            if strangers.count > 0, !AdapterMutant.overlooksControllers.isActive {
-                return Lack(kind: .watchedGroup, text: "\(group.id), which misses \(strangers.text)")
+            if missed.contains(where: { names[$0] == nil }), !AdapterMutant.overlooksControllers.isActive {
+                let down: NameList = NameList(missed)
+                return Lack(
+                    kind: .watchedGroup, text: "\(group.id) (\(down.text))",
+                    statement: group.describeLoss(of: down, standing))
             }
             // A node that is gone belongs to it until an operator tells the broker. There is a warning for that.
             if standing.reached >= group.wants ?? 0 { missed.removeAll { !hasSpeakingAgent($0) } }
@@ -108,6 +115,24 @@ extension WatchedGroup {
     /// Whether it cannot lack anything. Nearly all groups are like that, and need no standing.
     var isPlainlyWhole: Bool {
         leader != nil && (needs ?? 0) <= members.count && members.allSatisfy { $0.condition(isTold: true) == .inSync }
+    }
+
+    /// Whether it is Kafka's quorum, whose members are called controllers.
+    private var hasControllers: Bool { id.name == "controllers" }
+
+    /// `controller 11 is down; 2 of 3 are left`, for a quorum that still works.
+    fileprivate func describeLoss(of down: NameList, _ standing: GroupStanding<String>) -> String {
+        let member: String = hasControllers ? "controller" : "\(id.name) member"
+        let loss: String = down.count == 1 ? "\(member) \(down.text) is" : "\(member)s \(down.text) are"
+        let verb: String = standing.reached == 1 ? "is" : "are"
+        return "\(loss) down; \(standing.reached) of \(standing.voters.count) \(verb) left"
+    }
+
+    /// The same for a quorum that is unavailable. Without a leader, a poll does not show which members are down.
+    fileprivate func describeOutage(_ standing: GroupStanding<String>) -> String {
+        let name: String = hasControllers ? "controller" : id.name
+        return
+            "the \(name) quorum is unavailable; it needs \(standing.neededForWrites) of \(standing.voters.count) members"
     }
 }
 

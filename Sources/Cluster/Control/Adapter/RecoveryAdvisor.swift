@@ -206,7 +206,7 @@ struct RecoveryAdvisor {
         case .quorumLost: return outage(.noMajority, "has lost quorum")
         case .allLost: return outage(.noLeader, "has no live replica")
         case .belowMinimum: return outage(.belowMinimum, "has too few replicas for writes")
-        case .noLeader: return outage(.noLeader, "elects no leader")
+        case .noLeader: return outage(.noLeader, "has no leader, although enough of its brokers are running")
         case .memberLost: return (short, "is missing a member")
         case .memberStopped: return (short, "has a stopped member")
         case .tooFew: return (short, "has too few members")

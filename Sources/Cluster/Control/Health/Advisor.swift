@@ -165,9 +165,9 @@ private struct Advisor {
         case .groups(.underReplicated, _, _, _) where view.act == .never:
             return [Remedy(rule, .manual("set placement.act to on-events on the voters, so that Muster repairs"))]
         case .groups(.noLeader, _, _, _) where areAllRunning, .groups(.noMajority, _, _, _) where areAllRunning:
-            let advice =
-                "if this lasts, restart the brokers of the replicas that 'muster partitions list' shows as missing"
-            return [Remedy(rule, .manual(advice + ", one at a time"))]
+            let advice: String =
+                "if this lasts, find the missing replicas with 'muster partitions list', and restart their brokers"
+            return [Remedy(rule, .manual(advice + " one at a time"))]
         case .groups(.belowMinimum, _, _, let words):
             return [Remedy(rule, .manual("start the missing brokers, or lower \(words.minimum)"))]
         case .replicasDown(let node, _, _): return [restart(of: node)]

@@ -43,6 +43,9 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
 
     package let kind: Kind
     /// What it is about, for people: `disk, memory`.
+    ///
+    /// For ``Kind/watchedGroup`` it lists groups, or is a statement with a semicolon: `controller 11 is down; 2 of 3
+    /// are left`. Releases up to 0.6.0 send only lists.
     package let text: String
     /// The broker's command for the first of the groups or alarms that it is about; nil if there is none.
     package let remedy: String?
@@ -86,8 +89,10 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
             "a disk of \(node) has failed (\(text)), and the node gets no new replicas: "
                 + "replace the disk, or free up space if it is full, and restart the broker"
         case .unseen: "the agent of \(node) cannot see \(text): run 'muster agent --check' there"
+        case .watchedGroup where text.utf8.contains(UInt8(ascii: ";")):
+            "\(text) (reported by \(node)): start the missing members, or check their network"
         case .watchedGroup:
-            "the broker on \(node) reports too few members in sync in \(text): if that lasts, check the brokers of its members"
+            "members of \(text) are down or out of sync (reported by \(node)): check their brokers"
         case .watchedGroupShort:
             "a member is missing in \(text), which Muster does not repair: restart its broker, or replace the member"
         case .watchedGroupBehind: "a member is catching up in \(text)"
