@@ -26,11 +26,14 @@ def finds_stalled_followers(cluster: Cluster, adapter: Adapter) -> None:
     expect("a follower that has not fetched a record", members(adapter), {"1": 0, "2": 1, "3": 300})
     cluster.tell({"recent": "orders", "uncommitted": "orders"})
     expect("a record that some follower has not acknowledged", members(adapter), {"1": 0, "2": 1, "3": 1})
+    # The facts are in place before the poll begins, or it might read the sizes of the previous case.
+    stalled = {"size.orders.3": 700, "uncommitted": "orders"}
+    cluster.tell(stalled | {"size.orders.2": 0})
     with ThreadPoolExecutor(1) as pool:
         found, size = pool.submit(members, adapter), 0
         while not found.done():
             size += 1
-            cluster.tell({"size.orders.2": size, "size.orders.3": 700, "uncommitted": "orders"})
+            cluster.tell(stalled | {"size.orders.2": size})
             time.sleep(0.1)
         expect("one follower that keeps fetching", found.result(), in_sync | {"3": 300})
     cluster.tell({"size.orders.3": 700})
