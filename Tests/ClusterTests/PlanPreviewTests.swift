@@ -10,7 +10,7 @@ import Testing
         configuration.managedPatterns = ["*"]
         let groups = (0..<9).map { LedgerBench.group(["r1": 0, "r2": 0, "r4": nil], topic: "t\($0)") }
         let brokers = (1...4).map {
-            PlanPreview.Broker(name: "r\($0)", rules: $0 == 4 ? nil : BrokerRules(), isDrained: false)
+            ClusterPoll.Broker(name: "r\($0)", rules: $0 == 4 ? nil : BrokerRules(), isDrained: false)
         }
         let preview = try PlanPreview(
             Look(Look.Heading(node: "r1"), groups: groups), brokers: brokers, traffic: { _ in nil },

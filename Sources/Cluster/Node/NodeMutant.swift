@@ -117,7 +117,7 @@ extension ClusterNode {
     package static var mutants: [String] {
         [
             MembershipMutant.names, StateMutant.names, DiagnosisMutant.names, PlanningMutant.names, StepMutant.names,
-            AdapterMutant.names, NodeMutant.names,
+            AdapterMutant.names, StandaloneMutant.names, NodeMutant.names,
         ].flatMap(\.self)
     }
 }

@@ -13,7 +13,7 @@ extension InspectedCluster {
             var rules = node.rules
             // The usual margins are shares of the disk's size.
             if rules.room?.capacity == 0 { rules.room = node.spare.map { BrokerRules.Room(capacity: 0, free: $0) } }
-            return PlanPreview.Broker(
+            return ClusterPoll.Broker(
                 name: node.name, rules: node.holdsReplicas ? rules : nil, isDrained: node.state == .drained)
         }
         let running = Set(nodes.filter(\.holdsReplicas).map(\.name))

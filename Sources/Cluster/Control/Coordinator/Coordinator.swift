@@ -117,18 +117,23 @@ struct Coordinator: Codable {
     /// Takes the four steps.
     ///
     /// - Complexity: O(members + goals + changed partitions) and a glance at each partition; O(partitions) for a plan.
-    mutating func tick(_ input: CoordinatorTick.Input, for audience: CoordinatorTick.Audience)
-        -> CoordinatorTick.Outcome
-    {
-        let (oldHolds, proposed, table) = (holds, approvals.proposal?.summary, input.state.partitions)
+    mutating func decide(_ input: CoordinatorTick.Input) {
+        let table = input.state.partitions
         let hasLooked = look(at: input)
         let brakes = applyBrakes(hasQuorum: input.hasQuorum)
         chooseTarget(in: table, brakes, hasLooked: hasLooked)
         takeSteps(in: table, brakes)
         areGroupsChanging = target.goals.indices.contains { target.goals[$0].isActive }
-
-        let (now, proposal) = (situation.now, approvals.proposal?.summary)
         assert(checkInvariants())
+    }
+
+    /// Takes the four steps, and returns what the members have to learn of them.
+    mutating func tick(_ input: CoordinatorTick.Input, for audience: CoordinatorTick.Audience)
+        -> CoordinatorTick.Outcome
+    {
+        let (oldHolds, proposed) = (holds, approvals.proposal?.summary)
+        decide(input)
+        let (now, proposal) = (situation.now, approvals.proposal?.summary)
         let hasChanged = holds != oldHolds || proposal != proposed || publisher.hasChanges(at: now)
         guard hasChanged || publisher.isOutdated(for: audience, proposal: proposal) else {
             return CoordinatorTick.Outcome(hasChanged: false, pages: [])

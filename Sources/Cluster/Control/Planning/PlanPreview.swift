@@ -3,21 +3,8 @@ import SWIM
 
 /// What agents would move next in a cluster that has none yet.
 ///
-/// A ledger for each node makes its reports from one look at the whole cluster. A coordinator plans from these, with the
-/// code that it runs in an agent.
+/// A coordinator plans from a ``PolledCluster``, with the code that it runs in an agent.
 package struct PlanPreview {
-    /// A node of the broker's cluster.
-    package struct Broker {
-        package var name: String
-        /// What it says of itself; nil if it is down.
-        package var rules: BrokerRules?
-        package var isDrained: Bool
-
-        package init(name: String, rules: BrokerRules?, isDrained: Bool) {
-            (self.name, self.rules, self.isDrained) = (name, rules, isDrained)
-        }
-    }
-
     /// How much of a node's room balancing leaves free, in thousandths.
     package static let balanceReserve = Coordinator.balanceReserve
 
@@ -29,12 +16,15 @@ package struct PlanPreview {
     /// - Parameter traffic: the bytes that are written to a partition per second.
     /// - Throws: `PlacementError` if the look contradicts itself.
     package init(
-        _ look: Look, brokers: [Broker], traffic: (PartitionID) -> UInt64?, configuration: ClusterConfiguration
+        _ look: Look, brokers: [ClusterPoll.Broker], traffic: (PartitionID) -> UInt64?,
+        configuration: ClusterConfiguration
     ) throws(PlacementError) {
         let start = Instant(nanoseconds: 0)
         var coordinator = Coordinator(epoch: 1, configuration: configuration, at: start)
-        let (entries, table) = Self.reports(of: brokers, by: look, traffic: traffic, configuration)
-        coordinator.situation.update(to: Roster(entries), in: table)
+        var cluster = PolledCluster(configuration, changeTimeout: 0)
+        _ = cluster.take(ClusterPoll(look, brokers: brokers), traffic: traffic, beganAt: start, at: start)
+        let table = cluster.table
+        coordinator.situation.update(to: Roster(cluster.members), in: table)
         coordinator.situation.requirements = look.groups.compactMap(TagRequirement.init)
         coordinator.situation.quotas = Quotas(look.rules.limits, usages: look.groups.compactMap(Quotas.Usage.init))
         // By then the missing nodes are given up.
@@ -44,54 +34,6 @@ package struct PlanPreview {
         coordinator.review(in: table)
         holds = coordinator.situation.brakes(hasQuorum: true).map(\.reason)
         plan = try coordinator.nextMoves(in: table)
-    }
-
-    private static func reports(
-        of brokers: [Broker], by look: Look, traffic: (PartitionID) -> UInt64?, _ configuration: ClusterConfiguration
-    ) -> ([Roster.Entry], ReplicaTable) {
-        let start = Instant(nanoseconds: 0)
-        let members = brokers.enumerated().map { number, broker in
-            Member(
-                id: MemberID(high: 1, low: UInt64(number)), name: broker.name, endpoint: Endpoint(ipv4: 0, port: 0),
-                incarnation: Incarnation(bootEpoch: 0), state: broker.rules == nil ? .dead : .alive)
-        }
-        var table = ReplicaTable(topics: [], managing: configuration.managedPatterns)
-        let cluster = PolledBroker.Surroundings(
-            members: members.map { BrokerNames.Candidate(member: $0, broker: $0.name) },
-            evidence: NodeStandings(members.map { ($0.id, NodeStanding(agent: $0.state)) }), table: table,
-            nodeCount: members.count)
-        var held: [String: [Look.Group]] = [:]
-        for group in look.groups {
-            for member in group.members { held[member.name, default: []].append(group) }
-        }
-        var entries: [Roster.Entry] = []
-        for (broker, member) in zip(brokers, members) {
-            var own = Look(Look.Heading(node: broker.name), groups: held[broker.name] ?? [])
-            own.heading.relays = true
-            var ledger = PolledBroker(local: member.id, memory: SavedBrokerState(), changeTimeout: 0)
-            _ = ledger.take(own, beganAt: start, clock: 2, in: cluster, at: start)
-            var reports = ledger.reports ?? []
-            for place in reports.indices { reports[place].traffic = traffic(reports[place].partition) }
-            _ = table.replace(page: 0, of: member.id, with: reports, version: 0)
-            entries.append(
-                Roster.Entry(
-                    id: member.id, name: member.name, state: member.state, since: start,
-                    attributes: attributes(of: broker, holding: reports), hasReported: true))
-        }
-        return (entries, table)
-    }
-
-    /// What the node's agent would publish.
-    private static func attributes(of broker: Broker, holding reports: [ReplicaReport]) -> NodeAttributes {
-        var attributes = NodeAttributes()
-        guard let rules = broker.rules else { return attributes }
-        var watch = RoomWatch()
-        let bytes: UInt64 = reports.reduce(0) { min($0 + min($1.bytes, ReplicaTable.Row.largestSize), 1 << 62) }
-        if let room = rules.room { watch.note(room, held: bytes, at: Instant(nanoseconds: 0)) }
-        attributes.domain = rules.rack.map { [DomainName.fitting($0)] } ?? []
-        attributes.facts = BrokerFacts(room: watch.room, rack: rules.rack, tags: rules.tags)
-        (attributes.troubles.complaints, attributes.isBrokerDrained) = (rules.complaints, broker.isDrained)
-        return attributes
     }
 }
 

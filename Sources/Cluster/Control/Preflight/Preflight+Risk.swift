@@ -10,6 +10,8 @@ extension Preflight {
         case brokerQuorum, voterNeeded, voterRetired, votersDrained, fewerVoters, votersShareARack, startsActing
         /// The effect cannot be predicted.
         case notChecked
+        /// A limit leaves out some moves of a rebalance.
+        case partial
 
         var code: String {
             switch self {
@@ -32,6 +34,7 @@ extension Preflight {
             case .fewerVoters: "fewer-voters"
             case .startsActing: "starts-acting"
             case .notChecked: "not-checked"
+            case .partial: "partial-plan"
             }
         }
 
@@ -41,7 +44,7 @@ extension Preflight {
             case .onlyCopy, .notSeen: .refusal(unless: .now)
             case .voterNeeded: .refusal(unless: .force)
             case .replicasNeeded, .underReplicated, .fewerReplicas, .noSpareReplica, .internalTopic: .warning
-            case .rackLossStopsWrites, .fewerRacks, .notChecked: .warning
+            case .rackLossStopsWrites, .fewerRacks, .notChecked, .partial: .warning
             case .brokerQuorum, .voterRetired, .votersDrained, .fewerVoters, .votersShareARack, .startsActing: .warning
             }
         }

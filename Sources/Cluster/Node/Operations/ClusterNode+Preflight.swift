@@ -72,19 +72,10 @@ extension ClusterNode {
         return standing.findings(ofRetiring: emptied, in: overview)
     }
 
-    /// Muster does not move the broker's own quorum, so that shrinks once the nodes are switched off.
     private func quorumFindings(without nodes: [String]) -> [Preflight.Finding] {
         guard !nodes.isEmpty, let polledBroker, let look = polledBroker.look else { return [] }
         let brokers = nodes.flatMap { members(named: $0) }.compactMap { polledBroker.names.name(of: $0.id) }
-        return look.watched.filter { $0.id.kind == WatchedGroup.quorum }.compactMap { quorum in
-            let standing = look.standing(of: quorum)
-            guard brokers.contains(where: { standing[$0] != nil }) else { return nil }
-            let left = standing.without(brokers).voters.count { $0.condition < .unreached }
-            return .init(
-                .brokerQuorum,
-                "without \(NameList(nodes).text), the broker's \(quorum.id) has \(left) of \(standing.voters.count) "
-                    + "members, and needs \(standing.neededForWrites)")
-        }
+        return look.quorumFindings(without: brokers, called: nodes)
     }
 
     // MARK: - Data that would stay behind

@@ -21,18 +21,8 @@ extension ClusterNode {
 
     /// Why an order is refused; nil if it is not. ``OperationTrial`` tells whether there is room.
     func objection(to resize: Resize) -> Reason? {
-        guard PartitionID(topic: resize.pattern, index: 0).isReplicable,
-            (1...ReplicaPage.largestGroup).contains(resize.replicas)
-        else {
-            return ObjectionCode.badTopics.reason("specify a topic and 1 to \(ReplicaPage.largestGroup) replicas")
-        }
-        let table = replication.state.partitions
-        let rows = table.order.map { table.rows[Int($0)] }.filter {
-            $0.replicationFactor > 0 && resize.covers($0.id.topic)
-        }
-        guard let first = rows.first else {
-            return ObjectionCode.unknownTopic.reason("no managed topic matches '\(resize.pattern)'")
-        }
+        let rows = resize.rows(in: replication.state.partitions)
+        guard resize.isValid, let first = rows.first else { return resize.objectionToItsWords }
         let declared = declarations(for: resize)
         guard first.voting == .none || !declared.isEmpty else {
             let wish = TopicDeclaration(name: first.id.topic, partitions: 1, replicationFactor: resize.replicas)
@@ -43,28 +33,7 @@ extension ClusterNode {
             return ObjectionCode.tooManyTopics.reason("too many topics for one operation")
         }
         let nodes = membership.members.count { $0.state.isPresent && orders.directives.emptying(of: $0.name) == nil }
-        guard resize.replicas <= nodes else {
-            return ObjectionCode.fewNodes.reason(
-                "\(resize.replicas) replicas need as many nodes, but there are only \(nodes)")
-        }
-        let lowered = rows.filter {
-            $0.replicationFactor > resize.replicas && ($0.isDeclared || !resize.sweepsUp($0.id.topic))
-        }
-        return objection(toLowering: lowered, by: resize)
-    }
-
-    private func objection(toLowering rows: [ReplicaTable.Row], by resize: Resize) -> Reason? {
-        let evidence = nodeStandings
-        for row in rows {
-            guard let minimum = evidence.group(of: row).flatMap(row.minInSync(of:)), minimum > resize.replicas else {
-                continue
-            }
-            return ObjectionCode.belowMinimum.reason(
-                "\(row.id.topic) needs \(minimum) in-sync replicas for writes: lower its min.insync.replicas first")
-        }
-        guard let first = rows.first, !resize.mayLower else { return nil }
-        return ObjectionCode.lowersReplicas.reason(
-            "this deletes replicas of \(rows.map(\.id).summary), which has \(first.replicationFactor)")
+        return resize.objection(toChanging: rows, among: nodes, nodeStandings)
     }
 
     /// Why a broker that does not know Muster cannot follow a declaration; nil if it can.

@@ -198,6 +198,22 @@ struct ReplicaTable: Codable {
         return changes
     }
 
+    /// Adds, replaces and removes single reports of a node that has no pages. Returns what has changed.
+    mutating func update(of owner: MemberID, with reports: [ReplicaReport], removing removed: [PartitionID])
+        -> StateChanges
+    {
+        revision += 1
+        let id: PageID = PageID(owner: owner, page: 0)
+        var changes: StateChanges = []
+        for partition in removed {
+            if let row = numbers[partition] { changes.formUnion(remove(id, from: Int(row))) }
+        }
+        for report in reports {
+            changes.formUnion(insert(report, from: id, version: 0, into: number(of: report.partition)))
+        }
+        return changes
+    }
+
     private mutating func insert(_ report: ReplicaReport, from id: PageID, version: UInt64, into row: Int)
         -> StateChanges
     {

@@ -87,6 +87,13 @@ struct ReplicatedState: Codable {
         setPresence(of: local, true)
     }
 
+    /// Takes reports that come from a poll instead of an entry. Returns what has changed.
+    mutating func update(of owner: MemberID, with reports: [ReplicaReport], removing removed: [PartitionID])
+        -> StateChanges
+    {
+        partitions.update(of: owner, with: reports, removing: removed)
+    }
+
     /// The version above which a run of a process numbers its entries.
     static func firstVersion(bootEpoch: UInt64) -> UInt64 {
         min(Incarnation(bootEpoch: bootEpoch).rawValue, StateEntry.largestVersion)

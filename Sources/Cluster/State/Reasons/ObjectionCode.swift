@@ -17,6 +17,10 @@ package enum ObjectionCode: String, RuleCode {
     case nodeAlive = "node-alive"
     case nodeSuspect = "node-suspect"
 
+    // Commands without agents.
+    case nodeDown = "node-down"
+    case tooManyBytes = "too-many-bytes"
+
     // Changes of the voters.
     case noVoters = "no-voters"
     case badVoters = "bad-voters"

@@ -1,0 +1,26 @@
+/// A poll of all brokers of a cluster, from a host that need not have one.
+package struct ClusterPoll: Sendable {
+    /// A node of the broker's cluster.
+    package struct Broker: Sendable {
+        package var name: String
+        /// What it says of itself; nil if it is down.
+        package var rules: BrokerRules?
+        package var isDrained: Bool
+
+        package init(name: String, rules: BrokerRules?, isDrained: Bool) {
+            (self.name, self.rules, self.isDrained) = (name, rules, isDrained)
+        }
+    }
+
+    /// The difference from the previous poll.
+    let changes: LookChanges
+    /// A broker that is not listed is down.
+    package internal(set) var brokers: [Broker]
+
+    package init(_ changes: LookChanges, brokers: [Broker]) { (self.changes, self.brokers) = (changes, brokers) }
+
+    /// - Parameter former: what the earlier polls add up to.
+    package init(_ look: Look, after former: Look? = nil, brokers: [Broker]) {
+        self.init(LookChanges(from: former, to: look), brokers: brokers)
+    }
+}

@@ -1,0 +1,28 @@
+/// What one command does to a cluster that has no agents. Nodes have the broker's own names.
+package enum StandaloneOperation: Hashable, Sendable {
+    case drain([String])
+    case replace(String, by: String)
+    /// Rebuilds the replicas of dead brokers.
+    case remove([String])
+    case resize(Resize)
+    case rebalance
+
+    /// The brokers that hold no replica in the end.
+    package var emptied: [String] {
+        switch self {
+        case .drain(let names), .remove(let names): names
+        case .replace(let name, _): [name]
+        case .resize, .rebalance: []
+        }
+    }
+
+    /// The records by which the coordinator learns of it. Losses and approvals depend on the cluster.
+    var records: [DirectiveEntry.Content] {
+        switch self {
+        case .drain(let names): names.map { .directive(.drain(node: $0, within: nil)) }
+        case .replace(let name, let successor): [.directive(.replace(node: name, successor: successor))]
+        case .resize(let resize): [.resize(resize)]
+        case .remove, .rebalance: []
+        }
+    }
+}

@@ -1,0 +1,138 @@
+import Placement
+package import SWIM
+
+/// How far a run is, and when it ends.
+extension StandaloneRun {
+    package struct Progress: Equatable, Sendable {
+        /// The partitions that have to change, and those of them that still do.
+        package var total: Int = 0
+        package var left: Int = 0
+        /// The reassignments that the broker is making.
+        package var running: Int = 0
+        package var bytesLeft: UInt64 = 0
+        package var timeLeft: Nanoseconds = 0
+        /// Why nothing has advanced for a while; nil if something has.
+        package var obstacle: String?
+    }
+
+    /// After how long without progress the cause is shown. If nothing is awaited, the run ends then.
+    private static let shortPatience: Nanoseconds = .seconds(15)
+
+    /// Updates the progress after a poll, and ends the run if that is due.
+    mutating func review(at now: Instant) {
+        let (groups, elections): ([Look.Group], [ReplicaStep]) = (unfinished, elections())
+        let open: Set<PartitionID> = Set(groups.lazy.map(\.partition))
+        let others: Int = (steps + elections).count { !open.contains($0.partition) }
+        steps = (steps + elections).sorted { $0.partition < $1.partition }
+        let left: Int = groups.count + others
+        if left < progress.left || groups.contains(where: isAdvancing) || isPacing { progressAt = now }
+        measure(groups, left: left, at: now)
+        guard left == 0 else { return giveUpIfStuck(at: now) }
+        switch phase {
+        case .running:
+            let running: [String] = operation.emptied.filter { cluster[$0]?.isPresent == true }
+            guard !hasCordoned, !running.isEmpty else { return end(.done) }
+            // Earlier, the broker would refuse every list of replicas that keeps one of these nodes. A partition may be
+            // created until the cordon is in place, so another poll follows.
+            (due, hasCordoned) = (.cordon(running), true)
+        case .finishing(let outcome): end(outcome)
+        case .cancelling, .over: end(.interrupted)
+        }
+    }
+
+    private mutating func end(_ outcome: Outcome) { (phase, due, steps) = (.over, .exit(outcome), []) }
+
+    private mutating func measure(_ groups: [Look.Group], left: Int, at now: Instant) {
+        var rest: [Move] = []
+        for group in groups {
+            guard var move = moves.element(group.partition, sortedBy: \.partition) ?? inheritedMove(of: group) else {
+                continue
+            }
+            if let lags = group.becomes?.compactMap({ group.member($0)?.lag }) { move.bytes = lags.max() ?? 0 }
+            rest.append(move)
+        }
+        progress.total = max(progress.total, left)
+        (progress.left, progress.running) = (left, groups.count { $0.becomes != nil })
+        progress.bytesLeft = rest.reduce(0) { $0.addingSaturating($1.copiedBytes) }
+        progress.timeLeft = coordinator.likelyDuration(of: rest)
+        progress.obstacle = now - progressAt >= Self.shortPatience ? cause : nil
+    }
+
+    /// A reassignment that the first plan does not have.
+    private func inheritedMove(of group: Look.Group) -> Move? {
+        group.becomes.map { names in
+            Move(
+                partition: group.partition, class: .drain, add: names.filter { group.member($0)?.lag != 0 }, remove: [],
+                leaderBefore: group.leader, leaderAfter: names.first, bytes: group.bytes, reasons: [])
+        }
+    }
+
+    private func isAdvancing(_ group: Look.Group) -> Bool {
+        guard let partition = coordinator.situation.diagnosis(of: group.partition, in: cluster.table) else {
+            return false
+        }
+        return partition.progress.contains { $0.state == .advancing }
+    }
+
+    /// Whether a copy waits only so that the rate stays below the operator's limit.
+    private var isPacing: Bool {
+        phase == .running && coordinator.target.goals.contains { if case .bytes? = $0.wait { true } else { false } }
+    }
+
+    // MARK: - Giving up
+
+    mutating func giveUpIfStuck(at now: Instant) {
+        guard now - progressAt >= patience, !StandaloneMutant.neverGivesUp.isActive else { return }
+        end(.failed(cause))
+    }
+
+    /// How long the run goes on without progress.
+    private var patience: Nanoseconds {
+        let configuration: ClusterConfiguration = coordinator.configuration
+        // Long enough for a restart, and for the coordinator to choose another target.
+        let usual: Nanoseconds = 2 * configuration.reportPatience
+        guard pollFailure == nil, phase != .cancelling else { return usual }
+        if progress.running > 0 { return usual + configuration.stallAfter }
+        let isAwaiting: Bool =
+            !steps.isEmpty || !coordinator.target.isReached
+            || cluster.members.contains { !$0.isPresent && $0.hasReported }
+        return isAwaiting ? usual : Self.shortPatience
+    }
+
+    /// The most likely reason why nothing advances.
+    private var cause: String {
+        if let pollFailure { return pollFailure }
+        let groups: [Look.Group] = unfinished
+        let isMassLoss: Bool = coordinator.holds.contains(where: \.isMassLoss)
+        if let text = absence(among: isMassLoss || operation == .rebalance ? look.groups : groups) { return text }
+        let open: Set<PartitionID> = Set(groups.map(\.partition) + steps.map(\.partition))
+        let explained: [Hold] = coordinator.situation.stalls + coordinator.situation.refusals
+        let refusal: Refusal? = coordinator.target.refused.first { open.contains($0.partition) }
+        let waiting: PlacementTarget.Goal? = coordinator.target.goals.first {
+            !$0.isOver && $0.wait != nil && open.contains($0.partition)
+        }
+        let reason: Reason? =
+            explained.first?.reason ?? refusal?.reason ?? waiting?.wait?.reason(coordinator.situation.roster)
+        let unfit: [String] = cluster.members.compactMap { entry in
+            guard !operation.emptied.contains(entry.name) else { return nil }
+            if !entry.isPresent { return entry.hasReported ? "broker \(entry.name) is down" : nil }
+            return entry.isFull || entry.hasFailedDisk ? "broker \(entry.name) has a full or failed disk" : nil
+        }
+        let subject: String = (groups.isEmpty ? steps.map(\.partition) : groups.map(\.partition)).summary
+        let causes: [String] = (reason.map { [$0.text] } ?? []) + unfit
+        return "\(subject) did not move: "
+            + (causes.isEmpty
+                ? "the cluster has changed, or another tool is reassigning it" : causes.joined(separator: "; "))
+    }
+
+    /// Names the brokers that are down and hold one of some partitions, unless they are to be emptied.
+    func absence(among groups: [Look.Group]) -> String? {
+        let names: [String] = cluster.members.filter { !$0.isPresent }.map(\.name).filter { name in
+            !operation.emptied.contains(name) && groups.contains { $0.member(name) != nil }
+        }
+        guard let first = names.first else { return nil }
+        return names.count == 1
+            ? "broker \(first) is down: start it, or rebuild its replicas with 'muster remove \(first)'"
+            : "brokers \(NameList(names).text) are down: start them, or rebuild their replicas with 'muster remove'"
+    }
+}

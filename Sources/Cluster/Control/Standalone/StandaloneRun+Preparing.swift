@@ -1,0 +1,111 @@
+import Placement
+import SWIM
+
+/// The preflight check and the first plan.
+extension StandaloneRun {
+    mutating func prepare(maximumBytes: UInt64, at now: Instant) {
+        let observations: VoterObservations = VoterObservations(quorum: 1)
+        (coordinator.situation.directives, coordinator.situation.usesAdapter) = (directives, true)
+        coordinator.situation.update(members: cluster.members, from: cluster.state, observations)
+        _ = coordinator.situation.advance(to: now)
+        if let objection {
+            findings = [Preflight.Finding(objection: objection)]
+            return
+        }
+        if let (scope, asked) = trialSubject {
+            var trial: PlacementTrial = PlacementTrial(
+                scope: scope, operation: asked, coordinator: coordinator, inherited: nil, members: cluster.members,
+                state: cluster.state, voterObservations: observations, look: look)
+            findings = trial.run().findings
+        }
+        findings += absenceFindings + look.quorumFindings(without: operation.emptied, called: operation.emptied)
+        coordinator.review(in: cluster.table)
+        if operation == .rebalance {
+            approveProposal(maximumBytes: maximumBytes, at: now)
+        } else {
+            let planned: [Move] = (coordinator.target.goals + coordinator.target.backlog).map(\.move)
+            moves = planned.filter { isInScope($0.partition) }.sorted { $0.partition < $1.partition }
+        }
+        progress.timeLeft = coordinator.likelyDuration(of: moves)
+        guard moves.reduce(0, { $0.addingSaturating($1.copiedBytes) }) > maximumBytes else { return }
+        findings.append(.init(objection: ObjectionCode.tooManyBytes.reason("the plan copies more than --max-bytes")))
+    }
+
+    /// The operation as agents would get it.
+    private var trialSubject: (PlacementTrial.Scope, ClusterOperation)? {
+        switch operation {
+        case .drain(let names): (.drained(names), .order(.directives(names.map { .drain(node: $0, within: nil) })))
+        case .replace(let name, let successor):
+            (.drained([name]), .order(.directives([.replace(node: name, successor: successor)])))
+        case .remove(let names):
+            (.lost(names.compactMap { cluster[$0]?.id }), .remove(node: NameList(names).text, isForced: false))
+        case .resize(let resize): (.resized(resize), .order(.resize(resize)))
+        case .rebalance: nil
+        }
+    }
+
+    /// Why no flag can make the operation start; nil if nothing is against it.
+    private var objection: Reason? {
+        if let unknown = operation.emptied.first(where: { cluster[$0] == nil && !look.rules.nodes.contains($0) }) {
+            let known: [String] = cluster.members.map(\.name)
+            return ObjectionCode.unknownNode.reason("there is no broker \(unknown), only \(NameList(known).text)")
+        }
+        switch operation {
+        case .drain: break
+        case .replace(let name, let successor):
+            guard successor != name, cluster[successor]?.isPresent == true else {
+                return DirectiveObjection(.successorNotAlive, "\(successor) is not another running broker").reason
+            }
+            guard !directives.hasOrder(for: successor) else {
+                return DirectiveObjection(.successorNotFree, "broker \(successor) is cordoned").reason
+            }
+        case .remove(let names):
+            if let alive = names.first(where: { cluster[$0]?.isPresent == true }) {
+                return ObjectionCode.nodeAlive.reason("broker \(alive) is running: to empty it, drain it")
+            }
+        case .resize(let resize):
+            let rows: [ReplicaTable.Row] = resize.rows(in: cluster.table)
+            guard resize.isValid, !rows.isEmpty else { return resize.objectionToItsWords }
+            let count: Int = cluster.members.count(where: \.isPresent)
+            if let reason = resize.objection(toChanging: rows, among: count, coordinator.situation.roster) {
+                return reason
+            }
+        case .rebalance: break
+        }
+        let isHeld: Bool = operation == .rebalance || !coordinator.situation.brakes(hasQuorum: true).isEmpty
+        return isHeld ? absence(among: look.groups).map(ObjectionCode.nodeDown.reason) : nil
+    }
+
+    /// Only a repair goes on while another replica of its partition is down.
+    private var absenceFindings: [Preflight.Finding] {
+        if case .remove = operation { return [] }
+        let waiting: [Look.Group] = unfinished.filter { group in
+            !operation.emptied.contains { group.member($0) != nil && cluster[$0]?.isPresent == false }
+        }
+        let flag: Preflight.Override? = operation.emptied.isEmpty ? nil : .force
+        return absence(among: waiting).map { [Preflight.Finding(.nowhereToGo(unless: flag), $0)] } ?? []
+    }
+
+    /// Approves the first moves of the proposal that together fit a limit.
+    private mutating func approveProposal(maximumBytes: UInt64, at now: Instant) {
+        guard let proposal = coordinator.approvals.proposal else { return }
+        var left: UInt64 = maximumBytes
+        let approved: [Proposal.Change] = proposal.changes.filter { change in
+            guard change.move.copiedBytes <= left else { return false }
+            left -= change.move.copiedBytes
+            return true
+        }
+        if approved.count < proposal.changes.count {
+            let text: String = "--max-bytes leaves out \(proposal.changes.count - approved.count) of the moves"
+            findings.append(Preflight.Finding(.partial, text))
+        }
+        record(.approval(Approval(of: proposal.summary)), at: now)
+        (coordinator.approvals.begun, coordinator.approvals.approved) = (directives.active(.approval), approved)
+        moves = approved.map(\.move).sorted { $0.partition < $1.partition }
+    }
+}
+
+extension Move {
+    /// The bytes that all new replicas copy together.
+    var copiedBytes: UInt64 { bytes.multipliedSaturating(by: UInt64(add.count)) }
+}

@@ -1,0 +1,69 @@
+import Placement
+import SWIM
+
+/// Which partitions a run may change, and which of them still need that.
+extension StandaloneRun {
+    /// The partitions that the run waits for, by the last poll.
+    ///
+    /// - Complexity: O(partitions)
+    var unfinished: [Look.Group] {
+        look.groups.filter { group in
+            if phase == .running, lacksResult(group) { return true }
+            guard group.becomes != nil else { return false }
+            return changed.contains(group.partition) || phase == .running && inherited.contains(group.partition)
+        }
+    }
+
+    /// Whether the broker does not report yet what the operation asks for.
+    private func lacksResult(_ group: Look.Group) -> Bool {
+        switch operation {
+        case .drain, .replace, .remove:
+            return operation.emptied.contains { group.member($0) != nil || group.becomes?.contains($0) == true }
+        case .resize(let resize):
+            let topic: String = group.partition.topic
+            return resize.covers(topic) && (group.members.count != resize.replicas || group.becomes != nil)
+                && resize.mayChange(topic, factor: group.wants, minInSync: group.needs)
+                && cluster.table.row(of: group.partition)?.replicationFactor != 0
+        case .rebalance:
+            guard let move = moves.element(group.partition, sortedBy: \.partition) else { return false }
+            return move.add.contains { group.member($0) == nil } || move.remove.contains { group.member($0) != nil }
+                || move.leaderAfter != move.leaderBefore && group.prefers != move.leaderAfter
+        }
+    }
+
+    func isInScope(_ partition: PartitionID) -> Bool {
+        if changed.contains(partition) { return true }
+        return phase == .running && look.place(of: partition).map { lacksResult(look.groups[$0]) } ?? false
+    }
+
+    /// Whether a step of the coordinator goes to the broker. An agent would also tidy up after other tools.
+    func isPermitted(_ step: ReplicaStep) -> Bool {
+        if phase != .running, StandaloneMutant.startsAfterInterrupt.isActive { return true }
+        if phase != .running, case .addLearner(let id) = step.action, !step.expectedVoters.contains(id) {
+            // The step of a running copy stays, because it carries the throttle.
+            guard look.place(of: step.partition).flatMap({ look.groups[$0].becomes }) != nil else { return false }
+        }
+        return isInScope(step.partition) || StandaloneMutant.changesBystanders.isActive
+    }
+
+    /// The steps that let the preferred leaders of finished moves lead. A killed run leaves no record of its moves, so
+    /// the next one checks all partitions.
+    mutating func elections() -> [ReplicaStep] {
+        guard phase != .cancelling else { return [] }
+        let checksAll: Bool = isResumed && phase == .running && !StandaloneMutant.forgetsElections.isActive
+        let busy: Set<PartitionID> = Set(steps.lazy.map(\.partition))
+        var elections: [ReplicaStep] = []
+        for group in look.groups where group.leader != group.prefers && group.becomes == nil {
+            guard checksAll || changed.contains(group.partition), !busy.contains(group.partition),
+                let name = group.prefers, !operation.emptied.contains(name), group.member(name)?.lag == 0,
+                let heir = cluster[name], let row = cluster.table.row(of: group.partition), row.replicationFactor > 0,
+                let current = coordinator.situation.roster.group(of: row), let leader = current.leader
+            else { continue }
+            elections.append(
+                coordinator.makeStep(
+                    .transferLeader(to: heir.id), of: row.id, group: current, leader: leader,
+                    to: GroupChange(target: current.voters, leader: heir.id)))
+        }
+        return elections
+    }
+}

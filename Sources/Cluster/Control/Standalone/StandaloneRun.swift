@@ -1,0 +1,252 @@
+package import Placement
+package import SWIM
+
+/// Carries out one operation without agents: it takes polls of the whole cluster, and returns changes.
+///
+/// The decisions are those of an agent's ``Coordinator``, ``ChangeCheck`` and ``PollScheduler``. This type only keeps
+/// them to the partitions of its operation, and tells when that has ended. Nothing is stored: the next run continues
+/// from what the broker reports.
+///
+/// After ``start(isResumed:at:)``, after each input, and at ``deadline``, call ``next(at:)`` until it returns nil.
+package struct StandaloneRun {
+    /// How fast one broker may send copies.
+    package struct Limit: Sendable {
+        package var broker: String
+        package var throttle: Throttle
+    }
+
+    package enum Outcome: Equatable, Sendable {
+        /// The broker reports the result.
+        case done
+        case interrupted
+        /// With the cause.
+        case failed(String)
+    }
+
+    package enum Action: Sendable {
+        /// Poll with ``limits``, and call ``pollEnded(_:beganAt:at:)`` or ``pollFailed(_:at:)``.
+        case poll(Poll)
+        /// Set ``limits``, begin these changes, and call ``changesEnded(_:_:at:)``.
+        case change([Turn], timeout: Nanoseconds)
+        /// Make the broker keep new partitions off these nodes, if it can.
+        case cordon([String])
+        /// Remove all throttles. This is the last action.
+        case exit(Outcome)
+    }
+
+    enum Phase: Equatable {
+        case running
+        /// No copy starts. The run ends in this way once its copies have ended.
+        case finishing(Outcome)
+        case cancelling
+        case over
+    }
+
+    /// How long the adapter may take for a poll of the whole cluster, and for changes.
+    private static let settings: PollScheduler.Settings = PollScheduler.Settings(
+        interval: .seconds(1), pollTimeout: .seconds(120), changeTimeout: .seconds(30), expireAfter: .seconds(86_400))
+
+    let operation: StandaloneOperation
+    var cluster: PolledCluster
+    var coordinator: Coordinator
+    var directives: DirectiveRegister = DirectiveRegister()
+    var phase: Phase = .running
+    var findings: [Preflight.Finding] = []
+    /// The first plan, in the order of the partitions.
+    package internal(set) var moves: [Move] = []
+    package internal(set) var progress: Progress = Progress()
+
+    /// The partitions that this run has changed. Never iterated.
+    var changed: Set<PartitionID> = []
+    /// The reassignments that a killed rebalance has left. Never iterated.
+    var inherited: Set<PartitionID> = []
+    /// Whether an earlier run was killed.
+    private(set) var isResumed: Bool = false
+    /// The steps that the brokers should take, in the order of their partitions.
+    var steps: [ReplicaStep] = []
+    var progressAt: Instant
+    /// Why the last poll has failed; nil if it has not.
+    private(set) var pollFailure: String?
+    var hasCordoned: Bool = false
+    /// An action that does not wait for the scheduler.
+    var due: Action?
+    private var scheduler: PollScheduler
+    /// The bytes that are written to each partition per second. Never iterated.
+    private let traffic: [PartitionID: UInt64]
+
+    /// Checks and plans an operation. Nothing changes yet.
+    ///
+    /// - Parameter maximumBytes: the most that the plan may copy.
+    package init(
+        _ operation: StandaloneOperation, after poll: ClusterPoll, traffic: [PartitionID: UInt64] = [:],
+        configuration: ClusterConfiguration, maximumBytes: UInt64? = nil, at now: Instant
+    ) {
+        var configuration: ClusterConfiguration = configuration
+        // One poll shows a consistent state, and only the operator gives up a broker.
+        (configuration.act, configuration.stabilize) = (.onEvents, 0)
+        configuration.recoverAfter = .seconds(365 * 86_400)
+        (self.operation, self.traffic, progressAt) = (operation, traffic, now)
+        cluster = PolledCluster(configuration, changeTimeout: Self.settings.changeTimeout)
+        coordinator = Coordinator(epoch: 1, configuration: configuration, at: now)
+        scheduler = PollScheduler(Self.settings, at: now)
+        for content in operation.records { record(content, at: now) }
+        take(poll, beganAt: now, at: now)
+        prepare(maximumBytes: maximumBytes ?? .max, at: now)
+    }
+
+    /// What the polls so far add up to.
+    package var look: Look { cluster.look }
+
+    /// The rack of each broker that runs or has replicas.
+    package var brokers: [(name: String, rack: String?)] {
+        cluster.members.map { ($0.name, $0.attributes?.facts.rack) }
+    }
+
+    /// The findings and the first plan. The operation may start only if nothing refuses it.
+    package var preflight: Preflight {
+        var preflight: Preflight = Preflight()
+        preflight.findings = findings
+        preflight.reassignments = moves.map {
+            Preflight.Reassignment(partition: $0.partition, add: $0.add, remove: $0.remove, bytes: $0.copiedBytes)
+        }
+        return preflight
+    }
+
+    /// The broker that a step means by an identity.
+    package func name(of id: MemberID) -> String { coordinator.situation.roster.name(of: id) }
+
+    /// The operator has accepted the plan.
+    package mutating func start(isResumed: Bool, at now: Instant) {
+        (self.isResumed, progressAt) = (isResumed, now)
+        scheduler = PollScheduler(Self.settings, at: now)
+        guard isResumed, operation == .rebalance else { return }
+        inherited = Set(look.groups.lazy.filter { $0.becomes != nil }.map(\.partition))
+    }
+
+    // MARK: - Actions
+
+    /// When time alone makes an action due.
+    package var deadline: Instant? { phase == .over ? nil : scheduler.deadline }
+
+    package mutating func next(at now: Instant) -> Action? {
+        if let action = due.take() { return action }
+        while phase != .over, let action = scheduler.next(at: now) {
+            switch action {
+            case .poll(let poll): return .poll(poll)
+            case .change(let timeout):
+                let turns: [Turn] = cluster.turns(for: steps, under: directives, at: now).filter { turn in
+                    if case .change = turn.outcome { true } else { false }
+                }
+                for turn in turns { changed.insert(turn.step.partition) }
+                guard turns.isEmpty else { return .change(turns, timeout: timeout) }
+                scheduler.changeEnded(.nothingToDo, at: now)
+            // Changes follow only a poll that has just succeeded, and the adapter is never replaced.
+            case .reportOverdue, .expire, .replaceAdapter, .cancelRequests, .stop: break
+            }
+        }
+        return nil
+    }
+
+    /// The throttles that the brokers should have. None pauses a copy, or holds it below the first rate: the command may
+    /// be gone before it can raise that again.
+    package var limits: [Limit] {
+        var limits: [Limit] = cluster.throttles(for: steps)
+        if StandaloneMutant.leavesLowThrottles.isActive { return limits }
+        let total: UInt64 = coordinator.configuration.maximumBytesPerSecond
+        let least: UInt64 = min(MoveTime.firstRate, total == 0 ? .max : total / UInt64(max(1, limits.count)))
+        for index in limits.indices {
+            limits[index].throttle.bytesPerSecond = max(least, limits[index].throttle.bytesPerSecond)
+        }
+        return limits
+    }
+
+    // MARK: - Inputs
+
+    package mutating func pollEnded(_ poll: ClusterPoll, beganAt: Instant, at now: Instant) {
+        pollFailure = nil
+        take(poll, beganAt: beganAt, at: now)
+        // Another plan would only delay the exit.
+        if !unfinished.isEmpty { tick(at: now) } else { steps = [] }
+        review(at: now)
+        var output: AdapterOutput = AdapterOutput()
+        output.isPaced = progress.running > 0
+        scheduler.pollEnded(.answered(Poll.Answer(output, isNarrow: false)), at: now)
+    }
+
+    package mutating func pollFailed(_ reason: String, at now: Instant) {
+        pollFailure = reason
+        scheduler.pollEnded(.failed, at: now)
+        giveUpIfStuck(at: now)
+    }
+
+    /// - Parameter answers: one for each turn.
+    package mutating func changesEnded(_ turns: [Turn], _ answers: [ChangeAnswer], at now: Instant) {
+        for (turn, answer) in zip(turns, answers) { cluster.end(turn.step, answer, at: now) }
+        scheduler.changeEnded(answers.contains(.begun) ? .begun : .notBegun, at: now)
+    }
+
+    /// The first interrupt lets the running copies end. The second one cancels them.
+    package mutating func interrupt(at now: Instant) {
+        switch phase {
+        case .running: phase = .finishing(.interrupted)
+        case .finishing:
+            (phase, progressAt) = (.cancelling, now)
+            record(.directive(.cancel(partition: nil)), at: now)
+        case .cancelling, .over: return
+        }
+        steps = steps.filter(isPermitted)
+        scheduler.requestFreshPoll()
+    }
+
+    // MARK: - The coordinator
+
+    mutating func record(_ content: DirectiveEntry.Content, at now: Instant) {
+        let author: MemberID = MemberID(high: 0, low: 0)
+        _ = directives.merge(
+            DirectiveEntry(content, stamp: directives.nextStamp, author: author, elapsed: 0, asOf: now), at: now)
+        coordinator.note(.directives, at: now)
+    }
+
+    private mutating func take(_ poll: ClusterPoll, beganAt: Instant, at now: Instant) {
+        var poll: ClusterPoll = poll
+        // A dead broker without replicas must not count towards a mass failure.
+        poll.brokers.removeAll { $0.rules == nil }
+        // A cordon in the broker only keeps new replicas away. An agent would also take the node's leaders.
+        for place in poll.brokers.indices where poll.brokers[place].isDrained {
+            let name: String = poll.brokers[place].name
+            poll.brokers[place].isDrained = false
+            if !directives.hasOrder(for: name) { record(.directive(.cordon(node: name)), at: now) }
+        }
+        coordinator.note(cluster.take(poll, traffic: { [traffic] in traffic[$0] }, beganAt: beganAt, at: now), at: now)
+        if case .replace = operation { return }
+        // The replicas of a broker that is to be emptied have no reason to wait for its return.
+        for entry in operation.emptied.compactMap({ cluster[$0] }) where !entry.isPresent {
+            if StandaloneMutant.waitsForDrainedDead.isActive, entry.hasReported { continue }
+            if !directives.isConfirmed(entry.id) { record(.loss(of: entry.id), at: now) }
+        }
+    }
+
+    private mutating func tick(at now: Instant) {
+        let changes: StateChanges = coordinator.ticks.begin(at: now)
+        coordinator.situation.now = now
+        coordinator.decide(
+            CoordinatorTick.Input(
+                state: cluster.state, members: changes.isDisjoint(with: .surveyed) ? nil : cluster.members,
+                directives: directives, voterObservations: VoterObservations(quorum: 1), hasQuorum: true,
+                changes: changes))
+        // Backfills and failbacks are work for agents.
+        _ = (coordinator.nodeEvents.take(), coordinator.outbox.takeEndedMoves())
+        for failure in coordinator.outbox.takeFailures() {
+            cluster.note(failure)
+            coordinator.note(.observations, at: now)
+        }
+        for ending in coordinator.takeEndings() where directives.end(ending.record, because: ending.reason, at: now) {
+            coordinator.note(.directives, at: now)
+            guard case .remove = operation, phase == .running, EndingCode(of: ending.reason) == .nodeBack else {
+                continue
+            }
+            phase = .finishing(.failed("broker \(ending.reason.text) again: to empty it, drain it"))
+        }
+        steps = coordinator.steps.filter(isPermitted)
+    }
+}
