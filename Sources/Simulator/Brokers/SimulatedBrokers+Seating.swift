@@ -45,7 +45,9 @@ extension SimulatedBrokers {
 extension SimulatedBrokers {
     /// Places the listed topics as Muster would have long ago, with their data.
     mutating func seatTopics(of scenario: Scenario) {
-        let nodes: [Node] = scenario.nodes.filter { $0.isInitial && $0.own.hasBroker != false }.map {
+        let nodes: [Node] = scenario.nodes.filter {
+            ($0.isInitial || scenario.hasNoAgents) && $0.own.hasBroker != false
+        }.map {
             Node(id: $0.name, domain: $0.domain, weight: $0.own.weight ?? 1_000)
         }
         let (topics, later): ([TopicDeclaration], [String]) = (scenario.configuration.topics, scenario.agreedTopics)
@@ -77,7 +79,7 @@ extension Scenario {
         let bytes: Double = zip(configuration.topics, brokers.topicBytes).reduce(0) {
             $0 + Double($1.0.partitions * $1.0.replicationFactor) * Double($1.1)
         }
-        let share: Double = bytes / Double(nodes.count(where: \.isInitial))
+        let share: Double = bytes / Double(nodes.count { $0.isInitial || hasNoAgents })
         let seconds: Double = share / Double(max(brokers.bandwidth, BrokerModel().bandwidth))
         guard endsSettled || measuredMetrics.contains(where: \.isImpact) else {
             return seconds > 2 * Double(until) / 1e9

@@ -201,7 +201,7 @@ extension Engine {
         case .eventuallyViewsAgree:
             return disagreement(among: filters.subjects)
         case .eventuallyReplicated:
-            let open = brokers.groups.filter { !brokers.isReplicated($0) { hosts[$0].isUp && hosts[$0].isBrokerUp } }
+            let open = brokers.groups.filter { !brokers.isReplicated($0) { isAttended($0) && hosts[$0].isBrokerUp } }
             return list(open.map(\.partition.description), "not fully replicated")
         case .eventuallyKnown:
             return ignorance(of: filters.observers)

@@ -109,7 +109,7 @@ extension Engine {
         let isFree = coordinator.map { !nodes[$0].isRollingBack } ?? true
         let reach = brokerReach
         for host in hosts.indices {
-            var isOpen = isFree && hosts[host].isUp && hosts[host].isBrokerUp
+            var isOpen = isFree && isAttended(host) && hosts[host].isBrokerUp
             if isOpen, let coordinator {
                 let time = hosts[coordinator].clock(at: now)
                 isOpen = reach(coordinator, host) && !nodes[coordinator].isReserved(processName(of: host), at: time)
@@ -124,7 +124,7 @@ extension Engine {
     mutating func areAllReplicated() -> Bool {
         if brokers.hasNews(since: &promises.replicated.bookmark, at: now) {
             promises.replicated.areAll = brokers.groups.indices.allSatisfy { index in
-                brokers.isReplicated(brokers.groups[index]) { hosts[$0].isUp && hosts[$0].isBrokerUp }
+                brokers.isReplicated(brokers.groups[index]) { isAttended($0) && hosts[$0].isBrokerUp }
             }
         }
         return promises.replicated.areAll

@@ -9,7 +9,7 @@ extension Engine {
     var reactionTime: UInt64 { 2 * newsTime + 2 * promises.slowestChange + scenario.configuration.stabilize }
 
     /// Whether a replica is receiving data, and has been for so long that the coordinator knows it.
-    private func isKnownToAdvance(_ replica: ReplicaGroup.Replica) -> Bool {
+    func isKnownToAdvance(_ replica: ReplicaGroup.Replica) -> Bool {
         guard let times = replica.receiving, now - times.upperBound <= SimulatedBrokers.longestGap else { return false }
         // A broker that was written for Muster cannot be told from a dead one without its agent.
         guard scenario.brokers.areForeign || hosts[replica.node].isUp else { return false }

@@ -9,7 +9,7 @@ extension Engine {
     /// or hosts pause. Then a member may hear nothing until it suspects another one.
     private static let spreadTime: (usual: UInt64, hindered: UInt64) = (1_500_000_000, 10_000_000_000)
     /// How long after the last fault everything must be whole, moving, or explained, in nanoseconds.
-    private static let endingTime: UInt64 = 180_000_000_000
+    static let endingTime: UInt64 = 180_000_000_000
 
     /// How long ago the brokers must have said something for every agent to know it: two looks, and the way. A slow
     /// look also earns the broker a rest, and the next one twice as much patience.

@@ -101,7 +101,7 @@ extension Engine {
         brokers.removeThrottles(at: node)
     }
 
-    private func adapterDelay(of node: Int) -> UInt64 {
+    func adapterDelay(of node: Int) -> UInt64 {
         let word = RandomStream.word(key: RandomStream.key(seed: seed, .timer, UInt64(node), .max), at: now)
         return 1 + word % Engine.adapterTime
     }

@@ -121,7 +121,7 @@ extension Engine {
                 scheduleBroker(node, at: now + Engine.reportExpiry)
             }
         case .brokerRestart(let selector, let keepsDisk):
-            for node in touch(selector, &stream, index) where hosts[node].isUp {
+            for node in touch(selector, &stream, index) where isAttended(node) {
                 stopBroker(node)
                 startBroker(node, keepsDisk: keepsDisk)
             }
@@ -179,7 +179,7 @@ extension Engine {
         switch action {
         case .brokerCrash:
             for node in picks[index] where !hosts[node].isBrokerUp {
-                if hosts[node].isUp { startBroker(node) } else { hosts[node].startsBroker = true }
+                if isAttended(node) { startBroker(node) } else { hosts[node].startsBroker = true }
             }
         case .brokerSlow:
             for node in picks[index] { brokers.processes[node].slowness = 1_000 }

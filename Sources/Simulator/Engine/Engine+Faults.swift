@@ -55,6 +55,8 @@ extension Engine {
             act(.step(fault: index, .approve(proposal: id)), at: now + delay)
         case .followRemedies:
             followRemedies(of: index)
+        case .command(let action):
+            perform(action)
         case .direct:
             perform(.direct, of: index)
         case .directCarefully(let directive, let through):

@@ -80,6 +80,9 @@ struct Engine: ~Copyable {
     var fastForward = FastForward()
     var podStops: [PodStop] = []
     var rolls: [SimulatedRoll] = []
+    /// The command that runs without agents, and whether the last one was killed.
+    var standalone: SimulatedCommand?
+    var wasCommandKilled: Bool = false
     /// When each deaf node last sent to each other one, as `from * count + to`. Empty while no node has been deaf.
     var askedAt: [UInt64?] = []
     var trace: TraceHash
@@ -203,6 +206,7 @@ struct Engine: ~Copyable {
             case .service: serve(node, number: event.payload)
             case .timer: fire(node)
             case .broker: tickBroker(node, number: event.payload)
+            case .adapter where scenario.hasNoAgents: tickCommand(number: event.payload)
             case .adapter: tickAdapter(node, number: event.payload)
             case .tick: endTick(node)
             case .action:

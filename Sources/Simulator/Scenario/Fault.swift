@@ -112,6 +112,8 @@ struct Fault: Hashable, Sendable {
         case directCarefully(Directive, through: Int?)
         /// An operator gives an order with the command for it, which first tries it out.
         case order(OperatorOrder, through: Int?)
+        /// An operator runs, interrupts or kills a command that needs no agents.
+        case command(SimulatedCommand.Action)
         /// An operator runs `muster roll`. If the line has a duration, the command is killed after that.
         case roll(Selector, RollOptions)
         /// An operator declares a topic that is in no configuration file, through the node with this index or the first

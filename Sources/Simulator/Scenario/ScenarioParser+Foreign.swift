@@ -100,7 +100,7 @@ extension ScenarioParser {
         scenario.brokers.agentless = try selector(node, name: "agentless", allowing: .fixed).fixedNodes ?? []
         for index in scenario.brokers.agentless { scenario.nodes[index].isInitial = false }
         scenario.joinThrough.removeAll(where: scenario.brokers.agentless.contains)
-        guard !scenario.joinThrough.isEmpty else {
+        guard !scenario.joinThrough.isEmpty || scenario.hasNoAgents else {
             throw error(at: node, "one of the nodes through which the others join needs an agent")
         }
     }

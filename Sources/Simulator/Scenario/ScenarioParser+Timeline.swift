@@ -11,7 +11,7 @@ extension ScenarioParser {
         "broker-slow", "broker-lie", "append", "set-weight", "set-voters", "flap", "direct", "remove", "declare",
         "withdraw", "create", "delete", "reassign", "broker-drain", "broker-fault", "answers-only", "set-act",
         "approve", "roll", "change-voters", "resize", "grow", "undo", "follow-remedies", "adapter-slow", "reload",
-        "consume",
+        "consume", "command",
     ]
     /// The verbs that accept `for`.
     private static let lasting = [
@@ -50,6 +50,7 @@ extension ScenarioParser {
                     : "a line can have only one verb, not \(verbs.joined(separator: " and "))")
         }
         let verb = verbs[0]
+        try requireAgents(for: verb, at: node)
         let duration = try reader.duration("for")
         if verb != "cut", let mode = reader["mode"] { throw error(at: mode, "'mode' belongs to 'cut'") }
         waitsForStep = trigger != nil
@@ -82,6 +83,7 @@ extension ScenarioParser {
         switch verb {
         case "crash": return .crash(try selector(value, name: verb, allowing: [.picked]))
         case "direct": return try directive(value)
+        case "command": return .command(try command(value))
         case "roll": return try roll(value)
         case "change-voters": return try voterChange(value)
         case "resize": return try resize(value)

@@ -1,0 +1,166 @@
+import Cluster
+import Placement
+import SWIM
+
+/// Commands in a cluster without agents. Like the real driver, this only carries out the actions of a ``StandaloneRun``.
+extension Engine {
+    /// After this time the adapter reports a broker as late, in nanoseconds.
+    private static let brokerPatience: UInt64 = 4_000_000_000
+
+    /// Whether a node lacks no agent that the scenario has for it.
+    func isAttended(_ node: Int) -> Bool { hosts[node].isUp || scenario.hasNoAgents }
+
+    mutating func perform(_ action: SimulatedCommand.Action) {
+        switch action {
+        case .run(let operation): start(operation)
+        case .interrupt:
+            standalone?.interrupts += 1
+            standalone?.run.interrupt(at: Instant(nanoseconds: now))
+            placement.ordered(.cancel(partition: nil), at: now)
+        case .kill: if standalone.take() != nil { wasCommandKilled = true }
+        }
+        scheduleCommand(at: now)
+    }
+
+    private mutating func start(_ operation: StandaloneOperation) {
+        // The adapter refuses a second run.
+        guard standalone == nil else { return logExit("another command is running") }
+        guard let poll = clusterPoll(after: nil) else { return logExit("Kafka is not responding") }
+        let time: Instant = Instant(nanoseconds: now)
+        var run = StandaloneRun(operation, after: poll, configuration: configuration(of: 0), at: time)
+        if let refusal = run.preflight.findings.first(where: { $0.severity != .warning }) {
+            return logExit(refusal.reason.text)
+        }
+        if case .resize(let resize) = operation { brokers.permit(resize.replicas, of: resize.pattern) }
+        run.start(isResumed: wasCommandKilled, at: time)
+        standalone = SimulatedCommand(operation: operation, isResumed: wasCommandKilled, startedAt: now, run: run)
+        wasCommandKilled = false
+    }
+
+    /// - Parameter failure: nil if the command exits with 0.
+    private mutating func logExit(_ failure: String?) {
+        if failure != nil { observer.evidence.add(.objections) }
+        observer.log?.append(Transition(time: now, node: nil, kind: .fault("the command exits: \(failure ?? "done")")))
+    }
+
+    private mutating func scheduleCommand(at time: UInt64) {
+        adapters[0].number &+= 1
+        queue.push(at: max(now, time), .adapter, payload: adapters[0].number)
+    }
+
+    /// Ends the adapter's request if that is due, and begins the next one.
+    mutating func tickCommand(number: UInt32) {
+        guard number == adapters[0].number, var command = standalone.take() else { return }
+        settleBrokers()
+        if let (request, endsAt) = command.request, endsAt <= now {
+            command.request = nil
+            end(request, of: &command)
+        }
+        while command.request == nil, let action = command.run.next(at: Instant(nanoseconds: now)) {
+            guard case .exit(let outcome) = action else {
+                begin(action, of: &command)
+                continue
+            }
+            for node in hosts.indices { brokers.removeThrottles(at: node) }
+            switch outcome {
+            case .done:
+                watchSuccess(of: command)
+                return logExit(nil)
+            case .interrupted: return logExit("interrupted")
+            case .failed(let cause): return logExit(cause)
+            }
+        }
+        watchEnding(of: command)
+        if let time = command.request?.endsAt ?? command.run.deadline?.nanoseconds { scheduleCommand(at: time) }
+        standalone = command
+    }
+
+    private mutating func begin(_ action: StandaloneRun.Action, of command: inout SimulatedCommand) {
+        let limits: [StandaloneRun.Limit] = command.run.limits
+        watch(limits)
+        for node in hosts.indices where hosts[node].isBrokerUp {
+            brokers.set(limits.first { $0.broker == hosts[node].name }?.throttle, at: node)
+        }
+        let delays: AdapterDelays = bootstrapServer.map { brokers.processes[$0].delays } ?? AdapterDelays()
+        switch action {
+        case .poll(let poll):
+            let request: SimulatedCommand.Request = .poll(
+                clusterPoll(after: command.run.look), poll, unmet: unmetResult(of: command))
+            command.request = (request, now + adapterDelay(of: 0) + delays.poll)
+        case .change(let turns, let timeout):
+            for turn in turns { watch(turn, of: &command) }
+            command.request = (.change(turns), now + min(timeout, adapterDelay(of: 0) + delays.change))
+        case .cordon(let names):
+            for node in hosts.indices where names.contains(hosts[node].name) {
+                brokers.setDrained(true, node, at: now, brokerReach)
+            }
+            afterBrokers()
+        case .exit: break
+        }
+    }
+
+    private mutating func end(_ request: SimulatedCommand.Request, of command: inout SimulatedCommand) {
+        let time: Instant = Instant(nanoseconds: now)
+        switch request {
+        case .poll(let result?, let poll, let unmet):
+            command.unmet = unmet
+            promises.slowestPoll = max(promises.slowestPoll, time - poll.beganAt)
+            command.run.pollEnded(result, beganAt: poll.beganAt, at: time)
+        case .poll(nil, _, _): command.run.pollFailed("Kafka is not responding", at: time)
+        case .change(let turns):
+            noteOpenNodes()
+            var answers: [ChangeAnswer] = []
+            for turn in turns {
+                guard case .change(let change) = turn.outcome, let server = bootstrapServer else { break }
+                trace.absorb(now)
+                turn.step.absorb(into: &trace)
+                answers.append(
+                    brokers.begin(change, for: translated(turn.step, of: command), at: server, time: now, brokerReach))
+            }
+            afterBrokers()
+            command.run.changesEnded(
+                turns, answers.count == turns.count ? answers : turns.map { _ in .begun }, at: time)
+        }
+    }
+
+    /// A step with the identities that the simulated brokers have. A run makes up its own.
+    func translated(_ step: ReplicaStep, of command: SimulatedCommand) -> ReplicaStep {
+        func id(_ own: MemberID) -> MemberID { hosts.first { $0.name == command.run.name(of: own) }?.id ?? own }
+        var result: ReplicaStep = step
+        (result.leader, result.expectedVoters) = (id(step.leader), step.expectedVoters.map(id))
+        result.goal = step.goal.map { ReplicaStep.Goal(voters: $0.voters.map(id), leader: $0.leader.map(id)) }
+        switch step.action {
+        case .addLearner(let member): result.action = .addLearner(id(member))
+        case .demote(let member): result.action = .demote(id(member))
+        case .transferLeader(let member): result.action = .transferLeader(to: id(member))
+        case .create, .promote, .removeLearner: break
+        }
+        return result
+    }
+
+    // MARK: - Polls
+
+    /// The broker that answers the command: the first one that reaches most of those that run.
+    private var bootstrapServer: Int? {
+        let reach: SimulatedBrokers.Reach = brokerReach
+        let running: Int = hosts.indices.count { reach($0, $0) }
+        return hosts.indices.first { node in 2 * hosts.indices.count { reach(node, $0) } > running }
+    }
+
+    private func clusterPoll(after former: Look?) -> ClusterPoll? {
+        let reach: SimulatedBrokers.Reach = brokerReach
+        guard let server = bootstrapServer, var look = brokers.look(from: server, at: now, reach) else { return nil }
+        for place in look.groups.indices { look.groups[place].stored = nil }
+        let listed: [Int] = hosts.indices.filter { brokers.hears(server, $0, at: now, reach) }
+        let late: [Int] = listed.filter { !reach($0, $0) || brokers.processes[$0].delays.poll > Engine.brokerPatience }
+        look.heading.late = late.isEmpty ? nil : late.map { hosts[$0].name }.sorted()
+        let polled: [ClusterPoll.Broker] = hosts.indices.map { node in
+            var rules: BrokerRules = brokers.rules(of: node)
+            rules.rack = brokers.racks[node]
+            return ClusterPoll.Broker(
+                name: hosts[node].name, rules: listed.contains(node) ? rules : nil,
+                isDrained: brokers.processes[node].drainedSince != nil)
+        }
+        return ClusterPoll(look, after: former, brokers: polled)
+    }
+}

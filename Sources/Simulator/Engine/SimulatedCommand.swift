@@ -1,0 +1,31 @@
+import Cluster
+import Placement
+
+/// A command that runs without agents, on a host of its own.
+struct SimulatedCommand {
+    /// What an operator does.
+    enum Action: Hashable, Sendable {
+        case run(StandaloneOperation)
+        /// Ctrl-C.
+        case interrupt
+        case kill
+    }
+
+    /// What the adapter is doing.
+    enum Request {
+        /// The poll is nil if it fails. It shows the cluster as it was at its start, and so does what is `unmet`.
+        case poll(ClusterPoll?, Poll, unmet: String?)
+        case change([Turn])
+    }
+
+    let operation: StandaloneOperation
+    let isResumed: Bool
+    let startedAt: UInt64
+    var run: StandaloneRun
+    var request: (kind: Request, endsAt: UInt64)?
+    /// What the operation lacked in truth at the last poll.
+    var unmet: String?
+    var interrupts: Int = 0
+    /// The groups that it has changed. Never iterated.
+    var changed: Set<Int> = []
+}
