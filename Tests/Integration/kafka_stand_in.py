@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import IO, Any
 
-from foreign_brokers import Failure
+from foreign_brokers import ROOT, Failure
 
 Json = dict[str, Any]
 
@@ -174,6 +174,19 @@ class Adapter:
         assert self.process.stdin
         self.process.stdin.close()
         expect("the adapter's status when its input ends", self.process.wait(10), 0)
+
+
+def install_client(folder: Path, version: str) -> None:
+    """Compiles what stands in for Kafka's client. That of 3.1 lacks the later methods."""
+    work, libraries = folder / version, folder / "home/libs"
+    (work / "classes/kafka").mkdir(parents=True)
+    libraries.mkdir(parents=True, exist_ok=True)
+    (work / "classes/kafka/kafka-version.properties").write_text(f"version={version}\n")
+    for file in (ROOT / "Tests/Integration/Kafka").rglob("*.java"):
+        lines = file.read_text().splitlines(keepends=True)
+        (work / file.name).write_text("".join(line for line in lines if version != "3.1.0" or "// since " not in line))
+    subprocess.run(["javac", "-d", work / "classes", *work.glob("*.java")], check=True)
+    subprocess.run(["jar", "--create", "--file", libraries / "kafka-clients-0.jar", "-C", work / "classes", "."], check=True)
 
 
 def move(name: tuple[str, int], now: list[int], replicas: list[int]) -> Json:

@@ -23,6 +23,8 @@ public final class Adapter {
     private final Connection connection;
     private final Looks looks;
     private final Changes changes;
+    /** Null until a command that runs without agents has sent a request. */
+    private Standalone standalone;
 
     private Adapter(Connection connection) {
         this.connection = connection;
@@ -64,6 +66,9 @@ public final class Adapter {
         try {
             Map<String, Object> request = Json.read(line);
             switch (String.valueOf(request.get("do"))) {
+                case "standalone":
+                    if (standalone == null) standalone = new Standalone(connection);
+                    return standalone.answer(request);
                 case "look":
                     Request look = new Request(request);
                     if (look.isLast) {

@@ -27,7 +27,8 @@ final class Disks {
     /** How long a leader's sizes are used while it does not answer. */
     private static final int GRACE_SECONDS = 30;
     /** No throttle follows the progress of a copy up to this size. So its leader, which lists all of its logs, is asked less often. */
-    private static final int SMALL_BYTES = 8 << 20, SMALL_SECONDS = 10;
+    static final int SMALL_BYTES = 8 << 20;
+    private static final int SMALL_SECONDS = 10;
 
     private final Volumes volumes = new Volumes();
     private int own;

@@ -45,9 +45,9 @@ final class Installation {
     /** The beginning of a command that creates or changes a topic. */
     static String topicsTool(Node own, Path settings) { return quote(TOPICS_TOOL) + access(own, "--command-config", settings); }
 
-    /** The command that removes a broker's throttle rate. */
-    static String rateRemoval(Node server, Path settings, int broker) {
-        return alteration(server, settings, "brokers", Integer.toString(broker)) + " --delete-config " + ThrottleSettings.RATE;
+    /** The command that removes a broker's config. The empty name stands for the default of all brokers. */
+    static String configRemoval(Node server, Path settings, String broker, String config) {
+        return alteration(server, settings, "brokers", broker) + " --delete-config " + config;
     }
 
     /** The command that leaves only the `kept` entries in a topic's list of throttled replicas. The tool cannot remove single entries. */
@@ -60,7 +60,7 @@ final class Installation {
     /** A topic's name may begin with a hyphen, so it is joined to its option. */
     private static String alteration(Node server, Path settings, String type, String name) {
         return quote(CONFIGS_TOOL) + access(server, "--command-config", settings) + " --alter --entity-type " + type
-            + " --entity-name=" + quote(name);
+            + (name.isEmpty() ? " --entity-default" : " --entity-name=" + quote(name));
     }
 
     private static String access(Node own, String option, Path settings) {

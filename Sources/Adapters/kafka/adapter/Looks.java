@@ -35,18 +35,13 @@ final class Looks {
     /** How long a look waits for an answer that it can do without, such as the controller's. */
     static final int PATIENCE_SECONDS = 2;
     /**
-     * How long a broker may take to hear of what the controller has decided. Amid thousands of reassignments that is far longer, and
-     * the new replica then seems to be out of sync.
-     */
-    private static final long METADATA_LAG = TimeUnit.SECONDS.toNanos(2), LONGEST_METADATA_LAG = TimeUnit.SECONDS.toNanos(30);
-    /**
      * How long looks go on without the controller. The client asks it through any broker, which may be cut off itself. Kafka fences
      * such a broker after 9 s, and the client forgets it within 5 s more.
      */
     private static final long GRACE = TimeUnit.SECONDS.toNanos(15);
     /** The same while the controller answers through other brokers. The client draws another broker for the question every 5 s. */
     private static final long LONGEST_GRACE = TimeUnit.SECONDS.toNanos(60);
-    private static final Comparator<TopicPartition> ORDER = (one, other) ->
+    static final Comparator<TopicPartition> ORDER = (one, other) ->
         one.topic().equals(other.topic()) ? Integer.compare(one.partition(), other.partition()) : one.topic().compareTo(other.topic());
 
     private final Connection connection;
@@ -185,7 +180,7 @@ final class Looks {
             Group group = isKept ? earlier : group(partition, info, earlier, own, alive, contract);
             if (!isKept && group.isLike(earlier)) group = earlier;
             now.add(group);
-            if (group != earlier || !isKnown) groups.add(group.text(own));
+            if (group != earlier || !isKnown) groups.add(group.text());
         });
         before.forEach(group -> gone.add(group.name()));
         shown = now;
@@ -202,36 +197,21 @@ final class Looks {
     /** `earlier` is null for a partition that the last look did not show. */
     private Group group(TopicPartition partition, TopicPartitionInfo info, Group earlier, int own, Set<Integer> alive, long contract) {
         List<Integer> replicas = numbers(info.replicas()), whole = numbers(info.isr());
-        PartitionReassignment change = moving.get(partition);
-        // The broker that was asked may hear later than the controller that a move has ended. Replicas that go are the last ones.
-        long lateSince = earlier == null || earlier.lateSince == null ? Clock.now() : earlier.lateSince;
-        boolean isWhole = whole.containsAll(replicas);
-        boolean isLate = change == null && earlier != null && earlier.wants < replicas.size()
-            && (earlier.factor() < replicas.size() || !isWhole) && Clock.now() - lateSince < (isWhole ? METADATA_LAG : LONGEST_METADATA_LAG);
-        List<Integer> goal = change != null ? goal(change) : replicas;
-        if (isLate) goal = replicas.subList(0, Math.min(earlier.factor(), replicas.size()));
-        Group group = new Group(partition, info, replicas, goal, change != null);
-        group.wants = isLate ? earlier.wants : wants(goal, change);
-        if (isLate) group.lateSince = lateSince;
+        Group group = Group.of(partition, info, moving.get(partition), earlier);
         group.showsOrder = contract >= 6;
         group.bytes = disks.size(partition, info);
         if (contract >= 4 && whole.contains(own)) group.written = writes.written(partition);
         if (contract >= 7 && replicas.contains(own) && !whole.contains(own)) group.stored = disks.stored(partition);
         if (contract >= 3) group.needs = rules.minimums().needs(partition.topic(), replicas);
         group.copyStopsWrites = contract >= 6 && rules.minimums().copyStopsWrites(partition.topic(), replicas);
-        group.hasFailed = contract >= 3 && disks.hasFailed(partition, replicas);
+        if (contract >= 3 && disks.hasFailed(partition, replicas)) group.failed = List.of(own);
         for (Integer replica : replicas) {
             Long lag = null;
-            boolean isReached = alive.contains(replica) && !(group.hasFailed && replica == own);
+            boolean isReached = alive.contains(replica) && !group.failed.contains(replica);
             if (isReached) lag = whole.contains(replica) ? probe.lag(partition, replica) : disks.lag(partition, info, replica);
             group.lags.add(lag);
         }
         return group;
-    }
-
-    /** A partition that is getting more replicas lacks none meanwhile. `change` is null if there is no reassignment. */
-    static int wants(List<Integer> goal, PartitionReassignment change) {
-        return change == null ? goal.size() : Math.min(goal.size(), Math.max(1, change.replicas().size() - change.addingReplicas().size()));
     }
 
     /** The replicas that a partition will have, the preferred leader first. */

@@ -1,16 +1,19 @@
 package muster.kafka;
 
+import java.io.IOException;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.LogDirDescription;
@@ -21,9 +24,10 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.errors.RetriableException;
 
 /**
- * One look at all brokers, from any host. It needs no broker of its own.
+ * Looks at all brokers, from any host. It needs no broker of its own.
  *
  * <p>Only the topics' descriptions are required. Managed services refuse other questions, and the look names what it lacks then.
  */
@@ -31,19 +35,30 @@ final class Overview {
     private static final int CONTROLLER_PATIENCE_SECONDS = 6;
     /** How often a question for the topics' settings may bring no answer at all. */
     private static final int MOST_FAILURES = 3;
+    /** How often a poll asks the brokers that take no part in a large copy for their disks. */
+    private static final int DISK_SECONDS = 10;
 
     private final Connection connection;
     private final Rules rules;
+    private final HiddenTopics hidden = new HiddenTopics();
     private final List<String> unseen = new ArrayList<>();
-    /** The brokers that are there, with their keys in the answer. */
-    private final Map<String, Map<String, Object>> nodes = new LinkedHashMap<>();
-    /** The replicas on the brokers that have described their log directories. */
+    private List<Node> brokers = List.of();
+    private Set<Integer> alive = Set.of();
+    private Set<String> topics = Set.of();
+    private Map<TopicPartition, TopicPartitionInfo> partitions = Map.of();
+    /** The directories and the replicas of the brokers that have described them. */
+    private final Map<Integer, Volumes> volumes = new HashMap<>();
     private final Map<Integer, Map<TopicPartition, ReplicaInfo>> logs = new HashMap<>();
-    private final Set<Integer> withFailedDisks = new HashSet<>();
+    /** The brokers that have not responded to the last question for them. */
+    private final Set<Integer> late = new TreeSet<>();
+    private Cached<Boolean> allDisks = Cached.unknown();
     private final ThrottleSettings throttles = new ThrottleSettings();
     private Map<TopicPartition, PartitionReassignment> moving = Map.of();
-    private boolean knowsReassignments;
+    /** Why the reassignments are unknown; null if they are known. */
+    private String lack;
     private Map<TopicPartition, Long> traffic = Map.of();
+    /** The groups of the last poll; null before the first one. */
+    private Map<TopicPartition, Group> shown;
 
     Overview(Connection connection) {
         this.connection = connection;
@@ -51,75 +66,148 @@ final class Overview {
         rules.minimums().share(throttles::take);
     }
 
+    ThrottleSettings throttles() { return throttles; }
+
+    Versions versions() { return rules.minimums().versions(); }
+
+    List<Node> brokers() { return brokers; }
+
+    Set<String> topics() { return topics; }
+
+    Set<TopicPartition> moving() { return moving.keySet(); }
+
+    /** Answers `muster inspect`. */
     Map<String, Object> look(long contract) throws Exception {
         Admin admin = connection.admin();
-        List<Node> brokers = connection.brokers();
-        Set<String> topics = admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
+        readAll(admin, contract);
+        Map<String, Object> overview = Json.object("nodes", nodes(contract));
+        if (contract >= 7) addThrottles(admin, overview);
+        List<TopicPartition> order = new ArrayList<>(partitions.keySet());
+        // Each group is made when it is written: a hundred thousand at once would not fit into the memory.
+        List<Object> groups = new AbstractList<>() {
+            @Override
+            public Object get(int index) { return group(order.get(index), null, contract, true).text(); }
+
+            @Override
+            public int size() { return order.size(); }
+        };
+        return answer(groups, overview, contract);
+    }
+
+    /** Answers a command that runs without agents. After the first poll, it asks only for what changes quickly. */
+    Map<String, Object> poll(long contract) throws Exception {
+        Admin admin = connection.admin();
+        boolean renewsSizes = allDisks.hasExpired();
+        if (shown == null) readAll(admin, contract);
+        else readNews(admin, renewsSizes);
+        if (lack != null) throw new IOException("cannot list " + lack);
+        Map<TopicPartition, Group> before = shown == null ? Map.of() : shown;
+        shown = new TreeMap<>(Looks.ORDER);
+        List<Object> groups = new ArrayList<>(partitions.size());
+        for (TopicPartition partition : partitions.keySet()) {
+            Group earlier = before.isEmpty() ? null : before.remove(partition), group = group(partition, earlier, contract, renewsSizes);
+            if (group.isLike(earlier)) group = earlier;
+            shown.put(partition, group);
+            groups.add(group.text());
+        }
+        Map<String, Object> answer = answer(groups, Json.object("nodes", nodes(contract)), contract);
+        if (!late.isEmpty()) answer.put("late", Looks.names(new ArrayList<>(late)));
+        return answer;
+    }
+
+    private void readPartitions(Admin admin) throws Exception {
+        unseen.clear();
+        brokers = connection.brokers();
+        topics = admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
         if (brokers.isEmpty()) throw new IllegalStateException("Kafka lists no broker");
-        List<Map.Entry<TopicPartition, TopicPartitionInfo>> partitions = new ArrayList<>(Looks.partitions(admin, topics).entrySet());
-        readDisks(admin, brokers);
-        if (contract >= 5) brokers.forEach(broker -> nodes.get(broker.idString()).put("host", broker.host()));
-        Traffic samples = new Traffic(admin, contract >= 4 ? sizes(partitions) : Map.of());
-        HiddenTopics hidden = new HiddenTopics();
+        partitions = Looks.partitions(admin, topics);
+        alive = new HashSet<>(Looks.numbers(brokers));
+        logs.keySet().retainAll(alive);
+        volumes.keySet().retainAll(alive);
+        late.retainAll(alive);
+    }
+
+    private void readAll(Admin admin, long contract) throws Exception {
+        readPartitions(admin);
+        readDisks(admin, Looks.numbers(brokers), TimeUnit.MINUTES.toNanos(1));
+        Traffic samples = new Traffic(admin, contract >= 4 ? sizes() : Map.of());
         Set<TopicPartition> unlisted = new HashSet<>();
         logs.values().forEach(held -> held.keySet().stream().filter(each -> !topics.contains(each.topic())).forEach(unlisted::add));
         hidden.count(admin, unlisted, topics);
         rules.readCluster(admin, true);
-        readMinimums(admin, topics, new HashSet<>(Looks.numbers(brokers)));
+        readMinimums(admin);
         traffic = samples.measure(admin);
-        readController(admin);
-        Map<String, Object> overview = Json.object("nodes", nodes);
-        if (contract >= 7) addThrottles(admin, overview, brokers.get(0));
+        // The last questions: without a controller, its broker answers nothing else on this connection until they have timed out.
+        rules.controllers().read(admin, readReassignments(admin));
+    }
 
-        // Each group is made when it is written: a hundred thousand at once would not fit into the memory.
-        List<Object> groups = new AbstractList<>() {
-            @Override
-            public Object get(int index) { return group(partitions.get(index).getKey(), partitions.get(index).getValue()); }
+    private void readNews(Admin admin, boolean renewsSizes) throws Exception {
+        readPartitions(admin);
+        readReassignments(admin);
+        Set<Integer> due = new HashSet<>(late);
+        moving.forEach((partition, change) -> {
+            Group earlier = shown.get(partition);
+            if (earlier == null || earlier.bytes == null || earlier.bytes > Disks.SMALL_BYTES) due.addAll(change.replicas());
+        });
+        readDisks(admin, Looks.numbers(brokers).stream().filter(id -> renewsSizes || due.contains(id)).collect(Collectors.toList()),
+            Disks.PATIENCE);
+        rules.minimums().read(admin, topics, alive, false);
+    }
 
-            @Override
-            public int size() { return partitions.size(); }
-        };
+    private Map<String, Object> answer(List<Object> groups, Map<String, Object> overview, long contract) {
         Map<String, Object> answer = Json.object(
             "node", brokers.get(0).idString(), "relays", true, "groups", groups, "overview", overview);
         rules.add(answer, contract, brokers.get(0), new Volumes(), hidden.names(), false);
+        if (lack != null) unseen.add(lack);
         for (Object text : Json.asList(answer.getOrDefault("unseen", List.of()))) unseen.add(text.toString());
         if (!unseen.isEmpty()) answer.put("unseen", unseen.subList(0, Math.min(unseen.size(), Rules.MOST_UNSEEN)));
         return answer;
     }
 
-    private void readDisks(Admin admin, List<Node> brokers) throws InterruptedException {
-        Map<Integer, KafkaFuture<Map<String, LogDirDescription>>> answers = admin.describeLogDirs(Looks.numbers(brokers)).descriptions();
-        List<String> silent = new ArrayList<>();
+    private void readDisks(Admin admin, List<Integer> asked, long patience) throws InterruptedException {
+        if (asked.isEmpty()) return;
+        Map<Integer, KafkaFuture<Map<String, LogDirDescription>>> answers = admin.describeLogDirs(asked).descriptions();
+        List<Integer> silent = new ArrayList<>();
         String cause = "";
-        for (Node broker : brokers) {
-            Map<String, Object> node = Json.object();
-            nodes.put(broker.idString(), node);
-            if (broker.rack() != null && !broker.rack().isEmpty()) node.put("rack", broker.rack());
-            Volumes volumes = new Volumes();
+        long deadline = System.nanoTime() + patience;
+        for (Integer broker : asked) {
+            late.remove(broker);
             try {
-                Map<String, LogDirDescription> directories = answers.get(broker.id()).get();
-                volumes.take(directories);
-                logs.put(broker.id(), Disks.replicas(directories));
-            } catch (ExecutionException problem) {
-                silent.add(broker.idString());
+                Map<String, LogDirDescription> directories = answers.get(broker).get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+                volumes.computeIfAbsent(broker, unknown -> new Volumes()).take(directories);
+                logs.put(broker, Disks.replicas(directories));
+            } catch (ExecutionException | TimeoutException problem) {
+                silent.add(broker);
                 cause = cause(problem);
-                continue;
+                if (problem.getCause() == null || problem.getCause() instanceof RetriableException) late.add(broker);
             }
-            Map<String, Object> room = volumes.room();
-            if (room != null) node.put("room", room);
-            if (volumes.areCordoned()) node.put("drained", true);
-            if (volumes.failed().isEmpty()) continue;
-            node.put("failedDisks", volumes.failed());
-            withFailedDisks.add(broker.id());
         }
+        if (asked.size() == brokers.size()) allDisks = new Cached<>(true, DISK_SECONDS);
         if (silent.isEmpty()) return;
         unseen.add("the disks of broker " + silent.get(0) + (silent.size() > 1 ? " and " + (silent.size() - 1) + " more" : "") + cause);
     }
 
+    /** The brokers that are there, with their keys in the answer. */
+    private Map<String, Object> nodes(long contract) {
+        Map<String, Object> nodes = Json.object();
+        for (Node broker : brokers) {
+            Map<String, Object> node = Json.object();
+            nodes.put(broker.idString(), node);
+            if (broker.rack() != null && !broker.rack().isEmpty()) node.put("rack", broker.rack());
+            Volumes own = volumes.getOrDefault(broker.id(), new Volumes());
+            Map<String, Object> room = own.room();
+            if (room != null) node.put("room", room);
+            if (own.areCordoned()) node.put("drained", true);
+            if (!own.failed().isEmpty()) node.put("failedDisks", own.failed());
+            if (contract >= 5) node.put("host", broker.host());
+        }
+        return nodes;
+    }
+
     /** The sizes of the leaders' replicas, as far as they are known. */
-    private Map<TopicPartition, Long> sizes(List<Map.Entry<TopicPartition, TopicPartitionInfo>> partitions) {
+    private Map<TopicPartition, Long> sizes() {
         Map<TopicPartition, Long> sizes = new HashMap<>();
-        for (Map.Entry<TopicPartition, TopicPartitionInfo> each : partitions) {
+        for (Map.Entry<TopicPartition, TopicPartitionInfo> each : partitions.entrySet()) {
             if (!Looks.hasLeader(each.getValue())) continue;
             ReplicaInfo log = logs.getOrDefault(each.getValue().leader().id(), Map.of()).get(each.getKey());
             if (log != null) sizes.put(each.getKey(), log.size());
@@ -128,7 +216,7 @@ final class Overview {
     }
 
     /** One look has too little time for many thousand topics. So it goes on while Kafka answers. */
-    private void readMinimums(Admin admin, Set<String> topics, Set<Integer> alive) throws InterruptedException {
+    private void readMinimums(Admin admin) throws InterruptedException {
         Minimums minimums = rules.minimums();
         minimums.read(admin, topics, alive, true);
         for (int failures = 0; minimums.unanswered() > 0 && failures < MOST_FAILURES;) {
@@ -138,23 +226,22 @@ final class Overview {
         }
     }
 
-    /** The last questions: without a controller, its broker answers nothing else on this connection until they have timed out. */
-    private void readController(Admin admin) throws InterruptedException {
-        boolean answers = true;
+    /** Returns whether the controller has responded, if only with a refusal. */
+    private boolean readReassignments(Admin admin) throws InterruptedException {
         try {
             moving = admin.listPartitionReassignments().reassignments().get(CONTROLLER_PATIENCE_SECONDS, TimeUnit.SECONDS);
-            knowsReassignments = true;
+            lack = null;
+            return true;
         } catch (ExecutionException | TimeoutException problem) {
-            unseen.add("the running reassignments" + cause(problem));
-            answers = problem instanceof ExecutionException;
+            lack = "the running reassignments" + cause(problem);
+            return problem instanceof ExecutionException;
         }
-        rules.controllers().read(admin, answers);
     }
 
-    private void addThrottles(Admin admin, Map<String, Object> overview, Node server) throws InterruptedException {
+    private void addThrottles(Admin admin, Map<String, Object> overview) throws InterruptedException {
         ThrottleReport report = new ThrottleReport(connection, throttles);
-        report.observe(admin, knowsReassignments ? moving.keySet() : null);
-        overview.put("throttles", report.throttles(server));
+        report.observe(admin, lack == null ? moving.keySet() : null);
+        overview.put("throttles", report.throttles(brokers.get(0)));
         report.unknownRates().forEach(
             broker -> unseen.add("whether broker " + broker + " still has Muster's throttle rate, because its configs cannot be read"));
     }
@@ -164,29 +251,35 @@ final class Overview {
             ? ", for lack of the Describe ACL on the cluster" : ", because Kafka is not responding";
     }
 
-    private Map<String, Object> group(TopicPartition partition, TopicPartitionInfo info) {
-        List<Integer> replicas = Looks.numbers(info.replicas());
-        List<Integer> whole = Looks.numbers(info.isr());
-        PartitionReassignment change = moving.get(partition);
-        List<Integer> goal = change == null ? replicas : Looks.goal(change);
-        Map<String, Object> group = Group.heading(partition, info, goal, Looks.wants(goal, change));
-        group.put(change == null ? "order" : "becomes", Looks.names(goal));
-        long bytes = -1;
-        Map<String, Object> members = Json.object();
-        List<String> failed = new ArrayList<>();
-        for (Integer replica : replicas) {
+    /** @param renewsSizes whether a partition that is in sync gets its present size. Any new size is news for the reader. */
+    private Group group(TopicPartition partition, Group earlier, long contract, boolean renewsSizes) {
+        TopicPartitionInfo info = partitions.get(partition);
+        List<Integer> replicas = Looks.numbers(info.replicas()), whole = Looks.numbers(info.isr()), failed = new ArrayList<>();
+        Group group = Group.of(partition, info, moving.get(partition), earlier);
+        long[] sizes = new long[replicas.size()];
+        for (int place = 0; place < sizes.length; place++) {
+            Integer replica = replicas.get(place);
             ReplicaInfo log = logs.getOrDefault(replica, Map.of()).get(partition);
-            if (log != null) bytes = Math.max(bytes, log.size());
-            if (log == null && withFailedDisks.contains(replica)) failed.add(replica.toString());
-            Integer lag = whole.contains(replica) ? 0 : 1;
-            members.put(replica.toString(), nodes.containsKey(replica.toString()) ? lag : null);
+            if (log != null) {
+                sizes[place] = log.size();
+                group.bytes = Math.max(log.size(), group.bytes == null ? 0 : group.bytes);
+            } else if (volumes.containsKey(replica) && !volumes.get(replica).failed().isEmpty()) {
+                failed.add(replica);
+            }
         }
-        group.put("members", members);
-        if (bytes >= 0) group.put("bytes", bytes);
-        if (traffic.containsKey(partition)) group.put("traffic", traffic.get(partition));
-        if (!failed.isEmpty()) group.put("failed", failed);
-        Integer needs = rules.minimums().needs(partition.topic(), replicas);
-        if (needs != null) group.put("needs", needs);
+        // The logs that were read last may be those of its former replicas.
+        boolean keepsSize = earlier != null && (group.bytes == null || !renewsSizes && whole.containsAll(replicas));
+        if (keepsSize && earlier.bytes != null) group.bytes = earlier.bytes;
+        for (int place = 0; place < sizes.length; place++) {
+            Integer replica = replicas.get(place);
+            Long lag = whole.contains(replica) ? 0 : Math.max(1, (group.bytes == null ? 0 : group.bytes) - sizes[place]);
+            group.lags.add(alive.contains(replica) ? lag : null);
+        }
+        if (!failed.isEmpty()) group.failed = failed;
+        group.showsOrder = true;
+        group.traffic = traffic.get(partition);
+        group.needs = rules.minimums().needs(partition.topic(), replicas);
+        group.copyStopsWrites = contract >= 8 && rules.minimums().copyStopsWrites(partition.topic(), replicas);
         return group;
     }
 }

@@ -41,7 +41,7 @@ final class Recovery {
         // election follows. A preferred one chooses only from the ISR, the ELR and the last leader, so it is safe with a failed disk, too.
         procedures.add(Json.object(
             "when", "no-leader",
-            "action", "if a log directory of its last leader has failed, repair or replace it and restart that broker; then elect a leader",
+            "action", "elect a leader. If a disk of its last leader has failed, first replace the disk and restart that broker",
             "risk", "with a new disk, its records may be lost", "command", Installation.election("preferred", own, settings)));
         return procedures;
     }

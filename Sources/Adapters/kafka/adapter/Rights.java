@@ -45,7 +45,7 @@ final class Rights {
         return granted != null && !granted.contains(onCluster);
     }
 
-    private static List<String> problems(Connection connection) throws Exception {
+    static List<String> problems(Connection connection) throws Exception {
         Admin admin = connection.admin();
         List<String> problems = new ArrayList<>();
         if (lacks(admin, AclOperation.ALTER)) {

@@ -33,6 +33,8 @@ final class ThrottleReport {
     /** What has been paused or unused in every sample. */
     private final Set<Integer> paused = new HashSet<>(), unusedRates = new HashSet<>();
     private final Set<Entry> unusedEntries = new HashSet<>();
+    /** Whether Kafka has a command's {@link Lease}, and whether no sample has had a reassignment besides. */
+    private boolean hasLease, isLeaseUnused;
 
     /** @param settings the configs of all brokers and topics, as just read. */
     ThrottleReport(Connection connection, ThrottleSettings settings) {
@@ -42,6 +44,8 @@ final class ThrottleReport {
 
     /** Returns at once unless a throttle is paused or unused. `moving` is null if the reassignments are unknown. */
     void observe(Admin admin, Set<TopicPartition> moving) throws InterruptedException {
+        hasLease = Lease.exists(admin);
+        isLeaseUnused = hasLease && moving != null;
         paused.addAll(settings.rates().keySet());
         if (moving != null) {
             unusedRates.addAll(settings.rates().keySet());
@@ -49,7 +53,7 @@ final class ThrottleReport {
         }
         clearMaintained(moving == null ? Set.of() : moving);
         long end = Clock.now() + OBSERVATION;
-        while (!suspects().isEmpty() && Clock.now() - end < 0) {
+        while ((isLeaseUnused || !suspects().isEmpty()) && Clock.now() - end < 0) {
             TimeUnit.MILLISECONDS.sleep(SAMPLE_MILLISECONDS);
             Set<TopicPartition> running = moving == null ? Set.of() : reassignments(admin);
             Set<ConfigResource> due = suspects();
@@ -62,6 +66,7 @@ final class ThrottleReport {
 
     private void clearMaintained(Set<TopicPartition> moving) {
         Set<Entry> entries = settings.entries();
+        isLeaseUnused &= moving.isEmpty();
         paused.removeIf(broker -> !settings.isPaused(broker));
         unusedRates.retainAll(settings.rates().keySet());
         unusedEntries.retainAll(entries);
@@ -95,7 +100,7 @@ final class ThrottleReport {
         new TreeMap<>(settings.rates()).forEach((broker, rate) -> throttles.add(Json.object(
             "name", "the rate of broker " + broker + " (" + rate + " B/s)", "node", broker.toString(),
             "state", paused.contains(broker) ? "paused" : unusedRates.contains(broker) ? "leftover" : "active",
-            "remove", Installation.rateRemoval(server, connection.settings(), broker))));
+            "remove", Installation.configRemoval(server, connection.settings(), broker.toString(), ThrottleSettings.RATE))));
         Map<String, Boolean> isLeftover = new TreeMap<>();
         for (Entry entry : settings.entries()) {
             isLeftover.merge(entry.partition.topic(), unusedEntries.contains(entry) || paused.contains(entry.broker), Boolean::logicalOr);
@@ -103,6 +108,11 @@ final class ThrottleReport {
         isLeftover.forEach((topic, leftover) -> throttles.add(Json.object(
             "name", "the throttled replicas of topic " + topic, "state", leftover ? "leftover" : "active",
             "remove", Installation.listRemoval(server, connection.settings(), topic, settings.foreignEntries(topic)))));
+        if (hasLease) {
+            throttles.add(Json.object(
+                "name", "the lease of a command", "state", isLeaseUnused ? "leftover" : "active",
+                "remove", Installation.configRemoval(server, connection.settings(), "", Lease.CONFIG)));
+        }
         return throttles;
     }
 

@@ -71,7 +71,7 @@ final class FileCluster implements Admin {
     /** Some settings, with the versions that introduced them. */
     private static final Map<String, String> NEW_TOPIC_SETTINGS = Map.of("compression.gzip.level", "3.8");
     private static final Map<String, String> NEW_BROKER_SETTINGS =
-        Map.of("metadata.max.idle.interval.ms", "3.3", "telemetry.max.bytes", "3.7");
+        Map.of("metadata.max.idle.interval.ms", "3.3", "telemetry.max.bytes", "3.7", FileThrottles.CORDON, "4.3");
 
     private final Path file = Path.of(System.getProperty("cluster"));
     private List<Integer> brokers, silent;
@@ -298,6 +298,7 @@ final class FileCluster implements Admin {
             if (isTopic && isDenied("DescribeConfigs")) return answer.then(null, new TopicAuthorizationException(resource.name()));
             if (!isTopic && isDenied("DescribeConfigs.cluster")) return answer.then(null, new ClusterAuthorizationException("denied"));
             if (!isTopic && !answers(resource)) return answer.then(null, new TimeoutException("no answer"));
+            if (resource.name().isEmpty()) return answer.then(throttles.describeDefaults(), null);
             String own = facts.getProperty("minimum." + resource.name());
             if ("-".equals(own)) return answer.then(null, new TimeoutException("no answer"));
             ConfigEntry entry = new ConfigEntry(
@@ -317,8 +318,9 @@ final class FileCluster implements Admin {
         }));
     }
 
-    /** The settings of a broker are read and changed through that broker. */
+    /** The settings of a broker are read and changed through that broker. Any one serves for the defaults of all. */
     private boolean answers(ConfigResource broker) {
+        if (broker.name().isEmpty()) return true;
         return brokers.contains(Integer.valueOf(broker.name())) && !silent.contains(Integer.valueOf(broker.name()));
     }
 

@@ -10,10 +10,11 @@ import org.apache.kafka.common.errors.ApiException;
 
 /**
  * The leaders' throttles of a {@link FileCluster}: one line of NAME=VALUE. A name is a topic, a broker's number, or `default` for the
- * rate of all brokers.
+ * rate of all brokers. `lease` is the default of all brokers for moves between directories, and `cordon.BROKER` its `cordoned.log.dirs`.
  */
 final class FileThrottles {
     private static final String RATE = "leader.replication.throttled.rate", LIST = "leader.replication.throttled.replicas";
+    static final String LEASE = "replica.alter.log.dirs.io.max.bytes.per.second", CORDON = "cordoned.log.dirs";
 
     private final Map<String, String> values = new TreeMap<>();
 
@@ -38,14 +39,22 @@ final class FileThrottles {
         return all == null ? null : new ConfigEntry(all, ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG);
     }
 
+    /** The defaults of all brokers. Kafka lists only those that are set. */
+    Config describeDefaults() {
+        String lease = values.get("lease");
+        return new Config(lease == null ? Map.of() : Map.of(LEASE, new ConfigEntry(lease, ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG)));
+    }
+
     /** The controller compares the entries of a list as texts, and keeps a list that has become empty. */
     void alter(ConfigResource resource, AlterConfigOp change) {
-        if (!change.entry.name.equals(name(resource))) throw new ApiException("no such setting");
+        boolean isLease = resource.name().isEmpty() && change.entry.name.equals(LEASE), isCordon = change.entry.name.equals(CORDON);
+        if (!isLease && !isCordon && !change.entry.name.equals(name(resource))) throw new ApiException("no such setting");
+        String key = isLease ? "lease" : isCordon ? "cordon." + resource.name() : resource.name();
         List<String> given = List.of(change.entry.value().split(","));
-        List<String> list = new ArrayList<>(List.of(values.getOrDefault(resource.name(), "").split(",")));
+        List<String> list = new ArrayList<>(List.of(values.getOrDefault(key, "").split(",")));
         list.remove("");
         if (change.type == AlterConfigOp.OpType.DELETE) {
-            values.remove(resource.name());
+            values.remove(key);
             return;
         }
         if (change.type == AlterConfigOp.OpType.SET) list.clear();
@@ -54,7 +63,7 @@ final class FileThrottles {
             else if (!list.contains(text)) list.add(text);
         }
         if (list.contains("*") && list.size() > 1) throw new ApiException("* must stand alone");
-        values.put(resource.name(), String.join(",", list));
+        values.put(key, String.join(",", list));
     }
 
     @Override

@@ -1,0 +1,119 @@
+"""Tests of check-kafka: the adapter's part in a command that runs without agents."""
+from pathlib import Path
+
+from kafka_leftovers import overview
+from kafka_stand_in import ORDERS, Adapter, Cluster, Json, Partition, expect
+
+RATE = 32_000_000
+
+
+class Command:
+    """An adapter that has polled once, and has checked its rights."""
+
+    def __init__(self, folder: Path) -> None:
+        self.adapter = Adapter(folder, "--bootstrap", "127.0.0.1:29091")
+        self.first_poll = self.ask("poll")
+        self.check = self.ask("check")
+
+    def ask(self, step: str, **more: object) -> Json:
+        return self.adapter.ask({"do": "standalone", "contract": 8, "step": step} | more)
+
+    def throttle(self, *brokers: int) -> Json:
+        """Each of these brokers sends the partition of `orders`."""
+        throttle = {"bytesPerSecond": RATE, "groups": [{"key": ["orders"], "partition": 0}]}
+        return self.ask("throttle", limits=[{"node": str(broker), "throttle": throttle} for broker in brokers])
+
+
+def settings(cluster: Cluster) -> dict[str, str]:
+    with cluster.change():
+        return cluster.throttles
+
+
+def polls_all_brokers(folder: Path, cluster: Cluster) -> None:
+    """a command's poll has the progress of each copy, names a slow broker, and fails without the controller"""
+    with cluster.change():
+        cluster.partitions[ORDERS] = Partition([1, 2, 4, 3], [1, 2, 3], 1, [4], [3], bytes=50_000_000, copied=20_000_000)
+    command = Command(folder)
+
+    def orders(poll: Json) -> object:
+        return next((group["members"]["4"], group["becomes"]) for group in poll["groups"] if group["key"] == ["orders"])
+
+    expect("the copy", orders(command.first_poll), (30_000_000, ["1", "2", "4"]))
+    with cluster.change():
+        cluster.partitions[ORDERS].copied = 45_000_000
+    expect("the copy, later", orders(command.ask("poll")), (5_000_000, ["1", "2", "4"]))
+    with cluster.change():
+        cluster.silent = [4]
+    poll = command.ask("poll")
+    expect("a receiver that does not respond", (poll["late"], orders(poll)), (["4"], (5_000_000, ["1", "2", "4"])))
+    with cluster.change():
+        cluster.has_controller = False
+    expect("without the controller", command.ask("poll"), {"failed": "cannot list the running reassignments, because Kafka is not responding"})
+    command.adapter.end()
+
+
+def leaves_no_setting(folder: Path, cluster: Cluster) -> None:
+    """a command sets the plain rate, leaves other tools' throttles alone, and removes all that it has set"""
+    foreign = {"2": "5000000", "orders": "0:2"}
+    with cluster.change():
+        cluster.throttles = dict(foreign)
+    command = Command(folder)
+    expect("the settings after the check", settings(cluster), foreign)
+    expect("resumed", command.ask("claim")["resumed"], False)
+    command.throttle(1, 2)
+    expect("the throttles", {key: value for key, value in settings(cluster).items() if key != "lease"}, {
+        "1": "31996878", "2": "5000000", "orders": "0:2,0:001"})
+    expect("the release", command.ask("release"), {"refusals": [], "notes": []})
+    expect("the settings in the end", settings(cluster), foreign)
+    command.adapter.end()
+
+
+def takes_turns(folder: Path, cluster: Cluster) -> None:
+    """a second command is refused while the first one runs, and cleans up after one that was killed"""
+    first = Command(folder)
+    first.ask("claim")
+    first.throttle(1)
+    second = Command(folder)
+    expect("the second claim", second.ask("claim")["refusals"], ["another Muster command is changing this cluster"])
+    expect("the first command", first.throttle(1)["refusals"], [])
+    first.adapter.end()
+    inspector = Adapter(folder, "--bootstrap", "127.0.0.1:29091")
+    names = [(each["name"], each["state"]) for each in overview(cluster, inspector)["overview"]["throttles"]]
+    expect("what inspect names", names, [
+        ("the rate of broker 1 (31996878 B/s)", "leftover"), ("the throttled replicas of topic orders", "leftover"),
+        ("the lease of a command", "leftover")])
+    inspector.end()
+    expect("resumed", second.ask("claim")["resumed"], True)
+    second.throttle()
+    expect("the settings", list(settings(cluster)), ["lease"])
+    with cluster.change():
+        cluster.throttles["lease"] = "68781" + 13 * "0"
+    expect("a command that was suspended", second.throttle(1)["refusals"], ["another Muster command has taken over this cluster"])
+    second.ask("release")
+    expect("the other command's lease", settings(cluster), {"lease": "68781" + 13 * "0"})
+    second.adapter.end()
+
+
+def refuses_early(folder: Path, cluster: Cluster) -> None:
+    """a command is refused for a missing right, and while agents throttle"""
+    cluster.tell({"denied": "Alter"})
+    with cluster.change():
+        cluster.throttles = {"1": "6878", "orders": "0:001"}
+    command = Command(folder)
+    expect("the refusals", [text.partition(":")[0] for text in command.check["refusals"]], [
+        "Kafka will reject every reassignment", "Muster agents are throttling topic orders"])
+    command.adapter.end()
+
+
+def cordons(folder: Path, cluster: Cluster) -> None:
+    """a drained broker is cordoned if its version allows that"""
+    cluster.tell({"version.4": "4.2"})
+    command = Command(folder)
+    done, impossible = command.ask("cordon", nodes=["3", "4"])["notes"]
+    expect("the settings", settings(cluster), {"cordon.3": "*"})
+    expect("how to undo it", done.rpartition(" --alter ")[2], "--entity-type brokers --entity-name=3 --delete-config cordoned.log.dirs")
+    expect("an earlier broker", impossible.rpartition(": ")[2], "that needs Kafka 4.3")
+    command.adapter.end()
+
+
+TESTS = [polls_all_brokers, leaves_no_setting, takes_turns, refuses_early, cordons]
