@@ -60,7 +60,9 @@ struct MusterCommand: AsyncParsableCommand {
                     UncordonCommand.self,
                     DrainCommand.self, ReplaceCommand.self, LeaveCommand.self, RemoveCommand.self,
                 ]),
-            CommandGroup(name: "Placement", subcommands: [PlanCommand.self, TopicsCommand.self, VotersCommand.self]),
+            CommandGroup(
+                name: "Placement",
+                subcommands: [RebalanceCommand.self, PlanCommand.self, TopicsCommand.self, VotersCommand.self]),
             CommandGroup(
                 name: "Troubleshooting",
                 subcommands: [DoctorCommand.self, AdapterCommand.self, DebugCommand.self, VersionCommand.self]),

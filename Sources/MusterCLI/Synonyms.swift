@@ -74,10 +74,11 @@ enum Synonyms {
             (
                 "plan show",
                 [
-                    "moves", "rebalance", "reassign", "reassignments", "reassign-partitions", "rollout", "repair",
-                    "balance", "progress",
+                    "moves", "reassign", "reassignments", "reassign-partitions", "rollout", "repair",
+                    "progress",
                 ]
             ),
+            ("rebalance", ["balance"]),
             ("scale", ["autoscale", "resize", "capacity", "size", "grow", "shrink"]),
             ("events", ["event", "monitor", "watch", "follow", "tail", "log", "logs", "subscribe", "changes"]),
             ("keys generate", ["keygen", "newkey"]),

@@ -294,7 +294,7 @@ import Testing
         let failure = #expect(throws: CommandFailure.self) {
             try InspectionSource(settings: [], on: HostView(programs: []) { _ in nil })
         }
-        #expect(failure?.status == Exit.notFound && failure?.message.contains("--driver-kafka-bootstrap") == true)
+        #expect(failure?.status == Exit.notFound && failure?.message.contains("--bootstrap-server") == true)
     }
 
     private func inspect(throttles: [Object]) throws -> Inspection {

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Cluster
 import MusterAPI
 import MusterClient
 
@@ -14,9 +15,12 @@ struct RemoveCommand: AsyncParsableCommand {
 
             Several nodes are all checked first, then removed one by one. --dry-run shows each removal separately.
 
+            With --bootstrap-server, this command rebuilds the replicas of dead Kafka brokers by itself, and waits until that is done.
+
             EXAMPLES
               muster remove n3
               muster remove --rack eu-c && muster plan wait
+              muster remove 3 --bootstrap-server k1:9092
 
             EXIT STATUS
               0 removed
@@ -39,12 +43,29 @@ struct RemoveCommand: AsyncParsableCommand {
     @OptionGroup
     var output: OutputOptions
 
+    @OptionGroup(title: "Kafka without agents")
+    var kafka: BootstrapOptions
+
+    @OptionGroup(title: "Kafka without agents")
+    var limits: StandaloneLimits
+
+    @OptionGroup(title: "Kafka without agents")
+    var consent: ConsentOption
+
     func validate() throws {
         try choice.require(at: agent.place)
-        try preflight.requireDryRun(for: output)
+        if !kafka.isGiven { try preflight.requireDryRun(for: output) }
+        // Kafka does not report the rack of a dead broker.
+        try limits.validate(kafka, agent.place, forAgents: ["--self": choice.isSelf, "--rack": !choice.rack.isEmpty])
     }
 
     func run() async throws {
+        if kafka.isGiven {
+            return try StandaloneCommand(
+                kafka: kafka, limits: limits, isDryRun: preflight.dryRun, isJSON: output.isJSON,
+                hasConsent: consent.yes, overrides: force ? [.force] : []
+            ).run { .remove(try choice.names(among: $0)) }
+        }
         try await agent.withClient { client in
             let names = try await choice.names(client, includingStopped: true)
             if preflight.dryRun { return try await showPreflights(of: names, client) }

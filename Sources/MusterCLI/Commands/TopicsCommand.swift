@@ -61,6 +61,7 @@ struct TopicsCommand: AsyncParsableCommand {
 
                 EXAMPLES
                   muster topics set 'orders.*' --replicas 3 --wait
+                  muster topics set orders --replicas 3 --bootstrap-server k1:9092
                   muster topics set orders --partitions 24 --replicas 3
                   muster topics set --file topics.yaml --wait 10m
 
@@ -102,7 +103,16 @@ struct TopicsCommand: AsyncParsableCommand {
         @OptionGroup
         var agent: SocketOptions
 
+        @OptionGroup(title: "Kafka without agents")
+        var kafka: BootstrapOptions
+
+        @OptionGroup(title: "Kafka without agents")
+        var limits: StandaloneLimits
+
         func validate() throws {
+            try limits.validate(
+                kafka, agent.place,
+                forAgents: ["--partitions": partitions != nil, "--file": file != nil, "a time limit": limit != nil])
             guard file == nil ? name != nil && replicas != nil : name == nil && partitions == nil && replicas == nil
             else {
                 throw ValidationError(
@@ -114,6 +124,13 @@ struct TopicsCommand: AsyncParsableCommand {
         var limit: Span? { waiting.limit ?? agent.answer.timeout?.span }
 
         func run() async throws {
+            if let name, let replicas, kafka.isGiven {
+                // The plan warns of the replicas that it deletes, and the operator confirms it.
+                return try StandaloneCommand(
+                    kafka: kafka, limits: limits, isDryRun: preflight.dryRun, isJSON: output.isJSON, hasConsent: yes,
+                    overrides: yes ? [.yes] : []
+                ).run { _ in .resize(Resize(pattern: name, replicas: replicas, mayLower: true)) }
+            }
             if let name, let replicas, partitions == nil {
                 let order = ResizeRecord(topics: name, replicas: replicas, lower: yes ? true : nil)
                 return try await agent.withClient {

@@ -14,7 +14,7 @@ struct Inspection {
         /// The bytes that are written per second.
         var traffic: UInt64 = 0
 
-        fileprivate mutating func add(bytes: UInt64, traffic: UInt64?, leads: Bool) {
+        mutating func add(bytes: UInt64, traffic: UInt64?, leads: Bool) {
             self.traffic.add(saturating: traffic ?? 0)
             replicas += 1
             leaders += leads ? 1 : 0

@@ -10,12 +10,12 @@ extension Risk {
                 "Followers that fall behind cannot catch up. Start the agent, or remove the throttle"
             ),
             (
-                .leftover, .throttleLeftover, "a Muster agent has left throttles behind",
-                "They can slow down followers that catch up. Start the agent, or remove them"
+                .leftover, .throttleLeftover, "a Muster agent or command has left throttles behind",
+                "They can slow down followers that catch up. Start the agent, run the command again, or remove them"
             ),
             (
                 .active, .throttled, "Muster is throttling running reassignments",
-                "If the agents have stopped, remove the throttles"
+                "If the agents or the command have stopped, remove the throttles"
             ),
         ]
         return texts.compactMap { state, rule, fault, advice in

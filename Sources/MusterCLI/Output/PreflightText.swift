@@ -9,13 +9,17 @@ enum PreflightText {
         if lines.isEmpty { lines.append("nothing would be unavailable, and fault tolerance would not decrease") }
         lines.append("\(Units.count(record.moveCount, "move")), \(Units.bytes(record.bytes)) to copy")
         guard !record.moves.isEmpty else { return lines.joined(separator: "\n") }
+        return (lines + ["", moves(record, most: mostMoves)]).joined(separator: "\n")
+    }
+
+    /// The first moves as a table.
+    static func moves(_ record: PreflightRecord, most: Int) -> String {
         var table = Table(["PARTITION", "FROM", "TO", .init("BYTES", isNumber: true)])
-        for move in record.moves.prefix(mostMoves) {
+        for move in record.moves.prefix(most) {
             table.add([.init(move.partition), nodes(move.remove), nodes(move.add), .init(Units.bytes(move.bytes))])
         }
-        lines += ["", table.render(isColoured: false)]
-        if record.moveCount > mostMoves { lines.append("… and \(record.moveCount - mostMoves) more") }
-        return lines.joined(separator: "\n")
+        return table.render(isColoured: false)
+            + (record.moveCount > most ? "\n… and \(record.moveCount - most) more" : "")
     }
 
     /// A finding with its rule, and with the flag that would accept it.

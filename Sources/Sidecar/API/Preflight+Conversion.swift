@@ -1,11 +1,11 @@
-import Cluster
-import MusterAPI
+package import Cluster
+package import MusterAPI
 import Placement
 
 extension PreflightRecord {
     private static let mostMoves = 1_000
 
-    init(_ preflight: Preflight, despite overrides: [Preflight.Override]) {
+    package init(_ preflight: Preflight, despite overrides: [Preflight.Override]) {
         let findings = preflight.findings.map { finding in
             var record = Finding(
                 rule: finding.reason.rule, text: finding.reason.text, refuses: finding.severity != .warning)

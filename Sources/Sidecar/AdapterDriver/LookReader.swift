@@ -40,11 +40,15 @@ struct LookReader {
 
     /// What the next request can give as `since`.
     private(set) var mark: UInt64?
+    /// What the last answer says of all nodes; nil unless it was asked for that.
+    private(set) var overview: BrokerOverview?
     /// Nil unless the last answer was a whole one from an adapter without marks.
     private var groups: Fingerprints<PartitionID>?
     private var watched = Fingerprints<WatchedGroup.ID>()
     private var rules: BrokerRules?
     private var translator = LookTranslator()
+
+    var traffic: [PartitionID: UInt64] { translator.traffic }
 
     /// Reads an answer.
     ///
@@ -59,6 +63,7 @@ struct LookReader {
         let answer = try ContractMessage.read(BrokerLook.self, from: Data(text))
         if let reason = answer.failure { return .failure(Failure(text: reason)) }
         let look = try Look(answer)
+        overview = answer.overview
         guard answer.since == nil else {
             let wanted =
                 answer.since == asked ? "each key once, and groups named like the earlier ones" : "that of the request"
@@ -89,7 +94,7 @@ struct LookReader {
         var look = LookChanges(
             Look.Heading(answer), rules: answer.rules == rules ? nil : answer.rules, groups: changes, watched: watched)
         look.isNarrow = isNarrow && answer.since != nil
-        (mark, rules) = (answer.mark, answer.rules)
+        (mark, rules, overview) = (answer.mark, answer.rules, answer.overview)
         return isWhole ? .whole(look.applied(to: nil)) : .changes(look)
     }
 }

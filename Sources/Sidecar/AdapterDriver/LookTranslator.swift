@@ -7,6 +7,8 @@ import SidecarConfiguration
 struct LookTranslator {
     /// An earlier group. All others are named in the same way.
     private var sample: BrokerLook.Group?
+    /// The bytes that are written to groups per second. Only an overview has them.
+    private(set) var traffic: [PartitionID: UInt64] = [:]
 
     /// The groups in the text of a list; nil if one is invalid. Equal names and members share their memory.
     mutating func groups(in list: [UInt8]) -> [Look.Group]? {
@@ -23,6 +25,7 @@ struct LookTranslator {
             }
             group.members = known.insert(group.members).memberAfterInsert
             group.order = group.order.map { orders.insert($0).memberAfterInsert }
+            if let rate = each.traffic { traffic[group.partition] = min(rate, WriteAverage.largestRate) }
             groups.append(group)
         }
         return groups

@@ -33,7 +33,7 @@ package struct BrokerInquiry: Sendable {
         package var problems: [String]?
     }
 
-    private let command: BrokerCommand
+    let command: BrokerCommand
     private let broker: BrokerKind?
     /// The expected name of the broker; nil if `node.broker` is not set.
     private let expectedName: String?
@@ -161,19 +161,23 @@ package struct BrokerInquiry: Sendable {
     private func ask<Answer: Decodable>(
         _ program: inout AdapterProgram, _ request: AdapterRequest, as type: Answer.Type
     ) throws(Failure) -> Answer {
-        let run = program.ask(request.line, isCancelled: { false })
+        let bytes = try response(of: &program, to: request.line)
+        do throws(ContractViolation) {
+            return try ContractMessage.read(type, from: Data(bytes))
+        } catch {
+            throw failure("cannot parse the adapter's response: \(error)")
+        }
+    }
+
+    func response(of program: inout AdapterProgram, to line: [UInt8]) throws(Failure) -> [UInt8] {
+        let run = program.ask(line, isCancelled: { false })
         switch run.output {
         case .failure(let reason):
             var error = failure(text(reason, secrets.hidden(in: run.errors)))
             if case .notStarted = reason { error.isMissingProgram = true }
             error.isTimeout = reason == .timedOut
             throw error
-        case .success(let bytes):
-            do throws(ContractViolation) {
-                return try ContractMessage.read(type, from: Data(bytes))
-            } catch {
-                throw failure("cannot parse the adapter's response: \(error)")
-            }
+        case .success(let bytes): return bytes
         }
     }
 
@@ -186,9 +190,9 @@ package struct BrokerInquiry: Sendable {
             + look.rules.failedDisks.map { "the disk \($0) has failed" }
     }
 
-    private func shown(_ text: String) -> String { secrets.hidden(in: text).legible }
+    func shown(_ text: String) -> String { secrets.hidden(in: text).legible }
 
-    private func failure(_ text: String) -> Failure { Failure(description: shown(text)) }
+    func failure(_ text: String) -> Failure { Failure(description: shown(text)) }
 
     /// What went wrong with the adapter, and what to do if that is known.
     private func text(_ failure: BrokerCommandFailure, _ errors: [UInt8]) -> String {

@@ -52,7 +52,7 @@ private enum Kafka {
         },
         secrets: KafkaInstallation.secrets, running: KafkaInstallation.running, installed: KafkaInstallation.installed,
         needs: KafkaInstallation.add,
-        remoteInspection: "muster inspect --driver-kafka-bootstrap k1:9092",
+        remoteInspection: "muster inspect --bootstrap-server k1:9092",
         inspectionVariables: ["MUSTER_KAFKA_HEAP": "2g"])
 }
 

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Cluster
 import MusterAPI
 
 /// `muster drain`.
@@ -17,6 +18,9 @@ struct DrainCommand: AsyncParsableCommand, WaitingCommand {
 
             A drained node gets no replicas until 'muster uncordon'. The drain continues if this command or the agent stops.
 
+            With --bootstrap-server, this command drains Kafka brokers by itself: it shows the plan, asks, and runs until Kafka \
+            reports the result. It can be interrupted at any time, and continues when it is run again.
+
             EXAMPLES
               muster drain n3 --dry-run
               muster drain n3
@@ -24,9 +28,10 @@ struct DrainCommand: AsyncParsableCommand, WaitingCommand {
               muster drain --self --wait          this host's node
               muster drain n4,n5 --wait 2h
               muster drain --rack eu-c
+              muster drain 3 --bootstrap-server k1:9092
 
             EXIT STATUS
-              0 accepted; with --wait: done
+              0 accepted; with --wait or --bootstrap-server: done
               4 not done within --timeout
               7 refused, impossible, or cancelled by another command
             """)
@@ -53,9 +58,29 @@ struct DrainCommand: AsyncParsableCommand, WaitingCommand {
     @OptionGroup
     var options: DirectiveOptions
 
-    func validate() throws { try choice.require(at: options.place) }
+    @OptionGroup(title: "Kafka without agents")
+    var kafka: BootstrapOptions
+
+    @OptionGroup(title: "Kafka without agents")
+    var limits: StandaloneLimits
+
+    @OptionGroup(title: "Kafka without agents")
+    var consent: ConsentOption
+
+    func validate() throws {
+        try choice.require(at: options.place)
+        try limits.validate(
+            kafka, options.place,
+            forAgents: ["--self": choice.isSelf, "--within": within != nil, "a time limit": waiting.limit != nil])
+    }
 
     func run() async throws {
+        if kafka.isGiven {
+            return try StandaloneCommand(
+                kafka: kafka, limits: limits, isDryRun: preflight.dryRun, isJSON: options.isJSON,
+                hasConsent: consent.yes, overrides: insistence.force ? [.force] : []
+            ).run { .drain(try choice.names(among: $0)) }
+        }
         try await options.place.withClient { client in
             var choice = choice
             var waiting = waiting

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Cluster
 import Foundation
 import MusterAPI
 import MusterClient
@@ -64,6 +65,18 @@ struct NodeChoice: ParsableArguments {
                     status: Exit.usage)
             }
             names += Self.names(of: inside.filter(isMeant))
+        }
+        var seen: Set<String> = []
+        return names.filter { seen.insert($0).inserted }
+    }
+
+    /// The IDs of Kafka's brokers, each once.
+    func names(among brokers: [ClusterPoll.Broker]) throws -> [String] {
+        var names: [String] = node
+        for rack in rack.splitAtCommas {
+            let inside: [String] = brokers.filter { $0.rules?.rack == rack }.map(\.name)
+            guard !inside.isEmpty else { throw CommandFailure("no broker is in rack \(rack)", status: Exit.notFound) }
+            names += inside
         }
         var seen: Set<String> = []
         return names.filter { seen.insert($0).inserted }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Cluster
 import MusterAPI
 import MusterClient
 
@@ -20,9 +21,10 @@ struct ReplaceCommand: AsyncParsableCommand, WaitingCommand {
             EXAMPLES
               muster replace n3 n7
               muster replace n3 n7 --wait --timeout 2h
+              muster replace 3 7 --bootstrap-server k1:9092
 
             EXIT STATUS
-              0 accepted; with --wait: done
+              0 accepted; with --wait or --bootstrap-server: done
               4 not done within --timeout
               7 refused, impossible, or cancelled by another command
             """)
@@ -45,7 +47,26 @@ struct ReplaceCommand: AsyncParsableCommand, WaitingCommand {
     @OptionGroup
     var options: DirectiveOptions
 
+    @OptionGroup(title: "Kafka without agents")
+    var kafka: BootstrapOptions
+
+    @OptionGroup(title: "Kafka without agents")
+    var limits: StandaloneLimits
+
+    @OptionGroup(title: "Kafka without agents")
+    var consent: ConsentOption
+
+    func validate() throws {
+        try limits.validate(kafka, options.place, forAgents: ["a time limit": waiting.limit != nil])
+    }
+
     func run() async throws {
+        if kafka.isGiven {
+            return try StandaloneCommand(
+                kafka: kafka, limits: limits, isDryRun: preflight.dryRun, isJSON: options.isJSON,
+                hasConsent: consent.yes, overrides: insistence.force ? [.force] : []
+            ).run { _ in .replace(node, by: successor) }
+        }
         try await options.place.withClient { client in
             let request = DirectiveRequest(
                 .replace, node: node, successor: successor, force: insistence.word)

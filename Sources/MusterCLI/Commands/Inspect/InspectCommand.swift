@@ -55,6 +55,9 @@ struct InspectCommand: AsyncParsableCommand {
     @Flag(help: "Show all failures and all moves, not just the first few.")
     var all = false
 
+    @OptionGroup
+    var kafka: BootstrapOptions
+
     @OptionGroup(title: "The plan")
     var choice: PlanChoice
 
@@ -65,7 +68,7 @@ struct InspectCommand: AsyncParsableCommand {
     var settings: [String] = []
 
     func run() async throws {
-        let source = try InspectionSource(settings: settings, on: .current())
+        let source = try InspectionSource(settings: kafka.settings + settings, on: .current())
         if kafkaDir != nil, let kind = source.kind, kind != .kafka {
             throw ValidationError("--kafka-dir requires Kafka, but this is \(kind.title)")
         }

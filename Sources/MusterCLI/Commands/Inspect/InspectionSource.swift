@@ -60,6 +60,9 @@ struct InspectionSource {
         (kind, self.configuration, environment) = (broker?.kind, configuration, host.environment)
     }
 
+    /// Nil if the adapter's command is empty.
+    var inquiry: BrokerInquiry? { BrokerInquiry(configuration, environment: environment) }
+
     /// Asks the broker.
     func read() async throws -> InspectedCluster {
         InspectedCluster(
@@ -69,7 +72,7 @@ struct InspectionSource {
     private func survey() async throws -> ClusterSurvey {
         if let management { return try management.survey() }
         let title = kind?.title ?? "the broker"
-        switch await BrokerInquiry(configuration, environment: environment)?.survey() {
+        switch await inquiry?.survey() {
         case .success(let survey)?: return survey
         case .failure(let failure)?:
             let example = isNamed || failure.isMissingProgram ? nil : kind?.profile.remoteInspection

@@ -37,30 +37,37 @@ extension PlanCommand {
                 guard let shown = try await client.status().proposal else {
                     throw CommandFailure("there is no proposal", status: Exit.planRefused)
                 }
-                let id = proposal ?? shown.id
-                do {
-                    try await client.approve(proposal: id)
-                } catch MusterClientError.refused(let problem) {
-                    throw CommandFailure(problem.detail ?? problem.title, status: Exit.planRefused)
-                }
-                let hasBegun = try await waitForStart(of: shown.id, client)
-                guard !options.isJSON else { return Terminal.print(try OutputFormat.json(shown, isPretty: false)) }
-                Terminal.print("approved \(ProposalText.cost(shown))")
-                Terminal.say(
-                    hasBegun
-                        ? "'muster plan wait' waits for completion"
-                        : "nothing has started yet; 'muster status' says why")
+                try await Self.approve(proposal ?? shown.id, shown, client, isJSON: options.isJSON)
             }
         }
 
+        /// - Parameter refused: the exit status if the agent refuses.
+        static func approve(
+            _ id: String, _ shown: ProposalRecord, _ client: MusterClient, isJSON: Bool,
+            refused: Int32 = Exit.planRefused
+        ) async throws {
+            do {
+                try await client.approve(proposal: id)
+            } catch {
+                guard case .refused(let problem) = error else { throw error }
+                throw CommandFailure(problem.detail ?? problem.title, status: refused)
+            }
+            let hasBegun = try await waitForStart(of: shown.id, client, refused: refused)
+            guard !isJSON else { return Terminal.print(try OutputFormat.json(shown, isPretty: false)) }
+            Terminal.print("approved \(ProposalText.cost(shown))")
+            Terminal.say(
+                hasBegun
+                    ? "'muster plan wait' waits for completion" : "nothing has started yet; 'muster status' says why")
+        }
+
         /// Waits until the moves are in the plan, so that 'muster plan wait' sees them. Returns whether they are.
-        private func waitForStart(of id: String, _ client: MusterClient) async throws -> Bool {
+        private static func waitForStart(of id: String, _ client: MusterClient, refused: Int32) async throws -> Bool {
             let deadline = ContinuousClock.now + Self.patience
             while .now < deadline {
                 let status = try await client.status()
                 if status.approval?.proposal == id, let ending = status.approval?.ending {
                     guard ending.rule != "done" else { return true }
-                    throw CommandFailure("the approval has lapsed: \(ending.text)", status: Exit.planRefused)
+                    throw CommandFailure("the approval has lapsed: \(ending.text)", status: refused)
                 }
                 if status.moves.map({ $0.waiting + $0.running > 0 }) ?? false { return true }
                 try await Task.sleep(for: Directing.interval)

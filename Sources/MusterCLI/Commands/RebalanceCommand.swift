@@ -1,0 +1,81 @@
+import ArgumentParser
+import Cluster
+import Glibc
+import MusterAPI
+import MusterClient
+
+/// `muster rebalance`.
+struct RebalanceCommand: AsyncParsableCommand {
+    static let configuration: CommandConfiguration = CommandConfiguration(
+        commandName: "rebalance",
+        abstract: "Spread replicas and leaders evenly over the nodes.",
+        discussion: """
+            With agents, this shows their proposal, asks, and approves it. With --bootstrap-server, it plans and rebalances a \
+            Kafka cluster by itself, and runs until Kafka reports the result.
+
+            EXAMPLES
+              muster rebalance
+              muster rebalance --yes && muster plan wait
+              muster rebalance --bootstrap-server k1:9092 --max-bytes 500GB --max-rate 50MB/s
+
+            EXIT STATUS
+              0 approved, or already balanced; with --bootstrap-server: done
+              7 refused, or impossible
+            """)
+
+    @OptionGroup
+    var preflight: PreflightOptions
+
+    @OptionGroup
+    var consent: ConsentOption
+
+    @OptionGroup
+    var options: DirectiveOptions
+
+    @OptionGroup(title: "Kafka without agents")
+    var kafka: BootstrapOptions
+
+    @OptionGroup(title: "Kafka without agents")
+    var limits: StandaloneLimits
+
+    @Option(
+        help:
+            "With --bootstrap-server: balance replica and leader counts, or disk usage and write throughput. (default: load)"
+    )
+    var balance: PlanChoice.Balance?
+
+    func validate() throws {
+        try limits.validate(kafka, options.place)
+        if balance != nil, !kafka.isGiven { throw ValidationError("--balance needs --bootstrap-server") }
+    }
+
+    func run() async throws {
+        guard !kafka.isGiven else {
+            return try StandaloneCommand(
+                kafka: kafka, limits: limits, isDryRun: preflight.dryRun, isJSON: options.isJSON,
+                hasConsent: consent.yes,
+                balance: balance == .counts ? .counts : .load
+            ).run { _ in .rebalance }
+        }
+        try await options.place.withClient { client in
+            let status: Status = try await client.status()
+            guard let plan = try await client.plan(), let proposal = plan.proposal else {
+                let isBusy: Bool = !status.isHealthy || status.moves.map { $0.waiting + $0.running > 0 } ?? false
+                guard isBusy else { return Terminal.say("the agents propose no move") }
+                throw CommandFailure(
+                    "there is no proposal while replicas move or a node is away: see 'muster status'",
+                    status: Exit.refused)
+            }
+            if !options.isJSON {
+                let isColoured: Bool = Terminal.hasColour(STDOUT_FILENO)
+                Terminal.print(PlanTable.report(plan, isColoured: isColoured, most: 20, act: status.act))
+            } else if preflight.dryRun {
+                Terminal.print(try OutputFormat.json(proposal, isPretty: false))
+            }
+            guard !preflight.dryRun else { return }
+            if !consent.yes { try Consent.ask() }
+            try await PlanCommand.Approve.approve(
+                proposal.id, proposal, client, isJSON: options.isJSON, refused: Exit.refused)
+        }
+    }
+}

@@ -1,0 +1,129 @@
+import ArgumentParser
+import Cluster
+import Foundation
+import Muster
+import MusterAPI
+import SWIM
+import Sidecar
+import SidecarConfiguration
+import Synchronization
+
+/// Checks, shows and carries out an operation on a Kafka cluster without agents.
+struct StandaloneCommand {
+    /// The status of a shell's command that Ctrl-C has ended.
+    private static let interrupted: Int32 = 130
+
+    let kafka: BootstrapOptions
+    let limits: StandaloneLimits
+    let isDryRun: Bool
+    let isJSON: Bool
+    let hasConsent: Bool
+    /// The flags with which the operator accepts risks.
+    var overrides: [Preflight.Override] = []
+    var balance: ClusterConfiguration.Balance?
+
+    /// - Parameter operation: makes the operation, given the brokers that run.
+    func run(_ operation: ([ClusterPoll.Broker]) throws -> StandaloneOperation) throws {
+        let source: InspectionSource = try InspectionSource(settings: kafka.settings, on: .current())
+        guard let inquiry = source.inquiry else { throw CommandFailure("the adapter's command is empty") }
+        let report: StandaloneReport = StandaloneReport(isJSON: isJSON)
+        let driver: StandaloneDriver = StandaloneDriver(inquiry, note: report.note)
+        defer { driver.stop() }
+        do {
+            var run: StandaloneRun = try plan(operation, source.configuration.node.cluster, driver, report)
+            guard !isDryRun else { return }
+            try finish(try carryOut(&run, driver, report), report)
+        } catch let failure as StandaloneDriver.Failure {
+            report.end("failed", failure.text)
+            let status: Int32 = if case .refused = failure { Exit.refused } else { Exit.failure }
+            throw CommandFailure(failure.text, status: status)
+        }
+    }
+
+    /// Shows the plan, and throws unless it may start.
+    private func plan(
+        _ makeOperation: ([ClusterPoll.Broker]) throws -> StandaloneOperation, _ defaults: ClusterConfiguration,
+        _ driver: StandaloneDriver, _ report: StandaloneReport
+    ) throws -> StandaloneRun {
+        let poll: ClusterPoll = try driver.poll(after: nil)
+        let operation: StandaloneOperation = try makeOperation(poll.brokers)
+        var configuration: ClusterConfiguration = defaults
+        configuration.balance = balance ?? defaults.balance
+        configuration.maximumBytesPerSecond = limits.maxRate ?? 0
+        let excluded: [String] = limits.excludeTopics.splitAtCommas
+        // A topic that is only left out of a rebalance still counts towards the load.
+        if operation == .rebalance {
+            configuration.unbalancedPatterns = excluded
+        } else {
+            configuration.managedPatterns += excluded.map { "!" + $0 }
+        }
+        let run: StandaloneRun = StandaloneRun(
+            operation, after: poll, traffic: driver.traffic, configuration: configuration,
+            maximumBytes: limits.maxBytes, at: .now())
+        let record: PreflightRecord = PreflightRecord(run.preflight, despite: overrides)
+        try report.show(StandalonePlan(run, record, traffic: driver.traffic))
+        // A missing right explains what the plan lacks, so it comes first.
+        try driver.check()
+        let refusals: [PreflightRecord.Finding] = record.findings.filter(\.refuses)
+        if let first = refusals.first {
+            let text: String = refusals.map(PreflightText.line).joined(separator: "\n  ")
+            report.end("refused", text)
+            throw CommandFailure(
+                text, status: first.rule == ObjectionCode.unknownNode.rawValue ? Exit.notFound : Exit.refused)
+        }
+        if !isDryRun, !hasConsent, !run.moves.isEmpty || !operation.emptied.isEmpty { try Consent.ask() }
+        return run
+    }
+
+    private func carryOut(
+        _ run: inout StandaloneRun, _ driver: StandaloneDriver, _ report: StandaloneReport
+    ) throws -> StandaloneRun.Outcome {
+        let signals: SignalCount = SignalCount()
+        let interrupt: Interrupt = Interrupt {
+            if signals.received.add(1, ordering: .relaxed).newValue > 2 { Foundation.exit(Self.interrupted) }
+        }
+        defer { interrupt.cancel() }
+        var taken: Int = 0
+        return try driver.carryOut(
+            &run,
+            takeInterrupt: {
+                guard taken < signals.received.load(ordering: .relaxed) else { return false }
+                taken += 1
+                report.note(
+                    taken == 1
+                        ? "waiting for the running reassignments; press Ctrl-C again to cancel them"
+                        : "cancelling the running reassignments")
+                return true
+            }, report: report.show)
+    }
+
+    private func finish(_ outcome: StandaloneRun.Outcome, _ report: StandaloneReport) throws {
+        switch outcome {
+        case .done: report.end("done", nil)
+        case .interrupted:
+            report.end("interrupted", nil)
+            throw CommandFailure("interrupted; run the same command to continue", status: Self.interrupted)
+        case .failed(let cause):
+            report.end("failed", cause)
+            throw CommandFailure(cause, status: Exit.refused)
+        }
+    }
+}
+
+private final class SignalCount: Sendable {
+    let received: Atomic<Int> = Atomic(0)
+}
+
+/// The question before an operation starts.
+enum Consent {
+    /// Throws unless the operator agrees.
+    static func ask() throws {
+        guard Terminal.isTerminal(STDIN_FILENO) else {
+            throw CommandFailure("nothing has changed: without a terminal, specify --yes", status: Exit.usage)
+        }
+        Terminal.write("Proceed? [y/N] ", to: STDERR_FILENO, isEssential: false)
+        guard ["y", "yes"].contains(readLine()?.trimmingCharacters(in: .whitespaces).lowercased()) else {
+            throw CommandFailure("nothing has changed", status: Exit.refused)
+        }
+    }
+}

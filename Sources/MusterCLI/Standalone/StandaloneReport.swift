@@ -1,0 +1,80 @@
+import Cluster
+import Glibc
+import MusterAPI
+import SWIM
+
+/// Prints the plan and the progress of a command that runs without agents: as text, or as JSON lines.
+final class StandaloneReport {
+    private struct Line: Encodable, Equatable {
+        var event: String
+        var text: String?
+        var total: Int?
+        var left: Int?
+        var running: Int?
+        var bytesLeft: UInt64?
+        var secondsLeft: UInt64?
+    }
+
+    /// The time between two lines of progress, if they are not redrawn in place.
+    private static let interval: Duration = .seconds(5)
+
+    private let isJSON: Bool
+    private let redraws: Bool = Terminal.isTerminal(STDERR_FILENO) && Terminal.hasCursor
+    private var screen: Screen = Screen()
+    private var last: (line: Line, at: ContinuousClock.Instant)?
+
+    init(isJSON: Bool) { self.isJSON = isJSON }
+
+    func show(_ plan: StandalonePlan) throws {
+        let text: String = isJSON ? try OutputFormat.json(plan, isPretty: false) : plan.text
+        if !text.isEmpty { Terminal.print(text) }
+    }
+
+    func note(_ text: String) {
+        guard !isJSON else { return print(Line(event: "note", text: text)) }
+        screen = Screen()
+        Terminal.say(text)
+    }
+
+    func show(_ progress: StandaloneRun.Progress) {
+        let line: Line = Line(
+            event: "progress", text: progress.obstacle, total: progress.total, left: progress.left,
+            running: progress.running, bytesLeft: progress.bytesLeft, secondsLeft: progress.timeLeft / .seconds(1))
+        guard progress.total > 0 || progress.obstacle != nil, line != last?.line else { return }
+        if isJSON {
+            print(line)
+        } else if redraws {
+            let (columns, rows): (Int, Int) = Terminal.size(STDERR_FILENO)
+            let bar: String = Progress.bar(UInt64(progress.total - progress.left), of: UInt64(progress.total))
+            let frame: String = screen.frame("\(bar) \(Self.text(progress))", columns: columns, rows: rows)
+            Terminal.write(frame, to: STDERR_FILENO, isEssential: false)
+        } else {
+            if let last, last.at.duration(to: .now) < Self.interval, progress.left > 0 { return }
+            Terminal.say(Self.text(progress))
+        }
+        last = (line, .now)
+    }
+
+    /// The last line. The cause of a failure is printed by whoever ends the program.
+    func end(_ event: String, _ cause: String?) {
+        if isJSON {
+            print(Line(event: event, text: cause))
+        } else if event == "done" {
+            Terminal.say("done: Kafka reports the result, and the throttles are removed")
+        }
+    }
+
+    private static func text(_ progress: StandaloneRun.Progress) -> String {
+        let count: String = "\(progress.total - progress.left) of \(Units.count(progress.total, "partition")) done"
+        if let obstacle = progress.obstacle { return "\(count)\nwaiting: \(obstacle)" }
+        guard progress.left > 0 else { return count }
+        return "\(count), \(progress.running) running, \(Units.bytes(progress.bytesLeft)) to copy, about "
+            + "\(Units.duration(Double(max(1, progress.timeLeft / .seconds(1))))) left"
+    }
+
+    /// A reader that has gone must not end the command, because it would leave its throttles behind.
+    private func print(_ line: Line) {
+        guard let text = try? OutputFormat.json(line, isPretty: false) else { return }
+        Terminal.write(text + "\n", to: STDOUT_FILENO, isEssential: false)
+    }
+}

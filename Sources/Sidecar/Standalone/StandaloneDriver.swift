@@ -1,0 +1,175 @@
+package import Cluster
+import Foundation
+import Muster
+package import Placement
+import SWIM
+import SidecarConfiguration
+
+/// Carries out the actions of a ``StandaloneRun`` with one process of the adapter. It decides nothing, and each call blocks.
+package final class StandaloneDriver {
+    package enum Failure: Error {
+        /// The adapter or the broker has failed.
+        case failed(String)
+        /// A right is missing, or agents or another command are at work.
+        case refused([String])
+    }
+
+    /// How often it looks for an interrupt while it waits.
+    private static let slice: Nanoseconds = .milliseconds(50)
+
+    private let inquiry: BrokerInquiry
+    private let note: (String) -> Void
+    private var program: AdapterProgram
+    private var reader: LookReader = LookReader()
+
+    /// - Parameter note: gets each text for the operator.
+    package init(_ inquiry: BrokerInquiry, note: @escaping (String) -> Void) {
+        (self.inquiry, self.note) = (inquiry, note)
+        program = AdapterProgram(command: inquiry.command)
+    }
+
+    /// The bytes that were written to each partition per second during the first poll.
+    package var traffic: [PartitionID: UInt64] { reader.traffic }
+
+    /// Ends the adapter. This has to be the last call.
+    package func stop() { program.stop() }
+
+    /// - Parameter former: what the earlier polls add up to.
+    package func poll(after former: Look?) throws(Failure) -> ClusterPoll {
+        let text: [UInt8] = try response(to: StandaloneRequest(step: .poll).line)
+        let result: Result<LookReader.Reading, LookReader.Failure>
+        do throws(ContractViolation) {
+            result = try reader.read(text)
+            try reader.overview?.check()
+        } catch {
+            throw .failed(inquiry.shown("cannot parse the adapter's response: \(error)"))
+        }
+        let brokers: [ClusterPoll.Broker] = (reader.overview?.nodes ?? [:])
+            .sorted { ($0.key.count, $0.key) < ($1.key.count, $1.key) }
+            .map { ClusterPoll.Broker(name: $0.key, rules: $0.value.rules, isDrained: $0.value.isDrained) }
+        switch result {
+        case .success(.whole(let look)): return ClusterPoll(look, after: former, brokers: brokers)
+        case .success(.changes(let changes)): return ClusterPoll(changes, brokers: brokers)
+        case .failure(let failure): throw .failed(inquiry.shown(failure.text))
+        }
+    }
+
+    /// Tries the rights, and looks for agents. It changes nothing.
+    package func check() throws(Failure) { try ask(StandaloneRequest(step: .check)) }
+
+    /// Runs an operation to its end, and removes its throttles.
+    ///
+    /// - Parameters:
+    ///   - takeInterrupt: returns true once for each Ctrl-C.
+    ///   - report: is called after each poll.
+    package func carryOut(
+        _ run: inout StandaloneRun, takeInterrupt: () -> Bool, report: (StandaloneRun.Progress) -> Void
+    ) throws(Failure) -> StandaloneRun.Outcome {
+        run.start(isResumed: try ask(StandaloneRequest(step: .claim)).resumed == true, at: .now())
+        let outcome: StandaloneRun.Outcome
+        do {
+            outcome = try follow(&run, takeInterrupt: takeInterrupt, report: report)
+        } catch {
+            if program.isRunning { _ = try? ask(StandaloneRequest(step: .release)) }
+            throw error
+        }
+        do {
+            try ask(StandaloneRequest(step: .release))
+        } catch .failed(let reason) {
+            let cause: String = if case .failed(let text) = outcome, text != reason { "\(text); " } else { "" }
+            throw .failed("\(cause)throttles may remain, which the next run removes: \(reason)")
+        }
+        return outcome
+    }
+
+    private func follow(
+        _ run: inout StandaloneRun, takeInterrupt: () -> Bool, report: (StandaloneRun.Progress) -> Void
+    ) throws(Failure) -> StandaloneRun.Outcome {
+        while true {
+            while takeInterrupt() { run.interrupt(at: .now()) }
+            switch run.next(at: .now()) {
+            case nil:
+                let pause: Nanoseconds = min(Self.slice, run.deadline.map { $0 - .now() } ?? .max)
+                usleep(UInt32(pause / 1_000))
+            case .poll(let poll):
+                let result: Result<ClusterPoll, Failure> = try attempt(under: run.limits) { () throws(Failure) in
+                    try self.poll(after: run.look)
+                }
+                switch result {
+                case .success(let polled): run.pollEnded(polled, beganAt: poll.beganAt, at: .now())
+                case .failure(let failure): run.pollFailed(failure.text, at: .now())
+                }
+                report(run.progress)
+            case .change(let turns, _):
+                let answers: Result<[ChangeAnswer], Failure> = try attempt(under: run.limits) { () throws(Failure) in
+                    try begin(turns)
+                }
+                run.changesEnded(turns, (try? answers.get()) ?? turns.map { _ in .unasked }, at: .now())
+            case .cordon(let names): try ask(StandaloneRequest(step: .cordon, nodes: names))
+            case .exit(let outcome): return outcome
+            }
+        }
+    }
+
+    /// Sets the throttles, which also makes sure that no one else is at work, and then does something.
+    ///
+    /// - Throws: only what no retry can fix. Another process of the adapter would not have the claim.
+    private func attempt<Value>(
+        under limits: [StandaloneRun.Limit], _ work: () throws(Failure) -> Value
+    ) throws(Failure) -> Result<Value, Failure> {
+        let wanted: [StandaloneRequest.Limit] = limits.map {
+            .init(node: $0.broker, throttle: BrokerThrottle($0.throttle))
+        }
+        do throws(Failure) {
+            guard program.isRunning else { throw .failed("the adapter has exited") }
+            try ask(StandaloneRequest(step: .throttle, limits: wanted))
+            return .success(try work())
+        } catch {
+            guard case .failed(let reason) = error else { throw error }
+            guard program.isRunning else { throw .failed("\(reason); run the command again to continue") }
+            return .failure(error)
+        }
+    }
+
+    private func begin(_ turns: [Turn]) throws(Failure) -> [ChangeAnswer] {
+        let request: AdapterRequest = .changes(
+            turns.compactMap { if case .change(let change) = $0.outcome { BrokerChange(change) } else { nil } })
+        let text: [UInt8] = try response(to: request.line)
+        // Without an answer, the changes may have begun.
+        guard let answers = try? request.answers(in: Data(text), count: turns.count) else {
+            return turns.map { _ in .begun }
+        }
+        return answers.map { answer in
+            answer.refused.map { .refused(Reason(rule: "broker-refused", text: inquiry.shown($0))) } ?? .begun
+        }
+    }
+
+    @discardableResult
+    private func ask(_ request: StandaloneRequest) throws(Failure) -> StandaloneRequest.Response {
+        let text: Data = Data(try response(to: request.line))
+        guard let response = try? JSONDecoder().decode(StandaloneRequest.Response.self, from: text) else {
+            throw .failed("cannot parse the adapter's response")
+        }
+        for text in response.notes ?? [] { note(inquiry.shown(text)) }
+        if let reason = response.failed { throw .failed(inquiry.shown(reason)) }
+        if let refusals = response.refusals, !refusals.isEmpty { throw .refused(refusals.map(inquiry.shown)) }
+        return response
+    }
+
+    private func response(to line: [UInt8]) throws(Failure) -> [UInt8] {
+        do {
+            return try inquiry.response(of: &program, to: line)
+        } catch {
+            throw .failed(error.description)
+        }
+    }
+}
+
+extension StandaloneDriver.Failure {
+    package var text: String {
+        switch self {
+        case .failed(let reason): reason
+        case .refused(let reasons): reasons.joined(separator: "; ")
+        }
+    }
+}

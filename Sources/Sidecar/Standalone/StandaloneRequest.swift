@@ -1,0 +1,47 @@
+import Cluster
+import Foundation
+import SidecarConfiguration
+
+/// A request of a command that runs without agents. Only Kafka's adapter takes these, so they are no part of the contract.
+struct StandaloneRequest: Encodable {
+    enum Step: String, Encodable {
+        /// For the state of the whole cluster.
+        case poll
+        /// To try the rights, and to look for agents. It changes nothing.
+        case check
+        /// To keep other commands away.
+        case claim
+        case throttle
+        case cordon
+        /// To remove the throttles, and to end the claim.
+        case release
+    }
+
+    struct Limit: Encodable {
+        var node: String
+        var throttle: BrokerThrottle
+    }
+
+    /// The response to each step but a poll.
+    struct Response: Decodable {
+        /// Why the command must not go on.
+        var refusals: [String]?
+        /// For the operator.
+        var notes: [String]?
+        /// Whether the claim has replaced that of a command that was killed.
+        var resumed: Bool?
+        /// Why the step has failed.
+        var failed: String?
+    }
+
+    let `do`: String = "standalone"
+    let contract: Int = AdapterRequest.contract
+    var step: Step
+    var limits: [Limit]?
+    var nodes: [String]?
+
+    var line: [UInt8] {
+        guard let bytes = try? JSONEncoder().encode(self) else { preconditionFailure("a request is always encodable") }
+        return Array(bytes) + [UInt8(ascii: "\n")]
+    }
+}
