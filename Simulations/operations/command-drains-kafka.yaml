@@ -8,17 +8,17 @@ seeds: {count: 3, first: 1}
 run: {warmup: 5s, until: 200s}
 nodes: {count: 5}
 topics: |
-  orders/0 400MB n1 n2 n3
-  orders/1 400MB n2 n3 n4
-  orders/2 400MB n3 n4 n1
-  orders/3 400MB n4 n1 n2
-  logs/0 1MB n2 n1 n3
-  logs/1 1MB n3 n2 n4
+  orders/0 4MB n1 n2 n3
+  orders/1 400MB n1 n2 n4
+  orders/2 400MB n3 n2 n4
+  logs/0 1MB n1 n3 n4
+  logs/1 1MB n1 n3 n4
+  logs/2 1MB n3 n1 n4
 brokers: {like: kafka, agentless: all, bandwidth: 50MB/s}
 timeline:
-  - {at: 10s, command: {replace: n2, by: n5}}
-  - {at: 12s, command: kill}
-  - {at: 60s, command: {replace: n2, by: n5}}
+  - {at: 10s, command: {drain: n2}}
+  - {at: 10500ms, command: kill}
+  - {at: 60s, command: {drain: n2}}
 expect:
   always: [green-is-true, no-harm]
   eventually:

@@ -58,8 +58,10 @@ def leaves_no_setting(folder: Path, cluster: Cluster) -> None:
     with cluster.change():
         cluster.throttles = dict(foreign)
     command = Command(folder)
+    expect("the warnings", [note.rpartition(" has set ")[2] for note in command.check["notes"]], [
+        "leader.replication.throttled.rate of broker 2"])
     expect("the settings after the check", settings(cluster), foreign)
-    expect("resumed", command.ask("claim")["resumed"], False)
+    expect("resumed", command.ask("claim").get("resumed"), None)
     command.throttle(1, 2)
     expect("the throttles", {key: value for key, value in settings(cluster).items() if key != "lease"}, {
         "1": "31996878", "2": "5000000", "orders": "0:2,0:001"})
@@ -83,7 +85,7 @@ def takes_turns(folder: Path, cluster: Cluster) -> None:
         ("the rate of broker 1 (31996878 B/s)", "leftover"), ("the throttled replicas of topic orders", "leftover"),
         ("the lease of a command", "leftover")])
     inspector.end()
-    expect("resumed", second.ask("claim")["resumed"], True)
+    expect("resumed", second.ask("claim")["resumed"], [{"topic": "orders", "partition": 0}])
     second.throttle()
     expect("the settings", list(settings(cluster)), ["lease"])
     with cluster.change():

@@ -2,6 +2,7 @@
 import os
 import subprocess
 import threading
+import time
 from pathlib import Path
 
 from foreign_brokers import ROOT
@@ -100,6 +101,33 @@ def cancels_at_the_second_interrupt(mock: Mock) -> None:
     expect("the replicas and the settings", ([sorted(each.replicas) for each in partitions], settings), (before, {}))
 
 
+def cancels_the_copies_of_a_killed_run(mock: Mock) -> None:
+    """after a kill, Ctrl-C waits for the copies that the next run has taken over, and cancels them"""
+    first = mock.run("drain", "3")
+    first.read_until("progress", "running")
+    first.kill()
+    second = mock.run("drain", "3")
+    second.read_until("progress", "running")
+    second.interrupt()
+    time.sleep(3)
+    expect("the exit status while copies run", second.process.poll(), None)
+    second.interrupt()
+    second.expect(130, "interrupted")
+    partitions, settings = mock.state()
+    expect("the copies and the settings", ([each for each in partitions if each.adding], settings), ([], {}))
+
+
+def names_what_it_cannot_do(mock: Mock) -> None:
+    """a hidden topic refuses a drain, and a failed disk refuses a rebalance"""
+    with mock.lock, mock.cluster.change():
+        mock.cluster.partitions["secret", 0] = Partition([3, 1], [3, 1], 3, state="denied")
+    expect("the last line", mock.run("drain", "3").expect(7, "ACLs hide")[-1]["event"], "refused")
+    with mock.lock, mock.cluster.change():
+        mock.cluster.partitions["secret", 0] = Partition([1, 3], [1], 1)
+        mock.cluster.facts["disks.3"] = f"{DISKS['disks.3']},/b:failed:-1:-1:secret"
+    mock.run("rebalance").expect(7, "cannot-plan")
+
+
 def rebalances_within_a_limit(mock: Mock) -> None:
     """a rebalance copies no more than --max-bytes"""
     mock.copies.set()
@@ -134,7 +162,10 @@ def measure(muster: Path, folder: Path) -> None:
 def check(muster: Path, folder: Path) -> None:
     mock = Mock(muster, folder)
     try:
-        for test in (changes_nothing_unasked, continues_after_a_kill, cancels_at_the_second_interrupt, rebalances_within_a_limit):
+        for test in (
+            changes_nothing_unasked, continues_after_a_kill, cancels_at_the_second_interrupt, cancels_the_copies_of_a_killed_run,
+            names_what_it_cannot_do, rebalances_within_a_limit,
+        ):
             mock.reset()
             test(mock)
             print(test.__doc__, flush=True)

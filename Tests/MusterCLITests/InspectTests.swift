@@ -164,9 +164,9 @@ import Testing
         #expect(InspectionTable(inspection, showsAll: false, isColoured: false).text.contains("\n2     k4    b "))
     }
 
-    @Test func theOptionOfKafkasToolsGetsAHint() {
-        let error = #expect(throws: (any Error).self) { try source(["--bootstrap-server", "k1:9092"]) }
-        #expect(error.map { "\($0)" }?.contains("--driver-kafka-bootstrap") == true)
+    @Test func theOptionsOfKafkasToolsNameTheCluster() throws {
+        let command = try InspectCommand.parse(["--bootstrap-server", "k1:9092"])
+        #expect(try source(command.kafka.settings).kind == .kafka && command.settings.isEmpty)
     }
 
     @Test func aBrokerIsDownEvenIfItsControllerVotes() throws {

@@ -70,6 +70,11 @@ extension SystemTests {
                 #expect(
                     refused.status == Int32(status) && refused.errors.contains("placement.act is never"), "\(refused)")
             }
+            let (preview, unasked) = (try await muster("rebalance", "--dry-run"), try await muster("rebalance"))
+            #expect(preview.status == 0 && preview.output.contains(proposal.id), "\(preview)")
+            #expect(unasked.status == 2 && unasked.errors.contains("specify --yes"), "\(unasked)")
+            let passed = try await muster("rebalance", "--yes")
+            #expect(passed.status == 7 && passed.errors.contains("placement.act is never"), "\(passed)")
             #expect(try await replicasOfFirst() == 4)
 
             try await change("n2", "act: never", "act: on-events")

@@ -33,10 +33,7 @@ struct RebalanceCommand: AsyncParsableCommand {
     var options: DirectiveOptions
 
     @OptionGroup(title: "Kafka without agents")
-    var kafka: BootstrapOptions
-
-    @OptionGroup(title: "Kafka without agents")
-    var limits: StandaloneLimits
+    var standalone: StandaloneOptions
 
     @Option(
         help:
@@ -45,14 +42,14 @@ struct RebalanceCommand: AsyncParsableCommand {
     var balance: PlanChoice.Balance?
 
     func validate() throws {
-        try limits.validate(kafka, options.place)
-        if balance != nil, !kafka.isGiven { throw ValidationError("--balance needs --bootstrap-server") }
+        try standalone.validate(options.place)
+        if balance != nil, !standalone.isGiven { throw ValidationError("--balance needs --bootstrap-server") }
     }
 
     func run() async throws {
-        guard !kafka.isGiven else {
+        guard !standalone.isGiven else {
             return try StandaloneCommand(
-                kafka: kafka, limits: limits, isDryRun: preflight.dryRun, isJSON: options.isJSON,
+                options: standalone, isDryRun: preflight.dryRun, isJSON: options.isJSON,
                 hasConsent: consent.yes,
                 balance: balance == .counts ? .counts : .load
             ).run { _ in .rebalance }

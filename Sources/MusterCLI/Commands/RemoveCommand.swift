@@ -44,25 +44,22 @@ struct RemoveCommand: AsyncParsableCommand {
     var output: OutputOptions
 
     @OptionGroup(title: "Kafka without agents")
-    var kafka: BootstrapOptions
-
-    @OptionGroup(title: "Kafka without agents")
-    var limits: StandaloneLimits
+    var standalone: StandaloneOptions
 
     @OptionGroup(title: "Kafka without agents")
     var consent: ConsentOption
 
     func validate() throws {
         try choice.require(at: agent.place)
-        if !kafka.isGiven { try preflight.requireDryRun(for: output) }
+        if !standalone.isGiven { try preflight.requireDryRun(for: output) }
         // Kafka does not report the rack of a dead broker.
-        try limits.validate(kafka, agent.place, forAgents: ["--self": choice.isSelf, "--rack": !choice.rack.isEmpty])
+        try standalone.validate(agent.place, forAgents: ["--self": choice.isSelf, "--rack": !choice.rack.isEmpty])
     }
 
     func run() async throws {
-        if kafka.isGiven {
+        if standalone.isGiven {
             return try StandaloneCommand(
-                kafka: kafka, limits: limits, isDryRun: preflight.dryRun, isJSON: output.isJSON,
+                options: standalone, isDryRun: preflight.dryRun, isJSON: output.isJSON,
                 hasConsent: consent.yes, overrides: force ? [.force] : []
             ).run { .remove(try choice.names(among: $0)) }
         }

@@ -104,14 +104,11 @@ struct TopicsCommand: AsyncParsableCommand {
         var agent: SocketOptions
 
         @OptionGroup(title: "Kafka without agents")
-        var kafka: BootstrapOptions
-
-        @OptionGroup(title: "Kafka without agents")
-        var limits: StandaloneLimits
+        var standalone: StandaloneOptions
 
         func validate() throws {
-            try limits.validate(
-                kafka, agent.place,
+            try standalone.validate(
+                agent.place,
                 forAgents: ["--partitions": partitions != nil, "--file": file != nil, "a time limit": limit != nil])
             guard file == nil ? name != nil && replicas != nil : name == nil && partitions == nil && replicas == nil
             else {
@@ -124,10 +121,10 @@ struct TopicsCommand: AsyncParsableCommand {
         var limit: Span? { waiting.limit ?? agent.answer.timeout?.span }
 
         func run() async throws {
-            if let name, let replicas, kafka.isGiven {
+            if let name, let replicas, standalone.isGiven {
                 // The plan warns of the replicas that it deletes, and the operator confirms it.
                 return try StandaloneCommand(
-                    kafka: kafka, limits: limits, isDryRun: preflight.dryRun, isJSON: output.isJSON, hasConsent: yes,
+                    options: standalone, isDryRun: preflight.dryRun, isJSON: output.isJSON, hasConsent: yes,
                     overrides: yes ? [.yes] : []
                 ).run { _ in .resize(Resize(pattern: name, replicas: replicas, mayLower: true)) }
             }

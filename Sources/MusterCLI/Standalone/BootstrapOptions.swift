@@ -20,8 +20,11 @@ struct BootstrapOptions: ParsableArguments {
     }
 }
 
-/// The limits of a command that runs without agents. Agents have settings for them.
-struct StandaloneLimits: ParsableArguments {
+/// The cluster and the limits of a command that runs without agents. Agents have settings for them.
+struct StandaloneOptions: ParsableArguments {
+    @OptionGroup
+    var kafka: BootstrapOptions
+
     @Option(
         help: ArgumentHelp("Copy at most this much, for example 500GB. (default: no limit)", valueName: "bytes"),
         transform: { try NodeQuantity.bytes($0) ?? PlainNumber.read($0) })
@@ -37,6 +40,8 @@ struct StandaloneLimits: ParsableArguments {
         help: ArgumentHelp("Do not move these topics, separated by commas. '*' is a wildcard.", valueName: "patterns"))
     var excludeTopics: [String] = []
 
+    var isGiven: Bool { kafka.isGiven }
+
     private static func rate(_ text: String) throws -> UInt64 {
         let size: String = text.hasSuffix("/s") ? String(text.dropLast(2)) : text
         guard let rate = NodeQuantity.bytes(size), rate >= 100_000 else {
@@ -48,7 +53,7 @@ struct StandaloneLimits: ParsableArguments {
     /// Rejects the options that would have no effect in one of the two modes.
     ///
     /// - Parameter forAgents: the options that only agents use, each with whether it is given.
-    func validate(_ kafka: BootstrapOptions, _ place: SocketPath, forAgents: KeyValuePairs<String, Bool> = [:]) throws {
+    func validate(_ place: SocketPath, forAgents: KeyValuePairs<String, Bool> = [:]) throws {
         let own: KeyValuePairs<String, Bool> = [
             "--command-config": kafka.commandConfig != nil, "--max-bytes": maxBytes != nil,
             "--max-rate": maxRate != nil, "--exclude-topics": !excludeTopics.isEmpty,

@@ -13,8 +13,7 @@ struct StandaloneCommand {
     /// The status of a shell's command that Ctrl-C has ended.
     private static let interrupted: Int32 = 130
 
-    let kafka: BootstrapOptions
-    let limits: StandaloneLimits
+    let options: StandaloneOptions
     let isDryRun: Bool
     let isJSON: Bool
     let hasConsent: Bool
@@ -24,19 +23,25 @@ struct StandaloneCommand {
 
     /// - Parameter operation: makes the operation, given the brokers that run.
     func run(_ operation: ([ClusterPoll.Broker]) throws -> StandaloneOperation) throws {
-        let source: InspectionSource = try InspectionSource(settings: kafka.settings, on: .current())
+        let source: InspectionSource = try InspectionSource(settings: options.kafka.settings, on: .current())
         guard let inquiry = source.inquiry else { throw CommandFailure("the adapter's command is empty") }
         let report: StandaloneReport = StandaloneReport(isJSON: isJSON)
         let driver: StandaloneDriver = StandaloneDriver(inquiry, note: report.note)
         defer { driver.stop() }
         do {
-            var run: StandaloneRun = try plan(operation, source.configuration.node.cluster, driver, report)
+            var run: StandaloneRun
+            do {
+                run = try plan(operation, source.configuration.node.cluster, driver, report)
+            } catch let refusal as CommandFailure {
+                report.end("refused", refusal.message)
+                throw refusal
+            }
             guard !isDryRun else { return }
             try finish(try carryOut(&run, driver, report), report)
         } catch let failure as StandaloneDriver.Failure {
-            report.end("failed", failure.text)
-            let status: Int32 = if case .refused = failure { Exit.refused } else { Exit.failure }
-            throw CommandFailure(failure.text, status: status)
+            let isRefused: Bool = if case .refused = failure { true } else { false }
+            report.end(isRefused ? "refused" : "failed", failure.text)
+            throw CommandFailure(failure.text, status: isRefused ? Exit.refused : Exit.failure)
         }
     }
 
@@ -49,8 +54,8 @@ struct StandaloneCommand {
         let operation: StandaloneOperation = try makeOperation(poll.brokers)
         var configuration: ClusterConfiguration = defaults
         configuration.balance = balance ?? defaults.balance
-        configuration.maximumBytesPerSecond = limits.maxRate ?? 0
-        let excluded: [String] = limits.excludeTopics.splitAtCommas
+        configuration.maximumBytesPerSecond = options.maxRate ?? 0
+        let excluded: [String] = options.excludeTopics.splitAtCommas
         // A topic that is only left out of a rebalance still counts towards the load.
         if operation == .rebalance {
             configuration.unbalancedPatterns = excluded
@@ -59,7 +64,7 @@ struct StandaloneCommand {
         }
         let run: StandaloneRun = StandaloneRun(
             operation, after: poll, traffic: driver.traffic, configuration: configuration,
-            maximumBytes: limits.maxBytes, at: .now())
+            maximumBytes: options.maxBytes, at: .now())
         let record: PreflightRecord = PreflightRecord(run.preflight, despite: overrides)
         try report.show(StandalonePlan(run, record, traffic: driver.traffic))
         // A missing right explains what the plan lacks, so it comes first.
@@ -67,11 +72,12 @@ struct StandaloneCommand {
         let refusals: [PreflightRecord.Finding] = record.findings.filter(\.refuses)
         if let first = refusals.first {
             let text: String = refusals.map(PreflightText.line).joined(separator: "\n  ")
-            report.end("refused", text)
             throw CommandFailure(
                 text, status: first.rule == ObjectionCode.unknownNode.rawValue ? Exit.notFound : Exit.refused)
         }
-        if !isDryRun, !hasConsent, !run.moves.isEmpty || !operation.emptied.isEmpty { try Consent.ask() }
+        if !isDryRun, !hasConsent, !run.moves.isEmpty || !run.hasResult || !operation.emptied.isEmpty {
+            try Consent.ask()
+        }
         return run
     }
 

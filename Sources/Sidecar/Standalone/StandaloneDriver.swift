@@ -65,13 +65,20 @@ package final class StandaloneDriver {
     package func carryOut(
         _ run: inout StandaloneRun, takeInterrupt: () -> Bool, report: (StandaloneRun.Progress) -> Void
     ) throws(Failure) -> StandaloneRun.Outcome {
-        run.start(isResumed: try ask(StandaloneRequest(step: .claim)).resumed == true, at: .now())
-        let outcome: StandaloneRun.Outcome
+        let throttled: [PartitionID]? = try ask(StandaloneRequest(step: .claim)).resumed?.map {
+            GroupName.partition(of: [$0.topic], number: UInt64($0.partition))
+        }
+        run.start(resuming: throttled, at: .now())
+        let (outcome, isTidy): (StandaloneRun.Outcome, Bool)
         do {
-            outcome = try follow(&run, takeInterrupt: takeInterrupt, report: report)
+            (outcome, isTidy) = try follow(&run, takeInterrupt: takeInterrupt, report: report)
         } catch {
             if program.isRunning { _ = try? ask(StandaloneRequest(step: .release)) }
             throw error
+        }
+        guard isTidy else {
+            note("reassignments are still running, and keep their throttles until the command is run again")
+            return outcome
         }
         do {
             try ask(StandaloneRequest(step: .release))
@@ -84,7 +91,7 @@ package final class StandaloneDriver {
 
     private func follow(
         _ run: inout StandaloneRun, takeInterrupt: () -> Bool, report: (StandaloneRun.Progress) -> Void
-    ) throws(Failure) -> StandaloneRun.Outcome {
+    ) throws(Failure) -> (StandaloneRun.Outcome, isTidy: Bool) {
         while true {
             while takeInterrupt() { run.interrupt(at: .now()) }
             switch run.next(at: .now()) {
@@ -106,7 +113,7 @@ package final class StandaloneDriver {
                 }
                 run.changesEnded(turns, (try? answers.get()) ?? turns.map { _ in .unasked }, at: .now())
             case .cordon(let names): try ask(StandaloneRequest(step: .cordon, nodes: names))
-            case .exit(let outcome): return outcome
+            case .exit(let outcome, let isTidy): return (outcome, isTidy)
             }
         }
     }

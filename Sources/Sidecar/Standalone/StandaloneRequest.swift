@@ -22,14 +22,19 @@ struct StandaloneRequest: Encodable {
         var throttle: BrokerThrottle
     }
 
+    struct Partition: Decodable {
+        var topic: String
+        var partition: UInt32
+    }
+
     /// The response to each step but a poll.
     struct Response: Decodable {
         /// Why the command must not go on.
         var refusals: [String]?
         /// For the operator.
         var notes: [String]?
-        /// Whether the claim has replaced that of a command that was killed.
-        var resumed: Bool?
+        /// Only if the claim has replaced that of a killed command: the partitions that still have its throttle.
+        var resumed: [Partition]?
         /// Why the step has failed.
         var failed: String?
     }

@@ -109,7 +109,7 @@ extension Engine {
         let isFree = coordinator.map { !nodes[$0].isRollingBack } ?? true
         let reach = brokerReach
         for host in hosts.indices {
-            var isOpen = isFree && isAttended(host) && hosts[host].isBrokerUp
+            var isOpen = isFree && isAttended(host) && hosts[host].isBrokerUp && !isPassedOverByCommand(host)
             if isOpen, let coordinator {
                 let time = hosts[coordinator].clock(at: now)
                 isOpen = reach(coordinator, host) && !nodes[coordinator].isReserved(processName(of: host), at: time)

@@ -10,6 +10,12 @@ extension Engine {
     /// Whether a node lacks no agent that the scenario has for it.
     func isAttended(_ node: Int) -> Bool { hosts[node].isUp || scenario.hasNoAgents }
 
+    /// Whether the operation of the last command keeps replicas off a node.
+    func isPassedOverByCommand(_ node: Int) -> Bool {
+        if case .replace(_, let successor)? = lastOperation { return hosts[node].name != successor }
+        return lastOperation?.emptied.contains(hosts[node].name) ?? false
+    }
+
     mutating func perform(_ action: SimulatedCommand.Action) {
         switch action {
         case .run(let operation): start(operation)
@@ -17,7 +23,7 @@ extension Engine {
             standalone?.interrupts += 1
             standalone?.run.interrupt(at: Instant(nanoseconds: now))
             placement.ordered(.cancel(partition: nil), at: now)
-        case .kill: if standalone.take() != nil { wasCommandKilled = true }
+        case .kill: if let command = standalone.take() { commandLeftovers = command.throttled }
         }
         scheduleCommand(at: now)
     }
@@ -32,9 +38,12 @@ extension Engine {
             return logExit(refusal.reason.text)
         }
         if case .resize(let resize) = operation { brokers.permit(resize.replicas, of: resize.pattern) }
-        run.start(isResumed: wasCommandKilled, at: time)
-        standalone = SimulatedCommand(operation: operation, isResumed: wasCommandKilled, startedAt: now, run: run)
-        wasCommandKilled = false
+        lastOperation = operation
+        run.start(resuming: commandLeftovers, at: time)
+        standalone = SimulatedCommand(
+            operation: operation, isResumed: commandLeftovers != nil, startedAt: now, run: run)
+        standalone?.throttled = commandLeftovers ?? []
+        standalone?.changed = Set((commandLeftovers.take() ?? []).compactMap { brokers.group(of: $0) })
     }
 
     /// - Parameter failure: nil if the command exits with 0.
@@ -57,11 +66,12 @@ extension Engine {
             end(request, of: &command)
         }
         while command.request == nil, let action = command.run.next(at: Instant(nanoseconds: now)) {
-            guard case .exit(let outcome) = action else {
+            guard case .exit(let outcome, let isTidy) = action else {
                 begin(action, of: &command)
                 continue
             }
-            for node in hosts.indices { brokers.removeThrottles(at: node) }
+            if !isTidy { commandLeftovers = command.throttled }
+            for node in hosts.indices where isTidy { brokers.removeThrottles(at: node) }
             switch outcome {
             case .done:
                 watchSuccess(of: command)
@@ -78,6 +88,11 @@ extension Engine {
     private mutating func begin(_ action: StandaloneRun.Action, of command: inout SimulatedCommand) {
         let limits: [StandaloneRun.Limit] = command.run.limits
         watch(limits)
+        // The adapter keeps the throttle of a running reassignment.
+        let moving: [PartitionID] = command.throttled.filter { partition in
+            brokers.group(of: partition).map { !brokers.groups[$0].upcoming.isEmpty } ?? false
+        }
+        command.throttled = Set(moving + limits.flatMap { $0.throttle.groups.map(\.partition) }).sorted()
         for node in hosts.indices where hosts[node].isBrokerUp {
             brokers.set(limits.first { $0.broker == hosts[node].name }?.throttle, at: node)
         }

@@ -1,5 +1,6 @@
 import BasicContainers
 import Cluster
+import Placement
 import SWIM
 
 /// One run of a scenario: the nodes, the network, the virtual clock and the observers.
@@ -80,9 +81,12 @@ struct Engine: ~Copyable {
     var fastForward = FastForward()
     var podStops: [PodStop] = []
     var rolls: [SimulatedRoll] = []
-    /// The command that runs without agents, and whether the last one was killed.
+    /// The command that runs without agents.
     var standalone: SimulatedCommand?
-    var wasCommandKilled: Bool = false
+    /// The partitions whose throttles a killed command has left; nil if none was killed.
+    var commandLeftovers: [PartitionID]?
+    /// That of the last command. Its copies may outlast it.
+    var lastOperation: StandaloneOperation?
     /// When each deaf node last sent to each other one, as `from * count + to`. Empty while no node has been deaf.
     var askedAt: [UInt64?] = []
     var trace: TraceHash

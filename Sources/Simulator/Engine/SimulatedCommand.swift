@@ -25,6 +25,8 @@ struct SimulatedCommand {
     var request: (kind: Request, endsAt: UInt64)?
     /// What the operation lacked in truth at the last poll.
     var unmet: String?
+    /// The partitions that have its throttle.
+    var throttled: [PartitionID] = []
     var interrupts: Int = 0
     /// The groups that it has changed. Never iterated.
     var changed: Set<Int> = []

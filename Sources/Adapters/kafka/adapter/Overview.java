@@ -68,6 +68,8 @@ final class Overview {
 
     ThrottleSettings throttles() { return throttles; }
 
+    List<String> missingRights() throws Exception { return Rights.problems(connection, hidden, rules.minimums()); }
+
     Versions versions() { return rules.minimums().versions(); }
 
     List<Node> brokers() { return brokers; }

@@ -45,21 +45,29 @@ final class Rights {
         return granted != null && !granted.contains(onCluster);
     }
 
-    static List<String> problems(Connection connection) throws Exception {
+    private static List<String> problems(Connection connection) throws Exception {
         Admin admin = connection.admin();
-        List<String> problems = new ArrayList<>();
-        if (lacks(admin, AclOperation.ALTER)) {
-            problems.add("Kafka will reject every reassignment: grant the adapter's user Alter on the cluster");
-        }
         Set<String> listed = admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
         List<Integer> brokers = Looks.numbers(connection.brokers());
-        if (connection.isRedpanda()) return List.of(Changes.REDPANDA);
         HiddenTopics hidden = new HiddenTopics();
-        if (hidden.count(admin, replicas(admin, brokers), listed) > 0) {
+        Minimums minimums = new Minimums();
+        if (!connection.isRedpanda()) {
+            hidden.count(admin, replicas(admin, brokers), listed);
+            minimums.read(admin, listed, Set.of(), true);
+        }
+        return problems(connection, hidden, minimums);
+    }
+
+    /** The same, once the topics and their settings were read. */
+    static List<String> problems(Connection connection, HiddenTopics hidden, Minimums minimums) throws Exception {
+        if (connection.isRedpanda()) return List.of(Changes.REDPANDA);
+        List<String> problems = new ArrayList<>();
+        if (lacks(connection.admin(), AclOperation.ALTER)) {
+            problems.add("Kafka will reject every reassignment: grant the adapter's user Alter on the cluster");
+        }
+        if (!hidden.names().isEmpty()) {
             problems.add("ACLs hide " + Minimums.some(hidden.names()) + ": grant the adapter's user Describe on all topics");
         }
-        Minimums minimums = new Minimums();
-        minimums.read(admin, listed, Set.of(), true);
         if (!minimums.denied().isEmpty()) {
             problems.add(
                 "ACLs hide min.insync.replicas of " + Minimums.some(minimums.denied())

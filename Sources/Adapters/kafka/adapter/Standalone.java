@@ -5,10 +5,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -22,15 +24,15 @@ import org.apache.kafka.common.config.ConfigResource;
  */
 final class Standalone {
     private static final String CORDON = "cordoned.log.dirs";
-    private static final int MOST_ATTEMPTS = 20, PROPAGATION_MILLISECONDS = 100;
+    private static final int MOST_NOTES = 3, MOST_ATTEMPTS = 20, PROPAGATION_MILLISECONDS = 100, READ_SECONDS = 30;
 
     private final Connection connection;
     private final Overview overview;
     private final Lease lease;
     private final ClusterThrottles throttles;
     private final List<String> refusals = new ArrayList<>(), notes = new ArrayList<>();
-    /** Whether the user has the rights for throttles, and whether Kafka has not rejected one either. */
-    private boolean hasRights, mayThrottle;
+    /** Whether the user may change configs, and whether nothing else prevents throttles. */
+    private boolean mayWrite, mayThrottle;
 
     Standalone(Connection connection) {
         this.connection = connection;
@@ -50,7 +52,7 @@ final class Standalone {
                 overview.throttles().retain(overview.topics());
                 break;
             case "check": check(); break;
-            case "claim": answer.put("resumed", claim()); break;
+            case "claim": if (claim()) answer.put("resumed", adopt()); break;
             case "throttle": throttle(Json.objects(request.get("limits"))); break;
             case "cordon": cordon(Json.asList(request.get("nodes"))); break;
             case "release": release(); break;
@@ -61,13 +63,15 @@ final class Standalone {
 
     /** Tries the rights, and changes nothing. */
     private void check() throws Exception {
-        refusals.addAll(Rights.problems(connection));
+        refusals.addAll(overview.missingRights());
         ThrottleRights rights = new ThrottleRights();
         rights.readAll(connection.admin(), overview.topics());
         String obstacle = rights.obstacle() != null ? rights.obstacle() : overview.versions().throttleObstacle();
-        hasRights = rights.mayWrite();
+        mayWrite = rights.mayWrite();
         mayThrottle = obstacle == null;
         if (!mayThrottle) notes.add("warning: reassignments will not be throttled: " + obstacle);
+        Looks.numbers(overview.brokers()).stream().map(overview.throttles()::foreign).filter(Objects::nonNull).distinct().limit(MOST_NOTES)
+            .forEach(name -> notes.add("warning: some copies will not be throttled, because another tool has set " + name));
         if (!Lease.exists(connection.admin())) refuseAgents();
     }
 
@@ -76,13 +80,23 @@ final class Standalone {
         try {
             Lease.Claim claim = lease.claim();
             if (claim == Lease.Claim.TAKEN) refusals.add("another Muster command is changing this cluster");
-            if (claim != Lease.Claim.ABANDONED) return false;
-            throttles.adoptAll();
-            return true;
+            mayWrite |= claim != Lease.Claim.TAKEN;
+            return claim == Lease.Claim.ABANDONED;
         } catch (IOException | ExecutionException | TimeoutException problem) {
             notes.add("warning: a second command would go unnoticed, because Kafka does not store a lease: " + connection.explain(problem));
             return false;
         }
+    }
+
+    /** Takes over the throttles of a killed command, and returns their partitions. */
+    private List<Object> adopt() throws IOException, InterruptedException {
+        // It may have set more since the first poll.
+        Set<ConfigResource> all = overview.topics().stream().map(ThrottleSettings::topic).collect(Collectors.toSet());
+        overview.brokers().forEach(broker -> all.add(ThrottleSettings.broker(broker.id())));
+        overview.throttles().take(connection.admin().describeConfigs(all).values(), Looks.deadline(READ_SECONDS));
+        throttles.adoptAll();
+        return overview.throttles().entries().stream().map(entry -> entry.partition).distinct()
+            .map(each -> Json.object("topic", each.topic(), "partition", each.partition())).collect(Collectors.toList());
     }
 
     private void refuseAgents() {
@@ -128,7 +142,7 @@ final class Standalone {
 
     /** Removes the throttles, and then the lease. If that fails, the next command finds the lease and continues. */
     private void release() throws Exception {
-        if (!hasRights || lease.isLost()) return;
+        if (!mayWrite || lease.isLost()) return;
         Admin admin = connection.admin();
         Set<Integer> alive = Set.copyOf(Looks.numbers(connection.brokers()));
         Set<String> topics = admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();

@@ -41,18 +41,23 @@ extension Coordinator {
     /// The moves of the target, or else those of the proposal, as a plan.
     fileprivate func nextMoves(in table: ReplicaTable) throws(PlacementError) -> Plan {
         var plan = try plan(basis, for: [])
-        let goals = target.goals + target.backlog
-        let moves = goals.map(\.move)
+        let moves = targetMoves(in: table)
         plan.moves = moves.isEmpty ? approvals.proposal?.changes.map(\.move) ?? [] : moves
-        // The planner knows neither a replica on a failed disk, nor a change of the broker that is given up.
-        for (place, goal) in goals.enumerated() {
-            guard let partition = situation.diagnosis(of: goal.partition, in: table) else { continue }
-            let (upcoming, group) = (partition.upcomingVoters, partition.group)
-            let (before, after) = (upcoming.isEmpty ? group.voters : upcoming, goal.change.target)
-            plan.moves[place].remove = before.filter { !after.contains($0) }.map(situation.roster.name)
-            plan.moves[place].add = after.filter { !before.contains($0) }.map(situation.roster.name)
-        }
         (plan.refused, plan.lowerBound) = (publishedRefusals, target.lowerBound)
         return plan
+    }
+
+    /// All moves of the target, as the broker would make them.
+    func targetMoves(in table: ReplicaTable) -> [Move] {
+        (target.goals + target.backlog).map { goal in
+            var move: Move = goal.move
+            // The planner knows neither a replica on a failed disk, nor a change of the broker that is given up.
+            guard let partition = situation.diagnosis(of: goal.partition, in: table) else { return move }
+            let (upcoming, group) = (partition.upcomingVoters, partition.group)
+            let (before, after) = (upcoming.isEmpty ? group.voters : upcoming, goal.change.target)
+            move.remove = before.filter { !after.contains($0) }.map(situation.roster.name)
+            move.add = after.filter { !before.contains($0) }.map(situation.roster.name)
+            return move
+        }
     }
 }

@@ -20,11 +20,11 @@ extension StandaloneRun {
 
     /// Updates the progress after a poll, and ends the run if that is due.
     mutating func review(at now: Instant) {
-        let (groups, elections): ([Look.Group], [ReplicaStep]) = (unfinished, elections())
-        let open: Set<PartitionID> = Set(groups.lazy.map(\.partition))
-        let others: Int = (steps + elections).count { !open.contains($0.partition) }
+        let (groups, unelected): ([Look.Group], [Look.Group]) = (unfinished, unelected)
+        let busy: Set<PartitionID> = Set(steps.lazy.map(\.partition))
+        let left: Int = busy.union((groups + unelected).map(\.partition)).count
+        let elections: [ReplicaStep] = unelected.filter { !busy.contains($0.partition) }.compactMap { election(in: $0) }
         steps = (steps + elections).sorted { $0.partition < $1.partition }
-        let left: Int = groups.count + others
         if left < progress.left || groups.contains(where: isAdvancing) || isPacing { progressAt = now }
         measure(groups, left: left, at: now)
         guard left == 0 else { return giveUpIfStuck(at: now) }
@@ -40,7 +40,9 @@ extension StandaloneRun {
         }
     }
 
-    private mutating func end(_ outcome: Outcome) { (phase, due, steps) = (.over, .exit(outcome), []) }
+    private mutating func end(_ outcome: Outcome) {
+        (phase, due, steps) = (.over, .exit(outcome, isTidy: !hasRunningCopies), [])
+    }
 
     private mutating func measure(_ groups: [Look.Group], left: Int, at now: Instant) {
         var rest: [Move] = []
@@ -94,7 +96,7 @@ extension StandaloneRun {
         guard pollFailure == nil, phase != .cancelling else { return usual }
         if progress.running > 0 { return usual + configuration.stallAfter }
         let isAwaiting: Bool =
-            !steps.isEmpty || !coordinator.target.isReached
+            !steps.isEmpty || !unelected.isEmpty || !coordinator.target.isReached
             || cluster.members.contains { !$0.isPresent && $0.hasReported }
         return isAwaiting ? usual : Self.shortPatience
     }
@@ -105,6 +107,9 @@ extension StandaloneRun {
         let groups: [Look.Group] = unfinished
         let isMassLoss: Bool = coordinator.holds.contains(where: \.isMassLoss)
         if let text = absence(among: isMassLoss || operation == .rebalance ? look.groups : groups) { return text }
+        if groups.isEmpty, !unelected.isEmpty {
+            return "the preferred leader of \(unelected.map(\.partition).summary) was not elected"
+        }
         let open: Set<PartitionID> = Set(groups.map(\.partition) + steps.map(\.partition))
         let explained: [Hold] = coordinator.situation.stalls + coordinator.situation.refusals
         let refusal: Refusal? = coordinator.target.refused.first { open.contains($0.partition) }

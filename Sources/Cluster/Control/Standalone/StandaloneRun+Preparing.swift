@@ -19,11 +19,12 @@ extension StandaloneRun {
             findings = trial.run().findings
         }
         findings += absenceFindings + look.quorumFindings(without: operation.emptied, called: operation.emptied)
+        findings += look.rules.unseen.map { Preflight.Finding(.notChecked, "the plan does not consider \($0)") }
         coordinator.review(in: cluster.table)
         if operation == .rebalance {
             approveProposal(maximumBytes: maximumBytes, at: now)
         } else {
-            let planned: [Move] = (coordinator.target.goals + coordinator.target.backlog).map(\.move)
+            let planned: [Move] = coordinator.targetMoves(in: cluster.table)
             moves = planned.filter { isInScope($0.partition) }.sorted { $0.partition < $1.partition }
         }
         progress.timeLeft = coordinator.likelyDuration(of: moves)
@@ -46,7 +47,7 @@ extension StandaloneRun {
 
     /// Why no flag can make the operation start; nil if nothing is against it.
     private var objection: Reason? {
-        if let unknown = operation.emptied.first(where: { cluster[$0] == nil && !look.rules.nodes.contains($0) }) {
+        if let unknown = operation.emptied.first(where: isUnknown) {
             let known: [String] = cluster.members.map(\.name)
             return ObjectionCode.unknownNode.reason("there is no broker \(unknown), only \(NameList(known).text)")
         }
@@ -76,6 +77,12 @@ extension StandaloneRun {
         return isHeld ? absence(among: look.groups).map(ObjectionCode.nodeDown.reason) : nil
     }
 
+    private func isUnknown(_ name: String) -> Bool {
+        // Before Kafka 4.0, a dead broker is not listed anywhere once a killed run has emptied it.
+        if case .remove = operation, look.rules.nodes.isEmpty { return false }
+        return cluster[name] == nil && !look.rules.nodes.contains(name)
+    }
+
     /// Only a repair goes on while another replica of its partition is down.
     private var absenceFindings: [Preflight.Finding] {
         if case .remove = operation { return [] }
@@ -86,9 +93,25 @@ extension StandaloneRun {
         return absence(among: waiting).map { [Preflight.Finding(.nowhereToGo(unless: flag), $0)] } ?? []
     }
 
+    /// Why the coordinator has not looked for a rebalance; nil if it has.
+    private var obstacleToProposal: String? {
+        if let error = coordinator.unplaced.inputError { return error }
+        if let repair = coordinator.target.goals.first {
+            return "\(repair.partition) needs a repair first: drain or remove the broker that has lost its replica"
+        }
+        return coordinator.isCalm ? nil : "partitions are under-replicated, or a broker is slow: see 'muster inspect'"
+    }
+
     /// Approves the first moves of the proposal that together fit a limit.
     private mutating func approveProposal(maximumBytes: UInt64, at now: Instant) {
-        guard let proposal = coordinator.approvals.proposal else { return }
+        guard let proposal = coordinator.approvals.proposal else {
+            findings += obstacleToProposal.map { [.init(objection: ObjectionCode.cannotPlan.reason($0))] } ?? []
+            return
+        }
+        if proposal.changes.count >= coordinator.configuration.scale.largestPlan {
+            let text: String = "a plan has at most \(proposal.changes.count) moves, so run the command again afterwards"
+            findings.append(Preflight.Finding(.partial, text))
+        }
         var left: UInt64 = maximumBytes
         let approved: [Proposal.Change] = proposal.changes.filter { change in
             guard change.move.copiedBytes <= left else { return false }

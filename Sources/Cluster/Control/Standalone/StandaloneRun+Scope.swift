@@ -46,24 +46,36 @@ extension StandaloneRun {
         return isInScope(step.partition) || StandaloneMutant.changesBystanders.isActive
     }
 
-    /// The steps that let the preferred leaders of finished moves lead. A killed run leaves no record of its moves, so
-    /// the next one checks all partitions.
-    mutating func elections() -> [ReplicaStep] {
+    /// The partitions whose moves have finished, and whose preferred leaders run but do not lead yet. A killed run leaves
+    /// no record of its moves, so the next one checks all partitions that it may change.
+    ///
+    /// - Complexity: O(partitions)
+    var unelected: [Look.Group] {
         guard phase != .cancelling else { return [] }
-        let checksAll: Bool = isResumed && phase == .running && !StandaloneMutant.forgetsElections.isActive
-        let busy: Set<PartitionID> = Set(steps.lazy.map(\.partition))
-        var elections: [ReplicaStep] = []
-        for group in look.groups where group.leader != group.prefers && group.becomes == nil {
-            guard checksAll || changed.contains(group.partition), !busy.contains(group.partition),
-                let name = group.prefers, !operation.emptied.contains(name), group.member(name)?.lag == 0,
-                let heir = cluster[name], let row = cluster.table.row(of: group.partition), row.replicationFactor > 0,
-                let current = coordinator.situation.roster.group(of: row), let leader = current.leader
-            else { continue }
-            elections.append(
-                coordinator.makeStep(
-                    .transferLeader(to: heir.id), of: row.id, group: current, leader: leader,
-                    to: GroupChange(target: current.voters, leader: heir.id)))
+        let checksAll: Bool = isResumed && !StandaloneMutant.forgetsElections.isActive
+        let excluded: [String] = coordinator.configuration.unbalancedPatterns
+        return look.groups.filter { group in
+            guard group.leader != group.prefers, group.becomes == nil, let name = group.prefers,
+                !operation.emptied.contains(name), cluster[name]?.isPresent == true
+            else { return false }
+            if changed.contains(group.partition) { return true }
+            return checksAll && group.member(name)?.lag == 0
+                && cluster.table.row(of: group.partition)?.replicationFactor != 0
+                && (excluded.isEmpty || !TopicPatterns(excluded).select(group.partition.topic))
         }
-        return elections
     }
+
+    /// The step that lets a preferred leader lead; nil if that is not possible now.
+    mutating func election(in group: Look.Group) -> ReplicaStep? {
+        guard let name = group.prefers, group.member(name)?.lag == 0, let heir = cluster[name],
+            let row = cluster.table.row(of: group.partition), let current = coordinator.situation.roster.group(of: row),
+            let leader = current.leader
+        else { return nil }
+        return coordinator.makeStep(
+            .transferLeader(to: heir.id), of: row.id, group: current, leader: leader,
+            to: GroupChange(target: current.voters, leader: heir.id))
+    }
+
+    /// Whether the broker is still making one of this run's reassignments.
+    var hasRunningCopies: Bool { look.groups.contains { $0.becomes != nil && changed.contains($0.partition) } }
 }

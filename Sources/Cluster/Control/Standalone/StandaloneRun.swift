@@ -7,7 +7,7 @@ package import SWIM
 /// them to the partitions of its operation, and tells when that has ended. Nothing is stored: the next run continues
 /// from what the broker reports.
 ///
-/// After ``start(isResumed:at:)``, after each input, and at ``deadline``, call ``next(at:)`` until it returns nil.
+/// After ``start(resuming:at:)``, after each input, and at ``deadline``, call ``next(at:)`` until it returns nil.
 package struct StandaloneRun {
     /// How fast one broker may send copies.
     package struct Limit: Sendable {
@@ -30,8 +30,8 @@ package struct StandaloneRun {
         case change([Turn], timeout: Nanoseconds)
         /// Make the broker keep new partitions off these nodes, if it can.
         case cordon([String])
-        /// Remove all throttles. This is the last action.
-        case exit(Outcome)
+        /// The last action. If it is tidy, remove all throttles. Otherwise copies still run, so leave all as a kill would.
+        case exit(Outcome, isTidy: Bool)
     }
 
     enum Phase: Equatable {
@@ -56,7 +56,7 @@ package struct StandaloneRun {
     package internal(set) var moves: [Move] = []
     package internal(set) var progress: Progress = Progress()
 
-    /// The partitions that this run has changed. Never iterated.
+    /// The partitions that this run has changed, or has taken over from a killed one. Never iterated.
     var changed: Set<PartitionID> = []
     /// The reassignments that a killed rebalance has left. Never iterated.
     var inherited: Set<PartitionID> = []
@@ -112,12 +112,17 @@ package struct StandaloneRun {
         return preflight
     }
 
+    /// Whether the broker reports the result already, so that a start would move nothing.
+    package var hasResult: Bool { unfinished.isEmpty }
+
     /// The broker that a step means by an identity.
     package func name(of id: MemberID) -> String { coordinator.situation.roster.name(of: id) }
 
     /// The operator has accepted the plan.
-    package mutating func start(isResumed: Bool, at now: Instant) {
-        (self.isResumed, progressAt) = (isResumed, now)
+    ///
+    /// - Parameter throttled: the partitions whose throttles a killed run has left; nil if none was killed.
+    package mutating func start(resuming throttled: [PartitionID]?, at now: Instant) {
+        (isResumed, progressAt, changed) = (throttled != nil, now, Set(throttled ?? []))
         scheduler = PollScheduler(Self.settings, at: now)
         guard isResumed, operation == .rebalance else { return }
         inherited = Set(look.groups.lazy.filter { $0.becomes != nil }.map(\.partition))

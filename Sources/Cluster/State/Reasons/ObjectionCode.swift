@@ -19,6 +19,7 @@ package enum ObjectionCode: String, RuleCode {
 
     // Commands without agents.
     case nodeDown = "node-down"
+    case cannotPlan = "cannot-plan"
     case tooManyBytes = "too-many-bytes"
 
     // Changes of the voters.

@@ -59,25 +59,22 @@ struct DrainCommand: AsyncParsableCommand, WaitingCommand {
     var options: DirectiveOptions
 
     @OptionGroup(title: "Kafka without agents")
-    var kafka: BootstrapOptions
-
-    @OptionGroup(title: "Kafka without agents")
-    var limits: StandaloneLimits
+    var standalone: StandaloneOptions
 
     @OptionGroup(title: "Kafka without agents")
     var consent: ConsentOption
 
     func validate() throws {
         try choice.require(at: options.place)
-        try limits.validate(
-            kafka, options.place,
+        try standalone.validate(
+            options.place,
             forAgents: ["--self": choice.isSelf, "--within": within != nil, "a time limit": waiting.limit != nil])
     }
 
     func run() async throws {
-        if kafka.isGiven {
+        if standalone.isGiven {
             return try StandaloneCommand(
-                kafka: kafka, limits: limits, isDryRun: preflight.dryRun, isJSON: options.isJSON,
+                options: standalone, isDryRun: preflight.dryRun, isJSON: options.isJSON,
                 hasConsent: consent.yes, overrides: insistence.force ? [.force] : []
             ).run { .drain(try choice.names(among: $0)) }
         }

@@ -48,22 +48,19 @@ struct ReplaceCommand: AsyncParsableCommand, WaitingCommand {
     var options: DirectiveOptions
 
     @OptionGroup(title: "Kafka without agents")
-    var kafka: BootstrapOptions
-
-    @OptionGroup(title: "Kafka without agents")
-    var limits: StandaloneLimits
+    var standalone: StandaloneOptions
 
     @OptionGroup(title: "Kafka without agents")
     var consent: ConsentOption
 
     func validate() throws {
-        try limits.validate(kafka, options.place, forAgents: ["a time limit": waiting.limit != nil])
+        try standalone.validate(options.place, forAgents: ["a time limit": waiting.limit != nil])
     }
 
     func run() async throws {
-        if kafka.isGiven {
+        if standalone.isGiven {
             return try StandaloneCommand(
-                kafka: kafka, limits: limits, isDryRun: preflight.dryRun, isJSON: options.isJSON,
+                options: standalone, isDryRun: preflight.dryRun, isJSON: options.isJSON,
                 hasConsent: consent.yes, overrides: insistence.force ? [.force] : []
             ).run { _ in .replace(node, by: successor) }
         }
