@@ -2,6 +2,7 @@
 import argparse
 import os
 import random
+import statistics
 import sys
 import threading
 import time
@@ -14,12 +15,13 @@ from confluent_kafka import KafkaError, Message, Producer
 
 from agents import Agents
 from broker import Key
-from children import Failure, stop
+from children import Failure, output, stop
 from kafka import Kafka
 from kafka_tools import KafkaTools
-from kafka_verdict import EARLIER, MUSTER, Drain, summary, table, turns
+from kafka_verdict import EARLIER, MOST_RATIO_WITHOUT_AGENTS, MUSTER, Drain, summary, table, turns
 from measuring import BODY, peak_mebibytes, processor_seconds, start_agents
 from own_tools import PATIENCE, Placement, is_whole
+from standalone_command import Run
 
 NAMES = [f"n{number}" for number in range(1, 7)]
 DRAINED = NAMES[-1]
@@ -99,9 +101,12 @@ class Comparison:
                     self.by_muster(who, self.options.against, self.options.old_adapters)
                 else:       # the moves of Muster's last drain
                     self.measure(who, partial(self.tools.move, start, {key: goal[key] for key in start if DRAINED in start[key]}))
-            return summary(self.drains)
+            return self.figures()
         finally:
             stop([*self.agents.children.values(), *self.broker.everything()])
+
+    def figures(self) -> dict[str, Any]:
+        return summary(self.drains)
 
     def by_muster(self, who: str, program: Path, adapters: Path) -> tuple[Placement, Placement]:
         """Returns the placements before and after. Each drain has new agents, because an earlier release may not read a later state."""
@@ -191,6 +196,44 @@ class Comparison:
         agents = [processor_seconds(child.process.pid) for child in self.agents.children.values()]
         brokers = sum(processor_seconds(child.process.pid)[0] for child in self.broker.children.values())
         return brokers, sum(own for own, _ in agents), sum(children for _, children in agents)
+
+
+class StandaloneComparison(Comparison):
+    """The same with the command that needs no agents."""
+
+    def __init__(self, options: argparse.Namespace, directory: Path) -> None:
+        super().__init__(options, directory)
+        self.environment = self.broker.environment | {"KAFKA_HOME": str(self.broker.home)}
+        self.address = ["--bootstrap-server", self.broker.settings(NAMES[0])["bootstrap.servers"]]
+
+    def drain(self, name: str, *words: str) -> Run:
+        return Run([self.options.muster, "drain", str(self.broker.numbers[name]), *self.address, *words], self.environment)
+
+    def by_muster(self, who: str, program: Path, adapters: Path) -> tuple[Placement, Placement]:
+        start, runs = self.tools.placement(self.keys), []
+        self.measure(who, lambda: runs.append(self.drain(DRAINED)))
+        runs[0].expect(0)
+        runs[0].undo_cordon()
+        return start, self.tools.placement(self.keys)
+
+    def figures(self) -> dict[str, Any]:
+        plans, reports = [], []
+        for _ in range(self.options.rounds):
+            began, run = time.monotonic(), self.drain(NAMES[0], "--dry-run")
+            run.read_until("plan")
+            plans.append(time.monotonic() - began)
+            run.expect(0)
+            began = time.monotonic()
+            output([self.options.muster, "inspect", *self.address], self.environment)
+            reports.append(time.monotonic() - began)
+        figures, ratio = summary(self.drains, MOST_RATIO_WITHOUT_AGENTS), statistics.median(plans) / statistics.median(reports)
+        if ratio > MOST_RATIO_WITHOUT_AGENTS:
+            figures["missed"].append(f"the plan took more than {MOST_RATIO_WITHOUT_AGENTS} times as long as inspect")
+        return figures | {"plan": {"seconds": round(statistics.median(plans), 1), "ratio": round(ratio, 2)}}
+
+
+def compare(options: argparse.Namespace, directory: Path) -> Comparison:
+    return (StandaloneComparison if options.without_agents else Comparison)(options, directory)
 
 
 def show(figures: dict[str, Any]) -> None:

@@ -4,8 +4,8 @@ from dataclasses import asdict, dataclass, fields
 from typing import Any
 
 TOOL, MUSTER, EARLIER = "Kafka's tool", "Muster", "earlier Muster"
-# How many times as long as Kafka's tool Muster may take.
-MOST_RATIO = 1.5
+# How many times as long as Kafka's tool Muster may take, with and without agents. The second one also limits a plan beside `inspect`.
+MOST_RATIO, MOST_RATIO_WITHOUT_AGENTS = 1.5, 1.2
 # With less before a drain, writes queue up and fail whoever drains.
 LEAST_IDLE_PERCENT = 25
 
@@ -40,7 +40,7 @@ def turns(rounds: int, has_earlier: bool) -> list[str]:
     return [who for number in range(rounds) for who in (order[::-1] if number % 2 else order)]
 
 
-def summary(drains: dict[str, list[Drain]]) -> dict[str, Any]:
+def summary(drains: dict[str, list[Drain]], most_ratio: float = MOST_RATIO) -> dict[str, Any]:
     """`ratio` is None if the host was saturated."""
     columns = {who: {field.name: [getattr(drain, field.name) for drain in own] for field in fields(Drain)} for who, own in drains.items()}
     medians = {who: {name: statistics.median(values) for name, values in own.items()} for who, own in columns.items()}
@@ -56,7 +56,7 @@ def summary(drains: dict[str, list[Drain]]) -> dict[str, Any]:
     targets = {
         f"more writes failed than with {TOOL}": sum(columns[MUSTER]["failed_writes"]) <= sum(columns[TOOL]["failed_writes"]),
         "there were false alarms": not any(columns[MUSTER]["false_alarms"]),
-        f"the drain took more than {MOST_RATIO} times as long as with {TOOL}": ratio <= MOST_RATIO}
+        f"the drain took more than {most_ratio} times as long as with {TOOL}": ratio <= most_ratio}
     return figures | {"ratio": round(ratio, 2), "missed": [text for text, is_met in targets.items() if not is_met]}
 
 
@@ -69,4 +69,6 @@ def table(figures: dict[str, Any]) -> str:
     lines = ["".join(f"{text:26}" for text in row).rstrip() for row in rows]
     if figures["ratio"] is not None:
         lines.append(f"{MUSTER} took {figures['ratio']} times as long as {TOOL}")
+    if plan := figures.get("plan"):
+        lines.append("the plan was shown after {seconds} s, {ratio} times as long as inspect took".format(**plan))
     return "\n".join(lines + [f"MISSED  {miss}" for miss in figures["missed"]])
