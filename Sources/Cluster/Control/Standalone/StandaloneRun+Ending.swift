@@ -23,8 +23,11 @@ extension StandaloneRun {
         let (groups, unelected): ([Look.Group], [Look.Group]) = (unfinished, unelected)
         let busy: Set<PartitionID> = Set(steps.lazy.map(\.partition))
         let left: Int = busy.union((groups + unelected).map(\.partition)).count
-        let elections: [ReplicaStep] = unelected.filter { !busy.contains($0.partition) }.compactMap { election(in: $0) }
-        steps = (steps + elections).sorted { $0.partition < $1.partition }
+        let own: [ReplicaStep] = (phase == .cancelling ? groups : unelected).compactMap { group in
+            guard !busy.contains(group.partition) else { return nil }
+            return phase == .cancelling ? cancellation(in: group) : election(in: group)
+        }
+        steps = (steps + own).sorted { $0.partition < $1.partition }
         if left < progress.left || groups.contains(where: isAdvancing) || isPacing { progressAt = now }
         measure(groups, left: left, at: now)
         guard left == 0 else { return giveUpIfStuck(at: now) }

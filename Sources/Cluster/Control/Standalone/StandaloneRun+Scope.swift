@@ -67,13 +67,27 @@ extension StandaloneRun {
 
     /// The step that lets a preferred leader lead; nil if that is not possible now.
     mutating func election(in group: Look.Group) -> ReplicaStep? {
-        guard let name = group.prefers, group.member(name)?.lag == 0, let heir = cluster[name],
-            let row = cluster.table.row(of: group.partition), let current = coordinator.situation.roster.group(of: row),
-            let leader = current.leader
+        guard let name = group.prefers, group.member(name)?.lag == 0, let heir = cluster[name] else { return nil }
+        return step(.transferLeader(to: heir.id), in: group) { GroupChange(target: $0, leader: heir.id) }
+    }
+
+    /// The step that cancels a copy of a killed run, for which the coordinator has no goal.
+    mutating func cancellation(in group: Look.Group) -> ReplicaStep? {
+        let joiners: [MemberID] = (group.becomes ?? []).filter { group.member($0)?.lag != 0 }.compactMap {
+            cluster[$0]?.id
+        }
+        guard let joiner = joiners.first else { return nil }
+        return step(.demote(joiner), in: group) { GroupChange(target: $0.filter { !joiners.contains($0) }) }
+    }
+
+    /// - Parameter change: gets the present voters.
+    private mutating func step(
+        _ action: ReplicaStep.Action, in group: Look.Group, change: ([MemberID]) -> GroupChange
+    ) -> ReplicaStep? {
+        guard let row = cluster.table.row(of: group.partition),
+            let current = coordinator.situation.roster.group(of: row), let leader = current.leader
         else { return nil }
-        return coordinator.makeStep(
-            .transferLeader(to: heir.id), of: row.id, group: current, leader: leader,
-            to: GroupChange(target: current.voters, leader: heir.id))
+        return coordinator.makeStep(action, of: row.id, group: current, leader: leader, to: change(current.voters))
     }
 
     /// Whether the broker is still making one of this run's reassignments.
