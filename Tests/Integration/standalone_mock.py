@@ -86,6 +86,10 @@ def continues_after_a_kill(mock: Mock) -> None:
     mock.copies.set()
     expect("the last line", mock.run("drain", "3").expect(0)[-1], {"event": "done"})
     mock.expect_result(3, {"cordon.3": "*"})
+    with mock.lock, mock.cluster.change():
+        mock.cluster.facts["disks.3"] = DISKS["disks.3"].replace("open", "cordoned")
+    lines = mock.run("rebalance", "--dry-run").expect(0)
+    expect("a warning of the cordon", any("the cordoned broker 3" in line.get("text", "") for line in lines), True)
 
 
 def cancels_at_the_second_interrupt(mock: Mock) -> None:
@@ -118,14 +122,14 @@ def cancels_the_copies_of_a_killed_run(mock: Mock) -> None:
 
 
 def names_what_it_cannot_do(mock: Mock) -> None:
-    """a hidden topic refuses a drain, and a failed disk refuses a rebalance"""
+    """a hidden topic refuses a drain, and a failed disk ends a rebalance"""
     with mock.lock, mock.cluster.change():
         mock.cluster.partitions["secret", 0] = Partition([3, 1], [3, 1], 3, state="denied")
     expect("the last line", mock.run("drain", "3").expect(7, "ACLs hide")[-1]["event"], "refused")
     with mock.lock, mock.cluster.change():
         mock.cluster.partitions["secret", 0] = Partition([1, 3], [1], 1)
         mock.cluster.facts["disks.3"] = f"{DISKS['disks.3']},/b:failed:-1:-1:secret"
-    mock.run("rebalance").expect(7, "cannot-plan")
+    mock.run("rebalance").expect(7, "broker 3 has a full or failed disk")
 
 
 def rebalances_within_a_limit(mock: Mock) -> None:

@@ -66,7 +66,8 @@ struct StandaloneCommand {
             operation, after: poll, traffic: driver.traffic, configuration: configuration,
             maximumBytes: options.maxBytes, at: .now())
         let record: PreflightRecord = PreflightRecord(run.preflight, despite: overrides)
-        try report.show(StandalonePlan(run, record, traffic: driver.traffic))
+        let open: [String] = poll.brokers.filter { !$0.isDrained }.map(\.name).filter(operation.emptied.contains)
+        try report.show(StandalonePlan(run, record, traffic: driver.traffic, cordons: open))
         // A missing right explains what the plan lacks, so it comes first.
         try driver.check()
         let refusals: [PreflightRecord.Finding] = record.findings.filter(\.refuses)
@@ -75,7 +76,7 @@ struct StandaloneCommand {
             throw CommandFailure(
                 text, status: first.rule == ObjectionCode.unknownNode.rawValue ? Exit.notFound : Exit.refused)
         }
-        if !isDryRun, !hasConsent, !run.moves.isEmpty || !run.hasResult || !operation.emptied.isEmpty {
+        if !isDryRun, !hasConsent, !run.moves.isEmpty || !run.hasResult || !open.isEmpty {
             try Consent.ask()
         }
         return run

@@ -17,10 +17,15 @@ struct StandalonePlan: Encodable {
     let event: String = "plan"
     let preflight: PreflightRecord
     let brokers: [Broker]
+    /// How many of the moves change only the leader.
+    let leaderChanges: Int
+    /// The brokers that are cordoned in the end.
+    let cordons: [String]
     /// The estimated duration.
     let seconds: UInt64
 
-    init(_ run: StandaloneRun, _ preflight: PreflightRecord, traffic: [PartitionID: UInt64]) {
+    init(_ run: StandaloneRun, _ preflight: PreflightRecord, traffic: [PartitionID: UInt64], cordons: [String]) {
+        (leaderChanges, self.cordons) = (run.moves.count { $0.add.isEmpty && $0.remove.isEmpty }, cordons)
         let moves: [PartitionID: Move] = Dictionary(run.moves.map { ($0.partition, $0) }) { first, _ in first }
         var (now, planned): ([String: Inspection.Load], [String: Inspection.Load]) = ([:], [:])
         for group in run.look.groups {
@@ -42,17 +47,24 @@ struct StandalonePlan: Encodable {
 
     var text: String {
         let warnings: [String] = preflight.findings.filter { !$0.refuses }.map { "warning: " + PreflightText.line($0) }
-        guard preflight.moveCount > 0 else {
-            let isRefused: Bool = preflight.findings.contains(where: \.refuses)
-            return (warnings + (isRefused ? [] : ["no new reassignment is needed"])).joined(separator: "\n")
+        guard !preflight.findings.contains(where: \.refuses) else {
+            return (warnings + (preflight.bytes > 0 ? [summary] : [])).joined(separator: "\n")
         }
-        let summary: String =
-            "\(Units.count(preflight.moveCount, "move")), \(Units.bytes(preflight.bytes)) to copy in about "
-            + Units.duration(Double(max(1, seconds)))
-        let parts: [String] = [
-            PreflightText.moves(preflight, most: Self.mostMoves), load, (warnings + [summary]).joined(separator: "\n"),
-        ]
-        return parts.joined(separator: "\n\n")
+        let cordon: [String] = cordons.map { "broker \($0) is cordoned afterwards, if Kafka supports that" }
+        let end: String = (warnings + cordon + [summary]).joined(separator: "\n")
+        guard preflight.moveCount > 0 else { return end }
+        var copies: PreflightRecord = preflight
+        copies.moves.removeAll { $0.add.isEmpty && $0.remove.isEmpty }
+        copies.moveCount -= leaderChanges
+        let table: [String] = copies.moves.isEmpty ? [] : [PreflightText.moves(copies, most: Self.mostMoves)]
+        return (table + [load, end]).joined(separator: "\n\n")
+    }
+
+    private var summary: String {
+        guard preflight.moveCount > 0 else { return "no new reassignment is needed" }
+        let leaders: String = leaderChanges > 0 ? "\(Units.count(leaderChanges, "leader change")), " : ""
+        return "\(Units.count(preflight.moveCount - leaderChanges, "move")), \(leaders)"
+            + "\(Units.bytes(preflight.bytes)) to copy in about \(Units.duration(Double(max(1, seconds))))"
     }
 
     private var load: String {

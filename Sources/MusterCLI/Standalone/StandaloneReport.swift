@@ -60,16 +60,16 @@ final class StandaloneReport {
         if isJSON {
             print(Line(event: event, text: cause))
         } else if event == "done" {
-            Terminal.say("done: Kafka reports the result, and the throttles are removed")
+            Terminal.say("done: Kafka confirms the result")
         }
     }
 
     private static func text(_ progress: StandaloneRun.Progress) -> String {
-        let count: String = "\(progress.total - progress.left) of \(Units.count(progress.total, "partition")) done"
+        let count: String = "\(progress.total - progress.left) of \(progress.total) done"
         if let obstacle = progress.obstacle { return "\(count)\nwaiting: \(obstacle)" }
         guard progress.left > 0 else { return count }
-        return "\(count), \(progress.running) running, \(Units.bytes(progress.bytesLeft)) to copy, about "
-            + "\(Units.duration(Double(max(1, progress.timeLeft / .seconds(1))))) left"
+        return "\(count), about \(Units.duration(Double(max(1, progress.timeLeft / .seconds(1))))) left, "
+            + "\(Units.bytes(progress.bytesLeft)) to copy"
     }
 
     /// A reader that has gone must not end the command, because it would leave its throttles behind.

@@ -68,6 +68,8 @@ final class Overview {
 
     ThrottleSettings throttles() { return throttles; }
 
+    boolean isCordoned(int broker) { return volumes.containsKey(broker) && volumes.get(broker).areCordoned(); }
+
     List<String> missingRights() throws Exception { return Rights.problems(connection, hidden, rules.minimums()); }
 
     Versions versions() { return rules.minimums().versions(); }

@@ -72,6 +72,9 @@ final class Standalone {
         if (!mayThrottle) notes.add("warning: reassignments will not be throttled: " + obstacle);
         Looks.numbers(overview.brokers()).stream().map(overview.throttles()::foreign).filter(Objects::nonNull).distinct().limit(MOST_NOTES)
             .forEach(name -> notes.add("warning: some copies will not be throttled, because another tool has set " + name));
+        for (Integer broker : Looks.numbers(overview.brokers())) {
+            if (overview.isCordoned(broker)) notes.add("warning: the cordoned broker " + broker + " gets no replicas; " + undoing(broker.toString()));
+        }
         if (!Lease.exists(connection.admin())) refuseAgents();
     }
 
@@ -132,12 +135,15 @@ final class Standalone {
                 }
                 AlterConfigOp change = new AlterConfigOp(new ConfigEntry(CORDON, "*"), AlterConfigOp.OpType.SET);
                 admin.incrementalAlterConfigs(Map.of(broker, List.of(change))).values().get(broker).get();
-                notes.add("broker " + name + " is cordoned, so it gets no new partitions; to undo that, run: "
-                    + Installation.configRemoval(overview.brokers().get(0), connection.settings(), broker.name(), CORDON));
+                notes.add("broker " + name + " is cordoned, so it gets no new partitions; " + undoing(broker.name()));
             } catch (ExecutionException problem) {
                 notes.add(risk + connection.explain(problem));
             }
         }
+    }
+
+    private String undoing(String cordoned) {
+        return "to undo that, run: " + Installation.configRemoval(overview.brokers().get(0), connection.settings(), cordoned, CORDON);
     }
 
     /** Removes the throttles, and then the lease. If that fails, the next command finds the lease and continues. */
