@@ -48,7 +48,8 @@ def polls_all_brokers(folder: Path, cluster: Cluster) -> None:
     expect("a receiver that does not respond", (poll["late"], orders(poll)), (["4"], (5_000_000, ["1", "2", "4"])))
     with cluster.change():
         cluster.has_controller = False
-    expect("without the controller", command.ask("poll"), {"failed": "cannot list the running reassignments, because Kafka is not responding"})
+    expect("without the controller", command.ask("poll"), {
+        "failed": "cannot list the running reassignments, because Kafka is not responding"})
     command.adapter.end()
 
 

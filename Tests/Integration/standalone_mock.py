@@ -35,7 +35,8 @@ class Mock:
             with self.cluster.change():
                 self.cluster.facts = dict(DISKS)
                 lists = [[(index + step) % 4 + 1 for step in range(3)] for index in range(8)]
-                self.cluster.partitions = {("orders", index): Partition(each, list(each), each[0], bytes=10**8) for index, each in enumerate(lists)}
+                self.cluster.partitions = {
+                    ("orders", index): Partition(each, list(each), each[0], bytes=10**8) for index, each in enumerate(lists)}
 
     def copy(self) -> None:
         while not self.is_over.wait(0.2):

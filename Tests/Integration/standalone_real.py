@@ -63,7 +63,8 @@ class Day:
         views = self.views()
         expect("the partitions with a leader", sorted(views), sorted(self.kafka.queues))
         expect("unfinished partitions", {
-            key: view for key, view in views.items() if emptied in view.members or view.members != view.in_sync or view.leader != view.prefers}, {})
+            key: view for key, view in views.items()
+            if emptied in view.members or view.members != view.in_sync or view.leader != view.prefers}, {})
 
     def expect_settings(self, cordoned: str = "") -> None:
         found = {name: text for name, text in self.kafka.group_settings("n1").items() if text != self.settings[name]}
@@ -142,7 +143,9 @@ def check(muster: Path, folder: Path) -> None:
     day, began = Day(muster, folder), time.monotonic()
     try:
         day.begin()
-        for test in (day.names_bad_logins, day.continues_after_a_kill, day.replaces, day.changes_the_factor, day.rebalances, day.outlives_a_target):
+        for test in (
+            day.names_bad_logins, day.continues_after_a_kill, day.replaces, day.changes_the_factor, day.rebalances, day.outlives_a_target,
+        ):
             test()
             print(f"{time.monotonic() - began:4.0f} s  {test.__doc__}", flush=True)
         day.traffic.stop()

@@ -151,7 +151,8 @@ CHECKS = [
     day("nats", "slow", seed=7),
     remedies("nats"),
     adapter("kafka"),
-    with_broker("kafka", "without-agents", scripts("check-standalone", "standalone_*"), f"Tests/Integration/check-standalone {MUSTER} --real"),
+    with_broker(
+        "kafka", "without-agents", scripts("check-standalone", "standalone_*"), f"Tests/Integration/check-standalone {MUSTER} --real"),
     adapter("rabbitmq", "4.3"),
     adapter("rabbitmq", "4.2", name="4.2-adapter"),
     Check(

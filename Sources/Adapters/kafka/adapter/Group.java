@@ -57,7 +57,8 @@ final class Group {
         long lateSince = earlier == null || earlier.lateSince == null ? Clock.now() : earlier.lateSince;
         boolean isWhole = Looks.numbers(info.isr()).containsAll(replicas);
         boolean isLate = change == null && earlier != null && earlier.wants < replicas.size()
-            && (earlier.factor() < replicas.size() || !isWhole) && Clock.now() - lateSince < (isWhole ? METADATA_LAG : LONGEST_METADATA_LAG);
+            && (earlier.factor() < replicas.size() || !isWhole)
+            && Clock.now() - lateSince < (isWhole ? METADATA_LAG : LONGEST_METADATA_LAG);
         List<Integer> goal = change != null ? Looks.goal(change) : replicas;
         if (isLate) goal = replicas.subList(0, Math.min(earlier.factor(), replicas.size()));
         Group group = new Group(partition, info, replicas, goal, change != null);

@@ -101,8 +101,8 @@ final class Lease {
     private static boolean is(String state, String value) { return value != null && value.matches(state + "[0-9]{13}"); }
 
     private static String read(Admin admin) throws IOException, InterruptedException, ExecutionException, TimeoutException {
-        ConfigEntry entry =
-            Retry.get(() -> admin.describeConfigs(List.of(ALL_BROKERS)).values().get(ALL_BROKERS), Looks.deadline(ANSWER_SECONDS)).get(CONFIG);
+        long deadline = Looks.deadline(ANSWER_SECONDS);
+        ConfigEntry entry = Retry.get(() -> admin.describeConfigs(List.of(ALL_BROKERS)).values().get(ALL_BROKERS), deadline).get(CONFIG);
         if (entry != null && entry.value() == null) throw new IOException("Kafka hides the value of " + CONFIG);
         return entry == null ? null : entry.value();
     }

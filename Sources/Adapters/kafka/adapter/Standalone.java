@@ -73,7 +73,8 @@ final class Standalone {
         Looks.numbers(overview.brokers()).stream().map(overview.throttles()::foreign).filter(Objects::nonNull).distinct().limit(MOST_NOTES)
             .forEach(name -> notes.add("warning: some copies will not be throttled, because another tool has set " + name));
         for (Integer broker : Looks.numbers(overview.brokers())) {
-            if (overview.isCordoned(broker)) notes.add("warning: the cordoned broker " + broker + " gets no replicas; " + undoing(broker.toString()));
+            if (!overview.isCordoned(broker)) continue;
+            notes.add("warning: the cordoned broker " + broker + " gets no replicas; " + undoing(broker.toString()));
         }
         if (!Lease.exists(connection.admin())) refuseAgents();
     }

@@ -42,7 +42,8 @@ final class FileThrottles {
     /** The defaults of all brokers. Kafka lists only those that are set. */
     Config describeDefaults() {
         String lease = values.get("lease");
-        return new Config(lease == null ? Map.of() : Map.of(LEASE, new ConfigEntry(lease, ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG)));
+        if (lease == null) return new Config(Map.of());
+        return new Config(Map.of(LEASE, new ConfigEntry(lease, ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG)));
     }
 
     /** The controller compares the entries of a list as texts, and keeps a list that has become empty. */
