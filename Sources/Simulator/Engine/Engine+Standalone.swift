@@ -10,10 +10,12 @@ extension Engine {
     /// Whether a node lacks no agent that the scenario has for it.
     func isAttended(_ node: Int) -> Bool { hosts[node].isUp || scenario.hasNoAgents }
 
-    /// Whether the operation of the last command keeps replicas off a node.
+    /// Whether the last command has a reason to keep replicas off a node: its operation, or a fault of the broker.
     func isPassedOverByCommand(_ node: Int) -> Bool {
-        if case .replace(_, let successor)? = lastOperation { return hosts[node].name != successor }
-        return lastOperation?.emptied.contains(hosts[node].name) ?? false
+        guard let operation = lastOperation else { return false }
+        if case .replace(_, let successor) = operation, hosts[node].name != successor { return true }
+        return operation.emptied.contains(hosts[node].name) || !brokers.processes[node].faults.isEmpty
+            || brokers.processes[node].delays.poll > Engine.brokerPatience
     }
 
     mutating func perform(_ action: SimulatedCommand.Action) {
