@@ -17,7 +17,7 @@ import Testing
     }
 
     @Test(arguments: [
-        ("agentless: all", "drain: n1", "drain needs agents"),
+        ("agentless: all", "direct: {drain: n1}", "direct needs agents"),
         ("agentless: n1", "command: rebalance", "command needs a Kafka without agents"),
         ("agentless: all", "command: {drain: n1, by: n2}", "command must be"),
     ])

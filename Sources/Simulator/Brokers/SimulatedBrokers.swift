@@ -373,6 +373,7 @@ struct SimulatedBrokers {
                 return since == 0 || since + SimulatedBrokers.notice <= changeBegan
             })
         (rules.seen, rules.addsBeforeItDrops) = (basis?.seen, model.kind == .nats)
+        rules.hasNoAgents = model.agentless.count == names.count
         rules.isOperators = model.areForeign && model.kind == .kafka && !groups[index].isMustersChange
         if let leader = self.node(leading: index) {
             rules.cutOff = before.configuration.voters.filter { indices[$0].map { !reach(leader, $0) } ?? false }
