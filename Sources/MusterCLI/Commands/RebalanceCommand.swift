@@ -30,7 +30,10 @@ struct RebalanceCommand: AsyncParsableCommand {
     var consent: ConsentOption
 
     @OptionGroup
-    var options: DirectiveOptions
+    var agent: SocketOptions
+
+    @OptionGroup
+    var output: OutputOptions
 
     @OptionGroup(title: "Kafka without agents")
     var standalone: StandaloneOptions
@@ -42,19 +45,19 @@ struct RebalanceCommand: AsyncParsableCommand {
     var balance: PlanChoice.Balance?
 
     func validate() throws {
-        try standalone.validate(options.place)
+        try standalone.validate(agent.place, forAgents: ["--timeout": agent.answer.timeout != nil])
         if balance != nil, !standalone.isGiven { throw ValidationError("--balance needs --bootstrap-server") }
     }
 
     func run() async throws {
         guard !standalone.isGiven else {
             return try StandaloneCommand(
-                options: standalone, isDryRun: preflight.dryRun, isJSON: options.isJSON,
+                options: standalone, isDryRun: preflight.dryRun, isJSON: output.isJSON,
                 hasConsent: consent.yes,
                 balance: balance == .counts ? .counts : .load
             ).run { _ in .rebalance }
         }
-        try await options.place.withClient { client in
+        try await agent.withClient { client in
             let status: Status = try await client.status()
             guard let plan = try await client.plan(), let proposal = plan.proposal else {
                 let isBusy: Bool = !status.isHealthy || status.moves.map { $0.waiting + $0.running > 0 } ?? false
@@ -63,7 +66,7 @@ struct RebalanceCommand: AsyncParsableCommand {
                     "there is no proposal while replicas move or a node is away: see 'muster status'",
                     status: Exit.refused)
             }
-            if !options.isJSON {
+            if !output.isJSON {
                 let isColoured: Bool = Terminal.hasColour(STDOUT_FILENO)
                 Terminal.print(PlanTable.report(plan, isColoured: isColoured, most: 20, act: status.act))
             } else if preflight.dryRun {
@@ -72,7 +75,7 @@ struct RebalanceCommand: AsyncParsableCommand {
             guard !preflight.dryRun else { return }
             if !consent.yes { try Consent.ask() }
             try await PlanCommand.Approve.approve(
-                proposal.id, proposal, client, isJSON: options.isJSON, refused: Exit.refused)
+                proposal.id, proposal, client, isJSON: output.isJSON, refused: Exit.refused)
         }
     }
 }
