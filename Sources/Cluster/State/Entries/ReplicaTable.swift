@@ -199,13 +199,13 @@ struct ReplicaTable: Codable {
     }
 
     /// Adds, replaces and removes single reports of a node that has no pages. Returns what has changed.
-    mutating func update(of owner: MemberID, with reports: [ReplicaReport], removing removed: [PartitionID])
+    mutating func update(of owner: MemberID, with reports: [ReplicaReport], removing gone: [PartitionID])
         -> StateChanges
     {
         revision += 1
         let id: PageID = PageID(owner: owner, page: 0)
         var changes: StateChanges = []
-        for partition in removed {
+        for partition in gone {
             if let row = numbers[partition] { changes.formUnion(remove(id, from: Int(row))) }
         }
         for report in reports {
