@@ -47,6 +47,7 @@ extern int muster_malloc_trim(unsigned long pad) __asm__("malloc_trim");
 /// Parameters of `mallopt(3)`.
 static const int MUSTER_M_TRIM_THRESHOLD = -1;
 static const int MUSTER_M_TOP_PAD = -2;
+static const int MUSTER_M_MMAP_THRESHOLD = -3;
 static const int MUSTER_M_MMAP_MAX = -4;
 static const int MUSTER_M_ARENA_MAX = -8;
 

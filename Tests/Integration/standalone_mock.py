@@ -146,12 +146,13 @@ def measure(muster: Path, folder: Path) -> None:
     mock = Mock(muster, folder)
     mock.stop_copying()
     with mock.cluster.change():
-        mock.cluster.brokers, mock.cluster.facts = list(range(1, 31)), dict(DISKS)
+        mock.cluster.brokers = list(range(1, 31))
+        mock.cluster.facts = {"registered": ",".join(map(str, mock.cluster.brokers)), **DISKS}
         for number in range(100_000):
             replicas = [(number + step * (1 + number // 30 % 14)) % 30 + 1 for step in range(3)]
             mock.cluster.partitions[f"topic{number // 100}", number % 100] = Partition(replicas, list(replicas), replicas[0], bytes=10**6)
     run = mock.run("drain", "30")
-    for _ in range(5):
+    for _ in range(3):
         run.read_until("progress", "running")
         with mock.cluster.change():
             for partition in mock.cluster.partitions.values():

@@ -7,6 +7,7 @@ import SWIM
 import Sidecar
 import SidecarConfiguration
 import Synchronization
+import SystemCalls
 
 /// Checks, shows and carries out an operation on a Kafka cluster without agents.
 struct StandaloneCommand {
@@ -23,6 +24,8 @@ struct StandaloneCommand {
 
     /// - Parameter operation: makes the operation, given the brokers that run.
     func run(_ operation: ([ClusterPoll.Broker]) throws -> StandaloneOperation) throws {
+        // Each plan has arrays with an element for every partition.
+        Heap.returnLargeBlocks()
         let source: InspectionSource = try InspectionSource(settings: options.kafka.settings, on: .current())
         guard let inquiry = source.inquiry else { throw CommandFailure("the adapter's command is empty") }
         let report: StandaloneReport = StandaloneReport(isJSON: isJSON)

@@ -9,6 +9,9 @@ package enum Heap {
     /// Lets threads that start from now on use the heaps that there are. What one has freed is then of use to the others.
     package static func share() { _ = muster_mallopt(MUSTER_M_ARENA_MAX, 1) }
 
+    /// Gives each large block back to the system when it is freed. By default, the C library stops that after the first one.
+    package static func returnLargeBlocks() { _ = muster_mallopt(MUSTER_M_MMAP_THRESHOLD, 128 << 10) }
+
     /// Enlarges the first thread's heap by this size at once. Before the new memory is used, it is passed to `prepare`.
     ///
     /// This is for a program that builds up hundreds of megabytes from small pieces. Call it from the first thread: the

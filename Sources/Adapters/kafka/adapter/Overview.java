@@ -124,6 +124,8 @@ final class Overview {
         brokers = connection.brokers();
         topics = admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
         if (brokers.isEmpty()) throw new IllegalStateException("Kafka lists no broker");
+        // Two polls' descriptions at once would raise the peak of the heap.
+        partitions = Map.of();
         partitions = Looks.partitions(admin, topics);
         alive = new HashSet<>(Looks.numbers(brokers));
         logs.keySet().retainAll(alive);

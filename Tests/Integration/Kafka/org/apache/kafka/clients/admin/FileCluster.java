@@ -85,6 +85,8 @@ final class FileCluster implements Admin {
     private FileThrottles throttles;
     private final Properties facts = new Properties();
     private final Map<TopicPartition, Partition> partitions = new HashMap<>();
+    /** Their lines; null once they have changed. Parsing 100,000 of them for each request would take minutes. */
+    private String table;
 
     FileCluster(Properties properties) {
         if (properties.containsKey("refuse")) throw new IllegalArgumentException("the settings are refused");
@@ -159,7 +161,7 @@ final class FileCluster implements Admin {
             open.getChannel().lock();
             byte[] bytes = new byte[(int) open.length()];
             open.readFully(bytes);
-            read(new String(bytes, StandardCharsets.UTF_8).split("\n"));
+            read(new String(bytes, StandardCharsets.UTF_8).split("\n", 5));
             calls++;
             Result<T> result = new Result<>(null, new TimeoutException("no answer"));
             try {
@@ -186,8 +188,10 @@ final class FileCluster implements Admin {
         facts.load(new StringReader(factsLine.replace(' ', '\n')));
         throttles = new FileThrottles(lines[2]);
         changes = lines[3];
+        if (lines[4].equals(table)) return;
+        table = null;
         partitions.clear();
-        for (String line : Arrays.copyOfRange(lines, 4, lines.length)) {
+        for (String line : lines[4].lines().toArray(String[]::new)) {
             String[] words = line.split(" ");
             Partition partition = new Partition();
             partition.replicas = numbers(words[2]);
@@ -206,6 +210,12 @@ final class FileCluster implements Admin {
     private String text() {
         StringBuilder text = new StringBuilder(text(brokers) + (hasController ? " up " : " away ") + calls + " " + text(silent) + "\n");
         text.append(factsLine).append('\n').append(throttles).append('\n').append(changes).append('\n');
+        if (table == null) table = table();
+        return text.append(table).toString();
+    }
+
+    private String table() {
+        StringBuilder text = new StringBuilder();
         partitions.forEach((name, each) -> text.append(String.join(
             " ", name.topic(), "" + name.partition(), text(each.replicas), text(each.isr), "" + each.leader, text(each.adding),
             text(each.removing), "" + each.bytes, "" + each.copied, each.state)).append('\n'));
@@ -424,6 +434,7 @@ final class FileCluster implements Admin {
         passGate();
         Map<TopicPartition, RuntimeException> problems = new HashMap<>();
         KafkaFuture<Void> answer = ask(true, () -> {
+            table = null;
             authorize("Alter");
             changes += " replicas";
             wishes.forEach((name, wish) -> {
@@ -474,6 +485,7 @@ final class FileCluster implements Admin {
     @Override
     public ElectLeadersResult electLeaders(ElectionType type, Set<TopicPartition> asked) {
         return new ElectLeadersResult(ask(true, () -> {
+            table = null;
             Map<TopicPartition, Optional<Throwable>> results = new HashMap<>();
             for (TopicPartition name : asked) {
                 Partition partition = partitions.get(name);
