@@ -26,7 +26,9 @@ class Run:
             self.lines.append(line := json.loads(text))
             if line["event"] == event and line.get(key):
                 return line
-        raise Failure(f"{self.process.args} exited with {self.process.wait()} before {event}, {key}: {self.process.stderr.read()}")
+        raise Failure(
+            f"{self.process.args} exited with {self.process.wait()} before {event}, {key}: {self.process.stderr.read()}"
+            f"\n  last lines: {self.lines[-3:]}")
 
     def interrupt(self) -> None:
         self.process.send_signal(signal.SIGINT)

@@ -16,7 +16,8 @@ from traffic import Application, Traffic
 
 NAMES = [f"n{number}" for number in range(1, 6)]
 # The bytes in each partition of `orders`, and a rate at which its copies take long enough to be interrupted.
-BALLAST, RATE = 12_000_000, "--max-rate=3MB/s"
+# Kafka sends up to ten seconds' worth at once.
+BALLAST, RATE = 12_000_000, "--max-rate=1MB/s"
 
 
 class Brokers(Kafka):
@@ -90,7 +91,7 @@ class Day:
 
     def continues_after_a_kill(self) -> None:
         """a drain refuses a second run, and continues after a kill; inspect names the leftovers"""
-        first = self.run("drain", "4", "--max-rate=1MB/s")
+        first = self.run("drain", "4", RATE)
         first.read_until("progress", "running")
         self.run("rebalance").expect(7, "another Muster command")
         first.kill()
@@ -129,7 +130,7 @@ class Day:
 
     def outlives_a_target(self) -> None:
         """a command whose target dies cancels that copy, and remove rebuilds the dead broker's replicas"""
-        run = self.run("replace", "4", "5", "--max-rate=1MB/s")
+        run = self.run("replace", "4", "5", RATE)
         while not any("n5" in view.members and "n5" not in view.in_sync for view in self.views().values()):
             run.read_until("progress")
         self.kafka.children.pop("n5").kill()
