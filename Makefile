@@ -42,10 +42,10 @@ SEEDS_PER_MUTANT ?= 20
 # `make torture`: what draws the faults. ROUNDS changes how many rounds of them there are.
 SEED ?= 1
 # The start of a command that uses the nats-server of VERSION: 2.9, 2.10, newest, or system for the one in PATH.
-WITH_NATS = $(if $(filter system,$(VERSION)),,nats=$$(python3 -B Tests/Integration/nats_versions.py $(or $(VERSION),newest)) && \
+WITH_NATS = $(if $(filter system,$(VERSION)),,nats=$$(python3 -B Tests/Integration/NATS/nats_versions.py $(or $(VERSION),newest)) && \
 	export PATH="$$nats:$$PATH" &&)
 # The same for RabbitMQ and its Erlang: 4.3, 4.2, or system.
-WITH_RABBITMQ = $(if $(filter system,$(VERSION)),,rabbitmq=$$(python3 -B Tests/Integration/rabbitmq_versions.py $(VERSION)) && \
+WITH_RABBITMQ = $(if $(filter system,$(VERSION)),,rabbitmq=$$(python3 -B Tests/Integration/RabbitMQ/rabbitmq_versions.py $(VERSION)) && \
 	export PATH="$$rabbitmq:$$PATH" &&)
 WITH_BROKER = $(if $(filter nats,$(BROKER)),$(WITH_NATS))$(if $(filter rabbitmq,$(BROKER)),$(WITH_RABBITMQ))
 
@@ -155,7 +155,7 @@ check-kubernetes: image
 	$(TESTED) --product muster
 	@$(SUDO) env NATS_CHART="$(NATS_CHART)" KAFKA_HOME="$(KAFKA_HOME)" /usr/bin/python3 -B Tests/Integration/Kubernetes \
 		.build/dist/muster-*-image.tar $(VERSION) $(if $(BROKER),--broker $(BROKER)) $(if $(QUICKLY),--quick)
-	@PATH="$$PATH:$$(echo $$PWD/.build/kubernetes-*/bin | tr ' ' :)" Tests/Integration/check-kubernetes .build/debug/muster
+	@PATH="$$PATH:$$(echo $$PWD/.build/kubernetes-*/bin | tr ' ' :)" Tests/Integration/Kubernetes/check-kubernetes .build/debug/muster
 
 # The program of the previous release, for the upgrade in the next check.
 build-previous: setup
@@ -176,13 +176,13 @@ check-erlang:
 check-rabbitmq: setup
 	@SUDO="$(SUDO)" Sources/Adapters/demo/install rabbitmq
 	$(TESTED) --product muster
-	@Tests/Integration/check-rabbitmq .build/debug/muster $(VERSION)
+	@Tests/Integration/RabbitMQ/check-rabbitmq .build/debug/muster $(VERSION)
 
 # Drains a real Kafka broker while an application writes. AGAINST and AGAINST_ADAPTERS name an earlier Muster to compare with.
 check-pace: setup
 	@SUDO="$(SUDO)" Sources/Adapters/demo/install kafka
 	$(TESTED) --product muster
-	@Tests/Integration/check-pace .build/debug/muster $(if $(AGAINST),--against $(AGAINST)) \
+	@Tests/Integration/Kafka/check-pace .build/debug/muster $(if $(AGAINST),--against $(AGAINST)) \
 		$(if $(AGAINST_ADAPTERS),--against-adapters $(AGAINST_ADAPTERS))
 
 # Rehearses three losses in the simulator, causes them beside five real NATS servers, and compares. BROKER=rabbitmq, or kafka with
@@ -190,14 +190,14 @@ check-pace: setup
 check-rehearsal: setup
 	$(TESTED) --product muster
 	$(if $(filter nats,$(or $(BROKER),nats)),$(TESTED) --product muster-nats)
-	@$(if $(filter nats,$(or $(BROKER),nats)),$(WITH_NATS)) Tests/Integration/check-rehearsal .build/debug/muster $(or $(BROKER),nats)
+	@$(if $(filter nats,$(or $(BROKER),nats)),$(WITH_NATS)) Tests/Integration/Shared/check-rehearsal .build/debug/muster $(or $(BROKER),nats)
 
 # Runs the adapter and the short demonstration with nats-server 2.9, 2.10 and the newest version that Debian has. VERSION=2.9, 2.10 or
 # newest selects one.
 check-nats: setup
 	$(TESTED) --product muster
 	$(TESTED) --product muster-nats
-	@Tests/Integration/check-nats .build/debug/muster $(VERSION)
+	@Tests/Integration/NATS/check-nats .build/debug/muster $(VERSION)
 
 # Five real brokers with agents, faults, an operator, and a judge of the five promises: see Tests/Torture.md. BROKER is nats,
 # rabbitmq, or kafka with KAFKA_HOME. GROUPS=300 adds idle groups up to that number. DAY=ordinary draws tasks without faults, and
@@ -220,7 +220,7 @@ check-remedies: setup
 
 # Checks that `make lint` rejects bad Python, shell, Java, JavaScript and CSS, and additions to its exemptions.
 check-lint: setup-lint
-	@Tests/Integration/check-lint
+	@Tests/Tools/check-lint
 
 # Tests the runners of `make release-check`, `make search` and the known faults, and the checkers of `make torture` and `make soak`.
 check-tools:

@@ -122,7 +122,7 @@ extension SystemTests {
         #expect(released.status == 0 && released.output.contains("broker-may-stop exists"), "\(released)")
     }
 
-    /// `Tests/Integration/check-image` runs a copy where there is no other library.
+    /// `Tests/Integration/Packages/check-image` runs a copy where there is no other library.
     @Test(.long)
     func aCopyUsesItsOwnLibraries() async throws {
         let directory = try LocalDirectory(prefix: "muster-system")

@@ -33,7 +33,7 @@ import Testing
     /// Starts n1, n2 and so on with these certificates, and returns their URLs.
     private func start(_ certificates: [String], in cluster: LocalCluster) async throws -> [String] {
         let made = try await Program.run(
-            executable: Repository.path("Tests/Integration/make-certificates"),
+            executable: Repository.path("Tests/Integration/Shared/make-certificates"),
             [cluster.directory.path, "DNS:localhost,IP:127.0.0.1"])
         try #require(made.status == 0, "\(made)")
         var urls: [String] = []

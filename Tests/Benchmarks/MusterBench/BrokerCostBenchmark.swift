@@ -12,7 +12,7 @@ enum BrokerCostBenchmark {
 
     static func run() throws -> BenchTable {
         var table = BenchTable(title: "An agent beside 1,000 groups that are written to: medians of three agents")
-        let script = OtherProgram.tests.appendingPathComponent("Integration/measure-cost").path
+        let script = OtherProgram.tests.appendingPathComponent("Integration/Shared/measure-cost").path
         for broker in ["nats", "rabbitmq", "kafka"] {
             AgentBenchmark.say("three agents beside \(broker), for some minutes")
             let run = try OtherProgram(

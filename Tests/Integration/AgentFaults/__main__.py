@@ -12,7 +12,7 @@ import time
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-sys.path[1:1] = [str(Path(__file__).resolve().parents[1]), str(Path(__file__).resolve().parents[3] / "Sources/Adapters/demo")]
+sys.path[1:1] = [str(Path(__file__).resolve().parents[1] / "Shared"), str(Path(__file__).resolve().parents[3] / "Sources/Adapters/demo")]
 
 from alerts import check_alerts  # noqa: E402
 from children import Failure, keep_logs  # noqa: E402

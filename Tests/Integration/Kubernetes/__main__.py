@@ -15,7 +15,7 @@ import time
 from pathlib import Path
 
 ROOT: Path = Path(__file__).resolve().parents[3]
-sys.path[1:1] = [str(ROOT / "Sources/Adapters/demo"), str(ROOT / "Tests/Integration")]
+sys.path[1:1] = [str(ROOT / "Sources/Adapters/demo"), *(str(ROOT / "Tests/Integration" / name) for name in ("Shared", "NATS", "RabbitMQ"))]
 
 import images
 import machine

@@ -15,13 +15,14 @@ SIMULATOR = f"{BUILD} {NO_PAGES} " + " ".join(f"Sources/{module}" for module in 
 DECODERS = f"{NO_PAGES} Sources/MusterAPI Sources/PlacementFiles Sources/SidecarConfiguration Sources/Adapters/nats"
 SCENARIOS = f"Simulations {NO_PAGES}"
 DEMO = "Sources/Adapters/demo"
+FOLDERS = {"kafka": "Kafka", "nats": "NATS", "rabbitmq": "RabbitMQ"}
 
 
 def scripts(*names: str) -> str:
     return " ".join(f"Tests/Integration/{name}" for name in names)
 
 
-LOOPBACK = scripts("agents_on_loopback.py", "debian_programs.py") + f" {DEMO}/children.py"
+LOOPBACK = scripts("Shared/agents_on_loopback.py", "Shared/debian_programs.py") + f" {DEMO}/children.py"
 
 # Requirements
 
@@ -41,8 +42,8 @@ AS_IN_CI = "CI=true LONG=1"
 RESTORE_DIST = 'rm -rf .build/dist; mkdir -p .build; cp -r "$PACKAGE/dist" .build'
 # The versions with which the manual calls the guarantees verified.
 WITH_BROKER = {
-    "nats": f'folder=$({PYTHON} Tests/Integration/nats_versions.py newest); PATH="$folder:$PATH"; nats-server --version',
-    "rabbitmq": f'folder=$({PYTHON} Tests/Integration/rabbitmq_versions.py); PATH="$folder:$PATH"',
+    "nats": f'folder=$({PYTHON} Tests/Integration/NATS/nats_versions.py newest); PATH="$folder:$PATH"; nats-server --version',
+    "rabbitmq": f'folder=$({PYTHON} Tests/Integration/RabbitMQ/rabbitmq_versions.py); PATH="$folder:$PATH"',
     "kafka": 'echo "$KAFKA_HOME"',
 }
 
@@ -55,7 +56,7 @@ def packaged(name: str, inputs: tuple[str, ...], command: str, *requires: Requir
 def with_broker(broker: str, name: str, inputs: str, command: str, uses_previous: bool = False) -> Check:
     others = " ".join(f":!*/{other}*.py :!*/set_up_{other}.py :!*/rows_{other}.py" for other in WITH_BROKER if other != broker)
     program = PROGRAM + "".join(f" :!Sources/Adapters/{other}" for other in WITH_BROKER if other != broker)
-    shared = scripts("foreign_brokers.py", "debian_programs.py", f"{broker}_*")
+    shared = scripts("Shared/foreign_brokers.py", "Shared/debian_programs.py", f"{FOLDERS[broker]}/{broker}_*")
     return Check(
         f"{broker}-{name}", (program, f"{DEMO} {shared} {inputs} {others} :!*/test_judge.py"),
         f"{WITH_BROKER[broker]}; {command}" + f" # from {PREVIOUS_COMMIT}" * uses_previous,
@@ -65,9 +66,11 @@ def with_broker(broker: str, name: str, inputs: str, command: str, uses_previous
 
 
 def adapter(broker: str, version: str = "", name: str = "adapter") -> Check:
-    inputs = scripts(f"check-{broker}", "check-read-only", "written_bytes.py", "own_tools.py", *["Kafka"] * (broker == "kafka"))
-    inputs += f" {scripts('example_agents.py')} config/{broker}"
-    return with_broker(broker, name, inputs, f"Tests/Integration/check-{broker} {MUSTER} {version}")
+    script = f"{FOLDERS[broker]}/check-{broker}"
+    inputs = scripts(
+        script, "Shared/check-read-only", "Shared/written_bytes.py", "Shared/own_tools.py", *["Kafka/Mock"] * (broker == "kafka"))
+    inputs += f" {scripts('Shared/example_agents.py')} config/{broker}"
+    return with_broker(broker, name, inputs, f"Tests/Integration/{script} {MUSTER} {version}")
 
 
 def day(broker: str, name: str, seed: int) -> Check:
@@ -85,14 +88,15 @@ def remedies(broker: str) -> Check:
 
 def upgrade(broker: str) -> Check:
     return with_broker(
-        broker, "upgrade", scripts("measure-moves", "measuring.py", "own_tools.py"),
-        f'Tests/Integration/measure-moves {MUSTER} {broker} --adapters {ADAPTERS} --output "$OUT" --check --groups 300 --maximum-moves 1 '
+        broker, "upgrade", scripts("Shared/measure-moves", "Shared/measuring.py", "Shared/own_tools.py"),
+        f'Tests/Integration/Shared/measure-moves {MUSTER} {broker} --adapters {ADAPTERS} --output "$OUT" --check '
+        '--groups 300 --maximum-moves 1 '
         '--upgrade-from "$PREVIOUS/root/usr/bin/muster" --old-adapters "$PREVIOUS/root/usr/lib/muster"', uses_previous=True)
 
 
 def installation(name: str, releases: str, *requires: Requirement) -> Check:
-    inputs = (scripts("check-dist"), "config/*.example.yaml config/examples/cluster.json Simulations/single-crash.yaml")
-    return packaged(name, inputs, f"{RESTORE_DIST}; Tests/Integration/check-dist {releases}", NAMESPACES, *requires)
+    inputs = (scripts("Packages/check-dist"), "config/*.example.yaml config/examples/cluster.json Simulations/single-crash.yaml")
+    return packaged(name, inputs, f"{RESTORE_DIST}; Tests/Integration/Packages/check-dist {releases}", NAMESPACES, *requires)
 
 
 CHECKS = [
@@ -119,24 +123,26 @@ CHECKS = [
         "public-api", ("Tests/Tools/public-api Tests/CompatibilityTests/Recorded/*/public-api*",),
         'Tests/Tools/public-api compare "$PACKAGE/public-api.json.gz"'),
     packaged(
-        "stored-state", (scripts("check-stored-state"), f"{DEMO}/children.py Tests/CompatibilityTests/Recorded {NO_PAGES}"),
-        f"unshare --net Tests/Integration/check-stored-state {MUSTER}", NAMESPACES),
+        "stored-state", (scripts("Packages/check-stored-state"), f"{DEMO}/children.py Tests/CompatibilityTests/Recorded {NO_PAGES}"),
+        f"unshare --net Tests/Integration/Packages/check-stored-state {MUSTER}", NAMESPACES),
     packaged(
-        "image", (scripts("check-image"),),
-        f'{RESTORE_DIST}; Sources/Packaging/image; Tests/Integration/check-image; mv .build/dist/*-image.tar "$OUT"', NAMESPACES),
+        "image", (scripts("Packages/check-image"),),
+        f'{RESTORE_DIST}; Sources/Packaging/image; Tests/Integration/Packages/check-image; mv .build/dist/*-image.tar "$OUT"', NAMESPACES),
     Check(
-        "publish", (PROGRAM, scripts("check-publish"), "config/manual/changelog.md"),
-        'Tests/Integration/check-publish "$PACKAGE"/dist/* "$IMAGE"/*-image.tar', uses=("package", "image"), requires=(NAMESPACES,)),
+        "publish", (PROGRAM, scripts("Packages/check-publish"), "config/manual/changelog.md"),
+        'Tests/Integration/Packages/check-publish "$PACKAGE"/dist/* "$IMAGE"/*-image.tar',
+        uses=("package", "image"), requires=(NAMESPACES,)),
     packaged(
-        "prometheus", (scripts("check-prometheus"), LOOPBACK, "config/prometheus config/grafana config/manual/monitoring.md"),
-        f"Tests/Integration/check-prometheus {MUSTER}"),
+        "prometheus", (scripts("Pages/check-prometheus"), LOOPBACK, "config/prometheus config/grafana config/manual/monitoring.md"),
+        f"Tests/Integration/Pages/check-prometheus {MUSTER}"),
     packaged(
-        "web-pages", (scripts("check-page", "check-replay", "headless_browser.py", "page_cluster.py"), LOOPBACK, SCENARIOS),
-        f"Tests/Integration/check-replay {MUSTER}; Tests/Integration/check-page {MUSTER}"),
+        "web-pages",
+        (scripts("Pages/check-page", "Pages/check-replay", "Pages/headless_browser.py", "Pages/page_cluster.py"), LOOPBACK, SCENARIOS),
+        f"Tests/Integration/Pages/check-replay {MUSTER}; Tests/Integration/Pages/check-page {MUSTER}"),
     packaged(
-        "tls", (scripts("check-tls", "make-certificates", "headless_browser.py"), LOOPBACK, "config/prometheus"),
-        f"Tests/Integration/check-tls {MUSTER}", NAMESPACES),
-    packaged("http-api", (scripts("check-api"), LOOPBACK), f"Tests/Integration/check-api {MUSTER}"),
+        "tls", (scripts("Pages/check-tls", "Shared/make-certificates", "Pages/headless_browser.py"), LOOPBACK, "config/prometheus"),
+        f"Tests/Integration/Pages/check-tls {MUSTER}", NAMESPACES),
+    packaged("http-api", (scripts("Pages/check-api"), LOOPBACK), f"Tests/Integration/Pages/check-api {MUSTER}"),
     Check("random-scenarios", (SIMULATOR,), uses=("package",), idle=f'{MUSTER} sim explore --seed 1 --runs 400 --corpus "$OUT/corpus"'),
     # `ci` runs them unencrypted, with the seeds that they name.
     Check("sealed-scenarios", (SIMULATOR, SCENARIOS), uses=("package",), idle=f"{MUSTER} sim run Simulations --seed 1 --sealed"),
@@ -152,13 +158,14 @@ CHECKS = [
     remedies("nats"),
     adapter("kafka"),
     with_broker(
-        "kafka", "without-agents", scripts("check-standalone", "standalone_*"), f"Tests/Integration/check-standalone {MUSTER} --real"),
+        "kafka", "without-agents", scripts("Kafka/check-standalone", "Kafka/standalone_*"),
+        f"Tests/Integration/Kafka/check-standalone {MUSTER} --real"),
     adapter("rabbitmq", "4.3"),
     adapter("rabbitmq", "4.2", name="4.2-adapter"),
     Check(
-        "kubernetes", (PROGRAM, f"{scripts('Kubernetes', 'check-kubernetes')} config/kubernetes config/examples {NO_PAGES}"),
+        "kubernetes", (PROGRAM, f"{scripts('Kubernetes', 'Kubernetes/check-kubernetes')} config/kubernetes config/examples {NO_PAGES}"),
         f"""{PYTHON} Tests/Integration/Kubernetes "$IMAGE"/*-image.tar
-        PATH="$PATH:$(echo "$PWD"/.build/kubernetes-*/bin | tr ' ' :)" Tests/Integration/check-kubernetes {MUSTER}""",
+        PATH="$PATH:$(echo "$PWD"/.build/kubernetes-*/bin | tr ' ' :)" Tests/Integration/Kubernetes/check-kubernetes {MUSTER}""",
         uses=("package", "image"), requires=(NAMESPACES, MICROMAMBA, CGROUPS)),
     day("kafka", "faults", seed=7),
     day("kafka", "ordinary", seed=7),
@@ -171,8 +178,9 @@ CHECKS = [
 
     # These need builds of their own.
     Check(
-        "swift-package", (PROGRAM, scripts("check-package"), "Sources/Muster/Muster.docc/Muster.md"), uses=("package",),
-        idle=f"Tests/Integration/check-package {MUSTER} --only-build", command=f"Tests/Integration/check-package {MUSTER}"),
+        "swift-package", (PROGRAM, scripts("Packages/check-package"), "Sources/Muster/Muster.docc/Muster.md"), uses=("package",),
+        idle=f"Tests/Integration/Packages/check-package {MUSTER} --only-build",
+        command=f"Tests/Integration/Packages/check-package {MUSTER}"),
     Check(
         "mutants", (SIMULATOR, SCENARIOS, "Tests/Mutants"),
         idle='make mutants; git diff -- Tests/Mutants | tee "$OUT/findings.patch"'),

@@ -1,0 +1,563 @@
+package org.apache.kafka.clients.admin;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Metric;
+import org.apache.kafka.common.MetricName;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.errors.ElectionNotNeededException;
+import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
+import org.apache.kafka.common.errors.NoReassignmentInProgressException;
+import org.apache.kafka.common.errors.PreferredLeaderNotAvailableException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.apache.kafka.common.security.JaasConfig;
+
+/**
+ * A cluster that is no more than a file, which check-kafka writes, too. It decides as Kafka's controller does, but copies
+ * nothing: the test says when a replica has everything.
+ *
+ * <p>The first line has the brokers that are there, the controller's state, how often it was asked for something, and the brokers that
+ * have died unnoticed. The second one has further facts, as NAME=VALUE. The third one has the {@link FileThrottles}. The fourth one
+ * names the changes so far, in their order. Each further one is a partition: topic, number, replicas, those in sync, leader, those that
+ * come, those that go, its bytes, the bytes of a replica that is not in sync, and its topic's state: "listed", "denied" by ACLs, or
+ * "deleted" but still on disk. All topics allow unclean elections.
+ *
+ * <p>The facts, whose lists have commas: `registered` brokers; their `listeners`; the addresses of the `controllers`;
+ * the client's `metric.NAME`; `voters` and `observers`, as {@link QuorumInfo} reads them; `minimum.TOPIC` and
+ * `minimum.BROKER`; `disks.BROKER`, each as PATH:STATE:TOTAL:USABLE, and then the topics that it holds, if it is not the first; the
+ * rights that are `denied`; `version`, which is 3.1 for brokers that know no later request; `version.BROKER`, for the settings that
+ * one broker knows; `offsets.TOPIC`, the first one and the end; a `policy` that refuses all changes of settings;
+ * `size.TOPIC.BROKER`, for a log that differs from the others; the topics whose leaders have `recent` or `uncommitted` records;
+ * `late`, if the questions for the registered brokers and for the rights on the cluster time out; a `gate`, which is a file that a
+ * reassignment creates, and for whose deletion it waits; `delays`, the milliseconds that the responses to the next reads of the brokers,
+ * the topics or any configs take, of which the last one repeats; `delay.BROKER`, those that its list of logs takes; `slowRelay`, if
+ * only the question for reassignments times out; `lateChange`, the milliseconds after which this client's first change of configs arrives.
+ */
+final class FileCluster implements Admin {
+    /** Some settings, with the versions that introduced them. */
+    private static final Map<String, String> NEW_TOPIC_SETTINGS = Map.of("compression.gzip.level", "3.8");
+    private static final Map<String, String> NEW_BROKER_SETTINGS =
+        Map.of("metadata.max.idle.interval.ms", "3.3", "telemetry.max.bytes", "3.7", FileThrottles.CORDON, "4.3");
+
+    private final Path file = Path.of(System.getProperty("cluster"));
+    private List<Integer> brokers, silent;
+    private boolean hasController;
+    private int calls;
+    private String factsLine, changes;
+    /** The `delays` that were last used, and how many of them. */
+    private String delays = "";
+    private int delayed;
+    private boolean hadLateChange;
+    private FileThrottles throttles;
+    private final Properties facts = new Properties();
+    private final Map<TopicPartition, Partition> partitions = new HashMap<>();
+    /** Their lines; null once they have changed. Parsing 100,000 of them for each request would take minutes. */
+    private String table;
+
+    FileCluster(Properties properties) {
+        if (properties.containsKey("refuse")) throw new IllegalArgumentException("the settings are refused");
+        JaasConfig.parse(properties.getProperty("sasl.jaas.config", ";"));
+    }
+
+    private static final class Partition {
+        List<Integer> replicas, isr, adding, removing;
+        int leader;
+        long bytes, copied;
+        String state;
+
+        boolean isMoving() { return !adding.isEmpty() || !removing.isEmpty(); }
+
+        /** KRaft compares a new list with all present replicas. Where it finds no difference, it keeps `adding` or `removing`. */
+        void reassign(List<Integer> goal) {
+            List<Integer> coming = without(goal, replicas), going = without(replicas, goal);
+            Collections.sort(going);
+            if (!coming.isEmpty()) adding = coming;
+            if (!going.isEmpty()) removing = going;
+            replicas = new ArrayList<>(goal);
+            replicas.addAll(going);
+            endIfDone();
+        }
+
+        /** A reassignment ends when all that come are in sync. One to fewer replicas also waits for all that stay. */
+        void endIfDone() {
+            List<Integer> staying = without(isr, removing);
+            if (!isMoving() || staying.isEmpty() || !staying.containsAll(adding)) return;
+            if (adding.size() >= removing.size() || staying.containsAll(without(replicas, removing))) end(removing);
+        }
+
+        void cancel() { end(adding); }
+
+        private void end(List<Integer> dropped) {
+            replicas = without(replicas, dropped);
+            isr = without(isr, dropped);
+            if (isr.isEmpty()) isr = List.of(replicas.get(0));
+            if (!isr.contains(leader)) leader = replicas.stream().filter(isr::contains).findFirst().orElseThrow();
+            adding = List.of();
+            removing = List.of();
+        }
+
+        private static List<Integer> without(List<Integer> all, List<Integer> some) {
+            return all.stream().filter(broker -> !some.contains(broker)).collect(Collectors.toList());
+        }
+    }
+
+    // The file
+
+    /** Blocks this client's other requests, too, as a broker does with those of one connection. */
+    private synchronized void passGate() {
+        if (!facts.containsKey("gate")) return;
+        try {
+            Path gate = Files.createFile(Path.of(facts.getProperty("gate")));
+            for (int step = 0; step < 1000 && Files.exists(gate); step++) Thread.sleep(20);
+        } catch (IOException | InterruptedException problem) {
+            throw new IllegalStateException(problem);
+        }
+    }
+
+    private synchronized <T> KafkaFuture<T> ask(boolean needsController, Supplier<T> question) {
+        // A file lock does not exclude the other clients of this JVM.
+        synchronized (FileCluster.class) {
+            return askFile(needsController, question);
+        }
+    }
+
+    /** Reads the cluster, asks it for something, and writes it again. No other process does so meanwhile. */
+    private <T> KafkaFuture<T> askFile(boolean needsController, Supplier<T> question) {
+        try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
+            open.getChannel().lock();
+            byte[] bytes = new byte[(int) open.length()];
+            open.readFully(bytes);
+            read(new String(bytes, StandardCharsets.UTF_8).split("\n", 5));
+            calls++;
+            Result<T> result = new Result<>(null, new TimeoutException("no answer"));
+            try {
+                if (!brokers.isEmpty() && (hasController || !needsController)) result = new Result<>(question.get(), null);
+            } catch (ApiException problem) {
+                result = new Result<>(null, problem);
+            }
+            open.setLength(0);
+            open.write(text().getBytes(StandardCharsets.UTF_8));
+            return result;
+        } catch (IOException problem) {
+            throw new UncheckedIOException(problem);
+        }
+    }
+
+    private void read(String[] lines) throws IOException {
+        String[] first = lines[0].split(" ");
+        brokers = numbers(first[0]);
+        hasController = first[1].equals("up");
+        calls = Integer.parseInt(first[2]);
+        silent = numbers(first[3]);
+        factsLine = lines[1];
+        facts.clear();
+        facts.load(new StringReader(factsLine.replace(' ', '\n')));
+        throttles = new FileThrottles(lines[2]);
+        changes = lines[3];
+        if (lines[4].equals(table)) return;
+        table = null;
+        partitions.clear();
+        for (String line : lines[4].lines().toArray(String[]::new)) {
+            String[] words = line.split(" ");
+            Partition partition = new Partition();
+            partition.replicas = numbers(words[2]);
+            partition.isr = numbers(words[3]);
+            partition.leader = Integer.parseInt(words[4]);
+            partition.adding = numbers(words[5]);
+            partition.removing = numbers(words[6]);
+            partition.bytes = Long.parseLong(words[7]);
+            partition.copied = Long.parseLong(words[8]);
+            partition.state = words[9];
+            partition.endIfDone();
+            partitions.put(new TopicPartition(words[0], Integer.parseInt(words[1])), partition);
+        }
+    }
+
+    private String text() {
+        StringBuilder text = new StringBuilder(text(brokers) + (hasController ? " up " : " away ") + calls + " " + text(silent) + "\n");
+        text.append(factsLine).append('\n').append(throttles).append('\n').append(changes).append('\n');
+        if (table == null) table = table();
+        return text.append(table).toString();
+    }
+
+    private String table() {
+        StringBuilder text = new StringBuilder();
+        partitions.forEach((name, each) -> text.append(String.join(
+            " ", name.topic(), "" + name.partition(), text(each.replicas), text(each.isr), "" + each.leader, text(each.adding),
+            text(each.removing), "" + each.bytes, "" + each.copied, each.state)).append('\n'));
+        return text.toString();
+    }
+
+    private static List<Integer> numbers(String text) {
+        return text.equals("-") ? new ArrayList<>() : Arrays.stream(text.split(",")).map(Integer::valueOf).collect(Collectors.toList());
+    }
+
+    private static String text(List<Integer> numbers) {
+        return numbers.isEmpty() ? "-" : numbers.stream().map(String::valueOf).collect(Collectors.joining(","));
+    }
+
+    private List<String> fact(String name, String otherwise) { return List.of(facts.getProperty(name, otherwise).split(",")); }
+
+    private List<Integer> registered() { return numbers(facts.getProperty("registered", "1,2,3,4,5")); }
+
+    private List<String[]> disks(int broker) {
+        return fact("disks." + broker, "/data:open:9000:5000").stream().map(disk -> disk.split(":")).collect(Collectors.toList());
+    }
+
+    private boolean isDenied(String right) { return fact("denied", "").contains(right); }
+
+    private void authorize(String right) {
+        if (isDenied(right)) throw new ClusterAuthorizationException("Request Request(processor=0, buffer=null) is not authorized.");
+    }
+
+    private void needLaterVersion() {
+        if (facts.containsKey("version")) throw new UnsupportedVersionException("the broker does not know this request");
+    }
+
+    /** Makes the response to a read take the next of the `delays`. */
+    private synchronized <T> Result<T> delayed(KafkaFuture<T> response) {
+        if (!delays.equals(facts.getProperty("delays", "0"))) delayed = 0;
+        delays = facts.getProperty("delays", "0");
+        List<Integer> all = numbers(delays);
+        return ((Result<T>) response).after(all.get(Math.min(delayed++, all.size() - 1)));
+    }
+
+    // Questions
+
+    @Override
+    public DescribeClusterResult describeCluster() { return describeCluster(new DescribeClusterOptions()); }
+
+    @Override
+    public synchronized DescribeClusterResult describeCluster(DescribeClusterOptions options) {
+        Result<Collection<Node>> answer = delayed(this.<Collection<Node>>ask(false, () -> {
+            if (options.includesFenced) needLaterVersion();
+            boolean isLate = facts.containsKey("late") && (options.includesFenced || options.includesOperations);
+            if (isLate) throw new TimeoutException("no answer");
+            return nodes(options.includesFenced ? registered() : brokers);
+        }));
+        Set<AclOperation> rights = new HashSet<>(Set.of(AclOperation.values()));
+        if (isDenied("Alter")) rights.remove(AclOperation.ALTER);
+        if (isDenied("AlterConfigs")) rights.remove(AclOperation.ALTER_CONFIGS);
+        if (isDenied("DescribeConfigs.cluster")) rights.remove(AclOperation.DESCRIBE_CONFIGS);
+        return new DescribeClusterResult(
+            answer, answer.then(facts.getProperty("id", "file"), null), answer.then(options.includesOperations ? rights : null, null));
+    }
+
+    public DescribeMetadataQuorumResult describeMetadataQuorum() {
+        return new DescribeMetadataQuorumResult(ask(true, () -> {
+            needLaterVersion();
+            if (facts.getProperty("voters", "").equals("-")) throw new TimeoutException("no answer");
+            authorize("Describe");
+            return new QuorumInfo(replicaStates("voters", "9:1:1:1"), replicaStates("observers", "5:1:1:1"));
+        }));
+    }
+
+    private List<QuorumInfo.ReplicaState> replicaStates(String name, String otherwise) {
+        return fact(name, otherwise).stream().map(QuorumInfo.ReplicaState::new).collect(Collectors.toList());
+    }
+
+    @Override
+    public Map<MetricName, Metric> metrics() {
+        Map<MetricName, Metric> metrics = new HashMap<>();
+        for (String name : facts.stringPropertyNames()) {
+            if (name.startsWith("metric.")) metrics.put(new MetricName(name.split("\\.")[1]), () -> Double.valueOf(facts.getProperty(name)));
+        }
+        return metrics;
+    }
+
+    /** The first broker answers for topics, with its own number for those that have none. */
+    @Override
+    public synchronized DescribeConfigsResult describeConfigs(Collection<ConfigResource> resources) {
+        Result<Void> answer = delayed(this.<Void>ask(false, () -> null));
+        return new DescribeConfigsResult(each(resources, resource -> {
+            boolean isTopic = resource.type() == ConfigResource.Type.TOPIC;
+            if (isTopic && isDenied("DescribeConfigs")) return answer.then(null, new TopicAuthorizationException(resource.name()));
+            if (!isTopic && isDenied("DescribeConfigs.cluster")) return answer.then(null, new ClusterAuthorizationException("denied"));
+            if (!isTopic && !answers(resource)) return answer.then(null, new TimeoutException("no answer"));
+            if (resource.name().isEmpty()) return answer.then(throttles.describeDefaults(), null);
+            String own = facts.getProperty("minimum." + resource.name());
+            if ("-".equals(own)) return answer.then(null, new TimeoutException("no answer"));
+            ConfigEntry entry = new ConfigEntry(
+                own != null ? own : isTopic ? facts.getProperty("minimum." + brokers.get(0), "1") : "1",
+                isTopic && own != null ? ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG : ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG);
+            Map<String, ConfigEntry> entries = new HashMap<>(Map.of("min.insync.replicas", entry));
+            entries.put(FileThrottles.name(resource), throttles.describe(resource));
+            entries.put("listeners", new ConfigEntry(facts.getProperty("listeners"), ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG));
+            entries.put(
+                "controller.quorum.voters", new ConfigEntry(facts.getProperty("controllers"), ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG));
+            String broker = isTopic ? brokers.get(0).toString() : resource.name();
+            String version = facts.getProperty("version." + broker, facts.getProperty("version", "4.4"));
+            (isTopic ? NEW_TOPIC_SETTINGS : NEW_BROKER_SETTINGS).forEach((name, since) -> {
+                if (version.compareTo(since) >= 0) entries.put(name, new ConfigEntry("1", ConfigEntry.ConfigSource.DEFAULT_CONFIG));
+            });
+            return answer.then(new Config(entries), null);
+        }));
+    }
+
+    /** The settings of a broker are read and changed through that broker. Any one serves for the defaults of all. */
+    private boolean answers(ConfigResource broker) {
+        if (broker.name().isEmpty()) return true;
+        return brokers.contains(Integer.valueOf(broker.name())) && !silent.contains(Integer.valueOf(broker.name()));
+    }
+
+    @Override
+    public ListOffsetsResult listOffsets(Map<TopicPartition, OffsetSpec> asked) {
+        Result<Void> answer = (Result<Void>) this.<Void>ask(false, () -> null);
+        return new ListOffsetsResult(each(asked.keySet(), name -> {
+            int leader = partitions.containsKey(name) ? partitions.get(name).leader : -1;
+            if (leader < 0 || silent.contains(leader)) return answer.then(null, new TimeoutException("no answer"));
+            OffsetSpec.Kind kind = asked.get(name).kind;
+            long offset = Long.parseLong(fact("offsets." + name.topic(), "0,10").get(kind == OffsetSpec.Kind.LATEST ? 1 : 0));
+            if (kind == OffsetSpec.Kind.TIMESTAMP && !fact("recent", "").contains(name.topic())) offset = -1;
+            if (kind == OffsetSpec.Kind.MAX_TIMESTAMP) {
+                // Kafka hides a record beyond the high watermark.
+                boolean isHidden = partitions.get(name).bytes == 0 || fact("uncommitted", "").contains(name.topic());
+                offset = isHidden ? -1 : offset;
+            }
+            return answer.then(new ListOffsetsResult.ListOffsetsResultInfo(offset), null);
+        }));
+    }
+
+    @Override
+    public ListTopicsResult listTopics(ListTopicsOptions options) {
+        return new ListTopicsResult(delayed(ask(false, () -> topics("listed"))));
+    }
+
+    private Set<String> topics(String state) {
+        return partitions.keySet().stream().filter(name -> partitions.get(name).state.equals(state)).map(TopicPartition::topic)
+            .collect(Collectors.toSet());
+    }
+
+    @Override
+    public DescribeTopicsResult describeTopics(Collection<String> topics) { return describeTopics(topics, new DescribeTopicsOptions()); }
+
+    @Override
+    public DescribeTopicsResult describeTopics(Collection<String> topics, DescribeTopicsOptions options) {
+        Function<String, Set<AclOperation>> rights = topic -> !options.includesOperations ? null
+            : isDenied("AlterConfigs." + topic) ? Set.of(AclOperation.DESCRIBE) : Set.of(AclOperation.values());
+        Map<String, List<TopicPartitionInfo>> found = new HashMap<>();
+        Set<String> denied = new HashSet<>();
+        KafkaFuture<Void> answer = ask(false, () -> {
+            partitions.forEach((name, each) -> found.computeIfAbsent(name.topic(), topic -> new ArrayList<>()).add(new TopicPartitionInfo(
+                name.partition(), each.leader < 0 ? null : new Node(each.leader), nodes(each.replicas), nodes(each.isr))));
+            found.keySet().retainAll(topics("listed"));
+            denied.addAll(topics("denied"));
+            return null;
+        });
+        return new DescribeTopicsResult(each(topics, topic -> ((Result<Void>) answer).then(
+            found.containsKey(topic) ? new TopicDescription(found.get(topic), rights.apply(topic)) : null,
+            denied.contains(topic) ? new TopicAuthorizationException(topic) : new UnknownTopicOrPartitionException(topic))));
+    }
+
+    @Override
+    public DescribeLogDirsResult describeLogDirs(Collection<Integer> asked) {
+        return new DescribeLogDirsResult(each(asked, broker -> delayed(broker, ask(false, () -> {
+            if (silent.contains(broker)) throw new TimeoutException("no answer");
+            authorize("Describe");
+            Map<TopicPartition, ReplicaInfo> logs = new HashMap<>();
+            partitions.forEach((name, each) -> {
+                boolean isWhole = each.isr.contains(broker);
+                if (!each.replicas.contains(broker)) return;
+                String size = facts.getProperty("size." + name.topic() + "." + broker);
+                logs.put(name, new ReplicaInfo(size != null ? Long.parseLong(size) : isWhole ? each.bytes : each.copied));
+            });
+            Map<String, LogDirDescription> directories = new HashMap<>();
+            List<String[]> disks = disks(broker);
+            for (int index = disks.size() - 1; index >= 0; index--) {
+                String[] disk = disks.get(index);
+                List<String> topics = List.of(disk).subList(4, disk.length);
+                Map<TopicPartition, ReplicaInfo> held = new HashMap<>(logs);
+                if (index > 0) held.keySet().removeIf(name -> !topics.contains(name.topic()));
+                logs.keySet().removeAll(held.keySet());
+                directories.put(disk[0], new LogDirDescription(
+                    disk[1].equals("failed") ? Map.of() : held, disk[1], Long.parseLong(disk[2]), Long.parseLong(disk[3])));
+            }
+            return directories;
+        }))));
+    }
+
+    private <T> KafkaFuture<T> delayed(int broker, KafkaFuture<T> response) {
+        return ((Result<T>) response).after(Integer.parseInt(facts.getProperty("delay." + broker, "0")));
+    }
+
+    @Override
+    public ListPartitionReassignmentsResult listPartitionReassignments() {
+        return new ListPartitionReassignmentsResult(ask(true, () -> {
+            if (facts.containsKey("slowRelay")) throw new TimeoutException("no answer");
+            Map<TopicPartition, PartitionReassignment> moving = new HashMap<>();
+            partitions.forEach((name, each) -> {
+                if (!each.isMoving() || !each.state.equals("listed")) return;
+                moving.put(name, new PartitionReassignment(each.replicas, each.adding, each.removing));
+            });
+            return moving;
+        }));
+    }
+
+    // Changes
+
+    @Override
+    public AlterPartitionReassignmentsResult alterPartitionReassignments(Map<TopicPartition, Optional<NewPartitionReassignment>> wishes) {
+        passGate();
+        Map<TopicPartition, RuntimeException> problems = new HashMap<>();
+        KafkaFuture<Void> answer = ask(true, () -> {
+            table = null;
+            authorize("Alter");
+            changes += " replicas";
+            wishes.forEach((name, wish) -> {
+                Partition partition = partitions.get(name);
+                List<Integer> goal = wish.map(NewPartitionReassignment::targetReplicas).orElse(null);
+                if (partition == null) {
+                    problems.put(name, new UnknownTopicOrPartitionException("no " + name));
+                } else if (goal == null && !partition.isMoving()) {
+                    problems.put(name, new NoReassignmentInProgressException("no reassignment is in progress"));
+                } else if (goal == null) {
+                    partition.cancel();
+                } else if (goal.isEmpty() || new HashSet<>(goal).size() < goal.size() || !registered().containsAll(goal)) {
+                    problems.put(name, new InvalidReplicaAssignmentException("no such brokers"));
+                } else if (goal.stream().anyMatch(broker -> disks(broker).stream().allMatch(disk -> disk[1].equals("cordoned")))) {
+                    problems.put(name, new InvalidReplicaAssignmentException("It has a broker, but all its log directories are cordoned."));
+                } else {
+                    partition.reassign(goal);
+                }
+            });
+            return null;
+        });
+        return new AlterPartitionReassignmentsResult(
+            each(wishes.keySet(), name -> ((Result<Void>) answer).then(null, problems.get(name))));
+    }
+
+    @Override
+    public synchronized AlterConfigsResult incrementalAlterConfigs(Map<ConfigResource, Collection<AlterConfigOp>> wishes) {
+        if (facts.containsKey("lateChange") && !hadLateChange) {
+            hadLateChange = true;
+            int delay = Integer.parseInt(facts.getProperty("lateChange"));
+            CompletableFuture.delayedExecutor(delay, TimeUnit.MILLISECONDS).execute(() -> incrementalAlterConfigs(wishes));
+            return new AlterConfigsResult(each(wishes.keySet(), resource -> new Result<Void>(null, null).after(delay + 200)));
+        }
+        return new AlterConfigsResult(each(wishes.keySet(), resource -> ask(true, () -> {
+            changes += " settings";
+            if (resource.type() == ConfigResource.Type.BROKER) {
+                if (!answers(resource)) throw new TimeoutException("no answer");
+                authorize("AlterConfigs");
+            } else if (isDenied("AlterConfigs." + resource.name())) {
+                throw new TopicAuthorizationException(resource.name());
+            }
+            if (facts.containsKey("policy")) throw new ApiException("the policy forbids it");
+            wishes.get(resource).forEach(change -> throttles.alter(resource, change));
+            return null;
+        })));
+    }
+
+    @Override
+    public ElectLeadersResult electLeaders(ElectionType type, Set<TopicPartition> asked) {
+        return new ElectLeadersResult(ask(true, () -> {
+            table = null;
+            Map<TopicPartition, Optional<Throwable>> results = new HashMap<>();
+            for (TopicPartition name : asked) {
+                Partition partition = partitions.get(name);
+                Throwable problem = null;
+                if (partition == null) problem = new UnknownTopicOrPartitionException("no " + name);
+                else if (partition.leader == partition.replicas.get(0)) problem = new ElectionNotNeededException("it leads");
+                else if (!partition.isr.contains(partition.replicas.get(0))) problem = new PreferredLeaderNotAvailableException("behind");
+                else partition.leader = partition.replicas.get(0);
+                results.put(name, Optional.ofNullable(problem));
+            }
+            return results;
+        }));
+    }
+
+    @Override
+    public void close(Duration timeout) {}
+
+    // Answers
+
+    private static List<Node> nodes(List<Integer> numbers) { return numbers.stream().map(Node::new).collect(Collectors.toList()); }
+
+    private static <Name, T> Map<Name, KafkaFuture<T>> each(Collection<Name> names, Function<Name, KafkaFuture<T>> answer) {
+        Map<Name, KafkaFuture<T>> answers = new HashMap<>();
+        for (Name name : names) answers.put(name, answer.apply(name));
+        return answers;
+    }
+
+    /** An answer that is there at once, unless it is delayed. A broker that would not answer needs no time to do so. */
+    private static final class Result<T> extends KafkaFuture<T> {
+        private final T value;
+        private final RuntimeException problem;
+        private long arrival = System.nanoTime();
+
+        Result(T value, RuntimeException problem) {
+            this.value = value;
+            this.problem = problem;
+        }
+
+        Result<T> after(int milliseconds) {
+            arrival += TimeUnit.MILLISECONDS.toNanos(milliseconds);
+            return this;
+        }
+
+        /** The answer for a part of what was asked. */
+        <Part> KafkaFuture<Part> then(Part value, RuntimeException reason) {
+            Result<Part> part = problem != null ? new Result<>(null, problem) : new Result<>(value, value == null ? reason : null);
+            part.arrival = arrival;
+            return part;
+        }
+
+        @Override
+        public T get() throws InterruptedException, ExecutionException {
+            TimeUnit.NANOSECONDS.sleep(arrival - System.nanoTime());
+            if (problem != null) throw new ExecutionException(problem);
+            return value;
+        }
+
+        @Override
+        public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, java.util.concurrent.TimeoutException {
+            boolean isLate = arrival - System.nanoTime() > Math.max(0, unit.toNanos(timeout));
+            if (isLate) unit.sleep(timeout);
+            if (isLate || problem instanceof TimeoutException) throw new java.util.concurrent.TimeoutException();
+            return get();
+        }
+
+        @Override
+        public boolean cancel(boolean mayInterrupt) { return false; }
+
+        @Override
+        public boolean isCancelled() { return false; }
+
+        @Override
+        public boolean isDone() { return System.nanoTime() - arrival >= 0; }
+    }
+}
