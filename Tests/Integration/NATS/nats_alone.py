@@ -13,7 +13,7 @@ from pathlib import Path
 from foreign_brokers import Failure, need  # it says where the others are
 from children import Child, free_ports, plain_environment, wait_for_port
 from nats_client import Message, Server
-from Torture.nats_keys import ACCOUNT, OPERATOR, USER, claim, credentials, new_seed, sign
+from nats_keys import ACCOUNT, OPERATOR, USER, claim, credentials, new_seed, sign
 
 
 @contextmanager
