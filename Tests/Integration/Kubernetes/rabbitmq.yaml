@@ -28,14 +28,14 @@ spec:
         - {name: log, emptyDir: {}}
       initContainers:
         - name: setup-container
-          image: rabbitmq:4.2-management
+          image: rabbitmq:4.3-management
           command: [sh, -c, "cd /var/lib/rabbitmq && cp /etc/rabbitmq/.erlang.cookie . && chmod 600 .erlang.cookie && sleep 5"]
           volumeMounts:
             - {name: rabbitmq-erlang-cookie, mountPath: /var/lib/rabbitmq}
             - {name: settings, mountPath: /etc/rabbitmq}
       containers:
         - name: rabbitmq
-          image: rabbitmq:4.2-management
+          image: rabbitmq:4.3-management
           env:
             - {name: MY_POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: MY_POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}

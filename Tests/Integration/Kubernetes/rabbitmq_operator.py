@@ -6,14 +6,13 @@ import yaml
 
 import images
 from broker import TIMEOUT
-from cluster import install_from_conda
 from deployment import MANIFESTS, ROOT, Deployment
 from rabbitmq import USER, RabbitMQ
-from rabbitmq_versions import PINNED
+from rabbitmq_versions import VERSIONS
 
-PROGRAMS = ROOT / ".build/rabbitmq-4.2"
+PROGRAMS = ROOT / ".build/rabbitmq-4.3"
 ENVIRONMENT = {
-    "PATH": f"{PROGRAMS}/lib/rabbitmq/sbin:{PROGRAMS}/bin:/bin", "HOME": "/var/lib/rabbitmq", "LANG": "C.UTF-8",
+    "PATH": f"{PROGRAMS}/bin:/bin", "HOME": "/var/lib/rabbitmq", "LANG": "C.UTF-8",
     "RABBITMQ_CONFIG_FILE": "/etc/rabbitmq/rabbitmq.conf", "RABBITMQ_ENABLED_PLUGINS_FILE": "/etc/rabbitmq/enabled_plugins",
     "RABBITMQ_MNESIA_BASE": "/var/lib/rabbitmq/mnesia", "RABBITMQ_LOG_BASE": "/var/log/rabbitmq", "RABBITMQ_LOGS": "-",
     "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": "+S 1:1 +sbwt none +sbwtdcpu none +sbwtdio none",
@@ -30,12 +29,12 @@ class Operator(Deployment):
 
     @staticmethod
     def install() -> None:
-        install_from_conda(PROGRAMS, "rabbitmq-server", PINNED)
+        VERSIONS["4.3"](PROGRAMS)
 
     def images(self) -> list[Path]:
         archive = self.cluster.folder / "rabbitmq.tar"
-        folders = [PROGRAMS / "bin", PROGRAMS / "lib"]
-        images.write_system(archive, "docker.io/library/rabbitmq:4.2-management", folders, ["rabbitmq-server"], ENVIRONMENT)
+        folders = [PROGRAMS / "bin", PROGRAMS / "lib", PROGRAMS / "debian/usr/lib/rabbitmq/lib"]
+        images.write_system(archive, "docker.io/library/rabbitmq:4.3-management", folders, ["rabbitmq-server"], ENVIRONMENT)
         return [archive]
 
     def render(self) -> str:

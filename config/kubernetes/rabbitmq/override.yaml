@@ -43,7 +43,7 @@ spec:
               # It has no probe and no memory limit, because either could take the node out of its Service.
               - name: muster
                 # Set this to the cluster's `spec.image`: the adapter needs the broker's Erlang.
-                image: rabbitmq:4.2-management
+                image: rabbitmq:4.3-management
                 restartPolicy: Always
                 command: [/opt/muster/bin/muster, sidecar, run, --config, /etc/muster/muster.yaml, --guard-key]
                 env:
