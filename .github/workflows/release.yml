@@ -1,4 +1,4 @@
-# This workflow has been checked with actionlint, but has not yet run on GitHub.
+# This workflow has been checked with actionlint, but has not yet run on GitHub. No Arm build has been tried anywhere.
 name: Release
 
 on:
@@ -6,11 +6,15 @@ on:
     tags: ["v[0-9]+.[0-9]+.[0-9]+"]
 
 permissions:
-  contents: write
+  contents: read
 
 jobs:
-  release:
-    runs-on: ubuntu-24.04
+  build:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
     timeout-minutes: 90
     container:
       # The programs run wherever glibc is at least as new as here.
@@ -27,7 +31,34 @@ jobs:
           persist-credentials: false
       - name: Build the package, the archive and the image
         run: make image
-      - name: Publish them with their checksums
+      - name: Install the package, and run its demo
+        run: |
+          apt-get install -q -y --no-install-recommends ./.build/dist/muster_*.deb
+          cd / && /usr/bin/muster demo
+      - uses: actions/upload-artifact@v4
+        with:
+          name: ${{ matrix.runner }}
+          path: |
+            .build/dist/muster_*.deb
+            .build/dist/muster-*
+          include-hidden-files: true
+          if-no-files-found: error
+
+  publish:
+    needs: build
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v4
+        with:
+          path: .build/dist
+          merge-multiple: true
+      - name: Publish the files of both architectures with their checksums
         run: make publish
         env:
           GH_TOKEN: ${{ github.token }}
