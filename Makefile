@@ -49,7 +49,7 @@ WITH_RABBITMQ = $(if $(filter system,$(VERSION)),,rabbitmq=$$(python3 -B Tests/I
 	export PATH="$$rabbitmq:$$PATH" &&)
 WITH_BROKER = $(if $(filter nats,$(BROKER)),$(WITH_NATS))$(if $(filter rabbitmq,$(BROKER)),$(WITH_RABBITMQ))
 
-.PHONY: setup setup-lint setup-image setup-release build dist image demo test build-tests build-previous bench release-check \
+.PHONY: setup setup-lint setup-image setup-release build dist image demo test build-tests bench release-check \
 	release-table search check-agent-faults check-kubernetes check-rabbitmq check-nats check-pace check-rehearsal check-lint check-tools \
 	check-remedies check-erlang publish torture soak mutants fuzz fuzz-corpus lint format docs screenshot clean
 
@@ -157,15 +157,12 @@ check-kubernetes: image
 		.build/dist/muster-*-image.tar $(VERSION) $(if $(BROKER),--broker $(BROKER)) $(if $(QUICKLY),--quick)
 	@PATH="$$PATH:$$(echo $$PWD/.build/kubernetes-*/bin | tr ' ' :)" Tests/Integration/Kubernetes/check-kubernetes .build/debug/muster
 
-# The program of the previous release, for the upgrade in the next check.
-build-previous: setup
-	@MUSTER_EXTRAS= SWIFT="$(SWIFT)" Tests/Tools/build-previous $(TEST_OPTIONS)
-
-# Restarts, stops, isolates and upgrades agents with every driver, while subscribers, queries and Prometheus watch. Needs root.
-check-agent-faults: build-previous
+# Restarts, stops and isolates agents with every driver, while subscribers, queries and Prometheus watch. PREVIOUS is the program of the
+# previous release, and adds an upgrade from it. Needs root.
+check-agent-faults: setup
 	$(TESTED) --product muster
 	$(TESTED) --product MusterSubscriber
-	@$(SUDO) python3 -B Tests/Integration/AgentFaults .build/debug/muster --previous .build/previous/muster
+	@$(SUDO) python3 -B Tests/Integration/AgentFaults .build/debug/muster $(if $(PREVIOUS),--previous $(PREVIOUS))
 
 # Compiles RabbitMQ's adapter with warnings as errors, and runs its unit tests and Dialyzer. Needs micromamba, or VERSION=system.
 check-erlang:
@@ -270,7 +267,7 @@ docs: setup
 	@$(DOCC) merge $(DOCUMENTED:%=.build/docc/%.doccarchive) --synthesized-landing-page-name Muster \
 		--synthesized-landing-page-topics-style list --output-path docs
 
-# Renews the README's picture of the status page, from real agents.
+# Renews the pictures of the status page and of the replay, in config/manual.
 screenshot: setup
 	$(call install,chromium fonts-dejavu-core fonts-inter)
 	$(TESTED) --product muster

@@ -1,4 +1,5 @@
 """The checks of a release, in the order in which they start: the packages, and then the cheapest first."""
+from dataclasses import replace
 from pathlib import Path
 
 from check import Check, Requirement
@@ -53,22 +54,28 @@ def packaged(name: str, inputs: tuple[str, ...], command: str, *requires: Requir
     return Check(name, (PROGRAM, *inputs), command, uses=("package",), requires=requires)
 
 
-def with_broker(broker: str, name: str, inputs: str, command: str, uses_previous: bool = False) -> Check:
+def with_previous(check: Check) -> Check:
+    """Gives a check the previous release, in $PREVIOUS. The commit in the command makes the result stale when that release changes."""
+    return replace(
+        check, command=f"{check.command} # from {PREVIOUS_COMMIT}", uses=(*check.uses, "previous"),
+        variables=(*check.variables, "PREVIOUS_PACKAGE"))
+
+
+def with_broker(broker: str, name: str, inputs: str, command: str) -> Check:
     others = " ".join(f":!*/{other}*.py :!*/set_up_{other}.py :!*/rows_{other}.py" for other in WITH_BROKER if other != broker)
     program = PROGRAM + "".join(f" :!Sources/Adapters/{other}" for other in WITH_BROKER if other != broker)
     shared = scripts("Shared/foreign_brokers.py", "Shared/debian_programs.py", f"{FOLDERS[broker]}/{broker}_*")
     return Check(
         f"{broker}-{name}", (program, f"{DEMO} {shared} {inputs} {others} :!*/test_judge.py"),
-        f"{WITH_BROKER[broker]}; {command}" + f" # from {PREVIOUS_COMMIT}" * uses_previous,
-        uses=("package", "previous") if uses_previous else ("package",),
+        f"{WITH_BROKER[broker]}; {command}", uses=("package",),
         requires=(NAMESPACES, *{"kafka": [KAFKA], "rabbitmq": [MICROMAMBA]}.get(broker, [])),
-        variables=("KAFKA_HOME",) * (broker == "kafka") + ("PREVIOUS_PACKAGE",) * uses_previous)
+        variables=("KAFKA_HOME",) * (broker == "kafka"))
 
 
 def adapter(broker: str, version: str = "", name: str = "adapter") -> Check:
     script = f"{FOLDERS[broker]}/check-{broker}"
-    inputs = scripts(
-        script, "Shared/check-read-only", "Shared/written_bytes.py", "Shared/own_tools.py", *["Kafka/Mock"] * (broker == "kafka"))
+    own = {"kafka": ["Kafka/Mock"], "nats": ["Torture/nats_keys.py"]}.get(broker, [])
+    inputs = scripts(script, "Shared/check-read-only", "Shared/written_bytes.py", "Shared/own_tools.py", *own)
     inputs += f" {scripts('Shared/example_agents.py')} config/{broker}"
     return with_broker(broker, name, inputs, f"Tests/Integration/{script} {MUSTER} {version}")
 
@@ -87,16 +94,27 @@ def remedies(broker: str) -> Check:
 
 
 def upgrade(broker: str) -> Check:
-    return with_broker(
+    return with_previous(with_broker(
         broker, "upgrade", scripts("Shared/measure-moves", "Shared/measuring.py", "Shared/own_tools.py"),
         f'Tests/Integration/Shared/measure-moves {MUSTER} {broker} --adapters {ADAPTERS} --output "$OUT" --check '
         '--groups 300 --maximum-moves 1 '
-        '--upgrade-from "$PREVIOUS/root/usr/bin/muster" --old-adapters "$PREVIOUS/root/usr/lib/muster"', uses_previous=True)
+        '--upgrade-from "$PREVIOUS/root/usr/bin/muster" --old-adapters "$PREVIOUS/root/usr/lib/muster"'))
 
 
 def installation(name: str, releases: str, *requires: Requirement) -> Check:
     inputs = (scripts("Packages/check-dist"), "config/*.example.yaml config/examples/cluster.json Simulations/single-crash.yaml")
-    return packaged(name, inputs, f"{RESTORE_DIST}; Tests/Integration/Packages/check-dist {releases}", NAMESPACES, *requires)
+    command = f'{RESTORE_DIST}; Tests/Integration/Packages/check-dist --previous "$PREVIOUS/muster.deb" {releases}'
+    return with_previous(packaged(name, inputs, command, NAMESPACES, *requires))
+
+
+def manifests(name: str) -> Check:
+    """A folder of config/kubernetes, with its real broker. `--quick` leaves out the comparison of times with and without Muster."""
+    check = with_broker(
+        name.removesuffix("-apart"), "kubernetes", f"{scripts('Kubernetes')} config/kubernetes {NO_PAGES}",
+        f'{PYTHON} Tests/Integration/Kubernetes "$IMAGE"/*-image.tar --broker {name} --quick')
+    return replace(
+        check, name=f"{name}-kubernetes", uses=("image",), requires=tuple(dict.fromkeys((*check.requires, MICROMAMBA, CGROUPS))),
+        variables=check.variables + ("NATS_CHART",) * (name == "nats"))
 
 
 CHECKS = [
@@ -118,7 +136,8 @@ CHECKS = [
             install -D -m 644 .build/dist/muster_*.deb "$kept.new"
             mv "$kept.new" "$kept"
         fi
-        dpkg-deb --extract "${{PREVIOUS_PACKAGE:-$kept}}" "$OUT/root\""""),
+        cp "${{PREVIOUS_PACKAGE:-$kept}}" "$OUT/muster.deb"
+        dpkg-deb --extract "$OUT/muster.deb" "$OUT/root\""""),
     packaged(
         "public-api", ("Tests/Tools/public-api Tests/CompatibilityTests/Recorded/*/public-api*",),
         'Tests/Tools/public-api compare "$PACKAGE/public-api.json.gz"'),
@@ -156,6 +175,9 @@ CHECKS = [
     day("nats", "ordinary", seed=7),
     day("nats", "slow", seed=7),
     remedies("nats"),
+    with_broker(
+        "nats", "rehearsal", scripts("Shared/check-rehearsal", "Torture/isolation.py", "Torture/network.py"),
+        f'Tests/Integration/Shared/check-rehearsal {MUSTER} nats --output "$OUT"'),
     adapter("kafka"),
     with_broker(
         "kafka", "without-agents", scripts("Kafka/check-standalone", "Kafka/standalone_*"),
@@ -163,10 +185,14 @@ CHECKS = [
     adapter("rabbitmq", "4.3"),
     adapter("rabbitmq", "4.2", name="4.2-adapter"),
     Check(
-        "kubernetes", (PROGRAM, f"{scripts('Kubernetes', 'Kubernetes/check-kubernetes')} config/kubernetes config/examples {NO_PAGES}"),
+        "kubernetes", (PROGRAM, f"{scripts('Kubernetes')} config/kubernetes config/examples {NO_PAGES}"),
         f"""{PYTHON} Tests/Integration/Kubernetes "$IMAGE"/*-image.tar
         PATH="$PATH:$(echo "$PWD"/.build/kubernetes-*/bin | tr ' ' :)" Tests/Integration/Kubernetes/check-kubernetes {MUSTER}""",
         uses=("package", "image"), requires=(NAMESPACES, MICROMAMBA, CGROUPS)),
+    manifests("nats"),
+    manifests("kafka"),
+    manifests("kafka-apart"),
+    manifests("rabbitmq"),
     day("kafka", "faults", seed=7),
     day("kafka", "ordinary", seed=7),
     day("kafka", "slow", seed=7),
@@ -185,12 +211,17 @@ CHECKS = [
         "mutants", (SIMULATOR, SCENARIOS, "Tests/Mutants"),
         idle='make mutants; git diff -- Tests/Mutants | tee "$OUT/findings.patch"'),
     Check("fuzz-corpus", (SIMULATOR, DECODERS, "Tests/Fuzz"), idle="Tests/Fuzz/run build", command="Tests/Fuzz/run replay"),
-    # These two share one.
-    Check("ci", (".",), ".ci/run", idle=f"{AS_IN_CI} make build-previous build-tests", requires=(NAMESPACES,), clone="ci"),
+    # These three share one.
+    Check("ci", (".",), ".ci/run", idle=f"{AS_IN_CI} make build-tests", requires=(NAMESPACES,), clone="ci"),
     Check(
-        "same-results", (SIMULATOR, SCENARIOS), uses=("package",), clone="ci", idle=f"""{AS_IN_CI} make build-previous build-tests
+        "same-results", (SIMULATOR, SCENARIOS), uses=("package",), clone="ci", idle=f"""{AS_IN_CI} make build-tests
         for scenario in fault-swarm security/sealed-replay operations/orders-amid-faults; do
             .build/debug/muster sim verify Simulations/$scenario.yaml --seed 7 --hashes "$OUT/hashes"
             {MUSTER} sim verify Simulations/$scenario.yaml --seed 7 --compare "$OUT/hashes"
         done"""),
+    # It repeats all faults of `ci`, because a client of the previous release watches them. No package has MusterSubscriber.
+    with_previous(Check(
+        "agent-upgrade", (PROGRAM, scripts("AgentFaults"), LOOPBACK, "Tests/Subscriber config/examples config/prometheus"),
+        f'{PYTHON} Tests/Integration/AgentFaults .build/debug/muster --previous "$PREVIOUS/root/usr/bin/muster"',
+        idle=f"{AS_IN_CI} make build-tests", requires=(NAMESPACES,), clone="ci")),
 ]

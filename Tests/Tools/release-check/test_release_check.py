@@ -165,6 +165,15 @@ class TableTests(unittest.TestCase):
         pathspecs = {word for check in CHECKS for words in check.inputs for word in words.split() if not word.startswith(":!")}
         self.assertEqual([word for word in sorted(pathspecs) if not self.results.list_files(word)], [])
 
+    def test_every_script_in_a_command_exists(self) -> None:
+        paths = {path for check in CHECKS for path in re.findall(r"Tests/[\w/.-]+", f"{check.idle} {check.command}")}
+        self.assertEqual([path for path in sorted(paths) if not self.results.list_files(path)], [])
+
+    def test_a_check_uses_the_checks_whose_files_it_reads(self) -> None:
+        for check in CHECKS:
+            read = re.findall(r"\$(PACKAGE|IMAGE|PREVIOUS)\b", f"{check.idle} {check.command}")
+            self.assertLessEqual({name.lower() for name in read}, set(check.uses), check.name)
+
     def test_only_ci_runs_the_test_suite(self) -> None:
         pattern = re.compile(r"\.ci/run|make test|swift test")
         self.assertEqual([check.name for check in CHECKS if pattern.search(check.idle + check.command)], ["ci"])
