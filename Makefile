@@ -217,7 +217,7 @@ check-remedies: setup
 
 # Checks that `make lint` rejects bad Python, shell, Java, JavaScript and CSS, and additions to its exemptions.
 check-lint: setup-lint
-	@Tests/Tools/check-lint
+	@Tests/Tools/lint/test_lint.py
 
 # Tests the runners of `make release-check`, `make search` and the known faults, and the checkers of `make torture` and `make soak`.
 check-tools:

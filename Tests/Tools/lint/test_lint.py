@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""usage: Tests/Tools/check-lint
+"""usage: Tests/Tools/lint/test_lint.py
 
 Runs Tests/Tools/lint in small repositories, and checks that it rejects each kind of bad file and each addition to its exemptions.
 """
@@ -10,7 +10,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-LINT = Path(__file__).resolve().with_name("lint")
+LINT = Path(__file__).resolve().parent
 LIST = "Tests/Tools/lint/exempt.txt"
 BAD_SHELL = "#!/bin/sh\nrm $1\n"
 OTHER_BAD_SHELL = "#!/usr/bin/env bash\ncd /nowhere\nls\n"
