@@ -21,12 +21,13 @@ class Report:
 
     def __init__(self, file: Path) -> None:
         self.file = file
-        self.faults = tomllib.loads(KNOWN_FAULTS.read_text())
+        # A fault with `needs` may belong to another version of the broker, so it excuses no finding.
+        self.faults = [fault for fault in tomllib.loads(KNOWN_FAULTS.read_text()).values() if "needs" not in fault]
         self.new = self.known = 0
 
     def is_known(self, finding: Finding) -> bool:
         """Whether every failure is that of a known fault with the same scenario."""
-        patterns = [fault["shows"] for fault in self.faults.values() if finding.subject in fault["command"].split()]
+        patterns = [fault["shows"] for fault in self.faults if finding.subject in fault["command"].split()]
         return all(any(re.search(pattern, line) for pattern in patterns) for line in finding.failure.splitlines() or [""])
 
     def add(self, finding: Finding) -> None:

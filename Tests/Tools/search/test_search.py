@@ -54,6 +54,13 @@ class SearchTests(WithMock):
             self.respond(run)
             self.assertEqual(self.search("scenarios")[0], expected, run)
 
+    def test_a_fault_with_needs_excuses_nothing(self) -> None:
+        faults = self.folder / "faults.toml"
+        faults.write_text('[one]\ncommand = "muster sim run single-crash"\nshows = "no-harm"\nneeds = "an old broker"\n')
+        self.enterContext(mock.patch("findings.KNOWN_FAULTS", faults))
+        self.respond(self.run_of("single-crash", "always no-harm"))
+        self.assertEqual(self.search("scenarios")[0], 1)
+
     def test_a_random_scenario_is_reproduced_from_its_file(self):
         self.respond({"failure": "it-ends", "detail": "stuck", "file": "/found/it.yaml"}, {"summary": "drawn", "runs": 7})
         status, output = self.search("random")
@@ -77,6 +84,35 @@ class KnownFaultTests(WithMock):
             result = subprocess.run([ROOT / "Tests/Tools/known-faults", self.muster, file], capture_output=True, text=True)
             self.assertIn(verdict, result.stdout)
             self.assertEqual(result.returncode == 0, verdict == "known  one")
+
+    def reproduce(self, *options: str, needs: str = "needs", status: int = 1) -> tuple[int, list[str], str]:
+        """The exit status, the faults that ran and the output, for one quick and one slow fault."""
+        file, runs = self.folder / "faults.toml", self.folder / "runs"
+        runs.write_text("")
+        file.write_text("".join(
+            f'[{name}]\nabout = "a"\ncommand = "echo {name} | tee -a {runs}; exit {status}"\nshows = "{name}"\nrate = "often"\n'
+            for name in ("quick", "slow")) + f'{needs} = "a broker"\n')
+        result = subprocess.run([ROOT / "Tests/Tools/known-faults", self.muster, file, *options], capture_output=True, text=True)
+        return result.returncode, runs.read_text().split(), result.stdout
+
+    def test_a_fault_with_needs_runs_only_on_request(self) -> None:
+        status, runs, output = self.reproduce()
+        self.assertEqual((status, runs), (0, ["quick"]))
+        self.assertIn("listed slow (needs a broker)", output)
+        self.assertEqual(self.reproduce("--only", "slow"), (0, ["slow"], "known  slow (often)\n"))
+
+    def test_a_requested_fault_must_show(self) -> None:
+        status, _, output = self.reproduce("--only", "slow", status=0)
+        self.assertEqual(status, 1)
+        self.assertIn("did not show in this run", output)
+
+    def test_the_list_has_all_commands_and_runs_none(self) -> None:
+        status, runs, output = self.reproduce("--list")
+        self.assertEqual((status, runs, output.count("$ echo")), (0, [], 2))
+
+    def test_unknown_names_and_keys_are_errors(self) -> None:
+        self.assertEqual(self.reproduce("--only", "other")[:2], (2, []))
+        self.assertEqual(self.reproduce(needs="need")[:2], (1, ["quick"]))
 
 
 if __name__ == "__main__":
