@@ -1,9 +1,17 @@
-# A configuration for `muster agent`. Every setting that is not required is shown with its default.
+# Every setting of `muster agent`. To set up a host, run `muster init` instead of copying this file.
 #
-# Durations need a unit (ns, us, ms, s, m, h, d), as in 1.5s, 1h30m or 5 min. So do sizes (B, KiB, MiB, GiB, TiB, or Gi and the like, or kB,
-# MB, GB, TB). Numbers have no leading zeros. Names and labels are always strings, even 17 and no. A list needs no brackets.
-# Unknown keys, wrong types and conflicting timings are errors. YAML's aliases and << work, for up to 2,000,000 values; a
-# top-level key of your own can hold their anchors.
+# The values shown are the defaults, except for these, which are examples:
+#
+# - required settings, and `cluster.voters`, `node.advertise`, `node.seeds`, `node.domain`, `node.tags`, `topics` and
+#   `driver.directory.root`, which have no default
+# - `cluster.expected_members` (default 1) and `driver.kind`
+# - settings that are commented out, apart from the drivers' times, limits and `environment`
+#
+# Durations need a unit (ns, us, ms, s, m, h, d), as in 1.5s, 1h30m or 5 min. So do sizes: B, KiB, MiB, GiB, TiB (or Ki, Mi and so on), kB,
+# MB, GB or TB. Numbers must not have leading zeros. Names and labels are always read as strings, even `17` and `no`. The brackets of a
+# list are optional. Unknown keys, wrong types and conflicting timings are errors.
+#
+# YAML aliases and merge keys (<<) can expand to at most 2,000,000 values. You can add a top-level key of your own to hold their anchors.
 #
 # Every setting is also an option and an environment variable. In order of precedence:
 #
@@ -29,8 +37,8 @@ node:
   weight: 1                         # share of the replicas: 2 gets twice as many as 1, and 0 none
   # capacity: 500GiB                # the maximum bytes of replicas on this node; unset: the broker's capacity
   tags: {disk: ssd}                 # labels of your choice; `metrics` overrides the address that Prometheus scrapes
-  # broker: rabbit@n1               # the broker's own name for this node; unset: the name that the driver's program reports
-  on_sigterm: stop                  # the node keeps its replicas; "leave": they move to other nodes, if enough remain
+  # broker: rabbit@n1               # the broker's own name for this node; unset: the name that the adapter reports
+  on_sigterm: stop                  # stop: the node keeps its replicas; leave: they move to other nodes, if enough remain
   state_directory: state            # required; the node's identity and its votes; never copy it to another node
 
 # Ports are optional. `bind` defaults to 7946, `advertise` to the port of `bind`, seeds to that of `advertise`, and `api.listen` to 7947.
@@ -38,15 +46,18 @@ node:
 # A failure domain can have any printable name, such as 北京 or "us east". Names over 63 bytes are truncated and end with a hash.
 # Without brackets, "/" separates the levels too: `domain: eu-a/r1`.
 #
-# `node.seeds` also takes "dns+srv://_gossip._udp.muster" for all hosts and ports of a service, and "exec:/usr/local/bin/seeds eu-a" for a
-# program that prints such lines, with ports. The program runs without a shell, gets only the environment variable PATH, and has 10
-# seconds. The list may contain the node's own address. A node that finds no other member keeps retrying. In Kubernetes, this line finds the
-# Pods of the headless Service that the label's value names:
+# `node.seeds` may include the node's own address. A node that finds no other member keeps retrying. Two more kinds of seed exist:
+#
+# - "dns+srv://_gossip._udp.muster" stands for all hosts and ports in these SRV records.
+# - "exec:/usr/local/bin/seeds eu-a" runs a program that prints one host:port per line. It runs without a shell, gets only the
+#   environment variable PATH, and must finish within 10 seconds.
+#
+# In Kubernetes, the next line finds the Pods of a headless Service. The label's value must be the name of that Service.
 # discovery: {method: kubernetes, label_selector: app.kubernetes.io/name=muster}
 
 security:
   keyring: keyring.json             # required; made by `muster keys generate`; readable by the owner only
-  identities: none                  # the key is enough to join; signed: an operator must admit each member; optional: for migration
+  identities: none                  # none: the key is enough to join; signed: an operator admits each member; optional: for migration
   # operators: [06e55b633481f7bb072957eabcf110c972e86691c3cfedabe088024bffe42f23]      # `muster identity generate` prints one
   # token_file: n4.token            # admits this node once, without an operator; `muster identity token` prints a token
   # operator_key: operator.key      # on one member only, which is a seed: it admits nodes that have such a token
@@ -66,7 +77,7 @@ membership:
   probe_interval: 1s                # how often each member probes one other member
   probe_timeout: 300ms              # for the first ping to a member; then it follows the measured round-trip time
   indirect_probes: 3                # how many other members are asked to ping a member that does not answer
-  suspicion_multiplier: 2           # the minimum suspicion timeout: this × log10(members), at least this × 1, in probe intervals
+  suspicion_multiplier: 2           # the minimum suspicion timeout: this × max(1, log10(members)) probe intervals
   suspicion_spread: 6               # the maximum, as a multiple of the minimum; applies if no other member confirms
   suspicion_confirmations: 3        # how many other members must confirm a suspicion to reach the minimum
   local_health_limit: 8             # an overloaded member probes up to (this + 1) times slower
@@ -75,7 +86,7 @@ membership:
   join_backoff_limit: 15s           # the maximum backoff between join attempts
   leave_duration: 600ms             # how long a leaving member announces its departure; set your stop timeout higher (docker: 10 s)
   retention: 24h                    # how long dead members, and members that left, stay in the list
-  maximum_members: 65536            # in the list, dead ones included; no more can join
+  maximum_members: 65536            # the maximum size of the member list, including dead members
   maximum_tombstones: 4096          # the maximum number of dead members listed; the oldest are removed first
 
 placement:
@@ -88,9 +99,9 @@ placement:
   balance_after: 30m                # how long the load must be uneven before a rebalance
   # balance_except: [audit.*]       # topics that are never rebalanced; they are still repaired and drained
   recover_after: 15m                # the recovery delay: a dead member's replicas are replaced after this time
-  recover_confirmations: 2          # how many voters, at most a majority of them, must see the member as dead first
+  recover_confirmations: 2          # how many voters must see a member as dead before a repair; a majority is always enough
   mass_failure_percent: 10          # nothing moves while more than this percentage of the members is missing at once …
-  mass_failure_racks: 1             # … and also more members than this number of the largest racks hold
+  mass_failure_racks: 1             # … unless no more are missing than this many of the largest racks contain
   minimum_present_percent: 50       # nothing moves unless more than this percentage of the known members is present
   flap_departures: 3                # a member that stops more often than this …
   flap_window: 10m                  # … within this time gets no new replicas, but keeps its own …
@@ -113,9 +124,9 @@ placement:
 # How the agent reaches its broker. Settings for any other driver are errors.
 #
 # - kafka, rabbitmq, nats: these brokers, through the bundled adapters. The timeouts and limits of `adapter` apply, too.
-#   Some defaults differ: `maximum_moves` and the limits of racks are 800, those of a node 200, and `output_limit` is 64MiB. With kafka
-#   the counts are 2,000 and 500, and the intervals of `adapter` are longer. `muster agent --check` prints the defaults that differ, and
-#   tries to reach the broker
+#   These drivers have higher defaults. `maximum_moves` and `maximum_rack_moves_*` are 800 (kafka: 2,000), `maximum_moves_in` and
+#   `maximum_moves_out` are 200 (kafka: 500), and `output_limit` is 64MiB. With kafka, the times under `adapter` are longer too.
+#   `muster agent --check` prints the defaults that differ
 # - directory: the built-in broker; replicas are directories of segment files
 # - watch: the broker itself uses `api.socket`, as described in Sources/Sidecar/Sidecar.docc/BrokerContract.md
 # - exec: a program reports the broker's replicas and carries out steps; it runs every `interval`, with JSON as input and output
@@ -124,8 +135,8 @@ placement:
 driver:
   kind: directory
   directory:
-    root: replicas                  # shared by all members: on one host, or on a file system that all of them mount; with NFS,
-                                    # without the options nolock, local_lock and nocto
+    root: replicas                  # all members must see this directory, on one host or on a shared file system. Do not mount NFS
+                                    # with nolock, local_lock or nocto
     segment_bytes: 1MiB             # the size of a segment file
     partition_bytes: 256KiB         # the size of a new partition
     copy_rate: 64MiB/s              # this node's copy throughput

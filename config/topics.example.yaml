@@ -1,4 +1,4 @@
-# The topics that should exist: 24 partitions together, three replicas of each.
+# The topics that Muster creates on a broker that was written for it. Kafka, RabbitMQ and NATS need this file only for constraints.
 topics:
   - name: orders
     partitions: 16
@@ -12,6 +12,6 @@ topics:
     #   exclude: [b2]                   # none of these nodes
     #   pin: [b1]                       # always this node, as long as it can hold a replica
     #   exclude_leader: [b3]            # this node leads no partition, as long as another one can
-  # For topics that brokers report (`placement.manage`), a pattern of their names selects the constraints:
+  # To constrain topics that already exist in the broker (see `placement.manage`), match them with a pattern:
   # - pattern: audit.*
   #   constraints: {within: [{domain: [eu-a]}]}
