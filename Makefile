@@ -269,7 +269,7 @@ docs: setup
 
 # Renews the pictures of the status page and of the replay, in config/manual.
 screenshot: setup
-	$(call install,chromium fonts-dejavu-core fonts-inter)
+	$(call install,chromium fonts-dejavu-core fonts-inter pngquant)
 	$(TESTED) --product muster
 	@Tests/Tools/screenshot .build/debug/muster
 
