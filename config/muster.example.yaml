@@ -37,7 +37,7 @@ node:
   weight: 1                         # share of the replicas: 2 gets twice as many as 1, and 0 none
   # capacity: 500GiB                # the maximum bytes of replicas on this node; unset: the broker's capacity
   tags: {disk: ssd}                 # labels of your choice; `metrics` overrides the address that Prometheus scrapes
-  # broker: rabbit@n1               # the broker's own name for this node; unset: the name that the adapter reports
+  # broker: rabbit@n1               # the broker's own name for this node; unset: the name that the driver reports
   on_sigterm: stop                  # stop: the node keeps its replicas; leave: they move to other nodes, if enough remain
   state_directory: state            # required; the node's identity and its votes; never copy it to another node
 
@@ -125,7 +125,7 @@ placement:
 #
 # - kafka, rabbitmq, nats: these brokers, through the bundled adapters. The timeouts and limits of `adapter` apply, too.
 #   These drivers have higher defaults. `maximum_moves` and `maximum_rack_moves_*` are 800 (kafka: 2,000), `maximum_moves_in` and
-#   `maximum_moves_out` are 200 (kafka: 500), and `output_limit` is 64MiB. With kafka, the times under `adapter` are longer too.
+#   `maximum_moves_out` are 200 (kafka: 500), and `output_limit` is 64MiB. With kafka, polls are rarer and may take longer.
 #   `muster agent --check` prints the defaults that differ
 # - directory: the built-in broker; replicas are directories of segment files
 # - watch: the broker itself uses `api.socket`, as described in Sources/Sidecar/Sidecar.docc/BrokerContract.md
