@@ -53,6 +53,15 @@ extension SystemTests {
                 others.contains { cluster.logTail($0, lines: 100).contains { $0.contains("hold-begun") } }
             }
 
+            try await cluster.wait(for: "status to recommend a confirmation", within: .seconds(15)) {
+                try await muster("status").output.contains("'muster plan confirm'")
+            }
+            let preview = try await muster("plan", "confirm", "--dry-run")
+            #expect(preview.status == 0 && preview.output.hasPrefix("n4 would be confirmed lost\n"), "\(preview)")
+            #expect(preview.output.contains("PARTITION"), "\(preview)")
+            let after = try await muster("status", "--json")
+            #expect(try JSONDecoder().decode(Status.self, from: Data(after.output.utf8)).directives.isEmpty)
+
             #expect(try await muster("remove", "n2").status == 7)
             #expect(try await muster("remove", "n9").status == 3)
             let removed = try await muster("remove", "n4")

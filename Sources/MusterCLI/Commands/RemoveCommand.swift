@@ -9,9 +9,10 @@ struct RemoveCommand: AsyncParsableCommand {
         commandName: "remove",
         abstract: "Remove dead nodes that will not return.",
         discussion: """
-            Muster rebuilds the node's replicas without the recovery delay, if their partitions have a quorum and another node has \
-            capacity. To remove a live node, run 'muster leave' on it instead. \
-            --force removes a live node too, but its agent rejoins automatically.
+            This drops a node from the member list, usually after 'muster plan confirm' has rebuilt its replicas. Any that it still \
+            has are rebuilt without the recovery delay, if their partitions have a quorum and another node has capacity.
+
+            To remove a live node, run 'muster leave' on it instead. --force removes a live node too, but its agent rejoins automatically.
 
             Several nodes are all checked first, then removed one by one. --dry-run shows each removal separately.
 

@@ -16,6 +16,7 @@ struct PlanCommand: AsyncParsableCommand {
               muster plan show --watch
               muster plan wait --timeout 10m
               muster plan pause
+              muster plan confirm --dry-run
               muster plan --cluster cluster.json
               muster plan --cluster cluster.json --exact --output json > plan.json
               muster plan --cluster topics.txt --brokers brokers.txt --kafka-dir waves/

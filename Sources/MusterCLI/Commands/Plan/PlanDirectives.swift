@@ -152,12 +152,24 @@ extension PlanCommand {
 
                 If many members go missing at once, Muster suspects a network partition and moves nothing until you run this command.
 
+                --dry-run shows the moves and risks for each missing node separately. It works while 'muster status' recommends \
+                this command or reports an unresponsive broker. Run it on a node whose own broker is running.
+
+                After the repair, 'muster remove' drops a dead node from the member list.
+
+                EXAMPLES
+                  muster plan confirm --dry-run
+                  muster plan confirm && muster plan wait
+
                 EXIT STATUS
                   0 accepted
-                  1 no agent is listening
+                  1 no agent is listening, or --dry-run has no preview
                   2 the agent did not respond within --timeout
                   4 refused
                 """)
+
+        @OptionGroup
+        var preflight: PreflightOptions
 
         @OptionGroup
         var options: DirectiveOptions
@@ -166,6 +178,16 @@ extension PlanCommand {
         var answer: AnswerTimeout
 
         func run() async throws {
+            if preflight.dryRun {
+                return try await options.place.withClient(timeout: answer.duration()) { client in
+                    do {
+                        try await LossPreview.show(client, isJSON: options.isJSON)
+                    } catch let error as MusterClientError {
+                        guard case .timedOut = error else { throw error }
+                        throw CommandFailure("\(error)", status: Exit.planUnfinished)
+                    }
+                }
+            }
             try await PlanCommand.direct(
                 DirectiveRequest(.confirm), options, timeout: answer.duration(),
                 next: "the missing members are confirmed lost; \(RepairText.progress)")
