@@ -1,4 +1,5 @@
 import ArgumentParser
+import MusterAPI
 import Testing
 
 @testable import MusterCLI
@@ -18,6 +19,12 @@ import Testing
             try MusterCommand.parseAsRoot(line.split(separator: " ").map(String.init))
         }
         #expect(MusterCommand.message(for: error).contains(message))
+    }
+
+    @Test(arguments: [("3 cannot be drained", "broker 3 cannot be drained"), ("3 partitions", "3 partitions")])
+    func onlyABrokerIDIsCalledABroker(text: String, shown: String) {
+        let finding = PreflightRecord.Finding(rule: "nowhere-to-go", text: text, refuses: true)
+        #expect(StandaloneCommand.naming(brokers: ["3"], in: finding).text == shown)
     }
 
     @Test func limitsTakeUnits() throws {

@@ -44,6 +44,7 @@ extension SystemTests {
             // Each can stop, but not both.
             #expect(try await muster("ok-to-stop --wait 1c --json").contains("\"safe\":true"))
             try await muster("ok-to-stop 1d --wait")
+            #expect(try await muster("maintenance 1d --for 1h --wait 20s").contains("1d can stop"))
             #expect(try await muster("ok-to-stop --rack r2", exits: 5).contains("because 1d is also stopping"))
             try await muster("maintenance 1c,1d --for 1h --wait 1s", exits: 4)
 

@@ -68,7 +68,8 @@ struct StandaloneCommand {
         let run: StandaloneRun = StandaloneRun(
             operation, after: poll, traffic: driver.traffic, configuration: configuration,
             maximumBytes: options.maxBytes, at: .now())
-        let record: PreflightRecord = PreflightRecord(run.preflight, despite: overrides)
+        var record: PreflightRecord = PreflightRecord(run.preflight, despite: overrides)
+        record.findings = record.findings.map { Self.naming(brokers: operation.emptied, in: $0) }
         let open: [String] = poll.brokers.filter { !$0.isDrained }.map(\.name).filter(operation.emptied.contains)
         try report.show(StandalonePlan(run, record, traffic: driver.traffic, cordons: open))
         // A missing right explains what the plan lacks, so it comes first.
@@ -83,6 +84,14 @@ struct StandaloneCommand {
             try Consent.ask()
         }
         return run
+    }
+
+    /// Without agents a node's name is a bare broker ID, which reads like a count at the start of a sentence.
+    static func naming(brokers: [String], in finding: PreflightRecord.Finding) -> PreflightRecord.Finding {
+        guard brokers.contains(where: { finding.text.hasPrefix("\($0) cannot be drained") }) else { return finding }
+        var named: PreflightRecord.Finding = finding
+        named.text = "broker " + finding.text
+        return named
     }
 
     private func carryOut(

@@ -78,7 +78,10 @@ struct MaintenanceCommand: AsyncParsableCommand, WaitingCommand {
     private func waitUntilSafe(_ names: [String], _ client: MusterClient, atMost limit: Duration) async throws {
         let question = StopQuestion(client: client, nodes: names, wait: limit, isTold: true, acceptsStalls: true)
         do {
-            for record in try await question.ask() { try check(record) }
+            let records = try await question.ask()
+            for record in records { try check(record) }
+            // Otherwise the last line may be an earlier "cannot stop yet".
+            for record in records where record.onlyStalls != true { Terminal.say(StopText.line(record)) }
         } catch MusterClientError.refused(let problem) where problem.status == 404 && names.count == 1 {
             // An older agent does not know this question.
         }
