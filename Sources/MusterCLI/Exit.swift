@@ -32,6 +32,10 @@ enum Exit {
 
     /// Ends the process with the message and the status that an error calls for.
     static func end(with error: any Error) -> Never {
+        if let help = ShortHelp.text(for: error, arguments: Array(CommandLine.arguments.dropFirst())) {
+            Terminal.print(help)
+            exit(0)
+        }
         let status = status(for: error)
         switch error {
         case let error as CommandFailure:

@@ -59,13 +59,20 @@ enum WaitSyntax {
 }
 
 extension ParsableCommand {
+    /// The commands that the first words name, outermost first.
+    static func subcommands(namedBy words: [String]) -> [any ParsableCommand.Type] {
+        var path: [any ParsableCommand.Type] = []
+        for word in words {
+            let command: any ParsableCommand.Type = path.last ?? Self.self
+            guard let next = command.configuration.subcommands.first(where: { $0._commandName == word }) else { break }
+            path.append(next)
+        }
+        return path
+    }
+
     /// Parses the words after this command's name.
     static func read(_ words: [String]) throws -> any ParsableCommand {
-        var command: any ParsableCommand.Type = Self.self
-        for word in words {
-            guard let next = command.configuration.subcommands.first(where: { $0._commandName == word }) else { break }
-            command = next
-        }
+        let command: any ParsableCommand.Type = subcommands(namedBy: words).last ?? Self.self
         let readings = (command as? any WaitingCommand.Type)?.waitSyntax.readings(of: words) ?? [words]
         do {
             return try parseAsRoot(readings[0])

@@ -20,13 +20,13 @@ extension KeysCommand {
 
                 EXIT STATUS
                   0 all members have the new key and no other
-                  4 not done within --within
+                  4 not done when --within expired
                   7 a member is down, or cannot change its keys
                 """)
 
         @Option(
             help: ArgumentHelp(
-                "Stop after this time, for example 10m; rerun the command to continue. (default: no limit)",
+                "Give up after this time, for example 10m; rerun the command to continue. (default: no limit)",
                 valueName: "time"), transform: PlainNumber.read
         )
         var within: Span?

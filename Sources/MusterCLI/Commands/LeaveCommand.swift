@@ -13,6 +13,8 @@ struct LeaveCommand: AsyncParsableCommand, WaitingCommand {
             stops. If some replicas cannot be placed elsewhere, nothing moves and the node stays. The command lists data that \
             Muster does not move, such as classic queues.
 
+            To leave although some replicas cannot be moved, use --now. --force does not allow that.
+
             To stop an agent temporarily, stop its process instead. The node then keeps its replicas.
 
             EXAMPLES
@@ -31,7 +33,7 @@ struct LeaveCommand: AsyncParsableCommand, WaitingCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Stop the agent after this time, for example 1h, unless the node has an only copy. (default: no limit)",
+            "Stop the agent after this time, for example 1h, unless the node has an only copy. The moves continue. (default: no limit)",
             valueName: "time"),
         transform: PlainNumber.read)
     var within: Span?
@@ -39,7 +41,7 @@ struct LeaveCommand: AsyncParsableCommand, WaitingCommand {
     @OptionGroup
     var preflight: PreflightOptions
 
-    @Flag(help: "Leave immediately, without moving the replicas first.")
+    @Flag(help: "Leave immediately, without moving the replicas first, even if the node has a partition's only copy.")
     var now = false
 
     @Flag(help: "Leave even if Muster's voters would lose quorum, or the drain would stop writes.")

@@ -11,7 +11,8 @@ struct OkToStopCommand: AsyncParsableCommand, WaitingCommand {
         discussion: """
             A node can stop once it leads no partitions, and each of its partitions keeps its quorum or min ISR without it. \
             Partitions with a single replica on disk are listed, but do not block the stop. Partitions that need all their \
-            replicas, or exist only in this node's memory, require --accept-stalls.
+            replicas, or exist only in this node's memory, require --accept-stalls. That flag also accepts losing the messages \
+            in memory.
 
             Several nodes are checked together: each gets a line, which assumes that the others are stopped.
 

@@ -5,27 +5,27 @@ import MusterClient
 /// The options for the agent's socket, or for agents on other hosts.
 struct SocketPath: ParsableArguments {
     @Option(
-        help: ArgumentHelp(
+        help: .advanced(
             "The agent's socket. (default: $MUSTER_SOCKET, \(MusterClient.defaultSocketPath), or that of 'muster agent --dev')",
             valueName: "path"))
     var socket: String?
 
     @Option(
-        help: ArgumentHelp(
+        help: .advanced(
             "Connect to the agent at this 'api.listen' address, with https:// for TLS. For failover, list several, "
                 + "separated by commas. (default: $\(RemoteOptions.addressVariable))",
             valueName: "host:port"))
     var address: [String] = []
 
     @Option(
-        help: ArgumentHelp(
+        help: .advanced(
             "With --address: the file with the API token. (default: $\(RemoteOptions.tokenFileVariable), "
                 + "or the token in $\(RemoteOptions.tokenVariable))",
             valueName: "file"), completion: .file())
     var tokenFile: String?
 
     @Option(
-        help: ArgumentHelp(
+        help: .advanced(
             "With https://: the PEM file with the CAs to trust. (default: $\(RemoteOptions.caFileVariable), or the system's)",
             valueName: "file"), completion: .file())
     var caFile: String?
@@ -63,7 +63,7 @@ struct SocketPath: ParsableArguments {
 /// `--timeout` in a command that only waits for the agent's answer.
 struct AnswerTimeout: ParsableArguments {
     @Option(
-        help: ArgumentHelp(
+        help: .advanced(
             "How long to wait for the agent's response. (default: 5s in most commands)", valueName: "time"),
         transform: TimeLimit.read)
     var timeout: TimeLimit?
@@ -108,7 +108,7 @@ struct QueryOptions: ParsableArguments {
     var watch = false
 
     @Option(
-        help: ArgumentHelp(
+        help: .advanced(
             "With --watch: how often to poll the agent, for example 500ms. (default: 1s)", valueName: "time"),
         transform: PlainNumber.read)
     var every = Span(argument: "1s")!

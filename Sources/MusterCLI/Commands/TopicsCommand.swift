@@ -27,6 +27,9 @@ struct TopicsCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "List the topics, and where each is declared.",
             discussion: """
+                This lists only the topics that are declared in Muster. For those that were created in the broker, use \
+                'muster partitions list'.
+
                 EXAMPLES
                   muster topics list
                   muster topics list --json | jq -r '.[] | select(.agreed) | .name'

@@ -43,8 +43,8 @@ struct DrainCommand: AsyncParsableCommand, WaitingCommand {
     var waiting: WaitOptions
 
     @Option(
-        help: ArgumentHelp(
-            "The expected duration, such as 1h. After it, 'muster status' reports the drain as overdue.",
+        help: .advanced(
+            "Warn in 'muster status' if the drain takes longer than this, for example 1h. The drain continues.",
             valueName: "time"),
         transform: PlainNumber.read)
     var within: Span?

@@ -89,7 +89,7 @@ struct EventsCommand: AsyncParsableCommand {
     var exec: String?
 
     @Option(
-        help: ArgumentHelp("Kill the command and its children after this time. (default: 30s)", valueName: "time"),
+        help: .advanced("Kill the command and its children after this time. (default: 30s)", valueName: "time"),
         transform: Span.timeout)
     var execTimeout: Span?
 

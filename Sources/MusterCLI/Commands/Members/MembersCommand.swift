@@ -57,7 +57,7 @@ struct MembersCommand: AsyncParsableCommand {
     var exec: String?
 
     @Option(
-        help: ArgumentHelp("Kill the command and its children after this time. (default: 30s)", valueName: "time"),
+        help: .advanced("Kill the command and its children after this time. (default: 30s)", valueName: "time"),
         transform: Span.timeout)
     var execTimeout: Span?
 

@@ -136,7 +136,7 @@ struct PlanChoice: ParsableArguments {
     /// How far a node's load may be above its share, unless `--balance-load` says otherwise.
     private static let usualLoadPercent: Double = 5
 
-    @Flag(help: "Find the plan with the fewest moves, however long that takes.")
+    @Flag(help: .advanced("Find the plan with the fewest moves, however long that takes."))
     var exact = false
 
     @Option(
@@ -148,14 +148,14 @@ struct PlanChoice: ParsableArguments {
 
     @Option(
         name: .customLong("balance-load"),
-        help: ArgumentHelp("Like --balance load, to within this many percent instead of 5.", valueName: "percent"),
+        help: .advanced("Like --balance load, to within this many percent instead of 5.", valueName: "percent"),
         transform: PlainNumber.read)
     var loadPercent: Double?
 
-    @Flag(help: "Also spread each topic evenly over the nodes, even if data has to move for that.")
+    @Flag(help: .advanced("Also spread each topic evenly over the nodes, even if data has to move for that."))
     var balanceTopics = false
 
-    @Option(parsing: .upToNextOption, help: "Plan only moves for these purposes.")
+    @Option(parsing: .upToNextOption, help: .advanced("Plan only moves for these purposes."))
     var goal: [Goal] = [.all]
 
     @Option(
@@ -171,22 +171,22 @@ struct PlanChoice: ParsableArguments {
 
     @Option(
         parsing: .upToNextOption,
-        help: ArgumentHelp("Do not change topic:NAME, node:ID, rack:NAME or rack:ZONE/NAME."))
+        help: .advanced("Do not change topic:NAME, node:ID, rack:NAME or rack:ZONE/NAME."))
     var freeze: [String] = []
 
     @Option(
-        help: ArgumentHelp("Change at most this many partitions in one wave. (default: 1000)", valueName: "n"),
+        help: .advanced("Change at most this many partitions in one wave. (default: 1000)", valueName: "n"),
         transform: PlainNumber.read)
     var waveSize: Int = 1_000
 
     @Option(
-        help: ArgumentHelp(
+        help: .advanced(
             "Copy at most this many replicas to a node in one wave. (default: no limit)", valueName: "n"),
         transform: PlainNumber.read)
     var maxIn: Int?
 
     @Option(
-        help: ArgumentHelp(
+        help: .advanced(
             "Copy at most this many replicas from a node in one wave. (default: no limit)", valueName: "n"),
         transform: PlainNumber.read)
     var maxOut: Int?
