@@ -182,6 +182,10 @@ CHECKS = [
     with_broker(
         "kafka", "without-agents", scripts("Kafka/check-standalone", "Kafka/standalone_*"),
         f"Tests/Integration/Kafka/check-standalone {MUSTER} --real"),
+    with_broker(
+        "kafka", "walkthrough",
+        scripts("Kafka/*walkthrough*", "Kafka/Mock", "Torture/isolation.py", "Torture/network.py") + " config/manual/walkthrough.md",
+        f'Tests/Integration/Kafka/check-walkthrough {MUSTER} --output "$OUT"'),
     adapter("rabbitmq", "4.3"),
     adapter("rabbitmq", "4.2", name="4.2-adapter"),
     Check(
