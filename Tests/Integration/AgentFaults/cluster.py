@@ -67,7 +67,8 @@ class Cluster:
             "membership": {"probe_interval": f"{PERIOD * 1000:.0f}ms", "probe_timeout": f"{PERIOD * 500:.0f}ms"},
             "placement": {"stabilize": "1s", "act": "on-events", "flap_departures": 100, "maximum_bytes_per_second": "96KiB/s"}}
         if name != EMBEDDED:
-            sections |= self.driver.sections(name) | {"api": {"socket": f"{name}.sock", "listen": address(name), "token_file": "api.token"}}
+            api = {"socket": f"{name}.sock", "listen": address(name), "token_file": "api.token", "read_token_file": "api-read.token"}
+            sections |= self.driver.sections(name) | {"api": api}
         elif topics := self.driver.sections(AGENTS[0]).get("topics"):
             sections["topics"] = topics
         (self.folder / f"{name}.yaml").write_text("".join(f"{title}: {json.dumps(values)}\n" for title, values in sections.items()))
@@ -81,9 +82,8 @@ class Cluster:
         for name in names:
             command = [self.programs.subscriber, "member"] if name == EMBEDDED else [program or self.programs.muster, "agent", "--config"]
             on_host = ["unshare", "--mount", "sh", "-ec", HOST, "sh", self.host(name)]
-            # The previous release would refuse this setting in the file.
-            environment = plain_environment() | ({} if program or name == EMBEDDED else {"MUSTER_API_READ_TOKEN_FILE": "api-read.token"})
-            self.members[name] = Child([*on_host, *command, self.folder / f"{name}.yaml"], self.folder / f"{name}.log", environment)
+            file, log = self.folder / f"{name}.yaml", self.folder / f"{name}.log"
+            self.members[name] = Child([*on_host, *command, file], log, plain_environment())
 
     def host(self, name: str) -> Path:
         """What a member sees as /run."""

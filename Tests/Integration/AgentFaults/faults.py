@@ -128,9 +128,7 @@ def upgrade(trial: Trial) -> None:
     for name in AGENTS:
         trial.cluster.stop(signal.SIGTERM, name)
         trial.cluster.start(name)
-        # The previous release takes an agent without a broker that it has stopped for one whose broker is down.
-        if name == AGENTS[-1] or trial.cluster.driver.partitions:
-            trial.await_health()
+        trial.await_health()
         if name == VICTIM:
             await_answer(trial, VICTIM)
             trial.await_agreement()

@@ -93,5 +93,5 @@ def subscribe(cluster: Cluster, agent: str, other: str) -> list[Subscriber]:
         *(embedded(form) for form in ("plain", "tags", "partitions")),
         embedded("embedded-changes", notices_faults=False)]
     if previous := cluster.programs.previous:
-        subscribers.append(command("previous-release", "plain", cluster.socket(agent), previous, notices_faults=False))
+        subscribers.append(command("previous-release", "plain", cluster.socket(agent), previous))
     return subscribers
