@@ -100,6 +100,21 @@ import Testing
         #expect(members(in: host.look(fresh: false)) == [Self.whole])
     }
 
+    @Test func theReplacementOfADeadReplicaDelaysNoPoll() {
+        func listings(with third: Object) -> Int {
+            host.reports = [
+                report("n1", [stream(raft("n1", [peer("n2"), third]))]), report("n2", [stream(raft("n1"))]),
+                report("n3"),
+            ]
+            host.now += .seconds(2)
+            let before = host.listings
+            #expect(members(in: host.look(fresh: false)) != [Self.whole])
+            return host.listings - before
+        }
+        _ = listings(with: peer("n4", current: false, active: 60_000_000_000))
+        #expect(listings(with: peer("n3", current: false, active: 0)) == 1)
+    }
+
     @Test(arguments: [(0, whole, 3), (900, #"{"n1":0,"n2":0,"n3":900,"n4":1}"#, nil)])
     func aMovingConsumerIsWholeWhileEnoughMembersAreInSync(lag: Int, members: String, needs: Int?) {
         let led = raft(

@@ -121,8 +121,9 @@ struct FollowerWatch {
             let couldTransfer = former.map { $0.leader.flatMap { census.reports[$0] } != nil } ?? true
             return couldTransfer && running.count > group.members.count / 2
         }
-        // A move can end a moment before its new replica is in sync.
-        guard let former, former.leader == group.leader, former.members.keys.allSatisfy({ group.members[$0] != nil })
+        // A move can end a moment before its new replica is in sync. Removing a lost member makes nothing worse.
+        guard let former, former.leader == group.leader,
+            former.members.keys.allSatisfy({ group.members[$0] != nil || former.isLost($0) })
         else { return !running.allSatisfy(group.isInSync) }
         // A consumer's new replica has little to copy.
         let isQuick = { (name: String) in key?.consumer != nil && former.members[name] == nil }
