@@ -47,7 +47,7 @@ extension SystemTests {
             let short = try await muster("partitions", "--under-replicated")
             #expect(short.status == 0 && short.output.contains("n4(missing)"), "\(short)")
             let advice = try await muster("doctor")
-            #expect(advice.status == 5 && advice.output.contains("'muster remove n4'"), "\(advice)")
+            #expect(advice.status == 5 && advice.output.contains("will not return, 'muster status'"), "\(advice)")
 
             try await cluster.wait(for: "the coordinator to report a hold", within: .seconds(15)) {
                 others.contains { cluster.logTail($0, lines: 100).contains { $0.contains("hold-begun") } }

@@ -55,7 +55,7 @@ extension ExaminationRecord {
         switch member.state {
         case .dead where isCutOff:
             fault("dead", "no packets arrive from it: check this host's network first, then start the member's agent")
-        case .dead: fault("dead", "start its agent, or run 'muster remove \(member.name)' if it will not return")
+        case .dead: fault("dead", "start its agent; if it will not return, 'muster status' shows the next step")
         case .suspect: fault("suspect", "it is not responding, and will be declared dead unless it does soon")
         case .alive, .left: break
         }

@@ -73,7 +73,7 @@ import Testing
         let advice = [false, true].map { isCutOff in
             ExaminationRecord(dead, nil, own: member(1), isCutOff: isCutOff).faults.map(\.text).joined()
         }
-        #expect(advice[0].contains("'muster remove n2'") && !advice[1].contains("remove"))
+        #expect(advice[0].contains("will not return, 'muster status'") && !advice[1].contains("will not return"))
         var view = ClusterView()
         view.members = [member(1), member(3), dead]
         #expect(!AgentQueries.isCutOff(view))
