@@ -67,6 +67,19 @@ import Testing
         #expect(removal.reassignments.map(\.partition) == partitions(on: 1))
     }
 
+    @Test func aRemovalPromisesNoRepairWithoutAQuorum() throws {
+        let held = partitions(on: 4)
+        let other = try #require([2, 1].first { partitions(on: $0).contains(where: held.contains) })
+        let stranded = partitions(on: other).filter(held.contains)
+        harness.crash(other)
+        harness.crash(4)
+        harness.run(for: .seconds(20))
+        let result = preflight(.remove(node: "e", isForced: false))
+        let warning = try #require(result.findings.first { $0.reason.rule == "under-replicated" })
+        #expect(warning.reason.text.hasSuffix("without a quorum, the group cannot change"))
+        #expect(!result.reassignments.contains { stranded.contains($0.partition) })
+    }
+
     @Test func aDeclarationThatDeletesReplicasIsWarnedOf() {
         var topic = ReplacementTests.topics[0]
         topic.replicationFactor -= 1

@@ -59,6 +59,11 @@ import Testing
         #expect(flags([.dead, .alive]).isEmpty)
     }
 
+    @Test func oneOfSeveralLossesIsNeverCalledHarmless() throws {
+        let record = try LossPreview.record(from: removal(refusedBy: [], unless: nil), isOneOfSeveral: true)
+        #expect(PreflightText.render(record).hasPrefix("warning: the other missing nodes"))
+    }
+
     @Test func risksAreWarningsAndVotersAreUnaffected() throws {
         let record: PreflightRecord = try LossPreview.record(
             from: removal(refusedBy: ["voter-needed", "stops-writes"], unless: "force"))

@@ -66,12 +66,19 @@ struct PlacementTrial: Sendable {
         }
     }
 
+    /// The partitions of lost members that cannot be repaired, as for lack of a quorum. The plan still has moves for them.
+    private func unrepairable(in trial: Coordinator.TrialPlan) -> [Refusal] {
+        guard case .lost = scope else { return [] }
+        return trial.input.basis.refused.filter { covers($0.partition) }
+    }
+
     // MARK: - What would move
 
     private func reassignments(in trial: Coordinator.TrialPlan, noting harms: inout Harms) -> [Preflight.Reassignment] {
         let moveOfPartition = Dictionary(trial.plan.moves.map { ($0.partition, $0) }) { first, _ in first }
         var result: [Preflight.Reassignment] = []
-        for partition in trial.input.basis.partitions where covers(partition.id) {
+        let stuck: Set<PartitionID> = Set(unrepairable(in: trial).map(\.partition))
+        for partition in trial.input.basis.partitions where covers(partition.id) && !stuck.contains(partition.id) {
             let diagnosis = coordinator.situation.diagnosis(of: partition.id, in: state.partitions)
             let move = moveOfPartition[partition.id]
             let before = diagnosis?.group.voters.map(roster.name) ?? []
@@ -161,7 +168,7 @@ struct PlacementTrial: Sendable {
         if case .drained(let names) = scope, let text = obstacle(toDraining: names, after: trial) {
             return .init(.nowhereToGo(unless: operation.flagToLeaveReplicas), text)
         }
-        let left = coordinator.shortfall(after: trial).filter { covers($0.partition) }
+        let left = unrepairable(in: trial) + coordinator.shortfall(after: trial).filter { covers($0.partition) }
         guard let first = left.first else { return nil }
         let partitions = Set(left.map(\.partition)).sorted().summary
         if case .resized(let resize) = scope {

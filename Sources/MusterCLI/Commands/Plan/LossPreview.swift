@@ -19,7 +19,7 @@ enum LossPreview {
         for name in names {
             let removal: PreflightRecord = try await client.preflight(
                 request(for: name, among: members), acceptingEarlierAgents: false)
-            let preview: PreflightRecord = try record(from: removal)
+            let preview: PreflightRecord = try record(from: removal, isOneOfSeveral: names.count > 1)
             let heading: String = "\(name) would be confirmed lost"
             if isJSON {
                 Terminal.say(heading)
@@ -52,13 +52,17 @@ enum LossPreview {
     }
 
     /// No risk makes the agent refuse a confirmation, so every risk is a warning.
-    static func record(from removal: PreflightRecord) throws -> PreflightRecord {
+    static func record(from removal: PreflightRecord, isOneOfSeveral: Bool = false) throws -> PreflightRecord {
         if let invalid = removal.findings.first(where: { $0.refuses && $0.flag == nil }) {
             throw CommandFailure("cannot preview the moves: \(invalid.text)")
         }
         var record: PreflightRecord = removal
         record.findings = removal.findings.filter { !removalRules.contains($0.rule) }.map {
             PreflightRecord.Finding(rule: $0.rule, text: $0.text, refuses: false)
+        }
+        if isOneOfSeveral {
+            let text: String = "the other missing nodes would be confirmed too, and may need the same capacity"
+            record.findings.append(PreflightRecord.Finding(rule: "not-checked", text: text, refuses: false))
         }
         return record
     }
