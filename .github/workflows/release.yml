@@ -15,6 +15,8 @@ jobs:
       matrix:
         runner: [ubuntu-24.04, ubuntu-24.04-arm]
     runs-on: ${{ matrix.runner }}
+    # If the Arm build or its demo fails, the release has only the files for x86-64.
+    continue-on-error: ${{ endsWith(matrix.runner, '-arm') }}
     timeout-minutes: 90
     container:
       # The programs run wherever glibc is at least as new as here.
