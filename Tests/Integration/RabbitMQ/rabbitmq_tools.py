@@ -101,14 +101,14 @@ class RabbitMQTools(Tools):
                 return
         raise Failure(f"rabbitmq-queues {' '.join(arguments)}: {said[-2000:]}")
 
-    def replace(self, old: str, new: list[str]) -> None:
-        for name in new:
-            self.queues("grow", self.broker.full_name(name), "all")
-        self.queues("shrink", self.broker.full_name(old))
-
     def drain(self, node: str, now: Placement) -> None:
         """Of four nodes, a queue that lacks one of the others has this one."""
-        self.replace(node, [name for name in self.broker.names if name != node])
+        for name in self.broker.names:
+            if name != node:
+                self.queues("grow", self.broker.full_name(name), "all")
+        self.queues("shrink", self.broker.full_name(node))
 
     def repair(self, dead: str, empty: str) -> None:
-        self.replace(dead, [empty])
+        """RabbitMQ 4.3 refuses to grow a queue that has a dead member, and to shrink a dead node. Forgetting the node shrinks it."""
+        self.broker.forget(dead, self.first)
+        self.queues("grow", self.broker.full_name(empty), "all")

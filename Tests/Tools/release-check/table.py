@@ -95,7 +95,7 @@ def remedies(broker: str) -> Check:
 
 def upgrade(broker: str) -> Check:
     return with_previous(with_broker(
-        broker, "upgrade", scripts("Shared/measure-moves", "Shared/measuring.py", "Shared/own_tools.py"),
+        broker, "upgrade", scripts("Shared/measure-moves", "Shared/measuring.py", "Shared/moves_verdict.py", "Shared/own_tools.py"),
         f'Tests/Integration/Shared/measure-moves {MUSTER} {broker} --adapters {ADAPTERS} --output "$OUT" --check '
         '--groups 300 --maximum-moves 1 '
         '--upgrade-from "$PREVIOUS/root/usr/bin/muster" --old-adapters "$PREVIOUS/root/usr/lib/muster"'))
