@@ -49,8 +49,10 @@ enum ShortHelp {
         if full == MusterCommand.helpMessage() { return overview }
         let short: String = $isRendering.withValue(true) { MusterCommand.fullMessage(for: request) }
         guard short != full else { return nil }
-        let path: [String] = MusterCommand.subcommands(namedBy: arguments.filter { !$0.hasPrefix("-") })
-            .map { $0._commandName }
+        var commands: [any ParsableCommand.Type] = MusterCommand.subcommands(
+            namedBy: arguments.filter { !$0.hasPrefix("-") })
+        if let implied = commands.last?.configuration.defaultSubcommand { commands.append(implied) }
+        let path: [String] = commands.map { $0._commandName }
         let omitted: String = full.contains("--socket <path>") ? "connection and advanced" : "advanced"
         return short + "\n'muster help \(path.joined(separator: " "))' also lists the \(omitted) options."
     }

@@ -51,6 +51,10 @@ import Testing
         #expect(output("help \(command)").contains("--token-file"))
     }
 
+    @Test func theFooterNamesADefaultSubcommand() {
+        #expect(output("topics --json --help").contains("'muster help topics list'"))
+    }
+
     @Test func advancedOptionsAreSuggested() {
         #expect(output("status --adress n1").contains("Did you mean '--address'?"))
     }
