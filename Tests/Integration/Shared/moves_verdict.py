@@ -3,7 +3,8 @@ import statistics
 from typing import Any
 
 # How many times as long as the broker's own tools Muster may take.
-MOST_RATIOS = {"drain": 1.5, "hand-over": 1.5, "repair": 1.3}
+MOST_RATIOS = {
+    "Kafka": {"drain": 1.5, "hand-over": 1.5}, "NATS": {"drain": 1.3, "repair": 1.3}, "RabbitMQ": {"drain": 1.5, "repair": 1.3}}
 CONTENDERS = ("muster", "earlier", "tools")
 Json = dict[str, Any]
 
@@ -41,8 +42,8 @@ def misses(figures: Json) -> list[str]:
     found = [f"{figures[key]} {key.replace('_', ' ')}" for key in ("looks_timed_out", "failed_retries") if figures.get(key)]
     forbids_failures = figures["broker"] == "Kafka" or ("left_at_upgrades" in figures and figures["broker"] != "NATS")
     for name, work in figures["works"].items():
-        if work.get("ratio", 0) > MOST_RATIOS[name]:
-            found.append(f"the {name} took more than {MOST_RATIOS[name]} times as long as with the broker's tools")
+        if work.get("ratio", 0) > (limit := MOST_RATIOS[figures["broker"]][name]):
+            found.append(f"the {name} took more than {limit} times as long as with the broker's tools")
         if work["muster"]["failed_writes"] and forbids_failures:
             found.append(f"writes failed during the {name}")
         elif "tools" in work and work["muster"]["failed_writes"] > work["tools"]["failed_writes"]:
