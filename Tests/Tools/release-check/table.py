@@ -44,7 +44,7 @@ RESTORE_DIST = 'rm -rf .build/dist; mkdir -p .build; cp -r "$PACKAGE/dist" .buil
 # The versions with which the manual calls the guarantees verified.
 WITH_BROKER = {
     "nats": f'folder=$({PYTHON} Tests/Integration/NATS/nats_versions.py newest); PATH="$folder:$PATH"; nats-server --version',
-    "rabbitmq": f'folder=$({PYTHON} Tests/Integration/RabbitMQ/rabbitmq_versions.py); PATH="$folder:$PATH"',
+    "rabbitmq": f'folder=$({PYTHON} Tests/Integration/RabbitMQ/rabbitmq_versions.py {{version}}); PATH="$folder:$PATH"',
     "kafka": 'echo "$KAFKA_HOME"',
 }
 
@@ -61,13 +61,13 @@ def with_previous(check: Check) -> Check:
         variables=(*check.variables, "PREVIOUS_PACKAGE"))
 
 
-def with_broker(broker: str, name: str, inputs: str, command: str) -> Check:
+def with_broker(broker: str, name: str, inputs: str, command: str, version: str = "") -> Check:
     others = " ".join(f":!*/{other}*.py :!*/set_up_{other}.py :!*/rows_{other}.py" for other in WITH_BROKER if other != broker)
     program = PROGRAM + "".join(f" :!Sources/Adapters/{other}" for other in WITH_BROKER if other != broker)
     shared = scripts("Shared/foreign_brokers.py", "Shared/debian_programs.py", f"{FOLDERS[broker]}/{broker}_*")
     return Check(
         f"{broker}-{name}", (program, f"{DEMO} {shared} {inputs} {others} :!*/test_judge.py"),
-        f"{WITH_BROKER[broker]}; {command}", uses=("package",),
+        f"{WITH_BROKER[broker].format(version=version)}; {command}", uses=("package",),
         requires=(NAMESPACES, *{"kafka": [KAFKA], "rabbitmq": [MICROMAMBA]}.get(broker, [])),
         variables=("KAFKA_HOME",) * (broker == "kafka"))
 
@@ -93,12 +93,12 @@ def remedies(broker: str) -> Check:
         f'{PYTHON} Tests/Integration/Remedies {broker} --muster {MUSTER} --adapters {ADAPTERS} --output "$OUT"')
 
 
-def upgrade(broker: str) -> Check:
+def upgrade(broker: str, version: str = "") -> Check:
     return with_previous(with_broker(
         broker, "upgrade", scripts("Shared/measure-moves", "Shared/measuring.py", "Shared/moves_verdict.py", "Shared/own_tools.py"),
         f'Tests/Integration/Shared/measure-moves {MUSTER} {broker} --adapters {ADAPTERS} --output "$OUT" --check '
         '--groups 300 --maximum-moves 1 '
-        '--upgrade-from "$PREVIOUS/root/usr/bin/muster" --old-adapters "$PREVIOUS/root/usr/lib/muster"'))
+        '--upgrade-from "$PREVIOUS/root/usr/bin/muster" --old-adapters "$PREVIOUS/root/usr/lib/muster"', version))
 
 
 def installation(name: str, releases: str, *requires: Requirement) -> Check:
@@ -171,6 +171,8 @@ CHECKS = [
     adapter("nats", "newest"),
     upgrade("nats"),
     upgrade("kafka"),
+    # The previous release's adapter does not run on the Erlang of 4.3.
+    upgrade("rabbitmq", "4.2"),
     day("nats", "faults", seed=7),
     day("nats", "ordinary", seed=7),
     day("nats", "slow", seed=7),
