@@ -50,6 +50,16 @@ class PageCluster:
         self.configure("maximum_bytes_per_second", "512KiB/s")
         self.run("drain", name)
 
+    def restart(self, name: str) -> None:
+        """Also empties the agent's history. Returns once the cluster is healthy."""
+        self.agents.children[name].process.terminate()
+        self.agents.children[name].process.wait(60)
+        self.children.remove(self.agents.children[name])
+        file = self.folder / f"{name}.yaml"
+        self.agents.children[name] = Child([self.program, "agent", "--config", file], file.with_suffix(".log"), plain_environment())
+        self.children.append(self.agents.children[name])
+        wait_for("the cluster is healthy", self.children, lambda: json.loads(get(self.agents.url(name, "/v1/status")))["healthy"])
+
     def kill(self, *names: str) -> None:
         for name in names:
             self.agents.children[name].kill()
