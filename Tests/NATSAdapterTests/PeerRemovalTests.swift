@@ -46,6 +46,11 @@ import Testing
         #expect(repair() == [Self.move])
     }
 
+    @Test func aFormerMetaLeaderNeedsNoMove() {
+        run(third: peer("n3", current: false, active: 0))
+        #expect(repair() == [Self.remove])
+    }
+
     @Test func anOlderMetaLeaderMoves() {
         run(leader: "2.14.5")
         #expect(repair() == [Self.move])

@@ -31,7 +31,8 @@ struct PeerRemoval {
     private func rivals(in census: Census) -> [ServerReport]? {
         guard let leader = target.meta?.leader, let meta = census.reports[leader]?.meta, meta.leader == leader,
             census.reports[leader]?.refusesIrreplaceableRemovals == true, census.reports[dead] == nil,
-            meta.peers.contains(where: { $0.name == dead && ($0.isSilent || $0.isOffline) })
+            // A leader that was elected after the server's death has never heard from it.
+            meta.peers.contains(where: { $0.name == dead && ($0.isSilent || $0.isOffline || !$0.hasJoined) })
         else { return nil }
         let names: [String] = ([leader] + meta.peers.map(\.name)).filter { $0 != target.name && !members.contains($0) }
         let reports: [ServerReport] = names.compactMap { census.reports[$0] }
