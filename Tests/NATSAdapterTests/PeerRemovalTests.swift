@@ -48,7 +48,9 @@ import Testing
 
     @Test func aFormerMetaLeaderNeedsNoMove() {
         run(third: peer("n3", current: false, active: 0))
+        let began = host.now
         #expect(repair() == [Self.remove])
+        #expect(host.now == began)
     }
 
     @Test func anOlderMetaLeaderMoves() {

@@ -101,6 +101,20 @@ import Testing
         #expect(members(in: host.look(fresh: false)) == [Self.whole])
     }
 
+    @Test func aServerThatTheMetaLeaderHasNeverHeardDelaysOnlyOnePoll() {
+        func wait(for third: Object, fresh: Bool = false) -> Duration {
+            host.reports = [report("n1", data: ["meta_cluster": raft("n1", [peer("n2"), third])]), report("n2")]
+            let began = host.now
+            _ = host.look(fresh: fresh)
+            return host.now - began
+        }
+        let unheard = peer("n3", current: false, active: 0)
+        #expect(wait(for: unheard) >= .seconds(1))
+        #expect(wait(for: unheard) == .zero)
+        #expect(wait(for: unheard, fresh: true) >= .seconds(1))
+        #expect(wait(for: peer("n3")) >= .seconds(1))
+    }
+
     @Test func theReplacementOfADeadReplicaDelaysNoPoll() {
         func listings(with third: Object) -> Int {
             host.reports = [

@@ -101,9 +101,11 @@ final class ChangeBatch {
     }
 
     /// The reports of all servers, without their streams.
-    func census() throws(Failure) -> Census {
+    ///
+    /// - Parameter dead: a server that the agent has found dead.
+    func census(dead: String) throws(Failure) -> Census {
         if let totals, servers.host.now < totals.at + Self.freshness { return totals.census }
-        let census: Census = try Census(.totals, through: try system())
+        let census: Census = try Census(.totals, through: try system(), absent: [dead])
         totals = (census, servers.host.now)
         return census
     }

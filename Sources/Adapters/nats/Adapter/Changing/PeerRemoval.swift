@@ -14,7 +14,7 @@ struct PeerRemoval {
     /// Whether the replacement has begun. If not, nothing has changed.
     func begin(in batch: ChangeBatch) throws(Failure) -> Bool {
         guard target.refusesIrreplaceableRemovals, let account = try? batch.account(key.account) else { return false }
-        let census: Census = try batch.census()
+        let census: Census = try batch.census(dead: dead)
         guard let rivals = rivals(in: census) else { return false }
         let info: JSON = try account.ask(Subject.info(key))
         let placement: [String] = info["config"]["placement"]["tags"].texts

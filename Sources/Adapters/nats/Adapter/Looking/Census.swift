@@ -32,6 +32,8 @@ struct Census {
     private(set) var reports: [String: ServerReport] = [:]
     /// The servers that have sent any response, even without JetStream or the details.
     private(set) var respondents: Set<String> = []
+    /// The members of the meta group that have sent none.
+    private(set) var absentees: Set<String> = []
     /// The bytes of all answers.
     private(set) var size = 0
     /// The servers of the clusters that have no agent. They are not asked for their streams.
@@ -48,8 +50,14 @@ struct Census {
     /// make the server of another domain lose its leaf node's connection.
     ///
     /// - Parameter agents: the servers that have agents. Only their clusters and the own one matter; nil: all do.
-    init(_ detail: Detail, through connection: Connection, agents: Set<String>? = nil) throws(Failure) {
+    /// - Parameter absent: servers that are known to be down. They are not awaited until the meta leader hears from them.
+    ///   A leader that was elected after their end reports them neither as silent nor, for minutes, as offline.
+    init(
+        _ detail: Detail, through connection: Connection, agents: Set<String>? = nil, absent: Set<String> = []
+    ) throws(Failure) {
+        absentees = absent
         reports = try collect([], from: nil, through: connection)
+        absentees = Set(reports.values.flatMap { $0.meta?.peers.map(\.name) ?? [] }).subtracting(respondents)
         isSupercluster = Set(reports.values.compactMap(\.cluster)).count > 1
         hasBarred = reports.values.contains { $0.tags.contains(Self.barringTag) }
         let inside = Set(reports.values.filter { agents?.contains($0.name) ?? true }.map(\.cluster))
@@ -97,7 +105,7 @@ struct Census {
                 found[report.name] = report
                 // Only the leader of the meta group knows all servers, and which of them are away.
                 if servers == nil, let meta = report.meta, meta.leader == report.name {
-                    awaited = Set(meta.peers.filter { !$0.isSilent && ($0.hasJoined || !$0.isOffline) }.map(\.name))
+                    awaited = Set(meta.peers.filter(mayRespond).map(\.name))
                 }
             }
             if hasOwnAnswer, awaited?.allSatisfy({ found[$0] != nil }) == true { break }
@@ -108,6 +116,10 @@ struct Census {
             )
         }
         return found
+    }
+
+    private func mayRespond(_ peer: RaftView.Peer) -> Bool {
+        peer.hasJoined ? !peer.isSilent : !peer.isOffline && !absentees.contains(peer.name)
     }
 
     /// Asks only the server beside the agent about the groups that it leads; nil if it does not answer in time.

@@ -15,6 +15,8 @@ struct Lookout {
     private var connection: Connection?
     private var names = ServerNames()
     private var agents: Set<String>?
+    /// The servers that did not respond to the last request.
+    private var absentees: Set<String> = []
     private var listing: Listing?
     /// The servers that NATS was asked to move replicas away from.
     private var leaving: [GroupKey: String] = [:]
@@ -39,6 +41,7 @@ struct Lookout {
     /// - Parameter known: the servers that have or had an agent. Only agents with contract 5 tell.
     mutating func look(contract: UInt64, isFresh: Bool, known: [String]) throws(Failure) -> JSONValue {
         if contract >= 5, Set(known) != agents { (agents, listing) = (Set(known), nil) }
+        if isFresh { absentees = [] }
         names.meet(known)
         do throws(Failure) {
             let connection = try connect()
@@ -161,9 +164,9 @@ struct Lookout {
 
     private mutating func ask(_ detail: Census.Detail, through connection: Connection) throws(Failure) -> Census {
         do {
-            let census = try Census(detail, through: connection, agents: agents)
+            let census = try Census(detail, through: connection, agents: agents, absent: absentees)
             names.meet(census.reports.keys)
-            consumerCount = census.consumerCount
+            (consumerCount, absentees) = (census.consumerCount, census.absentees)
             return census
         } catch {
             if !error.isTimeout { (self.connection, consumerCount) = (nil, nil) }
