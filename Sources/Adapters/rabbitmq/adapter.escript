@@ -37,7 +37,8 @@ resolve(Path) ->
 %% Optimizing would double the time of each start.
 -spec load(file:filename()) -> term().
 load(File) ->
-    case compile:noenv_file(File, [binary, report_errors, no_spawn_compiler_process, no_copt, no_ssa_opt, no_postopt]) of
+    Unoptimized = [no_copt, no_ssa_opt, no_bool_opt, no_share_opt, no_recv_opt, no_bsm_opt, no_throw_opt, no_postopt],
+    case compile:noenv_file(File, [binary, report_errors, no_spawn_compiler_process | Unoptimized]) of
         {ok, Module, Code} -> {module, Module} = code:load_binary(Module, File, Code);
         error -> fail("Erlang ~ts cannot compile ~ts", [erlang:system_info(otp_release), File])
     end.
