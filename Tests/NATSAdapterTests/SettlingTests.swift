@@ -90,7 +90,7 @@ import Testing
         set([.unheard])
         host.reports[0] = report(
             "n1", [stream(raft("n1", [peer("n2"), peer("n3", current: false, active: 0), peer("n4")]), name: "s0")])
-        host.reports.append(report("n4", [stream(raft("n1"), name: "s0")]))
+        host.reports.insert(report("n4", [stream(raft("n1"), name: "s0")]), at: 0)
         _ = host.look(fresh: false)
         let began = host.now
         host.now += .seconds(2)
