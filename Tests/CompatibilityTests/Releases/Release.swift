@@ -13,6 +13,7 @@ struct Release: Sendable, CustomTestStringConvertible {
         Release(commit: "c860b594", version: "0.4.0", protocolVersion: 6),
         Release(commit: "v0.5.0", version: "0.5.0", protocolVersion: 7),
         Release(commit: "v0.6.0", version: "0.6.0", protocolVersion: 8),
+        Release(commit: "v0.7.0", version: "0.7.0", protocolVersion: 9),
     ]
 
     static let clusterName = "recorded"

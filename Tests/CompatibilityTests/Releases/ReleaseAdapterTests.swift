@@ -18,6 +18,7 @@ import Testing
         var wants: UInt64?
         var fresh: Bool?
         var known: [String]?
+        var patience: UInt64?
 
         /// The same request in today's types.
         func today() throws -> AdapterRequest {
@@ -48,7 +49,7 @@ import Testing
             let request = try JSONDecoder().decode(Request.self, from: line)
             // The contract's number tells an adapter which keys it may use, so it rises.
             let text = String(decoding: line, as: UTF8.self).replacing(/"contract":\d+,/, with: "")
-            let today = try request.today().line(throttle: nil, known: request.known ?? [])
+            let today = try request.today().line(throttle: nil, known: request.known ?? [], patience: request.patience)
             #expect(try JSONValue(Data(text.utf8)).losses(in: try JSONValue(Data(today))) == [])
             verbs.insert(request.next?.keys.first ?? request.do)
         }
