@@ -58,11 +58,18 @@ struct PortableCopy {
         let temporary = target + ".new"
         try Files.removeDirectory(temporary)
         defer { try? Files.removeDirectory(temporary) }
-        try FileManager.default.copyItem(
-            atPath: URL(filePath: source).resolvingSymlinksInPath().path, toPath: temporary)
+        try Self.copyTree(source, to: temporary)
         try adjust(temporary)
         if Files.isDirectory(target) { try Files.removeDirectory(target) }
         try Files.rename(temporary, to: target, isDurable: false)
+    }
+
+    /// Copies a file or a directory. `copyItem` would give subdirectories their former owner, which only root may do.
+    static func copyTree(_ source: String, to target: String) throws {
+        let path: String = URL(filePath: source).resolvingSymlinksInPath().path
+        guard Files.isDirectory(path) else { return try FileManager.default.copyItem(atPath: path, toPath: target) }
+        try FileManager.default.createDirectory(atPath: target, withIntermediateDirectories: false)
+        for name in try Files.names(in: path) { try copyTree("\(path)/\(name)", to: "\(target)/\(name)") }
     }
 
     /// The libraries that the loader finds for a program.
