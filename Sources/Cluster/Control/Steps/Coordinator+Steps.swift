@@ -83,8 +83,10 @@ extension Coordinator {
             partition.voting == .none && partition.upcomingVoters.isEmpty
             && partition.group.voters.sorted() == goal.change.target.sorted()
             && !StepMutant.pacesFinishedCopies.isActive
+        // A replica that restarts without a leader does not know how much it lacks.
+        let isLagKnown = partition.hasLearners || partition.isLed || StepMutant.trustsLeaderlessCopies.isActive
         transfer.copied += goal.receivers.filter {
-            (isReassigned || partition.isInSync($0)) && !former.copied.contains($0)
+            (isReassigned || isLagKnown && partition.isInSync($0)) && !former.copied.contains($0)
         }
         transfer.notice(Transfer.Seen(partition, row), at: situation.now)
         let (copies, copied) = (copies(of: goal, partition), row.bytes(on: goal.receivers))

@@ -126,4 +126,6 @@ enum StepMutant: String, Mutant {
     case finishesCombinedRepairs = "finishes-combined-repairs"
     /// A repair's copy is cancelled because the stream has lost another member.
     case restartsRepairsForSecondLosses = "restarts-repairs-for-second-losses"
+    /// A copy counts as complete because its replica sees no lag while the partition has no leader.
+    case trustsLeaderlessCopies = "trusts-leaderless-copies"
 }
