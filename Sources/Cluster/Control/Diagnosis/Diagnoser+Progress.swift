@@ -50,6 +50,7 @@ extension Diagnoser {
         let isMeasured = position != nil || DiagnosisMutant.discardsWithoutProof.isActive
         progress.advance(to: position?.value ?? report?.bytes ?? 0, isMeasured: isMeasured)
         guard isPolledInTime(replica.id) else { return progress.wait(as: .unknown, at: now) }
+        if position?.isRising == true, !DiagnosisMutant.forgetsLateProgress.isActive { progress.resume() }
         let patience = configuration.stallPatience
         // That needs no word from its leader.
         if progress.state == .advancing, progress.idleTime(at: now) < patience, replica.condition != .unreached {

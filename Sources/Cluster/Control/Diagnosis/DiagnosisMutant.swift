@@ -154,4 +154,6 @@ enum DiagnosisMutant: String, Mutant {
     case advisesByRule = "advises-by-rule"
     /// The elections of a broker's own drain count against it, so it gets no leaders back.
     case takesDrainsForDefeats = "takes-drains-for-defeats"
+    /// Progress that a late poll has shown is forgotten, so the replicas that wait behind that copy seem to have stopped.
+    case forgetsLateProgress = "forgets-late-progress"
 }

@@ -62,6 +62,11 @@ struct ReplicaProgress: Equatable, Codable {
         (position, self.isMeasured) = (next, isMeasured)
     }
 
+    /// Its polls are on time again, and its position has risen lately. A late poll may have shown that rise.
+    mutating func resume() {
+        if state == .unknown { state = .advancing }
+    }
+
     /// It responds, and has stored nothing since the previous poll.
     ///
     /// - Parameter patience: how long that may last until it counts as stalled.
