@@ -22,7 +22,8 @@ struct GroupRules {
     var seen: Look.Group?
     /// Whether the broker can replace a member only by adding the new one first.
     var addsBeforeItDrops = false
-    var hasNoAgents: Bool = false
+    /// Whether Muster spreads a partition that already has two replicas in one rack, without being asked to.
+    var spreadsUnasked: Bool = true
     /// Whether an operator has chosen the group's members without Muster.
     var isOperators = false
     /// The voters from before the change that the leader does not reach.
@@ -83,9 +84,9 @@ struct GroupRules {
         // A lost member goes first, whatever its rack. Then only the members that have joined for it are a choice.
         let wasLostLater = removed.allSatisfy(before.availableAtJoin.contains)
         let replacements = wasLostLater ? [] : Array(old.voters.dropFirst(before.replicationFactor))
-        // A command spreads no partition that was crowded before, so only its new members count.
+        // If a partition that was crowded before may stay so, only its new members count.
         let planned =
-            hasNoAgents ? old.voters.dropFirst(before.replicationFactor).filter(new.voters.contains) : new.voters
+            spreadsUnasked ? new.voters : old.voters.dropFirst(before.replicationFactor).filter(new.voters.contains)
         let chosen = isUrgent ? replacements.filter(new.voters.contains) : planned
         let settled = old.voters.count > before.replicationFactor && !after.isRestoring ? chosen : added
         if !isOperators, let clash = rackClash(after, added: settled, isUrgent: isUrgent) {

@@ -111,6 +111,8 @@ struct SimulatedBrokers {
     let model: Scenario.BrokerModel
     /// When the replicas that start out of sync begin to catch up.
     let catchUpAt: UInt64
+    /// A command never rebalances, and agents do so without approval only with `act: always`.
+    private let spreadsUnasked: Bool
     let ids: [MemberID]
     let names: [String]
     let racks: [String?]
@@ -167,6 +169,7 @@ struct SimulatedBrokers {
     init(_ scenario: Scenario, seed: UInt64 = 0, ids: [MemberID]) {
         model = scenario.brokers
         catchUpAt = scenario.firstFaultAt
+        spreadsUnasked = scenario.brokers.agentless.count < scenario.nodes.count && scenario.configuration.act == .always
         self.ids = ids
         names = scenario.nodes.map(\.name)
         racks = scenario.nodes.map(\.rack)
@@ -373,7 +376,7 @@ struct SimulatedBrokers {
                 return since == 0 || since + SimulatedBrokers.notice <= changeBegan
             })
         (rules.seen, rules.addsBeforeItDrops) = (basis?.seen, model.kind == .nats)
-        rules.hasNoAgents = model.agentless.count == names.count
+        rules.spreadsUnasked = spreadsUnasked
         rules.isOperators = model.areForeign && model.kind == .kafka && !groups[index].isMustersChange
         if let leader = self.node(leading: index) {
             rules.cutOff = before.configuration.voters.filter { indices[$0].map { !reach(leader, $0) } ?? false }
