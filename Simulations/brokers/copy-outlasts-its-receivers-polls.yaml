@@ -1,4 +1,4 @@
-# During a long copy, all polls of the receiver time out for several times `stall_after`.
+# A long copy pauses for a moment. Then all polls of the receiver time out for several times `stall_after`.
 #
 # Why this exists: its last position stays the same meanwhile, which proves nothing.
 format: 1
@@ -13,7 +13,7 @@ topics: |
 brokers: {like: nats, bandwidth: 10MB/s, snapshots: true}
 timeline:
   - {at: 30s, direct: {drain: n3}}
-  - {at: 40s, for: 5s, broker-slow: {nodes: n4, factor: 1000000x}}
+  - {at: 40s, for: 5s, broker-fault: {nodes: n4, how: replica-stalls}}
   - {at: 44s, for: 90s, adapter-slow: {nodes: n4, polls: 60s}}
 expect:
   always: [progress-kept]
