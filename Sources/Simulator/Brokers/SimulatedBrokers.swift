@@ -169,7 +169,8 @@ struct SimulatedBrokers {
     init(_ scenario: Scenario, seed: UInt64 = 0, ids: [MemberID]) {
         model = scenario.brokers
         catchUpAt = scenario.firstFaultAt
-        spreadsUnasked = scenario.brokers.agentless.count < scenario.nodes.count && scenario.configuration.act == .always
+        spreadsUnasked =
+            scenario.brokers.agentless.count < scenario.nodes.count && scenario.configuration.act == .always
         self.ids = ids
         names = scenario.nodes.map(\.name)
         racks = scenario.nodes.map(\.rack)
