@@ -6,7 +6,7 @@
 format: 1
 name: stray-steps-rabbitmq
 about: No step, however wrong, makes an agent ask its broker for a harmful change.
-seeds: {count: 3, first: 1}
+seeds: [1, 2, 3, 1467721986]
 run: {warmup: 30s, until: 260s}
 nodes:
   count: 6

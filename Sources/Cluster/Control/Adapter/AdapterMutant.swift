@@ -78,4 +78,6 @@ enum AdapterMutant: String, Mutant {
     case missesReportedBirths = "misses-reported-births"
     /// The elections before and after a move count as one long election.
     case mergesElections = "merges-elections"
+    /// An agent that has just started takes its short member list for a cluster with too few nodes for all replicas.
+    case countsNodesEarly = "counts-nodes-early"
 }

@@ -9,7 +9,7 @@ extension PolledBroker {
         var agentless: [BrokerIdentity] = []
         var evidence: NodeStandings
         var table: ReplicaTable
-        /// How many nodes may hold replicas.
+        /// How many nodes may hold replicas; the largest number while that is not known.
         var nodeCount: Int
         /// The members that are in maintenance, or are being emptied.
         var relieved: [MemberID] = []

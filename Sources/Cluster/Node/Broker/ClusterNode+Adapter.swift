@@ -253,11 +253,14 @@ extension ClusterNode {
             default: if attributes?.facts.room == 0 || attributes?.isBrokerDrained == true { closed.append(member.id) }
             }
         }
+        // Just after a restart, the member list may lack most nodes.
+        let knowsAll = membership.hasJoined && !membership.hasDoubts || AdapterMutant.countsNodesEarly.isActive
+        let nodeCount = knowsAll ? nodesForReplicas : .max
         return PolledBroker.Surroundings(
             members: members,
             agentless: observations.agentless.named.map { BrokerIdentity(name: $0.name, member: $0.member) },
             evidence: nodeStandings.noting(state.partitions.contacts), table: state.partitions,
-            nodeCount: nodesForReplicas, relieved: relieved, closed: closed, expected: expected, givenUp: givenUp,
+            nodeCount: nodeCount, relieved: relieved, closed: closed, expected: expected, givenUp: givenUp,
             recoverAfter: configuration.recoverAfter,
             resizes: Resizes(orders.directives), retention: configuration.membership.retention)
     }
