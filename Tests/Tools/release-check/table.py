@@ -163,7 +163,8 @@ CHECKS = [
         f"Tests/Integration/Pages/check-tls {MUSTER}", NAMESPACES),
     packaged("http-api", (scripts("Pages/check-api"), LOOPBACK), f"Tests/Integration/Pages/check-api {MUSTER}"),
     Check("random-scenarios", (SIMULATOR,), uses=("package",), idle=f'{MUSTER} sim explore --seed 1 --runs 400 --corpus "$OUT/corpus"'),
-    # `ci` runs them unencrypted, with the seeds that they name.
+    # `ci` runs only a sample of their seeds.
+    Check("scenarios", (SIMULATOR, SCENARIOS), uses=("package",), idle=f"{MUSTER} sim run Simulations"),
     Check("sealed-scenarios", (SIMULATOR, SCENARIOS), uses=("package",), idle=f"{MUSTER} sim run Simulations --seed 1 --sealed"),
     Check("large-scenarios", (SIMULATOR, "Tests/Soak/*.yaml"), uses=("package",), idle=f"{MUSTER} sim run Tests/Soak --seed 1"),
     installation("install-debian", "bookworm trixie testing"),
@@ -225,7 +226,7 @@ CHECKS = [
             .build/debug/muster sim verify Simulations/$scenario.yaml --seed 7 --hashes "$OUT/hashes"
             {MUSTER} sim verify Simulations/$scenario.yaml --seed 7 --compare "$OUT/hashes"
         done"""),
-    # It repeats all faults of `ci`, because a client of the previous release watches them. No package has MusterSubscriber.
+    # All of `make check-agent-faults`, while a client of the previous release watches. No package has MusterSubscriber.
     with_previous(Check(
         "agent-upgrade", (PROGRAM, scripts("AgentFaults"), LOOPBACK, "Tests/Subscriber config/examples config/prometheus"),
         f'{PYTHON} Tests/Integration/AgentFaults .build/debug/muster --previous "$PREVIOUS/root/usr/bin/muster"',
