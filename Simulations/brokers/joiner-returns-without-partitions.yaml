@@ -10,7 +10,7 @@ nodes: {count: 4, config: {act: never}}
 voters: [n1, n2, n3]
 topics: |
   orders/0 1MB n1 n2 n3
-brokers: {like: rabbitmq}
+brokers: {like: nats}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:

@@ -6,7 +6,7 @@ format: 1
 name: refused-before-a-suspicion
 about: A repair returns to its first target once suspect members explain the refusal.
 seeds: {count: 2}
-run: {warmup: 20s, until: 75s}
+run: {warmup: 20s, until: 105s}
 nodes:
   count: 9
   racks: 5
@@ -14,16 +14,16 @@ nodes:
 voters: [n2, n3, n6]
 topics: |
   orders/0 1MB n3 n1 n2 n4 n5
-brokers: {like: nats, election: 12s}
+brokers: {like: nats, election: 25s}
 timeline:
   - {at: 20s, direct: pause}
   - {at: 21s, broker-crash: n1}
-  - {at: 50s, for: 3s, broker-fault: {nodes: [n4, n5], how: hung}}
-  - {at: 50s, direct: resume}
-  - {at: 53s, for: 7s, pause: [n4, n5]}
+  - {at: 70s, for: 10s, broker-fault: {nodes: [n4, n5], how: hung}}
+  - {at: 70s, direct: resume}
+  - {at: 80s, for: 7s, pause: [n4, n5]}
 expect:
   always: [replicas-in-distinct-racks]
   eventually:
-    - {partitions: replicated, within: 10s, after: 65s}
-    - {replicas: 1, at: n6, within: 10s, after: 65s}
+    - {partitions: replicated, within: 10s, after: 95s}
+    - {replicas: 1, at: n6, within: 10s, after: 95s}
   measure: {moves: == 1}

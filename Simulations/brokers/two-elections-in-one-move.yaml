@@ -4,12 +4,12 @@
 format: 1
 name: two-elections-in-one-move
 about: Two leader changes in one move raise no alarm.
-seeds: [24]
-run: {warmup: 30s, until: 70s}
+seeds: [18]
+run: {warmup: 30s, until: 55s}
 nodes: {count: 6, config: {act: on-events}}
 voters: [n1, n2, n3]
 topics:
-  - {name: logs, partitions: 12, replicas: 2, size: 20MB}
+  - {name: logs, partitions: 12, replicas: 3, size: 20MB}
 brokers: {like: nats}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
