@@ -95,11 +95,11 @@ class Browser:
             self.ask("Input.dispatchKeyEvent", type=kind, key=key, windowsVirtualKeyCode=code, text=text if kind == "keyDown" else "")
 
     def click(self, selector: str) -> None:
-        """With the mouse, so that the element has to be visible."""
+        """With the mouse, so that the element has to be visible. A link that wraps is clicked on its first line."""
         point = json.loads(self.value(f"""(() => {{
             const element = document.querySelector({json.dumps(selector)});
             element.scrollIntoView({{block: "center", inline: "nearest"}});
-            const box = element.getBoundingClientRect();
+            const box = element.getClientRects()[0];
             return JSON.stringify({{x: box.x + box.width / 2, y: box.y + box.height / 2}});
         }})()""") or "null")
         if not point:
