@@ -1,0 +1,23 @@
+format: 1
+name: new-coordinator-misses-a-change
+about: A new coordinator should diagnose a partition again when its predecessor returns.
+nodes:
+  count: 6
+  config:
+    recover_after: 60s
+    stall_after: 40s
+    flap_window: 60s
+    flap_quiet: 30s
+    scale: 4000
+    act: always
+    balance: counts
+voters: [n1, n2, n3]
+topics:
+- {name: orders, partitions: 2, replicas: 5, size: 400MB}
+- {name: logs, partitions: 5, replicas: 3, size: 10MB}
+brokers: {like: nats, cancels: true, disk: 100GB, queueing: 8s}
+links: {default: {latency: {uniform: {min: 1ms, max: 10ms}}}}
+timeline:
+- {at: 19121ms, for: 21s, crash: coordinator}
+run: {until: 56s}
+expect: {always: [diagnoses-current]}
