@@ -6,7 +6,7 @@ format: 1
 name: refused-before-a-suspicion
 about: A repair returns to its first target once suspect members explain the refusal.
 seeds: {count: 2}
-run: {warmup: 20s, until: 105s}
+run: {warmup: 20s, until: 102s}
 nodes:
   count: 9
   racks: 5
@@ -24,6 +24,6 @@ timeline:
 expect:
   always: [replicas-in-distinct-racks]
   eventually:
-    - {partitions: replicated, within: 10s, after: 95s}
-    - {replicas: 1, at: n6, within: 10s, after: 95s}
+    - {partitions: replicated, within: 10s, after: 92s}
+    - {replicas: 1, at: n6, within: 10s, after: 92s}
   measure: {moves: == 1}

@@ -5,7 +5,7 @@ format: 1
 name: two-elections-in-one-move
 about: Two leader changes in one move raise no alarm.
 seeds: [18]
-run: {warmup: 30s, until: 55s}
+run: {warmup: 30s, until: 70s}
 nodes: {count: 6, config: {act: on-events}}
 voters: [n1, n2, n3]
 topics:

@@ -24,6 +24,6 @@ expect:
   always: [replicas-in-distinct-racks]
   eventually:
     - {says: the voters are n4, at: n4, within: 25s, after: 100s}
-    - {replicas: 3, at: n4, within: 10s, after: 210s}
+    - {replicas: 3, at: [n4, n6], within: 10s, after: 210s}
   measure:
     moves: "== 1"
