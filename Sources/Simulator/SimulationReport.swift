@@ -1,7 +1,8 @@
 /// The result of a run.
 ///
 /// Encodes to the keys `scenario`, `seed`, `trace_hash`, `events`, `simulated_seconds`, `wall_seconds`, `passed` and
-/// `expectations`, each of the last with `name`, `passed` and `detail`; and `faults`, if there are any.
+/// `expectations`, each of the last with `name`, `passed` and `detail`; `faults`, if there are any; and
+/// `without_muster`, if the run was compared with one in which Muster does nothing.
 public struct SimulationReport: Hashable, Sendable {
     /// The result of one expectation.
     public struct Result: Hashable, Sendable, Codable {
@@ -40,6 +41,8 @@ public struct SimulationReport: Hashable, Sendable {
     var evidence = Evidence()
     /// The failed expectations, each with what the nodes knew at that moment. Not encoded.
     var breaches: [Breach] = []
+    /// The same run with `act: never`; nil unless the scenario has the rule `never-worse`.
+    package var idleRun: IdleRun?
 }
 
 extension SimulationReport: Encodable {
@@ -48,6 +51,7 @@ extension SimulationReport: Encodable {
         case traceHash = "trace_hash"
         case simulatedSeconds = "simulated_seconds"
         case wallSeconds = "wall_seconds"
+        case idleRun = "without_muster"
     }
 
     /// Writes the keys that apply.
@@ -62,6 +66,7 @@ extension SimulationReport: Encodable {
         try container.encode(passed, forKey: .passed)
         try container.encode(expectations, forKey: .expectations)
         if !faults.isEmpty { try container.encode(faults, forKey: .faults) }
+        try container.encodeIfPresent(idleRun, forKey: .idleRun)
     }
 }
 

@@ -132,10 +132,6 @@ extension Instant {
     /// The monotonic clock that nodes use. It stands still while the host is suspended, and ignores changes of the wall
     /// clock.
     package static func now() -> Instant {
-        Instant(nanoseconds: NIODeadline.now().uptimeNanoseconds + hostStart)
+        hostStart + NIODeadline.now().uptimeNanoseconds
     }
-
-    /// The clock's value when the host starts: more than a year. So events before the start of the host have a time,
-    /// too: for example a death that others report just after it.
-    private static let hostStart: UInt64 = 1 << 55
 }

@@ -30,9 +30,17 @@ enum BrokerFault: String, CaseIterable, Hashable, Sendable {
     case servesNoFollower = "serves-no-follower"
     /// It fetches nothing from one other broker any more, not even for a new replica.
     case fetcherDies = "fetcher-dies"
+    /// None of its followers stores anything, not even a new one. They still respond.
+    case storageHangs = "storage-hangs"
 
     /// Whether only a broker like Kafka can have it.
     var isAboutFetching: Bool { self == .servesNoFollower || self == .fetcherDies }
+
+    /// Whether followers fall behind because of it.
+    var starvesFollowers: Bool { isAboutFetching || self == .storageHangs }
+
+    /// Whether the node is a bad place for a new replica.
+    var keepsReplicasAway: Bool { ![.replicaStops, .partlySeen, .servesNoFollower].contains(self) }
 
     /// How much of the disk the fault takes.
     var diskPercent: UInt64? { self == .diskShrinks ? 80 : self == .diskFills ? 90 : nil }

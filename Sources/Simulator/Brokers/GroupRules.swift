@@ -28,6 +28,8 @@ struct GroupRules {
     var isOperators = false
     /// The voters from before the change that the leader does not reach.
     var cutOff: [MemberID] = []
+    /// The nodes that have been away for so long that their replicas may be placed elsewhere.
+    var givenUp: [Int] = []
 
     /// The rules that a change breaks, each with a description.
     ///
@@ -160,13 +162,13 @@ struct GroupRules {
     private func rackClash(_ group: ReplicaGroup, added: [MemberID], isUrgent: Bool) -> String? {
         // A node that is down for a short time still counts for its rack.
         let all = group.configuration.voters.compactMap { indices[$0] }
-        let voters = all.filter { up[$0] }
+        let voters = all.filter { up[$0] || !givenUp.contains($0) }
         // A leader gives up its vote only after its successor has one. So there is one voter too many for a while.
         guard group.configuration.voters.count <= group.replicationFactor else { return nil }
         for joiner in added.compactMap({ indices[$0] }) {
             guard let rack = racks[joiner],
                 let neighbour = voters.first(where: {
-                    $0 != joiner && racks[$0] == rack && !(isUrgent && !open[$0])
+                    $0 != joiner && racks[$0] == rack && !(isUrgent && up[$0] && !open[$0])
                 })
             else { continue }
             let free = names.indices.first { node in

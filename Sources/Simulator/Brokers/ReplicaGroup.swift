@@ -75,6 +75,8 @@ struct ReplicaGroup {
     var isMustersChange = false
     /// Whether that change is being stopped now, so that the group gets its former members back.
     var isRestoring = false
+    /// Whether its leader has got the leadership from Muster, rather than by an election.
+    var isLeaderChosen = false
     /// Until when the brokers show no leader, because it has just changed.
     var electedAt: UInt64 = 0
     /// Until when its leader has not heard from the other members, because it is new.

@@ -9,6 +9,8 @@ extension SimulatedBrokers {
         var group: Int
         var replica: ReplicaGroup.Replica
         var wasInSync: Bool
+        /// Whether it was behind because of a fault of its own broker, although it responded.
+        var wasStalled: Bool
     }
 
     /// A consumed partition keeps this many bytes.
@@ -19,6 +21,7 @@ extension SimulatedBrokers {
     /// Whether a follower can fetch from a leader that it reaches.
     func feeds(_ leader: Int, _ follower: Int) -> Bool {
         processes[follower].lostSource != leader && !processes[leader].faults.contains(.servesNoFollower)
+            && !processes[follower].faults.contains(.storageHangs)
     }
 
     /// The leader of the first partition that a node follows; nil if it follows none.
@@ -30,7 +33,7 @@ extension SimulatedBrokers {
     /// Writes to the partitions whose followers cannot fetch, so that they fall behind. As in Kafka, the followers of
     /// an idle partition stay in sync.
     mutating func starveFollowers(_ reach: Reach) {
-        guard processes.contains(where: { $0.faults.contains(where: \.isAboutFetching) }) else { return }
+        guard processes.contains(where: { $0.faults.contains(where: \.starvesFollowers) }) else { return }
         for index in groups.indices where !model.idleTopics.contains(groups[index].partition.topic) {
             guard let leader = node(leading: index), reach(leader, leader), groups[index].isCaughtUp(leader),
                 groups[index].replicas.contains(where: { replica in
@@ -115,8 +118,12 @@ extension SimulatedBrokers {
                 wasVoter || !next.learners.contains(id)
             else { continue }
             let isReached = node(leading: index).map { reach($0, replica.node) } ?? false
+            let (isServing, faults) = (before.isServing(replica.node), processes[replica.node].faults)
+            let isStuck = faults.contains(.storageHangs) || replica.isStopped && faults.contains(.replicaStalls)
             dropped.append(
-                DroppedReplica(group: index, replica: replica, wasInSync: isReached && before.isServing(replica.node)))
+                DroppedReplica(
+                    group: index, replica: replica, wasInSync: isReached && isServing,
+                    wasStalled: isReached && !isServing && isStuck))
         }
     }
 }

@@ -49,6 +49,8 @@ struct SimulatedBrokers {
         var delays: AdapterDelays = AdapterDelays()
         /// Whether the other brokers count it as one of them.
         var hasJoined = true
+        /// Whether it has ever been away for so long that its replicas may be placed elsewhere.
+        var wasGivenUp = false
         /// The groups that have removed its replica while it was away. RabbitMQ keeps such files.
         var leftovers: [Int] = []
         /// When it next goes through all groups, if they are many.
@@ -234,6 +236,19 @@ struct SimulatedBrokers {
     /// How long a node must have been open before a change began to be a candidate for it, in nanoseconds.
     private static let notice: UInt64 = 5_000_000_000
 
+    /// By node: whether the constraints of a group permit it to hold a replica.
+    private func permittedNodes(for group: ReplicaGroup) -> [Bool] {
+        group.confinement.map { names.indices.map(model.confinements[$0].contains) }
+            ?? permitted[group.partition.topic] ?? []
+    }
+
+    /// Whether a node that has no replica of a group could take one.
+    func mayReceive(_ node: Int, _ index: Int) -> Bool {
+        openSince[node] != nil && !isPassedOver[node] && permittedNodes(for: groups[index])[node]
+            && !members(of: groups[index]).contains(names[node]) && !isOverfilled(node, with: index)
+            && !lacksTag(node, for: groups[index])
+    }
+
     /// The index of a partition's group.
     func group(of partition: PartitionID) -> Int? { groupIndices[partition] }
 
@@ -348,6 +363,7 @@ struct SimulatedBrokers {
         if before.exists {
             if before.configuration.leader != next.leader {
                 leaderChanges += 1
+                groups[index].isLeaderChosen = step != nil || basis != nil
                 // Data that only the old leader had is lost. The others follow the new one.
                 groups[index].size = groups[index].replica(at: self.node(leading: index) ?? node)?.bytes ?? 0
             }
@@ -364,20 +380,19 @@ struct SimulatedBrokers {
             groups[index].learnerSince = copiedUntil
         }
         let changeBegan = groups[index].learnerSince
-        let permitted =
-            before.confinement.map { names.indices.map(model.confinements[$0].contains) }
-            ?? permitted[before.partition.topic] ?? []
+        let permitted = permittedNodes(for: before)
         var rules = GroupRules(
             areForeign: model.areForeign, voting: model.voting, indices: indices, names: names, racks: racks,
             up: names.indices.map { reach($0, $0) }, permitted: permitted,
             open: openSince.indices.map { node in
                 guard let since = openSince[node], !isPassedOver[node], permitted[node] else { return false }
+                if racks[node] != nil, isOverfilled(node, with: index) { return false }
                 // These brokers replace a dead replica only with one on another node.
                 if model.kind != .rabbitmq, before.replica(at: node)?.isStopped == true { return false }
                 return since == 0 || since + SimulatedBrokers.notice <= changeBegan
             })
         (rules.seen, rules.addsBeforeItDrops) = (basis?.seen, model.kind == .nats)
-        rules.spreadsUnasked = spreadsUnasked
+        (rules.spreadsUnasked, rules.givenUp) = (spreadsUnasked, names.indices.filter { processes[$0].wasGivenUp })
         rules.isOperators = model.areForeign && model.kind == .kafka && !groups[index].isMustersChange
         if let leader = self.node(leading: index) {
             rules.cutOff = before.configuration.voters.filter { indices[$0].map { !reach(leader, $0) } ?? false }

@@ -21,7 +21,7 @@ extension Engine {
         let health = ClusterHealth(view)
         let wrong =
             blameOfInnocent(in: view) ?? adviceForOtherNode(in: view, health) ?? unnamedLeader(in: view)
-            ?? slownessAsLoss(in: health)
+            ?? slownessAsLoss(in: health) ?? avoidanceOfInnocent(by: node)
         if let wrong { observer.violate(.blameIsTrue, "\(hosts[node].name) \(wrong)", at: now) }
     }
 
@@ -41,6 +41,14 @@ extension Engine {
             return "blames \(name), which has no fault: \(hold.text)"
         }
         return nil
+    }
+
+    /// A failed copy may have had its cause elsewhere, but only a node's own faults make it flap.
+    private func avoidanceOfInnocent(by coordinator: Int) -> String? {
+        let isCalm = !hosts.indices.contains { hasHadFault($0) } && brokers.model.disk == nil
+        let avoided = isCalm ? avoidedNodes(at: coordinator) : []
+        let flapping = avoidedNodes(at: coordinator, codes: [.flapping]).filter { failures.nodes[$0].faultAt == nil }
+        return (avoided + flapping).first.map { "avoids \(hosts[$0].name), which has had no fault" }
     }
 
     /// A follower that starts behind copies nothing before the first fault.

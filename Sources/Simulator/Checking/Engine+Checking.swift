@@ -57,7 +57,7 @@ extension Engine {
         watchSettling()
         if observer.wants(.unwritable), now > scenario.warmup { observer.evidence.add(.unwritable, unwritableGroups) }
         if observer.wants(.blamed), let node = actingCoordinator {
-            for host in hosts where !host.wasTouched && nodes[node].avoids(host.id) { observer.evidence.add(.blamed) }
+            observer.evidence.add(.blamed, UInt64(avoidedNodes(at: node).count { !hosts[$0].wasTouched }))
         }
         let count = min(Engine.sampleSize, hosts.count)
         let first = Int(now / 1_000_000_000) * count

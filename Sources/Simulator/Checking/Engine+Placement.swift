@@ -7,7 +7,7 @@ extension Engine {
     /// Checks the steps that groups have accepted.
     mutating func watch(_ commits: [SimulatedBrokers.Commit]) {
         for commit in commits {
-            watchRebuild(by: commit)
+            watchCopies(begunBy: commit)
             if !commit.step.saysWhereItLeads {
                 observer.violate(
                     .everythingExplained, "a step of \(commit.step.partition) does not say what its group is to become",
@@ -100,23 +100,41 @@ extension Engine {
         nodes[node].order(for: processName(of: host), at: hosts[node].clock(at: now))
     }
 
-    /// Records which nodes can get replicas: those that the coordinator reaches and trusts, unless an operator has
-    /// excluded them.
+    /// The nodes that `status` names as flapping, or as avoided after a failed copy.
+    func avoidedNodes(at node: Int, codes: [HoldCode] = [.targetAvoided]) -> [Int] {
+        let texts = nodes[node].ownHolds.filter { codes.map(\.rawValue).contains($0.rule) }.map(\.text)
+        guard !texts.isEmpty else { return [] }
+        return hosts.indices.filter { host in texts.contains { $0.hasPrefix(processName(of: host) + " ") } }
+    }
+
+    /// Whether a node is to get no replicas: an operator has said so, or its broker is drained or about to stop.
+    func isReserved(_ host: Int) -> Bool {
+        if brokers.processes[host].drainedSince != nil || isPassedOverByCommand(host) { return true }
+        guard let coordinator = actingCoordinator else { return false }
+        return order(for: host, of: coordinator) != nil || hosts[host].isUp && nodes[host].isAboutToStop
+            || hosts.indices.contains { other in
+                guard case .replace(_, processName(of: host))? = order(for: other, of: coordinator) else {
+                    return false
+                }
+                return brokers.count(at: other, leadsOnly: false) > 0
+            }
+    }
+
+    /// Records which nodes can get replicas: those that work, unless they are reserved or `status` says why they get none.
     mutating func noteOpenNodes() {
         guard !brokers.groups.isEmpty else { return }
         let coordinator = actingCoordinator
         // A rollback restores the former placement, even where it breaks rules.
         let isFree = coordinator.map { !nodes[$0].isRollingBack } ?? true
         let reach = brokerReach
+        let avoided = coordinator.map { avoidedNodes(at: $0, codes: [.targetAvoided, .flapping]) } ?? []
         for host in hosts.indices {
-            var isOpen = isFree && isAttended(host) && hosts[host].isBrokerUp && !isPassedOverByCommand(host)
-            if isOpen, let coordinator {
-                let time = hosts[coordinator].clock(at: now)
-                isOpen = reach(coordinator, host) && !nodes[coordinator].isReserved(processName(of: host), at: time)
-            }
-            let isAvoided = coordinator.map { nodes[$0].avoids(hosts[host].id) } ?? false
-            let isRefused = brokers.processes[host].faults.contains(.refused)
-            brokers.setOpen(host, isOpen && !isRefused, isPassedOver: isAvoided, at: now)
+            let isOpen =
+                isFree && isAttended(host) && hosts[host].isBrokerUp && reach(coordinator ?? host, host)
+                && !hosts[host].isDeaf && !brokers.processes[host].faults.contains(where: \.keepsReplicasAway)
+                && !isReserved(host)
+            brokers.setOpen(host, isOpen, isPassedOver: avoided.contains(host), at: now)
+            if placement.isRepairDue(of: host, observer.views, at: now) { brokers.processes[host].wasGivenUp = true }
         }
     }
 

@@ -3,7 +3,7 @@ import Cluster
 import Placement
 import SWIM
 
-/// Checks that Muster discards no replica that is working. The plan only tells who has asked for a removal.
+/// Checks that Muster discards no replica that is working. It goes by what the brokers were asked and what they did.
 extension Engine {
     /// How long a decision may take from the brokers' state to its effect on them, in nanoseconds.
     var reactionTime: UInt64 { 2 * newsTime + 2 * promises.slowestChange + scenario.configuration.stabilize }
@@ -16,42 +16,65 @@ extension Engine {
         return now - times.lowerBound > reactionTime
     }
 
-    private func plannedMove(of group: Int) -> Move? {
-        guard let node = actingCoordinator else { return nil }
-        let plan = nodes[node].view(at: hosts[node].clock(at: now)).plan
-        return plan?.moves.last { $0.move.partition == brokers.groups[group].partition && !$0.state.isOver }?.move
+    /// The members of a group that have never held all its data.
+    private func receivers(of group: ReplicaGroup) -> [Int] {
+        brokers.nodes(of: group.configuration.voters + group.configuration.learners).filter {
+            group.replica(at: $0).map { !$0.wasWhole && $0.bytes < group.size } ?? true
+        }
+    }
+
+    private func formerVoters(of group: ReplicaGroup) -> [Int] {
+        brokers.nodes(of: group.configuration.voters).filter { group.replica(at: $0)?.wasWhole == true }
+    }
+
+    /// Those of them that are neither in sync nor catching up, or that their agents cannot vouch for.
+    private func missingVoters(of index: Int) -> [Int] {
+        let (group, reach) = (brokers.groups[index], brokerReach)
+        return formerVoters(of: group).filter { node in
+            guard reach(brokers.node(leading: index) ?? node, node) else { return true }
+            let receivedAt: UInt64? = group.replica(at: node)?.receiving?.upperBound
+            return !group.isServing(node) && receivedAt.map { now - $0 > SimulatedBrokers.longestGap } ?? true
+        }
+    }
+
+    /// Whether an operator may have asked to empty a node.
+    private mutating func isOrderedAway(_ node: Int) -> Bool {
+        if scenario.hasNoAgents { return lastOperation?.emptied.contains(hosts[node].name) ?? false }
+        guard let coordinator = actingCoordinator else { return true }
+        let view: ClusterView = view(of: coordinator)
+        let member: MemberView? = view.members.first { $0.member.id == hosts[node].id }
+        return member?.scheduling.isLeaving ?? true || member?.isGoneForGood == true
+            || view.directives.contains { $0.directive == .confirm }
+    }
+
+    // MARK: - A copy begins
+
+    /// Notes and checks the copies that an accepted step has begun.
+    mutating func watchCopies(begunBy commit: SimulatedBrokers.Commit) {
+        let (index, group) = (commit.group, brokers.groups[commit.group])
+        guard let goal = commit.step.goal, !commit.step.expectedVoters.isEmpty else { return }
+        let former: ProgressWatch.Reassignment? = promises.progressWatch.reassignments[index]
+        let receivers: [Int] = receivers(of: group)
+        let added: [Int] = receivers.filter { !commit.step.expectedVoters.contains(hosts[$0].id) }
+        guard added.contains(where: { former?.receivers.contains($0) != true }) else { return }
+        for node in added { watchChoice(of: node, for: index) }
+        guard former?.receivers.contains(where: receivers.contains) != true else {
+            promises.progressWatch.reassignments[index]?.receivers = receivers
+            return
+        }
+        let missing: [Int] = missingVoters(of: index)
+        let leavers: [Int] = formerVoters(of: group).filter { !goal.voters.contains(hosts[$0].id) }
+        if former == nil { promises.progressWatch.reassigned.append(index) }
+        promises.progressWatch.reassignments[index] = ProgressWatch.Reassignment(
+            beganAt: now, receivers: receivers,
+            healthyLeavers: leavers.filter { !missing.contains($0) && group.isServing($0) }, missing: missing,
+            lapsed: missing)
+        for node in leavers where group.replica(at: node).map({ isKnownToAdvance($0) }) == true {
+            watchRepair(of: index, dropping: node)
+        }
     }
 
     // MARK: - Progress is kept
-
-    /// Checks a move that a coordinator has given up. Only a fault of its receiver may fail a copy that advances.
-    mutating func watch(abandoned ended: EndedMove, by node: Int) {
-        guard let index = brokers.group(of: ended.move.partition) else { return }
-        for receiver in hosts.indices where ended.move.add.contains(hosts[receiver].name) {
-            let mayFail = hosts[receiver].wasTouched || promises.wasBrokerHit[receiver] || brokers.model.disk != nil
-            guard ended.state == .stalled || !mayFail else { continue }
-            let isAdvancing = brokers.groups[index].replica(at: receiver).map { isKnownToAdvance($0) } ?? false
-            let wasAdvancing = promises.progressWatch.discarded.contains {
-                $0.group == index && $0.node == receiver && now - $0.at < reactionTime
-            }
-            guard isAdvancing || wasAdvancing else { continue }
-            observer.violate(
-                .progressKept,
-                "\(hosts[node].name) abandons the copy of \(ended.move.partition) to \(hosts[receiver].name) as "
-                    + "\(ended.state), although it makes progress", at: now)
-        }
-    }
-
-    /// Checks that a step does not begin to replace a follower that is catching up.
-    mutating func watchRebuild(by commit: SimulatedBrokers.Commit) {
-        let (step, group) = (commit.step, brokers.groups[commit.group])
-        guard case .addLearner = step.action, let goal = step.goal else { return }
-        for node in brokers.nodes(of: step.expectedVoters.filter { !goal.voters.contains($0) }) {
-            if group.replica(at: node).map({ isKnownToAdvance($0) }) == true {
-                watchRepair(of: commit.group, dropping: node)
-            }
-        }
-    }
 
     /// Checks the replicas that groups have dropped since the last call.
     mutating func watchDroppedReplicas() {
@@ -59,73 +82,97 @@ extension Engine {
         defer { brokers.dropped = [] }
         for dropped in brokers.dropped {
             let (group, node) = (brokers.groups[dropped.group], dropped.replica.node)
-            if dropped.wasInSync, promises.progressWatch.doomed[dropped.group]?.contains(hosts[node].name) == true {
+            let reassignment: ProgressWatch.Reassignment? = promises.progressWatch.reassignments[dropped.group]
+            promises.progressWatch.reassignments[dropped.group]?.receivers.removeAll { $0 == node }
+            if dropped.wasStalled {
+                failures.nodes[node].stalledAt = now
+                promises.progressWatch.stalledGroups[node] = dropped.group
+            }
+            if dropped.wasInSync, reassignment?.returned.contains(node) == true, !isOrderedAway(node) {
                 observer.violate(
                     .returnedReplicaKept,
                     "a repair removes \(group.partition) from \(hosts[node].name), although it was back in sync first",
                     at: now)
             }
             guard isKnownToAdvance(dropped.replica) else { continue }
-            promises.progressWatch.discarded.append((dropped.group, node, now))
-            // Its replacement may have won the race.
-            let complete = brokers.nodes(of: group.configuration.voters).count(where: group.isServing)
-            if complete < group.replicationFactor { watchRepair(of: dropped.group, dropping: node) }
+            if let reassignment, !dropped.replica.wasWhole {
+                watch(partialCopy: dropped, of: reassignment)
+            } else if brokers.nodes(of: group.configuration.voters).count(where: group.isServing)
+                < group.replicationFactor, dropped.replica.wasWhole
+            {
+                watchRepair(of: dropped.group, dropping: node)
+            }
         }
     }
 
-    private mutating func watchRepair(of group: Int, dropping node: Int) {
-        guard let move = plannedMove(of: group), move.class == .recover, move.remove.contains(hosts[node].name),
-            !isOrderedAway(node)
+    /// A copy that advances is deleted only if its receiver or its leader had a fault, an operator took it back, or the
+    /// partition no longer needs it.
+    private mutating func watch(
+        partialCopy dropped: SimulatedBrokers.DroppedReplica, of reassignment: ProgressWatch.Reassignment
+    ) {
+        let (group, node) = (brokers.groups[dropped.group], dropped.replica.node)
+        let ends: [Int] = [node] + (brokers.node(leading: dropped.group).map { [$0] } ?? [])
+        guard !ends.contains(where: { hasHadFault($0, within: 2 * reactionTime) }), !placement.hasTakenBack,
+            !isReserved(node), !brokers.isOverfilled(node, with: dropped.group)
         else { return }
+        var staying: Int = receivers(of: group).count { group.replica(at: $0)?.bytes ?? 0 >= dropped.replica.bytes }
+        for voter in formerVoters(of: group) where !reassignment.missing.contains(voter) && !isOrderedAway(voter) {
+            staying += 1
+        }
+        // A rebalance may give way to a better plan, but only after something has happened.
+        guard staying < group.replicationFactor || placement.disturbedAt < reassignment.beganAt else { return }
         observer.violate(
             .progressKept,
-            "a repair gives up \(move.partition) on \(hosts[node].name), although that replica is catching up", at: now)
+            "the copy of \(group.partition) to \(hosts[node].name) is deleted at \(dropped.replica.bytes) of "
+                + "\(group.size) bytes, although it makes progress and is needed", at: now)
     }
 
-    /// Whether an operator may have asked to empty a node.
-    private func isOrderedAway(_ node: Int) -> Bool {
-        guard let coordinator = actingCoordinator else { return true }
-        let view = nodes[coordinator].view(at: hosts[coordinator].clock(at: now))
-        let member = view.members.first { $0.member.id == hosts[node].id }
-        return member?.scheduling.isLeaving ?? true || member?.isGoneForGood == true
-            || view.directives.contains { $0.directive == .confirm }
+    private mutating func watchRepair(of group: Int, dropping node: Int) {
+        guard !isOrderedAway(node) else { return }
+        observer.violate(
+            .progressKept,
+            "a repair gives up \(brokers.groups[group].partition) on \(hosts[node].name), although that replica is "
+                + "catching up", at: now)
     }
 
     // MARK: - A replica that has returned is kept
 
     /// Notes the repairs that go on although their groups have long had all their replicas in sync again.
     mutating func watchRepairs() {
-        let former = promises.progressWatch
-        promises.progressWatch.wholeSince = [:]
-        // The broker removes the old replica a moment after the copy has ended.
-        let ending = former.doomed.filter { index, _ in
-            brokers.groups[index].configuration.voters.count > brokers.groups[index].replicationFactor
-                && !brokers.copies.contains { $0.group == index }
-        }
-        promises.progressWatch.doomed = ending
+        guard !promises.progressWatch.reassigned.isEmpty else { return }
         // Only a coordinator that knows all and may act can cancel a repair.
-        guard !brokers.copies.isEmpty, scenario.brokers.cancels, promises.hinderedAt != now, actingCoordinator != nil,
-            hosts.allSatisfy({ $0.isUp || $0.state == .absent })
-        else { return }
-        let reach = brokerReach
-        for index in brokers.copies.map(\.group).withoutRepetitions {
-            let group = brokers.groups[index]
-            let voters = brokers.nodes(of: group.configuration.voters).filter {
-                group.replica(at: $0)?.wasWhole == true
+        let canCancel: Bool =
+            scenario.brokers.cancels && promises.hinderedAt != now && (actingCoordinator != nil || standalone != nil)
+            && hosts.allSatisfy { $0.isUp || $0.state == .absent }
+        promises.progressWatch.reassigned = promises.progressWatch.reassigned.filter { index in
+            let next: ProgressWatch.Reassignment? = promises.progressWatch.reassignments[index].flatMap {
+                following($0, of: index, canCancel: canCancel)
             }
-            guard voters.count >= group.replicationFactor, let leader = brokers.node(leading: index),
-                voters.allSatisfy({ reach(leader, $0) && group.isServing($0) && isPolled($0) })
-            else { continue }
-            let since = former.wholeSince[index] ?? now
-            promises.progressWatch.wholeSince[index] = since
-            guard now - since > reactionTime else { continue }
-            promises.progressWatch.doomed[index] = former.doomed[index] ?? replacedByRepair(of: index)
+            promises.progressWatch.reassignments[index] = next
+            return next != nil
         }
     }
 
-    private func replacedByRepair(of group: Int) -> [String] {
-        guard let move = plannedMove(of: group), move.class == .recover, move.cause == .loss else { return [] }
-        return move.remove.filter { name in brokers.names.firstIndex(of: name).map { !isOrderedAway($0) } ?? false }
+    /// The record of a reassignment one second later; nil if it has ended.
+    private func following(_ former: ProgressWatch.Reassignment, of index: Int, canCancel: Bool)
+        -> ProgressWatch.Reassignment?
+    {
+        let (group, missing) = (brokers.groups[index], missingVoters(of: index))
+        guard !receivers(of: group).isEmpty else {
+            // The broker removes the old replica a moment after the copy has ended.
+            return group.configuration.voters.count > group.replicationFactor ? former : nil
+        }
+        var next: ProgressWatch.Reassignment = former
+        next.missing.removeAll { !missing.contains($0) }
+        next.lapsed += missing.filter { !former.lapsed.contains($0) }
+        let voters: [Int] = formerVoters(of: group)
+        let isWhole: Bool =
+            voters.count >= group.replicationFactor && missing.isEmpty
+            && voters.allSatisfy { group.isServing($0) && isPolled($0) }
+        next.wholeSince = canCancel && isWhole ? former.wholeSince ?? now : nil
+        let isDue: Bool = next.wholeSince.map { now - $0 > reactionTime } ?? false
+        next.returned = isDue ? next.lapsed.filter { !next.healthyLeavers.contains($0) } : []
+        return next
     }
 
     /// Whether a node's agent can tell how its replicas are.

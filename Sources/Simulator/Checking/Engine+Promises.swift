@@ -30,6 +30,7 @@ extension Engine {
         guard !brokers.groups.isEmpty else { return }
         if !network.isQuiet || hosts.contains(where: { $0.isHindered(at: now) }) { promises.hinderedAt = now }
         if scenario.brokers.areForeign { noteUnreached() } else { noteIsolated() }
+        watchFailures()
         watchGreen()
         watchRoutes()
         watchRepairs()

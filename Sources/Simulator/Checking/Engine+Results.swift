@@ -12,6 +12,7 @@ extension Engine {
         gatherEvidence()
         faultImpacts = finishImpacts()
         gather(faultImpacts)
+        compareWithTwin()
         var results: [SimulationReport.Result] = []
         var listed: [Invariant] = []
         for (index, expectation) in observer.expectations.enumerated() {

@@ -82,7 +82,7 @@ enum Invariant: String, CaseIterable, Sendable {
     /// No node says "healthy" after the brokers have said otherwise for two looks.
     case greenIsTrue = "green-is-true"
     /// No lead and no replica goes to a broker that is known to be gone, no copy fills a disk, and no change of an
-    /// operator is overridden.
+    /// operator is overridden. A node that keeps failing or has stalled is not chosen again and again.
     case noHarm = "no-harm"
     /// Three minutes after the last fault every group is whole or copying, or the coordinator names the cause.
     case itEnds = "it-ends"
@@ -98,4 +98,7 @@ enum Invariant: String, CaseIterable, Sendable {
     case returnedReplicaKept = "returned-replica-kept"
     /// `status` blames the node that has the fault, and does not take a slow broker for missing replicas.
     case blameIsTrue = "blame-is-true"
+    /// No partition refuses writes for longer than in the same run with `act: never`, apart from leader transfers and two
+    /// relapses of a node. It takes a second run, so it is checked only where a scenario lists it.
+    case neverWorse = "never-worse"
 }

@@ -334,7 +334,7 @@ struct PlacementWatch {
     }
 
     /// Whether a node has been down, or was seen as dead by some node, for nearly `recover_after`.
-    private func isRepairDue(of node: Int, _ views: ObservedViews, at time: UInt64) -> Bool {
+    func isRepairDue(of node: Int, _ views: ObservedViews, at time: UInt64) -> Bool {
         let delay = recoverAfter / 10 * 9
         if let since = brokerGoneSince[node], isGivenUp[node] || since + delay <= time { return true }
         if let since = downSince[node], isGivenUp[node] || since + delay <= time { return true }

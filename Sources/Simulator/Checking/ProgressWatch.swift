@@ -1,11 +1,27 @@
 /// What the checks of slow replication remember from one second to the next.
 struct ProgressWatch {
-    /// The copies that groups have dropped while they made progress.
-    var discarded: [(group: Int, node: Int, at: UInt64)] = []
-    /// By group with a running copy: since when all its former replicas have been in sync. Never iterated.
-    var wholeSince: [Int: UInt64] = [:]
-    /// By group: the replicas that a repair still replaces long after that. Never iterated.
-    var doomed: [Int: [String]] = [:]
+    /// A change that Muster has asked for, from its first copy until no copy of the partition is left.
+    struct Reassignment {
+        let beganAt: UInt64
+        var receivers: [Int]
+        /// The members that it was to replace although they were in sync.
+        let healthyLeavers: [Int]
+        /// The members that have been out of sync and without progress ever since it began.
+        var missing: [Int]
+        /// The members that have been so at any time.
+        var lapsed: [Int]
+        /// Since when all former replicas have been in sync again.
+        var wholeSince: UInt64?
+        /// The members that had returned so long before the copy ended that they have to stay.
+        var returned: [Int] = []
+    }
+
+    /// By group. Never iterated.
+    var reassignments: [Int: Reassignment] = [:]
+    /// Their groups, in order.
+    var reassigned: [Int] = []
+    /// By node: the group that last gave up a stalled replica on it. Never iterated.
+    var stalledGroups: [Int: Int] = [:]
     /// By node: since when it has plainly served no follower. Never iterated.
     var starvingSince: [Int: UInt64] = [:]
     /// When a group was last short of a replica in sync, or changed.

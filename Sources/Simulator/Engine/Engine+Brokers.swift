@@ -68,17 +68,19 @@ extension Engine {
         unsettleBrokers()
         placement.brokerChanged(at: node, isUp: false, at: now)
         hosts[node].brokerNumber &+= 1
+        // Other stops are part of a line of the timeline, which may stop further brokers.
+        if isControlled { watchFailures() }
     }
 
     /// Lets the brokers whose groups have changed report at once.
     mutating func afterBrokers() {
         for node in brokers.takeChanged() where hosts[node].isBrokerUp { scheduleBroker(node, at: now) }
+        watchDroppedReplicas()
         let commits = brokers.takeCommits()
         if !commits.isEmpty {
             watch(commits)
             noteCommits(commits)
         }
-        watchDroppedReplicas()
         logReconfigurations()
         for violation in brokers.takeViolations() { observer.violate(violation.invariant, violation.text, at: now) }
     }

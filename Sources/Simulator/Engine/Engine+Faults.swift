@@ -46,7 +46,7 @@ extension Engine {
                 restartAgent(node)
             }
         case .setAct(let selector, let act):
-            for node in pick(selector, &stream) { set(act, at: node) }
+            for node in pick(selector, &stream) where !isIdleTwin { set(act, at: node) }
         case .approve(let delay):
             guard let id = operatorsAgent.flatMap({ nodes[$0].proposal?.summary.id }) else {
                 observer.evidence.add(.objections)
@@ -56,7 +56,7 @@ extension Engine {
         case .followRemedies:
             followRemedies(of: index)
         case .command(let action):
-            perform(action)
+            if !isIdleTwin { perform(action) }
         case .direct:
             perform(.direct, of: index)
         case .directCarefully(let directive, let through):
@@ -319,6 +319,7 @@ extension Engine {
         guard hosts[node].isUp else { return }
         if nodes[node].objection(to: directive) != nil { observer.evidence.add(.objections) }
         placement.ordered(directive, at: now)
+        if case .uncordon(let name) = directive { noteUncordon(of: name) }
         command(.direct(directive), node: node)
     }
 

@@ -21,12 +21,15 @@ extension Engine {
                     fault, copied: brokers.copiedBytes, isMoving: brokers.movingGroups > 0,
                     hasPartitions: brokers.groups.contains { $0.exists || !$0.isWanted }, at: now)
             }
+            script.times[fault] = now
+            beginning = (fault, [])
             begin(fault)
         case .end(let fault): end(fault)
         case .step(let fault, let step): perform(step, of: fault)
         case .apply(let step, let node): apply(step, at: node)
         case .quiet: becomeQuiet()
         }
+        watchFailures(touching: beginning.take()?.touched ?? [])
     }
 
     /// Starts a node's process for the first time, or restarts it with the same identity and a higher boot epoch.
@@ -78,7 +81,7 @@ extension Engine {
         // A node without its state can only use the wall clock, which may have been set back.
         hosts[node].bootEpoch = !keepsState ? wall : max(hosts[node].bootEpoch + 1, wall)
         addresses[hosts[node].address] = node
-        hosts[node].clockZero = stream.below(1 << 42)
+        hosts[node].clockZero = Instant.hostStart.nanoseconds + stream.below(1 << 42)
         bootChannel(of: node)
         // If the broker has kept running, so has the machine. Then its clock tells how long the process was down.
         let wasAway = hosts[node].boots > 0 && !hosts[node].startsBroker ? now - hosts[node].persistedAt : 0
@@ -128,6 +131,7 @@ extension Engine {
     mutating func touch(_ selector: Selector, _ stream: inout RandomStream, _ index: Int? = nil) -> [Int] {
         let result = pick(selector, &stream, index)
         for node in result { hosts[node].wasTouched = true }
+        beginning?.touched += result
         return result
     }
 
@@ -166,6 +170,13 @@ extension Engine {
             defer { seen.insert(node) }
             return !seen.contains(node)
         }.sorted()
+        if let line = beginning?.line {
+            if !isIdleTwin {
+                script.picks[line].append(result)
+            } else if !script.picks[line].isEmpty {
+                result = script.picks[line].removeFirst()
+            }
+        }
         observer.log?.pick(result)
         // `*` at one end of a way names no particular node.
         if selector.text != "*" { impacts?.pick(result, at: now) }

@@ -7,6 +7,9 @@ extension Engine {
     /// After this time the adapter reports a broker as late, in nanoseconds.
     private static let brokerPatience: UInt64 = 4_000_000_000
 
+    /// The monotonic clock of the host on which commands run.
+    private var commandClock: Instant { Instant.hostStart + now }
+
     /// Whether a node lacks no agent that the scenario has for it.
     func isAttended(_ node: Int) -> Bool { hosts[node].isUp || scenario.hasNoAgents }
 
@@ -23,7 +26,8 @@ extension Engine {
         case .run(let operation): start(operation)
         case .interrupt:
             standalone?.interrupts += 1
-            standalone?.run.interrupt(at: Instant(nanoseconds: now))
+            let time: Instant = commandClock
+            standalone?.run.interrupt(at: time)
             placement.ordered(.cancel(partition: nil), at: now)
         case .kill: if let command = standalone.take() { commandLeftovers = command.throttled }
         }
@@ -34,7 +38,7 @@ extension Engine {
         // The adapter refuses a second run.
         guard standalone == nil else { return logExit("another command is running") }
         guard let poll = clusterPoll(after: nil) else { return logExit("Kafka is not responding") }
-        let time: Instant = Instant(nanoseconds: now)
+        let time: Instant = commandClock
         var run = StandaloneRun(operation, after: poll, configuration: configuration(of: 0), at: time)
         if let refusal = run.preflight.findings.first(where: { $0.severity != .warning }) {
             return logExit(refusal.reason.text)
@@ -67,7 +71,7 @@ extension Engine {
             command.request = nil
             end(request, of: &command)
         }
-        while command.request == nil, let action = command.run.next(at: Instant(nanoseconds: now)) {
+        while command.request == nil, let action = command.run.next(at: commandClock) {
             guard case .exit(let outcome, let isTidy) = action else {
                 begin(action, of: &command)
                 continue
@@ -83,7 +87,9 @@ extension Engine {
             }
         }
         watchEnding(of: command)
-        if let time = command.request?.endsAt ?? command.run.deadline?.nanoseconds { scheduleCommand(at: time) }
+        if let time = command.request?.endsAt ?? command.run.deadline.map({ $0 - Instant.hostStart }) {
+            scheduleCommand(at: time)
+        }
         standalone = command
     }
 
@@ -117,7 +123,7 @@ extension Engine {
     }
 
     private mutating func end(_ request: SimulatedCommand.Request, of command: inout SimulatedCommand) {
-        let time: Instant = Instant(nanoseconds: now)
+        let time: Instant = commandClock
         switch request {
         case .poll(let result?, let poll, let unmet):
             command.unmet = unmet

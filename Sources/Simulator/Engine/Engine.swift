@@ -68,6 +68,15 @@ struct Engine: ~Copyable {
     var observer: Observer
     var placement: PlacementWatch
     var promises: PromiseWatch
+    var failures: FailureWatch
+    /// Nil unless the run has a twin, or is one.
+    var ledger: OutageLedger?
+    /// The faults of this run so far. In a twin: those that are still to come.
+    var script: FaultScript
+    /// The line of the timeline that is beginning, and the nodes that it has given a fault.
+    var beginning: (line: Int, touched: [Int])?
+    /// The figures of the twin, once the run has finished.
+    var idleRun: IdleRun?
     /// By node, if the brokers are foreign; else empty.
     var adapters: [SimulatedAdapter]
     /// By node, if there are groups: what its broker has last reported, and the last view that a check has taken.
@@ -181,6 +190,9 @@ struct Engine: ~Copyable {
         impacts = brokers.groups.isEmpty ? nil : ImpactWatch(groups: brokers.groups.count)
         placement = PlacementWatch(scenario, groupCount: brokers.groups.count)
         promises = PromiseWatch(groups: brokers.groups.count, nodes: hosts.count)
+        failures = FailureWatch(nodes: brokerCount)
+        ledger = scenario.hasTwin && brokerCount > 0 ? OutageLedger(groups: brokers.groups.count) : nil
+        script = scenario.script ?? FaultScript(lines: scenario.timeline.count)
         adapters = [SimulatedAdapter](
             repeating: SimulatedAdapter(), count: scenario.brokers.areForeign ? hosts.count : 0)
         observer = Observer(scenario, ids: hosts.map(\.id), isLogging: isLogging)
@@ -303,12 +315,12 @@ struct Engine: ~Copyable {
         }
         for node in scenario.brokers.agentless { act(.step(fault: 0, .startBroker(node: node)), at: 0) }
         for (index, fault) in scenario.timeline.enumerated() {
-            guard fault.trigger == nil else {
-                waiting.append(Waiting(fault: index))
+            guard let time = fault.trigger == nil ? fault.at : script.times[index] else {
+                if !isIdleTwin { waiting.append(Waiting(fault: index)) }
                 continue
             }
-            act(.begin(fault: index), at: fault.at)
-            if let duration = fault.duration { act(.end(fault: index), at: fault.at &+ duration) }
+            act(.begin(fault: index), at: time)
+            if let duration = fault.duration { act(.end(fault: index), at: time &+ duration) }
         }
         if let quietAt = scenario.quietAt { act(.quiet, at: quietAt) }
         guard observer.isEnabled else { return }

@@ -34,7 +34,7 @@ struct LastingLoss {
         lines += ["links:", "  default: {latency: {uniform: {min: 1ms, max: 10ms}}}", "timeline:"]
         if kind != nil { lines.append("  - {at: 5s, create: orders}") }
         return lines + timeline(among: count, beside: kind).map { "  - {at: \($0.at)ms, \($0.text)}" }
-            + ["expect: {eventually: [{partitions: replicated, within: 60s, after: 340s}]}"]
+            + ["expect: {always: [never-worse], eventually: [{partitions: replicated, within: 60s, after: 340s}]}"]
     }
 
     /// One or two losses, and a short fault during each repair.

@@ -2,7 +2,7 @@
 ///
 /// The scenarios in files hold the faults that somebody has thought of. These hold the others. Every fault ends, except
 /// one death that the cluster can bear, and then every group must become whole. Some seeds draw an ``OrdinaryDay``,
-/// an ``Outage``, a ``LastingLoss``, a ``SlowDay``, a ``SmallCluster`` or a ``StandaloneDay``.
+/// an ``Outage``, a ``LastingLoss``, a ``SecondFault``, a ``SlowDay``, a ``SmallCluster`` or a ``StandaloneDay``.
 package struct ScenarioDraw {
     /// Faults begin before this second, and have ended by the next one. Then the cluster has at least until the last.
     private static let seconds = (faults: 90, quiet: 135, end: 300)
@@ -37,6 +37,7 @@ package struct ScenarioDraw {
 
     /// The scenario of a seed, as a file.
     package static func text(seed: UInt64) -> String {
+        if var fault = SecondFault(seed: seed) { return fault.lines().joined(separator: "\n") + "\n" }
         if var day = OrdinaryDay(seed: seed) { return day.lines().joined(separator: "\n") + "\n" }
         if var outage = Outage(seed: seed) { return outage.lines().joined(separator: "\n") + "\n" }
         if var loss = LastingLoss(seed: seed) { return loss.lines().joined(separator: "\n") + "\n" }
@@ -51,6 +52,15 @@ package struct ScenarioDraw {
     static func scale(seed: UInt64) -> Int {
         var stream = RandomStream(seed: seed, .scenario, .max - 4)
         return stream.pick([1, 1, 400, 4_000])
+    }
+
+    /// The lines of a table with large partitions of `orders`, and a small one of `logs` for each node.
+    static func table(partitions: Int, megabytes: Int, nodes: Int) -> [String] {
+        func replicas(from first: Int) -> String {
+            (0..<3).map { "n\((first + $0) % nodes + 1)" }.joined(separator: " ")
+        }
+        return (0..<partitions).map { "  orders/\($0) \(megabytes)MB \(replicas(from: $0))" }
+            + (0..<nodes).map { "  logs/\($0) 1MB \(replicas(from: $0))" }
     }
 
     private mutating func number(_ range: ClosedRange<Int>) -> Int {
@@ -178,7 +188,7 @@ package struct ScenarioDraw {
         ]
         if other != node { faults += ["cut: \"\(node) <-> \(other)\"", "cut: \"\(node) -> \(other)\""] }
         if kind != nil {
-            faults += BrokerFault.allCases.filter { !$0.isAboutFetching }.map {
+            faults += BrokerFault.allCases.filter { !$0.starvesFollowers }.map {
                 "broker-fault: {nodes: \(node), how: \($0.rawValue)}"
             }
             faults.append("broker-drain: \(node)")

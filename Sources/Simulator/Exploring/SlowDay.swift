@@ -65,20 +65,12 @@ struct SlowDay {
             "run: {warmup: 30s, until: \(Self.quietAt + patience)s, quiet: \(patience)s, ends: settled}",
             "nodes: {count: \(nodeCount), \(stream.pick(["", "racks: 3, "]))config: {\(settings)}}",
             "voters: [n1, n2, n3]", "topics: |",
-        ] + table(partitions: partitions) + [
+        ] + ScenarioDraw.table(partitions: partitions, megabytes: size, nodes: nodeCount) + [
             "brokers: {\(keys.joined(separator: ", "))}", "links:",
             "  default: {latency: {uniform: {min: 1ms, max: 10ms}}}", "timeline:",
         ] + timeline.enumerated().sorted { ($0.1.at, $0.0) < ($1.1.at, $1.0) }.map { "  - {at: \($1.at)s, \($1.text)}" }
             + ["expect:", "  eventually:", "    - {partitions: replicated, within: \(patience)s, after: quiet}"]
             + expectations
-    }
-
-    private func table(partitions: Int) -> [String] {
-        func replicas(from first: Int) -> String {
-            (0..<3).map { "n\((first + $0) % nodeCount + 1)" }.joined(separator: " ")
-        }
-        return (0..<partitions).map { "  orders/\($0) \(size)MB \(replicas(from: $0))" }
-            + (0..<nodeCount).map { "  logs/\($0) 1MB \(replicas(from: $0))" }
     }
 
     /// A reload on a busy host, which is no reason for an alarm.

@@ -20,6 +20,11 @@ extension Engine {
                 let (takesWrites, inSync) = brokers.service(of: index, at: now, reach)
                 let isWhole = inSync.map { $0 >= min(count, brokers.groups[index].replicationFactor) } ?? true
                 watch.note(index, takesWrites: takesWrites, isWhole: isWhole, at: now)
+                // An election does not wait for a copy, so no skipped time belongs to it.
+                let isTransfer = now < brokers.groups[index].electedAt
+                let wasTransfer = ledger?.outages[index].last.map { $0.isTransfer && $0.times.upperBound == .max }
+                let time = isTransfer || wasTransfer == true ? now : now + watch.skipped
+                ledger?.note(index, takesWrites: takesWrites, isTransfer: isTransfer, at: time)
             }
         }
         for index in watch.open where watch.records[index].detectedAt == nil && isDetected(watch.records[index]) {
@@ -113,7 +118,7 @@ extension Engine {
     }
 
     /// In whole milliseconds.
-    private static func seconds(_ nanoseconds: UInt64) -> Double { Double(nanoseconds / 1_000_000) / 1_000 }
+    static func seconds(_ nanoseconds: UInt64) -> Double { Double(nanoseconds / 1_000_000) / 1_000 }
 
     /// Gives the measures that limit these figures their values.
     mutating func gather(_ faults: [FaultImpact]) {
@@ -150,7 +155,8 @@ extension SimulatedBrokers {
         let isWaiting =
             model.voting == .none
             && voters.contains { voter in
-                guard !reach(leader, voter) else { return false }
+                // A new replica joins that set only once it has caught up.
+                guard !reach(leader, voter), groups[index].isCaughtUp(voter) else { return false }
                 guard reachesOwnQuorum(from: leader, reach) else { return true }
                 return !processes[voter].hasShutDown && hears(leader, voter, at: time, reach)
             }

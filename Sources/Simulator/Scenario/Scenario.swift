@@ -64,6 +64,8 @@ public struct Scenario: Sendable {
     var linkOverrides: [SimulatedNetwork.Override] = []
     var timeline: [Fault] = []
     var expectations: [Expectation] = []
+    /// In the twin of another run: the faults of that run.
+    var script: FaultScript?
 
     /// Roughly how many bytes a run needs once all nodes know each other, and the partitions of a table.
     package var expectedMemory: Int { nodes.count * (400 * nodes.count + 3_000 * brokers.placed.count) }

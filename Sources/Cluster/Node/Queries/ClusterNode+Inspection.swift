@@ -64,22 +64,11 @@ extension ClusterNode {
     /// Whether a rollback applies, as far as this node knows.
     package var isRollingBack: Bool { orders.directives.active(.flow)?.directive == .rollback }
 
-    /// Whether another node gets no new replicas: an operator has ordered that, it steps aside, it is kept free to
-    /// replace another node, or this node, as coordinator, has seen it come and go too often.
-    package func isReserved(_ name: String, at now: Instant) -> Bool {
-        if orders.directives.order(for: name, at: now) != nil { return true }
-        guard let situation = coordinator?.situation, let id = situation.roster.id(named: name),
-            let entry = situation.roster[id]
-        else { return false }
-        return situation.predecessor(of: entry) != nil || situation.isOnProbation(entry) || !entry.standing.canTake
-            || entry.isSteppingAside || situation.hasNoRoom(entry)
-    }
+    /// Whether this node has announced that it is about to stop.
+    package var isAboutToStop: Bool { replication.state.attributes(of: local)?.stopping != nil }
 
-    /// Whether this node, as coordinator, avoids a member as a target, because that one has failed to copy a replica.
-    package func avoids(_ member: MemberID) -> Bool {
-        guard let situation = coordinator?.situation, let entry = situation.roster[member] else { return false }
-        return situation.hasFailed(entry)
-    }
+    /// The holds that `status` shows, if this node coordinates. This is cheaper than a view.
+    package var ownHolds: [Reason] { coordinator?.holds.map(\.reason) ?? [] }
 
     /// The directive that applies to a node, as far as this node knows; nil if there is none.
     package func order(for name: String, at now: Instant) -> Directive? { orders.directives.order(for: name, at: now) }

@@ -1,6 +1,10 @@
-import SWIM
+package import SWIM
 
 extension Instant {
+    /// The monotonic clock when the host starts: more than a year. So events before the start of the host have a time,
+    /// too: for example a death that others report just after it.
+    package static let hostStart: Instant = Instant(nanoseconds: 1 << 55)
+
     /// The earlier of two deadlines; nil means that there is none.
     @inline(__always)
     static func earlier(_ lhs: Instant?, _ rhs: Instant?) -> Instant? {

@@ -19,6 +19,7 @@ struct SimRun: ParsableCommand {
             EXAMPLES
               muster sim run Simulations
               muster sim run mine.yaml --each rack
+              muster sim run mine.yaml --compare
               muster sim run loss-20-percent --seed 7
               muster sim run single-crash --seeds '0..<100' --jobs 4
               muster sim run security --seed 7 --sealed
@@ -42,6 +43,9 @@ struct SimRun: ParsableCommand {
     @Option(help: "Fail each rack or node in turn instead of running the file's faults. Prints a table, worst first.")
     var each: Scenario.Loss?
 
+    @Flag(help: "Repeat each run with 'act: never', and show both. Fails if writes are refused for longer with Muster.")
+    var compare = false
+
     @OptionGroup var sealing: SealingOption
 
     @Option(help: "The number of parallel runs. (default: one per core)", transform: PlainNumber.read)
@@ -56,13 +60,17 @@ struct SimRun: ParsableCommand {
     func validate() throws {
         if seed != nil, seeds != nil { throw ValidationError("--seed and --seeds cannot be combined") }
         if each != nil, seeds != nil || files.count > 1 { throw ValidationError("--each takes one file and one seed") }
+        if each != nil, compare { throw ValidationError("--each and --compare cannot be combined") }
         if let jobs, jobs < 1 { throw ValidationError("--jobs must be 1 or more") }
     }
 
     func run() throws {
         if let each, let file = files.first { return try lose(each, in: ScenarioSearch().file(file)) }
         // All files are read before the first run, so that an error in the last file is reported at once.
-        let scenarios = try ScenarioSearch().files(files).map { (file: $0, scenario: try sealing.read($0)) }
+        let scenarios = try ScenarioSearch().files(files).map { file in
+            let scenario = try sealing.read(file)
+            return (file: file, scenario: compare ? scenario.comparedWithDoingNothing() : scenario)
+        }
         let isWatched = Terminal.isTerminal(2) && !json
         let batches = scenarios.map { RunQueue.Batch(scenario: $0.scenario, seeds: chosenSeeds($0.scenario)) }
         let memory = batches.map(\.scenario.expectedMemory).max() ?? 0
@@ -111,8 +119,12 @@ struct SimRun: ParsableCommand {
                 let isWanted = verbose || scenarios.count == 1
                 Terminal.print(summary.text(file: file, wallSeconds: elapsed, showsMeasures: isWanted))
             }
-            if !json, verbose || scenarios.count == 1, let worst, let text = ImpactText.text(of: worst.faults) {
+            if !json, !compare, verbose || scenarios.count == 1, let worst, let text = ImpactText.text(of: worst.faults)
+            {
                 Terminal.print((chosen.count > 1 ? "\nthe worst run, with the seed \(worst.seed):\n" : "\n") + text)
+            }
+            if !json, compare, let worst, let idle = worst.idleRun {
+                Terminal.print("\n" + ComparisonText.text(of: worst.faults, beside: idle))
             }
             if !json, let failure { SimRun.explain(failure, scenario, file: file) }
             if !json, failure == nil, scenarios.count == 1, file != "-", let worst {
