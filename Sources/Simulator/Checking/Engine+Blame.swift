@@ -45,7 +45,7 @@ extension Engine {
 
     /// A failed copy may have had its cause elsewhere, but only a node's own faults make it flap.
     private func avoidanceOfInnocent(by coordinator: Int) -> String? {
-        let isCalm = !hosts.indices.contains { hasHadFault($0) } && brokers.model.disk == nil
+        let isCalm = failures.nodes.allSatisfy { $0.faultAt == nil } && brokers.model.disk == nil
         let avoided = isCalm ? avoidedNodes(at: coordinator) : []
         let flapping = avoidedNodes(at: coordinator, codes: [.flapping]).filter { failures.nodes[$0].faultAt == nil }
         return (avoided + flapping).first.map { "avoids \(hosts[$0].name), which has had no fault" }

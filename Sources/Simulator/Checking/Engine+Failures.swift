@@ -27,7 +27,12 @@ extension Engine {
             if isFaulty, brokers.processes[node].starts > 0 { failures.nodes[node].faultAt = now }
         }
         for node in victims { failures.nodes[node].faultAt = now }
-        if !victims.isEmpty { recordHit(on: victims.sorted().withoutRepetitions) }
+        guard !victims.isEmpty else { return }
+        recordHit(on: victims.sorted().withoutRepetitions)
+        // A leader that nobody can replace during its failure is not Muster's choice at the next one.
+        for index in brokers.groups.indices where brokers.groups[index].isLeaderChosen {
+            if brokers.node(leading: index).map({ out[$0] }) == true { brokers.groups[index].isLeaderChosen = false }
+        }
     }
 
     private var brokersOut: [Bool] {

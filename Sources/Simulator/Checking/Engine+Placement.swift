@@ -33,44 +33,6 @@ extension Engine {
         }
     }
 
-    /// Checks a node's plan if it is new.
-    mutating func watchPlan(of node: Int) {
-        guard observer.isEnabled, let stamp = nodes[node].planStamp else { return }
-        guard placement.isNew(stamp, of: node) else { return }
-        // Nodes with different voters can be elected in the same epoch before they hear of each other.
-        let haveSameVoters = hosts.allSatisfy { $0.voters == hosts[node].voters }
-        if let wrong = placement.claimed(stamp.epoch, by: node), haveSameVoters {
-            observer.violate(.oneCoordinatorPerEpoch, wrong, at: now)
-        }
-        guard stamp.generation > 0 else { return }
-        if let wrong = placement.planned(in: stamp.epoch, by: node) {
-            observer.violate(.onePlannerPerEpoch, wrong, at: now)
-        }
-        let view = view(of: node)
-        guard let plan = view.plan, plan.epoch == stamp.epoch, plan.generation == stamp.generation else { return }
-        placement.note(measured: view.partitions.count { $0.traffic != nil }, at: now)
-        var names: [String] = []
-        var abandoned: [String] = []
-        for host in hosts.indices {
-            names.append(processName(of: host))
-            switch order(for: host, of: node) {
-            case .replace?: abandoned.append(names[host])
-            case .drain? where hosts[host].isUp: abandoned.append(names[host])
-            default: break
-            }
-        }
-        let wrongs = placement.objections(
-            to: plan, adopted: nodes[node].adoptedMoves,
-            abandoned: abandoned, newsTime: newsTime, isLeaving: brokers.isLeaving, views: observer.views,
-            processNames: names, at: now)
-        for wrong in wrongs {
-            observer.violate(wrong.invariant, "\(hosts[node].name): \(wrong.text)", at: now)
-        }
-        observer.planned(plan, by: node, at: now, hosts: hosts)
-        logPlan(plan, of: node)
-        placement.note(plan, of: node)
-    }
-
     /// Checks that two coordinators overlap only until the former one misses its voters.
     mutating func watchMajorities() {
         guard !scenario.configuration.voters.isEmpty else { return }
@@ -96,7 +58,7 @@ extension Engine {
     }
 
     /// The order of an operator for a host, as far as `node` knows it.
-    private func order(for host: Int, of node: Int) -> Directive? {
+    func order(for host: Int, of node: Int) -> Directive? {
         nodes[node].order(for: processName(of: host), at: hosts[node].clock(at: now))
     }
 

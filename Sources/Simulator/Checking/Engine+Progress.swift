@@ -64,14 +64,31 @@ extension Engine {
         }
         let missing: [Int] = missingVoters(of: index)
         let leavers: [Int] = formerVoters(of: group).filter { !goal.voters.contains(hosts[$0].id) }
+        // A copy that follows another one at once may be the rest of the same repair.
+        let lapsed: [Int] =
+            missing + (former.map { earlier in earlier.lapsed.filter { !earlier.healthyLeavers.contains($0) } } ?? [])
         if former == nil { promises.progressWatch.reassigned.append(index) }
         promises.progressWatch.reassignments[index] = ProgressWatch.Reassignment(
             beganAt: now, receivers: receivers,
-            healthyLeavers: leavers.filter { !missing.contains($0) && group.isServing($0) }, missing: missing,
-            lapsed: missing)
+            healthyLeavers: leavers.filter { !lapsed.contains($0) && group.isServing($0) }, missing: missing,
+            lapsed: lapsed)
+        for node in leavers where missing.contains(node) && former == nil { watchDelay(of: node, for: index) }
         for node in leavers where group.replica(at: node).map({ isKnownToAdvance($0) }) == true {
             watchRepair(of: index, dropping: node)
         }
+    }
+
+    /// Checks that a copy does not begin to replace a node that has only just gone down.
+    private mutating func watchDelay(of node: Int, for index: Int) {
+        // A move that was decided before may begin until the coordinator has heard of it.
+        guard let since = placement.brokerGoneSince[node], now - since > reactionTime + Engine.reportExpiry,
+            !brokers.processes[node].wasGivenUp, !isOrderedAway(node),
+            !placement.mayRecover(hosts[node].name, observer.views, brokers.names, newsTime: newsTime, at: now)
+        else { return }
+        observer.violate(
+            .recoveryAfterDelay,
+            "a copy of \(brokers.groups[index].partition) begins to replace \(hosts[node].name), which has been down "
+                + "only since \(Quantity.seconds(since))", at: now)
     }
 
     // MARK: - Progress is kept
@@ -95,7 +112,7 @@ extension Engine {
                     at: now)
             }
             guard isKnownToAdvance(dropped.replica) else { continue }
-            if let reassignment, !dropped.replica.wasWhole {
+            if let reassignment, reassignment.endedAt == nil, !dropped.replica.wasWhole {
                 watch(partialCopy: dropped, of: reassignment)
             } else if brokers.nodes(of: group.configuration.voters).count(where: group.isServing)
                 < group.replicationFactor, dropped.replica.wasWhole
@@ -158,11 +175,13 @@ extension Engine {
         -> ProgressWatch.Reassignment?
     {
         let (group, missing) = (brokers.groups[index], missingVoters(of: index))
+        var next: ProgressWatch.Reassignment = former
         guard !receivers(of: group).isEmpty else {
             // The broker removes the old replica a moment after the copy has ended.
-            return group.configuration.voters.count > group.replicationFactor ? former : nil
+            guard group.configuration.voters.count <= group.replicationFactor else { return former }
+            (next.endedAt, next.receivers, next.returned) = (former.endedAt ?? now, [], [])
+            return now - (next.endedAt ?? now) > reactionTime ? nil : next
         }
-        var next: ProgressWatch.Reassignment = former
         next.missing.removeAll { !missing.contains($0) }
         next.lapsed += missing.filter { !former.lapsed.contains($0) }
         let voters: [Int] = formerVoters(of: group)

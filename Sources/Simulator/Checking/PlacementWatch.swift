@@ -321,7 +321,7 @@ struct PlacementWatch {
     }
 
     /// Whether a node has left, or its repair is due, or was until no more than `newsTime` ago.
-    private func mayRecover(
+    func mayRecover(
         _ name: String, _ views: ObservedViews, _ processNames: [String], newsTime: UInt64, at time: UInt64
     ) -> Bool {
         let nodes = processNames.indices.filter { processNames[$0] == name }

@@ -10,6 +10,8 @@ struct ProgressWatch {
         var missing: [Int]
         /// The members that have been so at any time.
         var lapsed: [Int]
+        /// When its last copy was found to have ended.
+        var endedAt: UInt64?
         /// Since when all former replicas have been in sync again.
         var wholeSince: UInt64?
         /// The members that had returned so long before the copy ended that they have to stay.

@@ -135,6 +135,7 @@ extension Engine {
         }
         for move in effects.endedMoves where move.state == .failed || move.state == .stalled {
             observer.evidence.add(.failedMoves)
+            watch(abandoned: move, by: node)
         }
         if effects.tick != nil { queue.push(at: now + Engine.tickTime, .tick, node: node, payload: 0) }
         let hasLeft = effects.leaveCompleted

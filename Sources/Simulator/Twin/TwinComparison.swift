@@ -1,3 +1,5 @@
+import Cluster
+
 /// Compares the refused writes of a run with those of its twin, in which Muster does nothing.
 ///
 /// Each partition is compared until a fault hits it in a different place in the two runs. A fault of a receiver that
@@ -24,12 +26,13 @@ struct TwinComparison {
 
     func result(for group: Int) -> Result {
         var (result, start): (Result, UInt64) = (Result(), 0)
-        var mayElect: Bool = false
+        // Until when an election is excused.
+        var electedBy: UInt64 = 0
         func close(at time: UInt64) {
             let own: UInt64 = acting.refusedTime(of: group, in: start..<max(start, time))
             let twin: UInt64 = idle.refusedTime(of: group, in: start..<max(start, time))
             (result.acting, result.idle) = (result.acting + own, result.idle + twin)
-            let excused: UInt64 = (mayElect ? electionTime : 0) + (twin > 0 ? jitter : 0)
+            let excused: UInt64 = electedBy - min(electedBy, start) + (twin > 0 ? jitter : 0)
             result.allowance += min(excused, own - min(own, twin))
             start = time
         }
@@ -47,11 +50,12 @@ struct TwinComparison {
             close(at: own.at)
             guard victims.isEmpty || members.replicas == others.replicas else { return result }
             // The node leads in this run only: by the luck of an election, or because Muster could not know better yet.
-            mayElect =
+            let mayElect: Bool =
                 members.leader.map { leader in
                     victims.contains(leader) && leader != others.leader
                         && !(members.isLeaderChosen && own.relapsed.contains(leader))
                 } ?? false
+            if mayElect { electedBy = own.at.addingSaturating(electionTime) }
         }
         let shared: Int = min(acting.hits.count, idle.hits.count)
         close(at: (acting.hits.dropFirst(shared) + idle.hits.dropFirst(shared)).first?.at ?? end)

@@ -133,6 +133,16 @@ import Testing
         #expect(broken(urgent, group([0, 1, 3], learners: [2], index: 2), down: [2], closed: [0]).isEmpty)
     }
 
+    @Test func aNeighbourThatIsDownCountsUntilItIsGivenUp() {
+        let (before, after) = (
+            group([1, 0], learners: [3], index: 1, caughtUp: [0, 1, 3]), group([1, 0, 3], index: 2)
+        )
+        var rules = rules(down: [0], closed: [0])
+        #expect(rules.violations(from: before, to: after).map(\.invariant) == [.replicasInDistinctRacks])
+        rules.givenUp = [0]
+        #expect(rules.violations(from: before, to: after).isEmpty)
+    }
+
     /// n4 shares a rack with n1. If n3 was available when n4 joined, n4 was not chosen to replace n3.
     @Test(arguments: [[0, 1], [0, 1, 2]]) func judgesOnlyTheReplacementOfALostVoter(available: [Int]) {
         var before = group([0, 1, 2, 3], index: 1)
