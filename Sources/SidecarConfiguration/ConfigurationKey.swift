@@ -182,12 +182,12 @@ extension ConfigurationKey {
             fallback: "50"),
         .init(
             "placement.flap_departures", .integer(0...1000),
-            "a member that stops more often than this within flap_window gets no new replicas; 0: no limit",
+            "a member that stops more often than this within flap_window is flapping; 0: no member is ever flapping",
             fallback: "3"),
         .init("placement.flap_window", .duration, "the window in which flap_departures are counted", fallback: "10m"),
         .init(
             "placement.flap_quiet", .duration,
-            "how long a flapping member must be stable before it gets new replicas", fallback: "10m"),
+            "how long a flapping member must first be stable before it gets leaders and replicas", fallback: "10m"),
         .init(
             "placement.report_patience", .duration,
             "how long the first plan waits for members that have not reported their replicas", fallback: "60s"),

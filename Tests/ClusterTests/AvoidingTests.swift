@@ -21,6 +21,7 @@ import Testing
                     id: PartitionID(topic: "t", index: index), replicationFactor: 3, replicas: ["n1", second, "n3"],
                     bytes: 1))
         }
+        basis.nodes[2].state = .cordoned
         basis.avoided = ["n5"]
         return basis
     }
@@ -32,6 +33,7 @@ import Testing
         #expect(plan.moves.filter { !$0.add.isEmpty }.map(\.add) == [["n2"]])
         #expect(plan.replicaMoves == 1 && plan.lowerBound == 1)
         var trusting = basis(lost: 1)
+        trusting.nodes[2].state = .up
         trusting.avoided = []
         #expect(try coordinator.plan(trusting).moves.flatMap(\.add).contains("n5"))
     }
@@ -54,16 +56,12 @@ import Testing
         #expect(bench.state(0) == .stalled)
         let failures = bench.coordinator.outbox.takeFailures()
         #expect(failures.map(\.member) == (copied < 1_000 ? [.fixture(4)] : []))
-        guard let failure = failures.first?.failure else { return }
-        #expect(failure.partition.index == 0 && failure.until == bench.now + .seconds(180))
-        // A voter records the failure beside members that come and go.
-        var flapHistory = FlapHistory(FlapHistory.Limits(departures: 0, window: .seconds(60), quiet: .seconds(60)))
-        flapHistory.noteFailure(of: .fixture(4), failure, at: bench.now)
-        #expect(flapHistory.failure(of: .fixture(4)) == failure && flapHistory.probations(at: bench.now).isEmpty)
-        #expect(flapHistory.failure(of: .fixture(5)) == nil)
-        bench.describe("n4") { $0.failure = failure }
-        #expect(bench.coordinator.situation.failures.map(\.reason.rule) == ["target-avoided"])
-        bench.now = failure.until
-        #expect(bench.coordinator.situation.failures == [])
+        guard let partition = failures.first?.partition else { return }
+        #expect(partition.index == 0)
+        let probation = Probation(until: bench.now + .seconds(180), failedCopy: partition)
+        bench.describe("n4") { $0.probation = probation }
+        #expect(bench.coordinator.situation.probations.map(\.reason.rule) == ["target-avoided"])
+        bench.now = probation.until
+        #expect(bench.coordinator.situation.probations == [])
     }
 }

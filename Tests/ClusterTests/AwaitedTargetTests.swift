@@ -91,7 +91,7 @@ import Testing
         }
         #expect(state(entry, after: 0) == .up && state(entry, after: 39) == .up)
         #expect(state(entry, after: 40) != .up)
-        entry.probation = bench.now + .seconds(20)
+        entry.probation = Probation(until: bench.now + .seconds(20), isFlapping: true)
         #expect(state(entry, after: 10) != .up, "it comes and goes")
         entry.probation = nil
         entry.hasReported = false

@@ -148,7 +148,7 @@ import Testing
             ),
             (
                 .flapping(name: "b7", until: now + .seconds(30)), .seconds(30),
-                "b7 is flapping, so it gets no new replicas for a while"
+                "b7 is flapping, so it gets no new replicas for a while, and no leaders back"
             ),
             (.drainLate(name: "b7", left: 1), nil, "1 replica is still on b7 after the drain's deadline"),
             (

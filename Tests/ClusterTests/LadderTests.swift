@@ -52,7 +52,7 @@ import Testing
                 let input = coordinator.beginTick(
                     state: node.brain.replication.state, membership: node.brain.membership,
                     directives: DirectiveRegister(),
-                    voterObservations: voterObservations, flapHistory: node.brain.observer.flapHistory, hasQuorum: true,
+                    voterObservations: voterObservations, records: node.brain.observer.records, hasQuorum: true,
                     at: harness.now + .milliseconds(100) * step)
                 _ = coordinator.tick(input, for: .init(readsGoals: true, readsRefusals: true, floor: 0))
             }

@@ -36,9 +36,8 @@ import Testing
         if isDrained {
             bench.direct(.drain(node: "n6", within: nil))
         } else {
-            let failure = FlapHistory.Failure(
-                partition: PartitionID(topic: "t", index: 0), until: bench.now + .seconds(180))
-            bench.describe("n6") { $0.failure = failure }
+            let probation = Probation(until: bench.now + .seconds(180), failedCopy: PartitionID(topic: "t", index: 0))
+            bench.describe("n6") { $0.probation = probation }
             // Its copy is kept until it has provably stalled, too.
             bench.now = bench.now + .seconds(61)
         }

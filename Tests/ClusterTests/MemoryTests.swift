@@ -209,19 +209,4 @@ import Testing
         #expect(Set(roster.entries.map(\.name)).count == 5)
         #expect(roster.entries.allSatisfy { roster.id(named: $0.name) == $0.id })
     }
-
-    @Test func aProbationIsTakenOverOnce() {
-        var flapHistory = FlapHistory(.init(departures: 2, window: .seconds(100), quiet: .seconds(50)))
-        func at(_ seconds: UInt64) -> Instant { Instant(nanoseconds: seconds * 1_000_000_000) }
-        flapHistory.adoptProbation(of: .fixture(1), until: at(40), at: at(10))
-        #expect(flapHistory.probations(at: at(10)).map(\.left) == [.seconds(30)])
-        // It does not get longer when others repeat what this voter has published.
-        flapHistory.adoptProbation(of: .fixture(1), until: at(41), at: at(11))
-        #expect(flapHistory.probations(at: at(39)).map(\.left) == [.seconds(1)])
-        flapHistory.adoptProbation(of: .fixture(1), until: at(42), at: at(41))
-        #expect(flapHistory.probations(at: at(41)).isEmpty)
-        // Nor is a probation without end accepted.
-        flapHistory.adoptProbation(of: .fixture(2), until: Instant(nanoseconds: .max), at: at(41))
-        #expect(flapHistory.probations(at: at(41)).map(\.left) == [.seconds(50)])
-    }
 }

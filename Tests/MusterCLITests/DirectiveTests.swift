@@ -36,9 +36,11 @@ struct DirectiveTests {
     /// The holds that keep a directive from having its effect.
     @Test func whatStandsInTheWay() {
         let flapping = HoldRecord(rule: "flapping", text: "n3 came and went too often", subject: "n3")
-        #expect(DirectiveRequest(.uncordon, node: "n3").isHeldUp(by: flapping))
-        #expect(!DirectiveRequest(.uncordon, node: "n4").isHeldUp(by: flapping))
-        #expect(!DirectiveRequest(.cordon, node: "n3").isHeldUp(by: flapping))
+        #expect(!DirectiveRequest(.uncordon, node: "n3").isHeldUp(by: flapping), "the uncordon ends it")
+        let silent = HoldRecord(rule: "broker-silent", text: "the broker on n3 is not responding", subject: "n3")
+        #expect(DirectiveRequest(.uncordon, node: "n3").isHeldUp(by: silent))
+        #expect(!DirectiveRequest(.uncordon, node: "n4").isHeldUp(by: silent))
+        #expect(!DirectiveRequest(.cordon, node: "n3").isHeldUp(by: silent))
         let loss = HoldRecord(rule: "mass-failure", text: "no answer from n3, n4")
         #expect(DirectiveRequest(.resume).isHeldUp(by: loss) && !DirectiveRequest(.confirm).isHeldUp(by: loss))
     }

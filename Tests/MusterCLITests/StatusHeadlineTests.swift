@@ -213,6 +213,9 @@ import Testing
                 ]
             } == "not healthy: 2 partitions without a leader; not reported yet: n1 (36s left)")
         #expect(
+            line { $0.coordination.holds = [.init(rule: "flapping", text: "n3 is flapping", subject: "n3")] }
+                == "healthy, but n3 is flapping")
+        #expect(
             line {
                 $0.partitions.leaderless = 1
                 $0.coordination.coordinator = nil

@@ -11,7 +11,7 @@ extension ClusterNode {
             let audience = audience(force: false)
             let input = coordinator!.beginTick(
                 state: replication.state, membership: membership, directives: orders.directives,
-                voterObservations: observer.voterObservations, flapHistory: observer.flapHistory,
+                voterObservations: observer.voterObservations, records: observer.records,
                 hasQuorum: election.candidate.hasQuorum(at: now), at: now)
             if defersTicks, configuration.scale.isLarge(partitions: input.state.partitions.rows.count) {
                 coordinator!.ticks.detach(reading: input.changes, hasQuorum: input.hasQuorum, at: now)
@@ -74,7 +74,7 @@ extension ClusterNode {
     ) {
         effects.report(coordinator!.outbox.takeEndedMoves())
         for item in coordinator!.outbox.takeFailures() {
-            observer.noteFailure(of: item.member, item.failure, at: now)
+            observer.updateRecord(of: item.member, at: now) { $0.noteFailedCopy(of: item.partition, $1, at: now) }
             coordinator!.note(.observations, at: now)
         }
         var haveEnded = false

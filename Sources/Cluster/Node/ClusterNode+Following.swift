@@ -33,7 +33,7 @@ extension ClusterNode {
         let (table, local) = (replication.state.partitions, local)
         let mustPersist = openMoves.update(
             fresh.filter { $0.leader == local }, own: { table.report(on: $0, by: local) },
-            patience: configuration.stallAfter, at: now)
+            isWanted: { [inbox] in inbox.hasStep(for: $0) }, patience: configuration.stallAfter, at: now)
         if mustPersist {
             effects.persisted = persistedState(at: now)
             // Their surplus voters may have changed.

@@ -63,6 +63,7 @@ extension ClusterNode {
     ) {
         if changes.contains(.plan), coordinator == nil {
             election.noteHolds(in: replication.state, membership, at: now)
+            adoptFailedCopies(at: now)
             dropFormerPlan(at: now)
         }
         // Brokers report epochs, too.

@@ -201,6 +201,7 @@ public struct ClusterNode: ~Copyable {
         guard !isSilent else { return }
         advanceElection(at: now, into: &effects)
         advanceCoordinator(at: now, into: &effects)
+        advanceRecords(at: now)
         advanceObserver(at: now, into: &effects)
         advanceOrders(at: now, into: &effects)
         followVoters(at: now, into: &effects)
@@ -239,6 +240,7 @@ public struct ClusterNode: ~Copyable {
         earliest = Instant.earlier(earliest, inbox.deadline)
         earliest = Instant.earlier(earliest, orders.deadline)
         earliest = Instant.earlier(earliest, observer.deadline)
+        earliest = Instant.earlier(earliest, observer.records.deadline)
         earliest = Instant.earlier(earliest, stopRequest?.until)
         earliest = Instant.earlier(earliest, rollTurn?.checkAt)
         earliest = Instant.earlier(earliest, listKeeper.handsOverUntil)

@@ -92,6 +92,8 @@ enum NodeMutant: String, Mutant {
     case forcesNoLaterList = "forces-no-later-list"
     /// A roll waits for the leaders of a node that is in maintenance.
     case rollsWaitForMaintenance = "rolls-wait-for-maintenance"
+    /// A roll waits for the leaders of a flapping node.
+    case rollsWaitForProbation = "rolls-wait-for-probation"
     /// An agent that restarts forgets the moves whose old replica is still to be removed.
     case forgetsOpenMoves = "forgets-open-moves"
     /// A node that has forgotten all partitions is healthy as soon as it is back.

@@ -10,6 +10,30 @@ enum StateMutant: String, Mutant {
     case actsOnLateAnswers = "acts-on-late-answers"
     /// The replicas of a broker whose polls time out count as missing, although their leaders have them in sync.
     case takesSlowForMissing = "takes-slow-for-missing"
+    /// A node that fails again gets its leaders back as quickly as after its first failure.
+    case forgivesRelapses = "forgives-relapses"
+    /// Every probation is as short as the first one.
+    case repeatsFirstProbation = "repeats-first-probation"
+    /// A broker that fails beside its running agent keeps a clean record.
+    case recordsOnlyAgents = "records-only-agents"
+    /// A failure that ends within seconds does not count, although it has cost an election.
+    case overlooksBriefFailures = "overlooks-brief-failures"
+    /// The crash of a broker that was written for Muster counts only once its last report has expired.
+    case waitsForExpiredReports = "waits-for-expired-reports"
+    /// A broker counts as back while no agent reports that it is missed.
+    case takesSilenceForReturns = "takes-silence-for-returns"
+    /// A voter is flapping only if as many voters say so as for any other member.
+    case awaitsConfessions = "awaits-confessions"
+    /// A relapse counts as a first failure if a voter has restarted since the last one.
+    case forgetsAtRestarts = "forgets-at-restarts"
+    /// A planned restart counts as a failure.
+    case countsPlannedStops = "counts-planned-stops"
+    /// A new coordinator does not know which nodes have failed to copy.
+    case keepsFailedCopiesToItself = "keeps-failed-copies-to-itself"
+    /// An operator cannot end a probation.
+    case ignoresUncordons = "ignores-uncordons"
+    /// A move is forgotten while its step still waits for a slow broker, so its extra voter stays.
+    case forgetsWaitingMoves = "forgets-waiting-moves"
     /// A voter promises an epoch to every candidate that asks for it.
     case promisesTwice = "promises-twice"
     /// A voter forgets its promises when it restarts.

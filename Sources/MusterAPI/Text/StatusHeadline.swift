@@ -65,6 +65,10 @@ package enum StatusHeadline {
         }
         status.warnings.forEach { add($0.text) }
         if problems.isEmpty { status.knownFaults.forEach { add($0.text) } }
+        // Between two failures nothing else is wrong.
+        if problems.isEmpty {
+            status.coordination.holds.filter { $0.rule == "flapping" }.forEach { add($0.text) }
+        }
         // The status page shows only problems, so the broker's next command is one.
         if let remedy = status.remedies?.first(where: { $0.shell != nil }), let shell = remedy.shell,
             !problems.contains(where: { $0.hasSuffix(shell) })

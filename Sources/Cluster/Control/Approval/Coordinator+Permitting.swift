@@ -10,7 +10,7 @@ extension Coordinator {
 
     /// ``MovePermissions/isCalm``; always false if nothing is ever proposed.
     var isCalm: Bool {
-        !balancesFreely && target.isReached && !isMissingReplicas && situation.directives.failbacks.isEmpty
+        !balancesFreely && target.isReached && !isMissingReplicas && situation.dueFailbacks.isEmpty
             && situation.roster.entries.allSatisfy { entry in
                 !situation.isNamed(entry.id) || entry.standing.isSpeaking && !entry.isSteppingAside
             }
@@ -19,7 +19,7 @@ extension Coordinator {
     mutating func permissions(for basis: PlanBasis) -> MovePermissions {
         let returnedNodes = returnedNodes()
         var permissions = MovePermissions(act: situation.act, balancing: configuration.balancing, isCalm: isCalm)
-        (permissions.failbacks, permissions.returnedNodes) = (situation.directives.failbacks.count, returnedNodes)
+        (permissions.failbacks, permissions.returnedNodes) = (situation.dueFailbacks.count, returnedNodes)
         permissions.approval = situation.directives.active(.approval)?.approval
         permissions.backfills = dueBackfills()
         permissions.areNewRacksKnown = areNewRacksKnown(basis)

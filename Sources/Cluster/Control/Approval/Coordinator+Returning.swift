@@ -16,7 +16,7 @@ extension Coordinator {
             }
             let isBack =
                 entry.isPresent && entry.hasSaidAll && entry.standing.canTake && !situation.isRelieved(entry)
-                && !situation.isOnProbation(entry)
+                && !situation.isFlapping(entry)
             if isBack, names.last != name { names.append(name) }
         }
         return names
@@ -26,7 +26,7 @@ extension Coordinator {
     ///
     /// - Complexity: O(partitions) for each node that is back.
     mutating func returningLeaders(_ planned: Plan, in table: ReplicaTable) -> Plan {
-        let failbacks = situation.directives.failbacks
+        let failbacks = situation.dueFailbacks
         guard !failbacks.isEmpty, !isOnlyWatching else { return planned }
         var plan = planned
         let owed = Set(failbacks.flatMap { $0.failback?.marks ?? [] })

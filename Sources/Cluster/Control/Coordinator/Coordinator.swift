@@ -102,7 +102,7 @@ struct Coordinator: Codable {
     /// - Complexity: O(members)
     mutating func beginTick(
         state: ReplicatedState, membership: borrowing Membership, directives: DirectiveRegister,
-        voterObservations: VoterObservations, flapHistory: FlapHistory, hasQuorum: Bool, at now: Instant
+        voterObservations: VoterObservations, records: NodeRecords, hasQuorum: Bool, at now: Instant
     ) -> CoordinatorTick.Input {
         let changes = ticks.begin(at: now)
         situation.now = now
@@ -110,7 +110,7 @@ struct Coordinator: Codable {
         let readsMembers = !changes.isDisjoint(with: .surveyed)
         return CoordinatorTick.Input(
             state: state,
-            members: readsMembers ? situation.members(in: membership, state, voterObservations, flapHistory) : nil,
+            members: readsMembers ? situation.members(in: membership, state, voterObservations, records) : nil,
             directives: directives, voterObservations: voterObservations, hasQuorum: hasQuorum, changes: changes)
     }
 
@@ -176,7 +176,7 @@ struct Coordinator: Codable {
         }
         for partition in situation.excuseTargets(in: table) { reconsider(partition, in: table) }
         if input.hasQuorum { followDirectives(input.directives, in: table) }
-        if !directiveProgress.endings.isEmpty { situation.diagnose(table, changing: changing) }
+        if noteStalledReplicas() || !directiveProgress.endings.isEmpty { situation.diagnose(table, changing: changing) }
         let isNews = situation.advance(to: now) || situation.diagnoses.generation != generation
         if isNews { reviews.request(by: now) }
         guard isNews || !input.changes.isDisjoint(with: [.surveyed, .directives]) else { return false }
@@ -195,7 +195,7 @@ struct Coordinator: Codable {
         if !brakes.permitRepairs { approvals.proposal = nil }
         holds = brakes.holds
         if target.isRollback, pause == nil { holds.append(.rollingBack) }
-        holds += situation.delays + situation.absences + situation.orderHolds + situation.failures
+        holds += situation.delays + situation.absences + situation.orderHolds + situation.probations
         holds += situation.refusals + situation.stalls + situation.arrivals
         return brakes
     }

@@ -1,3 +1,4 @@
+import Placement
 import SWIM
 
 /// What ticks have found for other parts of the node. Each item is taken once.
@@ -5,7 +6,7 @@ struct Outbox: Codable {
     /// A node failed to copy a replica.
     struct CopyFailure: Codable {
         var member: MemberID
-        var failure: FlapHistory.Failure
+        var partition: PartitionID
     }
 
     private var endedMoves: [EndedMove] = []
@@ -13,9 +14,7 @@ struct Outbox: Codable {
 
     mutating func add(_ move: EndedMove) { endedMoves.append(move) }
 
-    mutating func add(_ failure: FlapHistory.Failure, of member: MemberID) {
-        failures.append(CopyFailure(member: member, failure: failure))
-    }
+    mutating func add(_ failure: CopyFailure) { failures.append(failure) }
 
     /// The moves that were started and are over, for the metrics.
     mutating func takeEndedMoves() -> [EndedMove] {
@@ -23,7 +22,7 @@ struct Outbox: Codable {
         return endedMoves
     }
 
-    /// The failed copies, for ``FlapHistory``.
+    /// The failed copies, for ``NodeRecords``.
     mutating func takeFailures() -> [CopyFailure] {
         defer { failures = [] }
         return failures

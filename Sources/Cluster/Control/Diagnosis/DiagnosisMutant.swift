@@ -28,6 +28,8 @@ enum DiagnosisMutant: String, Mutant {
     case countsStrangers = "counts-strangers"
     /// Members that come and go get replicas like any others.
     case trustsFlapping = "trusts-flapping"
+    /// A node that gives up its leaders hands them to a flapping one.
+    case handsOverToFlapping = "hands-over-to-flapping"
     /// A lost replica is to be copied although no member of its group is there.
     case copiesFromTheAway = "copies-from-the-away"
     /// Changes that a broker makes by itself are undone.

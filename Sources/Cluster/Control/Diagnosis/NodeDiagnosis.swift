@@ -24,6 +24,7 @@ struct NodeDiagnosis: Equatable, Codable {
     var hasReported = false
     var hasFailedDisk = false
     var hasFailedCopy = false
+    var isFlapping = false
     var isAwaited = false
     var isLostAsTarget = true
     var isGivenUp = false
@@ -37,7 +38,7 @@ extension Situation {
         NodeDiagnosis(
             standing: entry.standing, presence: presence(of: entry), state: node(for: entry, isTarget: true)?.state,
             hasReported: entry.isPresent && entry.hasReported, hasFailedDisk: entry.hasFailedDisk,
-            hasFailedCopy: hasFailed(entry), isAwaited: awaitedUntil(entry) != nil,
+            hasFailedCopy: hasFailed(entry), isFlapping: isFlapping(entry), isAwaited: awaitedUntil(entry) != nil,
             isLostAsTarget: isLostAsTarget(entry), isGivenUp: isGivenUp(entry), isRelieved: isRelieved(entry),
             isEmptied: directives.emptying(of: entry.name) != nil, isStopping: entry.isSteppingAside)
     }

@@ -42,10 +42,8 @@ struct Roster {
         /// Whether enough voters see it as dead to place its replicas elsewhere. If so, they agree on the time in
         /// ``since``.
         var isConfirmed = true
-        /// Until when it gets no new replicas because it came and went too often.
-        var probation: Instant?
-        /// The last replica that it failed to copy, if that was lately.
-        var failure: FlapHistory.Failure?
+        /// It may have ended.
+        var probation: Probation?
 
         /// Whether the member has published its place itself, and its broker has reported what it holds.
         var hasSaidAll: Bool { attributes != nil && isSelfDescribed && hasReported }
@@ -119,6 +117,14 @@ struct Roster {
     /// A member's failure domains; nil if it has none. Entries are large, and this copies none.
     func rack(of id: MemberID) -> [String]? {
         numbers[id].flatMap { entries[Int($0)].attributes?.domain }.flatMap { $0.isEmpty ? nil : $0 }
+    }
+
+    /// Notes a failed copy at once. The voter's record follows after the tick.
+    mutating func noteFailedCopy(of partition: PartitionID, by id: MemberID, pause: Nanoseconds, at now: Instant) {
+        guard let number = numbers[id].map(Int.init) else { return }
+        var probation = entries[number].probation.flatMap { $0.until > now ? $0 : nil } ?? Probation(until: now)
+        (probation.until, probation.failedCopy) = (max(probation.until, now + pause), partition)
+        entries[number].probation = probation
     }
 
     /// The identity of the member with a name.

@@ -86,7 +86,7 @@ struct Settling: Codable {
     }
 
     private static func isAnybodySuspect(in situation: Situation) -> Bool {
-        situation.roster.entries.contains { $0.state == .suspect && !situation.isOnProbation($0) }
+        situation.roster.entries.contains { $0.state == .suspect && !situation.isFlapping($0) }
     }
 
     /// When a mass loss has been over for long enough; nil if there was none.

@@ -50,7 +50,7 @@ extension Situation {
     /// its planned replicas to other nodes, and to rebalance when it is back, would copy data for nothing. But a
     /// replica is missing meanwhile, so the wait is no longer than a start takes.
     func awaitedUntil(_ entry: Roster.Entry) -> Instant? {
-        guard entry.state == .dead || entry.state == .left && !entry.isRemoved, entry.hasSaidAll, !isOnProbation(entry),
+        guard entry.state == .dead || entry.state == .left && !entry.isRemoved, entry.hasSaidAll, !isFlapping(entry),
             directives.order(for: entry.name, at: now) == nil, !directives.isConfirmed(entry.id),
             // Otherwise its agent has been gone for long, and only its broker went just now.
             entry.brokerLostAt == nil
@@ -79,23 +79,11 @@ extension Situation {
         return !hasLivingBroker(entry) && awaitedUntil(entry) == nil
     }
 
-    /// Whether a member came and went too often lately.
-    func isOnProbation(_ entry: Roster.Entry) -> Bool {
-        !DiagnosisMutant.trustsFlapping.isActive && entry.probation.map { $0 > now } ?? false
-    }
-
-    /// Whether a member failed to copy a replica lately.
-    func hasFailed(_ entry: Roster.Entry) -> Bool { entry.failure.map { $0.until > now } ?? false }
-
     // MARK: - Holds
 
-    /// Why the replicas of absent members are not placed elsewhere yet, and why present members receive nothing.
+    /// Why the replicas of absent members are not placed elsewhere yet.
     var delays: [Hold] {
-        roster.entries.filter { isNamed($0.id) || $0.isPresent }.flatMap { entry -> [Hold] in
-            guard !entry.isPresent else {
-                guard let until = entry.probation, until > now else { return [] }
-                return [.flapping(name: entry.name, until: until)]
-            }
+        roster.entries.filter { isNamed($0.id) && !$0.isPresent }.flatMap { entry -> [Hold] in
             if let end = directives.maintenanceEnd(of: entry.name, at: now) {
                 return [.maintenance(name: entry.name, until: end)]
             }
@@ -126,13 +114,6 @@ extension Situation {
             + roster.entries.compactMap { entry in
                 missing[entry.id].map { .unreported(name: entry.name, replicas: $0.count, until: $0.since + delay) }
             }
-    }
-
-    /// Nodes that get no new replicas for a while because they failed to copy one.
-    var failures: [Hold] {
-        roster.entries.filter { $0.isPresent && hasFailed($0) }.compactMap { entry in
-            entry.failure.map { .avoided(name: entry.name, $0.partition, until: $0.until) }
-        }
     }
 
     /// Directives that are late or cannot be carried out, and cancellations in force.

@@ -5,8 +5,10 @@ import SWIM
 extension Situation {
     /// How the planner sees a member; nil if it need not see it.
     ///
-    /// - Parameter isTarget: whether a move that is under way counts on it.
-    func node(for entry: Roster.Entry, isTarget: Bool = false) -> Node? {
+    /// - Parameters:
+    ///   - isTarget: whether a move that is under way counts on it.
+    ///   - isLastResort: whether it may get replicas although it is on probation.
+    func node(for entry: Roster.Entry, isTarget: Bool = false, isLastResort: Bool = false) -> Node? {
         let attributes = entry.attributes ?? NodeAttributes()
         func node(_ state: Node.State) -> Node {
             var node = Node(
@@ -16,8 +18,9 @@ extension Situation {
             return node
         }
         let order = directives.order(for: entry.name, at: now)
-        if order == nil, entry.isPresent, entry.hasSaidAll, entry.standing.canTake, !isOnProbation(entry) {
-            return node(entry.isSteppingAside ? .maintenance : hasNoRoom(entry) ? .cordoned : .up)
+        if order == nil, entry.isPresent, entry.hasSaidAll, entry.standing.canTake {
+            let isClosed = hasNoRoom(entry) || isAvoided(entry) && !isLastResort
+            return node(entry.isSteppingAside ? .maintenance : isClosed ? .cordoned : .up)
         }
         // A member without replicas may have left for good.
         if awaitedUntil(entry) != nil, isNamed(entry.id) || isTarget { return node(.up) }

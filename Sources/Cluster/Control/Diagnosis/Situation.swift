@@ -104,11 +104,11 @@ struct Situation: Codable {
 
     /// The entries of the members in the list.
     ///
-    /// - Parameter flapHistory: the failed copies that this node knows of.
+    /// - Parameter records: those of this node. Only their failed copies count without the other voters.
     /// - Complexity: O(members)
     mutating func members(
         in membership: borrowing Membership, _ state: ReplicatedState, _ voterObservations: VoterObservations,
-        _ flapHistory: FlapHistory
+        _ records: NodeRecords
     ) -> [Roster.Entry] {
         deathVotesNeeded = voterObservations.quorum
         var entries: [Roster.Entry] = []
@@ -125,8 +125,14 @@ struct Situation: Codable {
             entry.isBrokerAbsent = state.isBrokerAbsent(member.id)
             entry.firstVersion = ReplicatedState.firstVersion(bootEpoch: member.incarnation.bootEpoch)
             entry.isReportFormer = state.isReportFormer(of: member)
-            entry.probation = voterObservations.probation(of: member.id)
-            entry.failure = flapHistory.failure(of: member.id)
+            entry.probation = records.probation(of: member.id, at: now).flatMap {
+                $0.failedCopy == nil ? nil : Probation(until: $0.until, failedCopy: $0.failedCopy)
+            }
+            if let until = voterObservations.probation(of: member.id), until > now {
+                entry.probation = Probation(
+                    until: max(until, entry.probation?.until ?? until), isFlapping: true,
+                    failedCopy: entry.probation?.failedCopy)
+            }
             if entry.isPresent, !state.hasFullExistence(of: member.id) { isExistenceOpen = true }
             if member.state == .dead {
                 entry.deathVotes = voterObservations.deathVotes(of: member.id)

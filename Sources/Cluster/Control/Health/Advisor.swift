@@ -141,8 +141,13 @@ private struct Advisor {
             let advice =
                 "check with the broker's tools that \(node) receives data, and if it does not, restart that broker or drain it"
             return [Remedy(hold.rule, .manual(advice), on: node)]
+        case .flapping:
+            guard case .node(let node) = hold.subject else { return [] }
+            let command: String = Remedy.Action.uncordon(node).commandLine ?? ""
+            let advice: String = "find the cause in the logs of \(node); once it is fixed, '\(command)' ends the wait"
+            return [Remedy(hold.rule, .manual(advice), on: node)]
         // These end by themselves, or a fault has their remedy.
-        case .noCoordinator, .waitingForMembers, .stabilizing, .maintenance, .flapping, .drainLate, .brokerSilent,
+        case .noCoordinator, .waitingForMembers, .stabilizing, .maintenance, .drainLate, .brokerSilent,
             .replicasUnreported, .targetAvoided, .agentMissing, nil:
             return []
         }

@@ -105,7 +105,7 @@ extension Coordinator {
         for (entry, node) in zip(situation.roster.entries, nodes) {
             guard let node else { continue }
             input.basis.nodes.append(node)
-            if node.state == .up, situation.hasFailed(entry), !PlanningMutant.insistsOnFailed.isActive {
+            if node.state == .cordoned, situation.node(for: entry, isLastResort: true)?.state == .up {
                 input.basis.avoided.append(node.id)
             }
             if node.state == .up, !entry.isPresent { input.basis.away.append(node.id) }

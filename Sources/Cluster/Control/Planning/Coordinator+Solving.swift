@@ -48,10 +48,33 @@ extension Coordinator {
         return plan
     }
 
-    /// Nodes that failed to copy a replica get none, unless replicas would be missing because of that.
-    /// Nodes that are away get none if a lost replica would have to wait for them. A target that a broker has refused
-    /// is tried again only for a partition that has no other place.
+    /// Nodes on probation get a replica only for a partition that has no other place.
     private func carefulPlan(_ basis: PlanBasis, for purposes: Set<Move.Class>) throws(PlacementError) -> Plan {
+        var plan: Plan = try promptPlan(basis, for: purposes)
+        guard !basis.avoided.isEmpty, !plan.refused.isEmpty, !PlanningMutant.hasNoLastResort.isActive else {
+            return plan
+        }
+        var trusting: PlanBasis = basis
+        for index in trusting.nodes.indices where basis.avoided.contains(basis.nodes[index].id) {
+            trusting.nodes[index].state = .up
+        }
+        let other: Plan = try promptPlan(trusting, for: purposes)
+        if PlanningMutant.fillsNodesOnProbation.isActive { return other }
+        let stuck: Set<PartitionID> = Set(plan.refused.map(\.partition))
+        let copies: Int = plan.replicaMoves
+        plan.moves.removeAll { stuck.contains($0.partition) }
+        for var move in other.moves where stuck.contains(move.partition) && move.class != .leader {
+            if move.leaderAfter.map(basis.avoided.contains) == true { move.keepLeader() }
+            plan.moves.append(move)
+        }
+        plan.refused = other.refused.filter { stuck.contains($0.partition) }
+        plan.lowerBound = max(0, plan.lowerBound + plan.replicaMoves - copies)
+        return plan
+    }
+
+    /// Nodes that are away get no replica if a lost replica would have to wait for them. A target that a broker has refused
+    /// is tried again only for a partition that has no other place.
+    private func promptPlan(_ basis: PlanBasis, for purposes: Set<Move.Class>) throws(PlacementError) -> Plan {
         var basis = basis
         var open = try Coordinator.solve(basis, purposes)
         if !basis.refusedTargets.isEmpty {
@@ -70,10 +93,9 @@ extension Coordinator {
         let waits = open.moves.contains { move in
             move.class == .recover && !move.remove.isEmpty && move.add.contains(where: basis.away.contains)
         }
-        let avoided = basis.avoided + (waits && !PlanningMutant.recoveriesWait.isActive ? basis.away : [])
-        guard !avoided.isEmpty, !open.moves.isEmpty else { return open }
+        guard waits, !PlanningMutant.recoveriesWait.isActive else { return open }
         var careful = basis
-        for index in careful.nodes.indices where avoided.contains(basis.nodes[index].id) {
+        for index in careful.nodes.indices where basis.away.contains(basis.nodes[index].id) {
             careful.nodes[index].state = .cordoned
         }
         let plan = try Coordinator.solve(careful, purposes)

@@ -23,7 +23,7 @@ struct PlanBasis: Equatable, Codable {
     var areRacksInDoubt = false
     /// Partitions with an unfinished change.
     var unfinished: [PartitionID] = []
-    /// Nodes that failed to copy a replica. They get nothing if others can take it.
+    /// Nodes that are cordoned only because they are on probation. They get what no other node can take.
     var avoided: [String] = []
     /// What brokers have refused, or what exceeds their limits. It is heeded unless a partition has no other place.
     var refusedTargets: [PlacementRule] = []

@@ -28,6 +28,12 @@ enum PlanningMutant: String, Mutant {
     case recoveriesWait = "recoveries-wait"
     /// A node that failed to copy a replica gets the next copies too.
     case insistsOnFailed = "insists-on-failed"
+    /// If one partition has no other place, all of them may go to a node on probation.
+    case fillsNodesOnProbation = "fills-nodes-on-probation"
+    /// A replica stays missing although a node on probation could take it.
+    case hasNoLastResort = "has-no-last-resort"
+    /// Nothing is proposed or rebalanced until a flapping node has its leaders back.
+    case waitsForFlappingNodes = "waits-for-flapping-nodes"
     /// A copy that replaces no lost replica is finished before a lost replica of its group is replaced.
     case copiesHoldUpRecovery = "copies-hold-up-recovery"
     /// A group finishes its present change, even if a newer plan wants another one.

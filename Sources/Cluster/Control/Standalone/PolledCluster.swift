@@ -19,11 +19,14 @@ struct PolledCluster {
     private var nodes: [Node] = []
     /// The places in ``nodes``, by name. Never iterated.
     private var places: [String: Int] = [:]
+    /// They have only the failed copies.
+    private var records: NodeRecords
     private let changeTimeout: Nanoseconds
     private let scale: Scale
 
     init(_ configuration: ClusterConfiguration, changeTimeout: Nanoseconds) {
         (self.changeTimeout, scale) = (changeTimeout, configuration.scale)
+        records = NodeRecords(NodeRecord.Limits(configuration))
         state = ReplicatedState(
             local: MemberID(high: 0, low: 0), bootEpoch: 0, topics: [], managing: configuration.managedPatterns,
             followsBrokers: configuration.brokerTopics?.ownsReplicas == true)
@@ -165,7 +168,10 @@ struct PolledCluster {
     }
 
     /// A broker has failed to copy a replica.
-    mutating func note(_ failure: Outbox.CopyFailure) { nodes[Int(failure.member.low)].entry.failure = failure.failure }
+    mutating func note(_ failure: Outbox.CopyFailure, at now: Instant) {
+        records.update(failure.member, at: now) { $0.noteFailedCopy(of: failure.partition, $1, at: now) }
+        nodes[Int(failure.member.low)].entry.probation = records.probation(of: failure.member, at: now)
+    }
 
     // MARK: - Changes
 

@@ -242,7 +242,7 @@ package struct StandaloneRun {
         // Backfills and failbacks are work for agents.
         _ = (coordinator.nodeEvents.take(), coordinator.outbox.takeEndedMoves())
         for failure in coordinator.outbox.takeFailures() {
-            cluster.note(failure)
+            cluster.note(failure, at: now)
             coordinator.note(.observations, at: now)
         }
         for ending in coordinator.takeEndings() where directives.end(ending.record, because: ending.reason, at: now) {

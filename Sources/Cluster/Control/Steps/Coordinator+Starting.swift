@@ -103,11 +103,6 @@ extension Coordinator {
             let copied = table.row(of: goal.partition)?.bytes(on: goal.receivers) ?? 0
             transfer.owed = goal.bytes - min(goal.bytes, copied)
         }
-        if let partition, !StepMutant.returnsToStalledNodes.isActive {
-            transfer.stalled = partition.progress.filter { $0.state == .stalled }.map(\.member).filter {
-                partition[$0]?.condition == .failed && !goal.change.target.contains($0)
-            }
-        }
         transfer.outOfSync = partition?.voters.filter { $0.condition != .inSync }.map(\.id) ?? []
         let addsReplicas = !goal.change.isCreation && !goal.receivers.isEmpty
         bandwidth.start(

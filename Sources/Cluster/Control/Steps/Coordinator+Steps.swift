@@ -276,18 +276,33 @@ extension Coordinator {
 
     /// Notes a failed copy, so that other members get the next ones for a while.
     private mutating func noteFailedCopy(by member: MemberID, of partition: PartitionID) {
-        let until = situation.now + configuration.stallAfter.multipliedSaturating(by: 3)
-        outbox.add(FlapHistory.Failure(partition: partition, until: until), of: member)
+        outbox.add(Outbox.CopyFailure(member: member, partition: partition))
+    }
+
+    /// Keeps a node on probation while it has a stalled replica that was given up, so that the repair looks elsewhere,
+    /// and no rebalance follows it. Returns whether there was any news.
+    mutating func noteStalledReplicas() -> Bool {
+        guard !isOnlyWatching, !StepMutant.returnsToStalledNodes.isActive else { return false }
+        var isNews = false
+        for partition in situation.diagnoses.withProgress {
+            for progress in partition.progress where progress.state == .stalled {
+                guard partition[progress.member]?.condition == .failed, let entry = situation.roster[progress.member]
+                else { continue }
+                let left = situation.hasFailed(entry) ? (entry.probation?.until ?? situation.now) - situation.now : 0
+                guard left <= configuration.copyPause - configuration.stallAfter / 2 else { continue }
+                noteFailedCopy(by: entry.id, of: partition.id)
+                situation.roster.noteFailedCopy(
+                    of: partition.id, by: entry.id, pause: configuration.copyPause, at: situation.now)
+                isNews = true
+            }
+        }
+        return isNews
     }
 
     /// Ends a goal. If it was given up or is not enough, the planner is asked for another one.
     mutating func end(_ goal: inout Goal, as outcome: PlanView.MoveState) {
         settle(goal, as: outcome)
-        if outcome == .done {
-            rivalWatch.note(done: goal.move, voting: situation.voting)
-            // Its node has room now, and a rebalance would give it the same partition again.
-            for id in goal.transfer?.stalled ?? [] { noteFailedCopy(by: id, of: goal.partition) }
-        }
+        if outcome == .done { rivalWatch.note(done: goal.move, voting: situation.voting) }
         (goal.transfer, goal.wait, goal.outcome) = (nil, nil, outcome)
         tell(&goal)
         guard outcome != .done || goal.isOutdated else { return }

@@ -108,7 +108,7 @@ enum StepMutant: String, Mutant {
     case finishesListedCopies = "finishes-listed-copies"
     /// A copy starts from a leader that serves no follower.
     case copiesFromStarvingLeaders = "copies-from-starving-leaders"
-    /// A replica that has stalled and was rebuilt elsewhere is moved back at once.
+    /// A replica that has stalled is rebuilt on the same node, or moved back to it at once.
     case returnsToStalledNodes = "returns-to-stalled-nodes"
     /// A move that has happened waits for a follower that lags.
     case finishedMovesWait = "finished-moves-wait"

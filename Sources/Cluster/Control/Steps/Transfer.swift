@@ -20,8 +20,6 @@ struct Transfer: Codable {
     var progressAt: Instant
     /// When it last waited for something that may be working. The time until then is no reason to give it up.
     var waitedAt: Instant?
-    /// The stalled followers that it replaces.
-    var stalled: [MemberID] = []
     /// The voters that were out of sync at the start.
     var outOfSync: [MemberID] = []
     /// The most bytes that the new members have had so far.

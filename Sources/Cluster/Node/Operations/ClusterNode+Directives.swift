@@ -51,6 +51,7 @@ extension ClusterNode {
     ///   other members hear of it.
     mutating func keepDirectives(isOwn: Bool, at now: Instant, into effects: inout ClusterEffects) {
         followTopics(at: now)
+        clearRecords(at: now)
         publishDirectives(at: now)
         if orders.mustPersist(isOwn: isOwn, at: now) { effects.persisted = persistedState(at: now) }
         coordinator?.note(.directives, at: now)

@@ -63,7 +63,7 @@ extension ClusterNode {
         case .cordon(let node):
             return objection(toNaming: node)
         case .uncordon(let node):
-            guard !directives.hasOrder(for: node) else { return nil }
+            guard !directives.hasOrder(for: node), !isOnProbation(node) else { return nil }
             return objection(toNaming: node)
                 ?? DirectiveObjection(
                     .notCordoned, "\(node) is not draining, being replaced, cordoned or in maintenance")

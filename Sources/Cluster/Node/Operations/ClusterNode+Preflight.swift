@@ -144,7 +144,7 @@ extension ClusterNode {
         trial.situation.requirements = polledBroker?.requirements ?? []
         trial.situation.quotas = polledBroker?.quotas
         let members = trial.situation.members(
-            in: membership, replication.state, observer.voterObservations, observer.flapHistory)
+            in: membership, replication.state, observer.voterObservations, observer.records)
         return PlacementTrial(
             scope: scope, operation: operation, coordinator: trial,
             inherited: coordinator == nil ? newestPlan() : nil, members: members, state: replication.state,

@@ -33,7 +33,7 @@ extension ClusterNode {
         if coordinator == nil {
             situation.directives = orders.directives
             let (state, observations) = (replication.state, observer.voterObservations)
-            let members = situation.members(in: membership, state, observations, observer.flapHistory)
+            let members = situation.members(in: membership, state, observations, observer.records)
             situation.update(members: members, from: state, observations)
         }
         situation.now = now

@@ -73,7 +73,9 @@ extension ClusterNode {
     private func areLeadersOwed(to node: String, plan: PlanView?, at now: Instant) -> Bool {
         // A node in maintenance gets its leaders back only afterwards.
         let isAway = orders.directives.window(of: node, at: now) != nil && !NodeMutant.rollsWaitForMaintenance.isActive
-        if !isAway, orders.directives.failbacks.contains(where: { $0.failback?.node == node }) { return true }
+        // A flapping one has to earn them first.
+        let isOwed = !isAway && (!isFlapping(node) || NodeMutant.rollsWaitForProbation.isActive)
+        if isOwed, orders.directives.failbacks.contains(where: { $0.failback?.node == node }) { return true }
         return plan?.moves.contains { !$0.state.isOver && $0.move.class == .leader && $0.move.leaderAfter == node }
             ?? false
     }

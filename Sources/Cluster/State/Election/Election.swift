@@ -358,6 +358,14 @@ struct Election: ~Copyable {
         heardHolds.note(id, owner.pages(.holds).prefix(tenure.holdPages), at: now)
     }
 
+    /// The holds that the latest coordinator has published.
+    func publishedHolds(in state: ReplicatedState, _ membership: borrowing Membership) -> [(
+        hold: Hold, heardAt: Instant
+    )] {
+        guard let (id, tenure) = highestTenure(in: state, membership), let owner = state.owner(id) else { return [] }
+        return heardHolds.holds(in: owner.pages(.holds).prefix(tenure.holdPages))
+    }
+
     /// A coordinator's holds; nil if it does not coordinate, or is gone.
     func holds(
         of coordinator: MemberID?, in state: ReplicatedState, _ membership: borrowing Membership, at now: Instant

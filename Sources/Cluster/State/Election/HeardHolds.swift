@@ -23,6 +23,15 @@ struct HeardHolds: Codable {
         }
     }
 
+    /// The holds, each with the time from which its own times count.
+    func holds(in entries: ArraySlice<StateEntry>) -> [(hold: Hold, heardAt: Instant)] {
+        entries.flatMap { entry -> [(hold: Hold, heardAt: Instant)] in
+            guard case .holds(let holds) = entry.payload, let page = pages.first(where: { $0.version == entry.version })
+            else { return [] }
+            return holds.map { ($0, page.heardAt) }
+        }
+    }
+
     /// The holds as they are shown now.
     ///
     /// If a hold was heard late, up to ``HoldPages/refreshInterval`` too much time may be shown as left.

@@ -2,7 +2,7 @@ import SWIM
 
 /// What leaders report of their followers, counted over all partitions. ``ReplicaTable`` keeps it up to date.
 ///
-/// Only brokers that were not written for Muster report this.
+/// Only brokers that were not written for Muster report this. The leaders themselves are counted for all brokers.
 struct ContactTally: Codable {
     private enum Finding {
         case reached
@@ -21,6 +21,16 @@ struct ContactTally: Codable {
 
     /// By the member that is reported on. Never iterated.
     private var counts: [MemberID: [Count]] = [:]
+
+    /// By member: the partitions that it leads, and those that only its own outdated report says it leads. Never iterated.
+    private var leaderships: [MemberID: Int] = [:]
+    private var staleClaims: [MemberID: Int] = [:]
+
+    /// How many partitions a member leads, by their newest reports.
+    func leaderships(of id: MemberID) -> Int { leaderships[id] ?? 0 }
+
+    /// Whether a broker that was written for Muster has not reported yet that a partition has another leader.
+    func hasStaleClaim(_ id: MemberID) -> Bool { staleClaims[id] != nil }
 
     /// Whether other brokers reach a member's broker. One report that they do is enough. ``ReplicaProgress`` judges the
     /// single replicas.
@@ -45,7 +55,15 @@ struct ContactTally: Codable {
 
     /// Adds a partition's reports to the counts, or subtracts them. Reports of a deposed leader do not count.
     mutating func count(_ row: ReplicaTable.Row, _ change: Int) {
-        guard row.voting != .promoted, let group = row.newestGroup(isPresent: { _ in true }) else { return }
+        guard let group = row.newestGroup(isPresent: { _ in true }) else { return }
+        if let leader = group.leader { Self.count(leader, change, in: &leaderships) }
+        guard row.voting != .promoted else {
+            for place in row.holders.indices where row.holders[place].owner != group.leader {
+                let owner = row.holders[place].owner
+                if row.holders[place].report.group.leader == owner { Self.count(owner, change, in: &staleClaims) }
+            }
+            return
+        }
         for place in row.holders.indices {
             let reporter = row.holders[place].owner
             if row.isReceiving(at: place) { count(reporter, by: reporter, .reached, change) }
@@ -64,6 +82,11 @@ struct ContactTally: Codable {
     private mutating func count(_ id: MemberID, by reporter: MemberID, _ finding: Finding, _ change: Int) {
         let isUnused = Self.count(reporter, finding, change, in: &counts[id, default: []])
         if isUnused { counts[id] = nil }
+    }
+
+    private static func count(_ id: MemberID, _ change: Int, in counts: inout [MemberID: Int]) {
+        let count = (counts[id] ?? 0) + change
+        counts[id] = count == 0 ? nil : count
     }
 
     /// Returns whether the list is empty afterwards.

@@ -32,8 +32,8 @@ struct MemberObserver: ~Copyable {
     /// For how long a report of the local broker is valid, and how long an agent may take to start.
     private(set) var startPatience: Nanoseconds
 
-    /// Which members came and went lately, as seen by this voter.
-    private(set) var flapHistory: FlapHistory
+    /// What has lately gone wrong with each member, as seen by this voter.
+    var records: NodeRecords
     /// What this voter remembers over restarts.
     private(set) var memory = VoterMemory()
     /// The observations of all voters, taken together.
@@ -57,7 +57,7 @@ struct MemberObserver: ~Copyable {
         recoverAfter = configuration.recoverAfter
         sightingPatience = configuration.stabilize
         startPatience = configuration.startPatience
-        flapHistory = FlapHistory(FlapHistory.Limits(configuration))
+        records = NodeRecords(NodeRecord.Limits(configuration))
         voterObservations = VoterObservations(quorum: min(configuration.recoverConfirmations, majority))
     }
 
@@ -69,14 +69,14 @@ struct MemberObserver: ~Copyable {
         recoverAfter = configuration.recoverAfter
         sightingPatience = configuration.stabilize
         startPatience = configuration.startPatience
-        flapHistory.limits = FlapHistory.Limits(configuration)
+        records.limits = NodeRecord.Limits(configuration)
         voterObservations.quorum = max(1, min(configuration.recoverConfirmations, majority))
     }
 
     /// Reads or writes all parts of a checkpoint, in the order of 0.1.0 (protocol 3).
     mutating func exchange(with parts: inout CheckpointParts) throws {
         try parts.exchange(&memory)
-        try parts.exchange(&flapHistory)
+        try parts.exchange(&records)
         try parts.exchange(&pages)
         try parts.exchange(&observedAt)
         try parts.exchange(&refreshedAt)
@@ -101,14 +101,12 @@ struct MemberObserver: ~Copyable {
     mutating func note(_ event: MembershipEvent, at now: Instant) {
         guard isVoter, event.member.id != local else { return }
         switch event.kind {
-        case .died, .left:
-            flapHistory.noteDeparture(of: event.member.id, at: now)
+        // An update means that it has restarted before any member missed it, or has moved.
+        case .died, .left, .updated:
+            updateRecord(of: event.member.id, at: now) { $0.noteDeparture(isPlanned: event.kind == .left, $1, at: now) }
         case .joined:
-            flapHistory.noteReturn(of: event.member.id, at: now)
+            updateRecord(of: event.member.id, at: now) { $0.noteReturn($1, at: now) }
             memory.noteReturn(of: event.member.id)
-        case .updated:
-            // It restarted before any member missed it, or moved.
-            flapHistory.noteDeparture(of: event.member.id, at: now)
         case .suspected, .refuted, .forgotten, .nameConflict:
             return
         }
@@ -120,15 +118,29 @@ struct MemberObserver: ~Copyable {
     /// - Parameter count: how many partitions there are.
     mutating func note(_ changes: StateChanges, partitions count: Int, at now: Instant) {
         guard isVoter else { return }
+        if !changes.isDisjoint(with: [.surveyed, .progress, .directives]) { records.sampleSoon(at: now) }
         let mayDescribe = changes.contains(.observations) && memory.lacksDescriptions
         let isOfMembers = mayDescribe || !changes.isDisjoint(with: [.presence, .attributes])
         guard isOfMembers || changes.contains(.groups) else { return }
         memory.noteChange(isOfMembers: isOfMembers, partitions: count, at: now)
     }
 
-    /// A member failed to copy a partition, as far as this node, the coordinator, can tell.
-    mutating func noteFailure(of member: MemberID, _ failure: FlapHistory.Failure, at now: Instant) {
-        flapHistory.noteFailure(of: member, failure, at: now)
+    /// Changes a member's record, and publishes that if it matters.
+    mutating func updateRecord(
+        of member: MemberID, at now: Instant, _ change: (inout NodeRecord, NodeRecord.Limits) -> Void
+    ) {
+        if records.update(member, at: now, change) { publishProbations(at: now) }
+    }
+
+    /// Notes how all members are now.
+    mutating func note(_ samples: [(member: MemberID, sample: NodeRecord.Sample)], at now: Instant) {
+        if records.note(samples, at: now) { publishProbations(at: now) }
+    }
+
+    /// Other times alone are no reason to publish a page, but those of a changed probation are.
+    private mutating func publishProbations(at now: Instant) {
+        refreshedAt = nil
+        observeSoon(at: now)
     }
 
     /// The voters have published something new.
@@ -151,11 +163,17 @@ struct MemberObserver: ~Copyable {
             heard.append(HeardStatement(voter: id, version: version, heardAt: heardAt))
         }
         heardStatements = heard
-        voterObservations.update(statements)
+        voterObservations.update(statements, among: voters)
         guard isVoter else { return }
-        // This voter adopts the probations that enough others know. It may have missed them before its start.
-        for (member, end) in voterObservations.onProbation where member != local {
-            flapHistory.adoptProbation(of: member, until: end, at: now)
+        // This voter may have missed or forgotten earlier failures. It adopts the probations that enough others know. If it
+        // has seen the last failure itself, one other voter is enough.
+        for (member, longest) in voterObservations.onProbation {
+            let agreed = voterObservations.probation(of: member)
+            updateRecord(of: member, at: now) { record, limits in
+                let isWitness = record.hasJustFailed(limits, at: now) && !StateMutant.forgetsAtRestarts.isActive
+                guard let end = isWitness ? longest : agreed else { return }
+                record.adopt(Probation(until: end, isFlapping: true), limits, at: now)
+            }
         }
         // This voter may now know better how long a member has been dead.
         observeSoon(at: now)
@@ -177,8 +195,8 @@ struct MemberObserver: ~Copyable {
 
     /// Called once the time is known after a restart. This voter continues with what it saw before.
     mutating func resume(at now: Instant) {
-        for (member, left) in memory.resume(at: now) where member != local {
-            flapHistory.adoptProbation(of: member, until: now + left, at: now)
+        for (member, left) in memory.resume(at: now) {
+            records.update(member, at: now) { $0.adopt(Probation(until: now + left, isFlapping: true), $1, at: now) }
         }
     }
 
@@ -326,7 +344,7 @@ struct MemberObserver: ~Copyable {
     /// The members that this voter sees as dead, and those on probation. Sorted.
     private func observations(_ membership: borrowing Membership, at now: Instant) -> [Observation] {
         let (voterObservations, memory) = (voterObservations, memory)
-        var observations = flapHistory.probations(at: now).map { Observation($0.member, probation: $0.left) }
+        var observations = records.flapping(at: now).map { Observation($0.member, probation: $0.left) }
         let agentless = voterObservations.agentless
         func noteAbsence(of id: MemberID, since: Instant) {
             // A broker that others see is not missing.

@@ -28,6 +28,7 @@ struct VoterObservations: Codable {
     var quorum: Int
     /// By voter. Only present voters count.
     private(set) var statements: [Statement] = []
+    private var voters: [MemberID] = []
     /// What they publish about each member, in the order of the identities.
     private var deaths: [Death] = []
     private var probations: [Probation] = []
@@ -43,9 +44,10 @@ struct VoterObservations: Codable {
 
     /// Replaces the statements of the voters.
     ///
+    /// - Parameter voters: those that are present.
     /// - Complexity: O(*n* log *n*)
-    mutating func update(_ statements: [Statement]) {
-        self.statements = statements
+    mutating func update(_ statements: [Statement], among voters: [MemberID] = []) {
+        (self.statements, self.voters) = (statements, voters)
         deaths = []
         probations = []
         for statement in statements {
@@ -86,18 +88,19 @@ struct VoterObservations: Codable {
         return number < deaths.count && deaths[number].member == member ? deaths[number].since : nil
     }
 
-    /// The members that enough voters have on probation, and until when.
+    /// The members that any voter has on probation, and the longest time.
     var onProbation: [(member: MemberID, until: Instant)] {
         var found: [(member: MemberID, until: Instant)] = []
-        for item in probations where found.last?.member != item.member {
-            if let until = probation(of: item.member) { found.append((item.member, until)) }
-        }
+        for item in probations where found.last?.member != item.member { found.append((item.member, item.until)) }
         return found
     }
 
     /// Until when enough voters have a member on probation; nil if there are not enough.
     func probation(of member: MemberID) -> Instant? {
-        let number = probations.partitioningIndex { $0.member >= member } + quorum - 1
+        // A voter does not see its own crashes.
+        let isOwnCase = voters.contains(member) && !StateMutant.awaitsConfessions.isActive
+        let needed = isOwnCase ? max(1, min(quorum, voters.count - 1)) : quorum
+        let number = probations.partitioningIndex { $0.member >= member } + needed - 1
         return number < probations.count && probations[number].member == member ? probations[number].until : nil
     }
 

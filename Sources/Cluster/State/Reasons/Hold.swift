@@ -31,7 +31,7 @@ enum Hold: Hashable, Codable {
     case unconfirmed(name: String, deathVotes: Int, needed: Int)
     /// A node in maintenance is away.
     case maintenance(name: String, until: Instant)
-    /// A node came and went too often.
+    /// A node has failed again, or has stopped too often.
     case flapping(name: String, until: Instant)
     /// A drain's deadline is over.
     case drainLate(name: String, left: Int)
@@ -134,7 +134,8 @@ enum Hold: Hashable, Codable {
         case .maintenance(let name, _):
             return HoldCode.maintenance.reason("\(name) is down for maintenance; its replicas stay in place")
         case .flapping(let name, _):
-            return HoldCode.flapping.reason("\(name) is flapping, so it gets no new replicas for a while")
+            return HoldCode.flapping.reason(
+                "\(name) is flapping, so it gets no new replicas for a while, and no leaders back")
         case .drainLate(let name, let left):
             let replicas = left == 1 ? "1 replica is" : "\(left) replicas are"
             return HoldCode.drainLate.reason("\(replicas) still on \(name) after the drain's deadline")

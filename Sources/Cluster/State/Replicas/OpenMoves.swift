@@ -11,7 +11,8 @@ struct OpenMoves: Codable {
         var joiners: [MemberID]
         /// The voters after the move.
         var goal: [MemberID]
-        /// Until when a new member may still join, because the broker has the step already; nil after a restart.
+        /// Until when a new member may still join, because the broker may have the step already. Nil while the
+        /// step is still wanted, and after a restart.
         var until: Instant?
     }
 
@@ -20,11 +21,17 @@ struct OpenMoves: Codable {
 
     /// Notes the steps that are new to the local broker, and forgets the moves that are over. Returns whether that has to
     /// be saved.
+    ///
+    /// - Parameter isWanted: whether the coordinator still has a step for a partition.
     mutating func update(
-        _ steps: [ReplicaStep], own report: (PartitionID) -> ReplicaReport?, patience: Nanoseconds, at now: Instant
+        _ steps: [ReplicaStep], own report: (PartitionID) -> ReplicaReport?,
+        isWanted: (PartitionID) -> Bool = { _ in false }, patience: Nanoseconds, at now: Instant
     ) -> Bool {
         let count = entries.count
-        for index in entries.indices where entries[index].until == nil { entries[index].until = now + patience }
+        for index in entries.indices {
+            let isWaiting = isWanted(entries[index].partition) && !StateMutant.forgetsWaitingMoves.isActive
+            entries[index].until = isWaiting ? nil : entries[index].until ?? now + patience
+        }
         entries.removeAll { entry in
             let voters = report(entry.partition)?.group.voters ?? []
             guard !voters.contains(where: entry.joiners.contains) else { return voters.count <= entry.goal.count }

@@ -37,6 +37,8 @@ struct StepInbox: Codable {
     /// All steps that are followed, in the order of the partitions. O(*n*).
     var steps: [ReplicaStep] { items.map(\.step) }
 
+    func hasStep(for partition: PartitionID) -> Bool { items.element(partition, sortedBy: \.step.partition) != nil }
+
     /// Replaces the steps by those of an epoch that concern a member. Returns those that are new.
     ///
     /// A coordinator makes one step per partition; of several, the newest counts. If there are too many, only those of

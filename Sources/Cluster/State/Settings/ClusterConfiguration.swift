@@ -44,8 +44,9 @@ public struct ClusterConfiguration: Hashable, Codable, Sendable {
     public var massFailureRacks = 1
     /// Nothing moves unless more than this percentage of the known members is present.
     public var minimumPresentPercent = 50
-    /// A member that departs more often than this within ``flapWindow`` gets no new replicas, and keeps those that it
-    /// has. 0 disables this.
+    /// A member that departs more often than this within ``flapWindow`` is flapping, like one that fails a second time.
+    /// It keeps its replicas, and gets no leaders, and no new replicas while another node is free. 0: no member is ever
+    /// flapping.
     public var flapDepartures = 3
     /// The time within which a member's departures are counted.
     public var flapWindow: Nanoseconds = .seconds(10 * 60)

@@ -259,7 +259,7 @@ extension DirectiveRequest {
     /// Whether a hold keeps the accepted request from having its effect.
     func isHeldUp(by hold: HoldRecord) -> Bool {
         switch action {
-        case .uncordon: hold.subject == node && ["flapping", "broker-silent"].contains(hold.rule)
+        case .uncordon: hold.subject == node && hold.rule == "broker-silent"
         case .resume: hold.subject == nil && ["mass-failure", "waiting-for-members"].contains(hold.rule)
         case .confirm: hold.isOrdered
         default: false

@@ -8,7 +8,8 @@ struct UncordonCommand: AsyncParsableCommand {
         commandName: "uncordon",
         abstract: "End a node's drain, cordon, maintenance or replacement.",
         discussion: """
-            The node becomes eligible for leaders and replicas again, and is rebalanced to its share.
+            The node becomes eligible for leaders and replicas again, and is rebalanced to its share. This also ends the wait of a node \
+            that is flapping or has failed to copy a replica.
 
             EXAMPLES
               muster uncordon n3

@@ -14,7 +14,7 @@ enum PlanVerdict: Int32 {
     case stale = 5
 
     /// Holds that delay no move: they are only remarks about a node.
-    private static let remarks = ["flapping", "drain-late", "target-refused"]
+    private static let remarks = ["flapping", "target-avoided", "drain-late", "target-refused"]
 
     init(_ status: Status) {
         let holds = status.coordination.holds.filter { !PlanVerdict.remarks.contains($0.rule) }

@@ -14,7 +14,8 @@ struct SimExplore: AsyncParsableCommand {
             Runs the scenario with new seeds. If its timeline picks faults at random ('pick'), the search also mixes faults in new ways: it \
             returns to moments at which something new happened, and continues differently.
 
-            Without a scenario, each seed generates one: size, racks, broker type, replication factors, faults and operations.
+            Without a scenario, each seed generates one: size, racks, broker type, replication factors, faults and operations. A share \
+            of these is run twice, and compared with 'act: never'. A file is compared if it lists the rule 'never-worse'.
 
             Each kind of failure is reported once, with the faults that cause it. It is also written as a scenario file that always fails \
             in this way. Expectations about all runs together ('sometimes', 'detect_p99') are not checked.

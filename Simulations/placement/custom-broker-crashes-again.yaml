@@ -1,0 +1,24 @@
+# A broker that was written for Muster crashes four times, and is back each time before its last report expires.
+#
+# Why this exists: its agent notices nothing, so each rebalance would return its leaders.
+format: 1
+name: custom-broker-crashes-again
+about: A broker that keeps losing its leaders beside a running agent is flapping.
+seeds: {count: 3, first: 1}
+run: {warmup: 20s, until: 230s}
+nodes: {count: 3}
+voters: [n1, n2, n3]
+topics: |
+  orders/0 10MB n1 n2 n3
+  orders/1 10MB n2 n3 n1
+  orders/2 10MB n3 n1 n2
+brokers: {bandwidth: 10MB/s}
+timeline:
+  - {at: 30s, for: 20s, broker-crash: n2}
+  - {at: 80s, for: 20s, broker-crash: n2}
+  - {at: 130s, for: 20s, broker-crash: n2}
+  - {at: 180s, for: 20s, broker-crash: n2}
+expect:
+  always: [never-worse, no-harm]
+  eventually:
+    - {says: n2 is flapping, within: 10s, after: 85s}

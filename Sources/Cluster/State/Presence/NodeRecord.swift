@@ -1,0 +1,274 @@
+import Placement
+import SWIM
+
+/// A time in which a node gets no leaders back, and new replicas only if no other node can take them.
+struct Probation: Hashable, Codable {
+    var until: Instant
+    /// Whether the node has failed or stopped again and again.
+    var isFlapping: Bool = false
+    /// The last partition that it has failed to copy.
+    var failedCopy: PartitionID?
+}
+
+/// What has lately gone wrong with one node, as one voter has seen it.
+///
+/// One failure is free. Each further failure or failed copy puts the node on probation, eight times as long as the one
+/// before. A failure is remembered for as long as the second probation lasts. So however a node spaces its failures,
+/// it leads again before at most two of them.
+struct NodeRecord: Codable {
+    struct Limits: Hashable, Codable {
+        /// How often an agent may stop within ``window``, for any reason. 0: no node counts as flapping.
+        var departures: Int
+        var window: Nanoseconds
+        /// The first probation after a relapse.
+        var quiet: Nanoseconds
+        /// The first probation after a failed copy.
+        var copyPause: Nanoseconds
+        /// How long a broker must be gone until that is a failure.
+        var grace: Nanoseconds
+        /// How long news of a node may take.
+        var patience: Nanoseconds
+    }
+
+    /// How a node is at one moment.
+    struct Sample {
+        var standing: NodeStanding
+        var contact: NodeStanding.Contact = .untold
+        var leaderships: Int = 0
+        /// Whether its broker still claims a leadership that it has lost. That shows a crash before its report expires.
+        var hasStaleClaim: Bool = false
+        /// Whether enough voters see it as dead.
+        var isDead: Bool = false
+        /// Whether it is expected to stop.
+        var isExcused: Bool = false
+
+        /// Whether anybody misses its agent or its broker, if only for a moment.
+        fileprivate var isMissed: Bool {
+            standing.isBrokerGone || standing.agent == .suspect || standing.agent == .dead
+        }
+
+        fileprivate var isWell: Bool {
+            standing.agent == .alive && standing.state == .serving && standing.hasReportedAll && !standing.isSlow
+                && !hasStaleClaim
+        }
+    }
+
+    /// A time in which the node is not known to be well. It holds at most one failure.
+    private struct Outage: Codable {
+        enum Verdict: Codable {
+            case open
+            /// It was planned, or this voter has not seen it begin.
+            case excused
+            case failure
+        }
+
+        var verdict: Verdict
+        var goneSince: Instant?
+        /// When other brokers were last known not to reach it.
+        var unreachedAt: Instant?
+    }
+
+    private static let growth: UInt64 = 8
+    private static let highestLevel: Int = 3
+
+    let member: MemberID
+    private var outage: Outage? = Outage(verdict: .excused)
+    private var leaderships: Int = 0
+    /// When it was last missed, and when it last lost a leadership, unless that was part of a judged outage.
+    private var missedAt: Instant?
+    private var deposedAt: Instant?
+    /// When its agent stopped last, the newest last; only as many times as are needed.
+    private var departures: [Instant] = []
+    /// Until when the record counts; nil if it is empty.
+    private var rememberedUntil: Instant?
+    /// When it was last out after a failure that still counts. A restart after a failed copy is no relapse.
+    private var failedAt: Instant?
+    /// How many probations it has had since its record was clean, and the length of the last one.
+    private var level: Int = 0
+    private var length: Nanoseconds = 0
+    private var latest: Probation?
+    /// When an operator last vouched for it.
+    private var clearedAt: Instant?
+
+    init(of member: MemberID) { self.member = member }
+
+    /// Nil if it is not on probation. The time does not run while it is out after a failure.
+    func probation(_ limits: Limits, at now: Instant) -> Probation? {
+        guard var probation = latest else { return nil }
+        if outage?.verdict == .failure, probation.isFlapping {
+            probation.until = max(probation.until, now + max(length, limits.patience))
+        }
+        return probation.until > now ? probation : nil
+    }
+
+    /// Whether this voter has seen it fail a moment ago.
+    func hasJustFailed(_ limits: Limits, at now: Instant) -> Bool {
+        outage?.verdict == .failure || failedAt.map { now - $0 < limits.patience } ?? false
+    }
+
+    /// Whether nothing in it counts any more.
+    func isClean(at now: Instant) -> Bool { max(rememberedUntil ?? now, latest?.until ?? now) <= now }
+
+    /// When the same sample would change it.
+    func deadline(_ limits: Limits, after now: Instant) -> Instant? {
+        guard let outage else { return nil }
+        let times: [Instant?] = [
+            outage.verdict == .open ? outage.goneSince.map { $0 + limits.grace } : nil,
+            outage.goneSince == nil ? outage.unreachedAt.map { $0 + limits.patience } : nil,
+        ]
+        return times.compactMap(\.self).filter { $0 > now }.min()
+    }
+
+    // MARK: - Failures
+
+    /// A node has failed if it is dead, if its broker has been gone for a while, or if it has lost a leadership while it
+    /// was missed.
+    mutating func note(_ sample: Sample, _ limits: Limits, at now: Instant) {
+        if sample.isMissed { missedAt = now }
+        if sample.leaderships < leaderships, !StateMutant.overlooksBriefFailures.isActive { deposedAt = now }
+        leaderships = sample.leaderships
+        // The two reports may arrive in either order.
+        let wasDeposed: Bool = [missedAt, deposedAt].allSatisfy { $0.map { now - $0 <= limits.grace } ?? false }
+        guard outage != nil || !sample.isWell || sample.isExcused || wasDeposed else { return }
+        var current: Outage = outage ?? Outage(verdict: .open)
+        let isGone: Bool = sample.standing.isBrokerGone || sample.hasStaleClaim && sample.standing.isPresent
+        current.goneSince = isGone ? current.goneSince ?? now : nil
+        if sample.contact != .untold { current.unreachedAt = sample.contact == .unreached ? now : nil }
+        if current.verdict == .open {
+            let isLost: Bool = current.goneSince.map { now - $0 >= limits.grace } ?? false
+            if sample.isExcused, !StateMutant.countsPlannedStops.isActive {
+                current.verdict = .excused
+            } else if sample.isDead || (isLost || wasDeposed) && !StateMutant.recordsOnlyAgents.isActive {
+                current.verdict = .failure
+                noteFailure(limits, at: now)
+            } else if sample.isMissed, isFlapping(at: now), !StateMutant.overlooksBriefFailures.isActive {
+                // It leads nothing now, so nothing shows what this would have cost.
+                current.verdict = .failure
+            }
+        }
+        if current.verdict != .open { (missedAt, deposedAt) = (nil, nil) }
+        // That nobody misses it is no return: the agents of its leaders may be restarting.
+        let isVouchedFor: Bool =
+            current.unreachedAt.map { now - $0 >= limits.patience } ?? true
+            || StateMutant.takesSilenceForReturns.isActive
+        outage = sample.isWell && isVouchedFor && !sample.isExcused ? nil : current
+        if outage == nil, current.verdict == .failure {
+            failedAt = now
+            if latest?.isFlapping == true { extend(to: now + length) }
+            remember(limits, at: now)
+        }
+    }
+
+    private mutating func noteFailure(_ limits: Limits, at now: Instant) {
+        forgetIfClean(at: now)
+        if limits.departures > 0, failedAt != nil, !StateMutant.forgivesRelapses.isActive {
+            escalate(from: limits.quiet, at: now)
+            latest?.isFlapping = true
+        }
+        failedAt = now
+        remember(limits, at: now)
+    }
+
+    /// Its agent has stopped or restarted.
+    mutating func noteDeparture(isPlanned: Bool, _ limits: Limits, at now: Instant) {
+        if isPlanned, outage?.verdict ?? .open == .open, !StateMutant.countsPlannedStops.isActive {
+            outage = Outage(verdict: .excused)
+        }
+        guard limits.departures > 0 else { return }
+        departures = departures.filter { now < $0 + limits.window }.suffix(limits.departures) + [now]
+        guard departures.count > limits.departures || isFlapping(at: now) else { return }
+        if latest?.until ?? now <= now { latest = nil }
+        extend(to: now + limits.quiet)
+        latest?.isFlapping = true
+    }
+
+    /// Its agent is back.
+    mutating func noteReturn(_ limits: Limits, at now: Instant) {
+        if isFlapping(at: now) { extend(to: now + limits.quiet) }
+    }
+
+    /// It has failed to copy a replica. All such failures during one probation count as one.
+    mutating func noteFailedCopy(of partition: PartitionID, _ limits: Limits, at now: Instant) {
+        forgetIfClean(at: now)
+        if latest?.until ?? now <= now { escalate(from: limits.copyPause, at: now) }
+        extend(to: now + limits.copyPause)
+        latest?.failedCopy = partition
+        remember(limits, at: now)
+    }
+
+    // MARK: - What others say
+
+    /// Other voters or the coordinator know of a longer probation, because this voter was away when it began.
+    mutating func adopt(_ other: Probation, _ limits: Limits, at now: Instant) {
+        let first: Nanoseconds = other.isFlapping ? limits.quiet : limits.copyPause
+        let left: Nanoseconds = min(other.until - now, Self.length(at: Self.highestLevel, from: first))
+        let own: Probation? = probation(limits, at: now)
+        let isKnown: Bool = other.isFlapping ? own?.isFlapping == true : own?.failedCopy != nil
+        // Each report arrives a little late, and voters must not prolong a probation by repeating it to each other.
+        let known: Instant = isKnown ? (own?.until ?? now) + limits.patience : now + limits.grace
+        guard now + left > known, clearedAt.map({ now - $0 > limits.patience }) ?? true,
+            limits.departures > 0 || !other.isFlapping
+        else { return }
+        forgetIfClean(at: now)
+        if own == nil { latest = nil }
+        level = max(level, (1...Self.highestLevel).first { Self.length(at: $0, from: first) >= left } ?? 1)
+        length = max(length, Self.length(at: level, from: first))
+        extend(to: now + left)
+        if other.isFlapping {
+            latest?.isFlapping = true
+            failedAt = failedAt ?? now
+            // The others have counted it.
+            if outage?.verdict == .open { outage?.verdict = .excused }
+        }
+        if let partition = other.failedCopy { latest?.failedCopy = partition }
+        remember(limits, at: now)
+    }
+
+    /// An operator has vouched for the node.
+    mutating func clear(at now: Instant) {
+        (departures, rememberedUntil, latest, clearedAt) = ([], nil, nil, now)
+        forgetIfClean(at: now)
+    }
+
+    // MARK: - Probations
+
+    private func isFlapping(at now: Instant) -> Bool { latest.map { $0.isFlapping && $0.until > now } ?? false }
+
+    private static func length(at level: Int, from first: Nanoseconds) -> Nanoseconds {
+        (1..<max(1, level)).reduce(first) { length, _ in length.multipliedSaturating(by: growth) }
+    }
+
+    private mutating func forgetIfClean(at now: Instant) {
+        if isClean(at: now) { (failedAt, level, length, latest) = (nil, 0, 0, nil) }
+    }
+
+    private mutating func escalate(from first: Nanoseconds, at now: Instant) {
+        level = StateMutant.repeatsFirstProbation.isActive ? 1 : min(level + 1, Self.highestLevel)
+        length = Self.length(at: level, from: first)
+        if latest?.until ?? now <= now { latest = nil }
+        extend(to: now + length)
+    }
+
+    private mutating func extend(to end: Instant) {
+        var probation: Probation = latest ?? Probation(until: end)
+        probation.until = max(probation.until, end)
+        latest = probation
+    }
+
+    private mutating func remember(_ limits: Limits, at now: Instant) {
+        rememberedUntil = max(now, latest?.until ?? now) + Self.length(at: 2, from: limits.quiet)
+    }
+}
+
+extension NodeRecord.Limits {
+    init(_ configuration: ClusterConfiguration) {
+        self.init(
+            departures: configuration.flapDepartures, window: configuration.flapWindow, quiet: configuration.flapQuiet,
+            copyPause: configuration.copyPause, grace: configuration.stabilize, patience: configuration.reportPatience)
+    }
+}
+
+extension ClusterConfiguration {
+    /// How long a node is on probation after its first failed copy.
+    var copyPause: Nanoseconds { stallAfter.multipliedSaturating(by: 3) }
+}
