@@ -223,7 +223,7 @@ check-lint: setup-lint
 check-tools:
 	@python3 -B Tests/Tools/search/test_search.py
 	@python3 -B Tests/Tools/release-check/test_release_check.py
-	@/usr/bin/python3 -B Tests/Integration/Torture/test_judge.py
+	@/usr/bin/python3 -B -m unittest discover -s Tests/Integration/Torture
 	@python3 -B Tests/Soak/nats/test_growth.py
 
 soak: build

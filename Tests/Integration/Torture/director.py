@@ -11,6 +11,7 @@ from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 
+import holds
 import judge
 import set_up
 from agents import Agents, Settings
@@ -36,8 +37,6 @@ LOAD_FACTOR = 4
 SMALL_BYTES = 3_000_000
 # For so many groups a node may take one more second to answer the witness.
 GROUPS_PER_SECOND = 250
-# Seconds after the last fault in which all has to end.
-CALM = 180
 
 
 def acting(round: Round) -> str:
@@ -102,7 +101,7 @@ class Director:
         self.is_calm.set()
         self.history.calm = cluster.now()
         cluster.tell("no more faults")
-        while not (pay() & self.forget() & self.has_ended()) and cluster.now() < self.history.calm + CALM:
+        while not (pay() & self.forget() & self.has_ended()) and cluster.now() < holds.deadline(self.history):
             time.sleep(2)
         self.history.end = cluster.now()
         witness.stop()
@@ -288,11 +287,12 @@ class Director:
         return not look.silent and not judge.troubles(look, self.history) and look.groups.keys() >= self.history.messages.keys()
 
     def has_ended(self) -> bool:
-        """Whether both the brokers and Muster are at rest."""
+        """Whether both the brokers and Muster are at rest, and no hold is about to expire."""
         cluster, history = self.cluster, self.history
         at = (cluster.working("agent") or NODES)[0]
         history.last_words = [cluster.ask("status", at), cluster.ask("plan wait --timeout 2s", at)]
-        return not any(answer.status for answer in history.last_words) and not judge.unfinished(history)
+        is_at_rest = not holds.objection(history) and not judge.unfinished(history)
+        return is_at_rest and not holds.awaits_expiry(history, cluster.now() - judge.QUIET)
 
     def read_back(self) -> None:
         cluster = self.cluster

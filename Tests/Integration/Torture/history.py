@@ -77,6 +77,26 @@ class Answer:
     """Those of the faults for which `health` fails."""
 
 
+@dataclass(frozen=True)
+class Hold:
+    """A reason for which Muster postpones moves."""
+
+    rule: str
+    text: str
+    until: float | None
+    """When it expires, if time alone ends it."""
+
+
+@dataclass(frozen=True)
+class Notice:
+    """What `status` said about the work that is left."""
+
+    time: float
+    holds: list[Hold]
+    moves: int
+    """How many are waiting or running."""
+
+
 @dataclass
 class Subscription:
     """The leaders that one connection to an agent was told."""
@@ -188,6 +208,7 @@ class History:
     answers: list[Answer] = field(default_factory=list)
     orders: list[Answer] = field(default_factory=list)
     """The operator's commands."""
+    notices: list[Notice] = field(default_factory=list)
     subscriptions: list[Subscription] = field(default_factory=list)
     stops: list[Stop] = field(default_factory=list)
     chores: list[Chore] = field(default_factory=list)
@@ -219,6 +240,7 @@ class History:
         data["chores"] = [Chore(**each) for each in data.get("chores", [])]
         data["copies"] = [Copy(**each) for each in data.get("copies", [])]
         data["subscriptions"] = [Subscription(**each) for each in data.get("subscriptions", [])]
+        data["notices"] = [Notice(**each | {"holds": [Hold(**hold) for hold in each["holds"]]}) for each in data.get("notices", [])]
         data["damages"] = [Damage(**each) for each in data.get("damages", [])]
         data["stops"] = [Stop(**stop | {"look": Look(**stop["look"])}) for stop in data["stops"]]
         data["messages"] = {name: Messages(**each) for name, each in data["messages"].items()}

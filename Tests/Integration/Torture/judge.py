@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 
 from broker import View
 from history import Answer, Chore, Copy, Fault, History, Look, Subscription
+from holds import objection
 
 LOST, GREEN, CAN_STOP, HARM, ENDS = "Nothing is lost", "Green is true", '"Can stop" is true', "No harm", "It ends"
 ALARM, TRACE = "No false alarm", "No trace"
@@ -129,7 +130,7 @@ def flaws(history: History) -> list[str]:
 
 def is_conclusive(history: History) -> bool:
     """Whether the machine gave the nodes enough time: since the first round, and in the calm if something has not ended."""
-    has_ended = not unfinished(history) and not any(answer.status for answer in history.last_words)
+    has_ended = not unfinished(history) and not objection(history)
     return not flaws(history) and not is_starved(history, history.begin) and (has_ended or not is_starved(history, history.calm))
 
 
@@ -390,7 +391,7 @@ class Judge:
         if is_starved(history, history.calm):       # then the run does not pass either
             return
         yield from (Breach(ENDS, chore.end, None, f"{chore.name}: {chore.failure}") for chore in history.chores if chore.failure)
-        status, wait = history.last_words
+        status = history.last_words[0]
         late = f"{history.end - history.calm:.0f} s after the last fault"
         groups = unfinished(history)
         # Muster leaves the groups of a broker that never had an agent alone, and has to say so.
@@ -400,7 +401,7 @@ class Judge:
                 continue
             if not (status.status and any(re.search(rf"\b{node}\b", status.text.partition("\n")[0]) for node in causes)):
                 yield Breach(ENDS, history.end, name, f"{late} {text}, and `status` names no cause")
-        if not groups and (failed := next((answer for answer in (status, wait) if answer.status), None)):
+        if not groups and (failed := objection(history)):
             said = failed.text.splitlines()[0 if failed is status else -1] if failed.text else ""
             yield Breach(ENDS, history.end, None, f"{late} all groups are whole, and `{failed.command}` ends with {failed.status}: {said}")
 

@@ -11,6 +11,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+import holds
 from broker import Report, View
 from cluster import Cluster, parts, title
 from history import Answer, Event, Fault, Look
@@ -165,6 +166,8 @@ class Witness:
                 headline = cluster.shortened(status.get("headline", ""))
                 rules = [fault["rule"] for fault in status.get("faults", [])]
                 self.history.answers.append(Answer("health", node, begin, cluster.now(), verdict, headline, rules))
+                if code == 200:
+                    self.history.notices.append(holds.notice(status, cluster.now()))
             else:       # up to 0.2.0
                 self.history.answers.append(cluster.ask("health", node))
                 time.sleep(2)

@@ -66,7 +66,7 @@ def with_broker(broker: str, name: str, inputs: str, command: str, version: str 
     program = PROGRAM + "".join(f" :!Sources/Adapters/{other}" for other in WITH_BROKER if other != broker)
     shared = scripts("Shared/foreign_brokers.py", "Shared/debian_programs.py", f"{FOLDERS[broker]}/{broker}_*")
     return Check(
-        f"{broker}-{name}", (program, f"{DEMO} {shared} {inputs} {others} :!*/test_judge.py"),
+        f"{broker}-{name}", (program, f"{DEMO} {shared} {inputs} {others} :!*/Torture/test_*.py"),
         f"{WITH_BROKER[broker].format(version=version)}; {command}", uses=("package",),
         requires=(NAMESPACES, *{"kafka": [KAFKA], "rabbitmq": [MICROMAMBA]}.get(broker, [])),
         variables=("KAFKA_HOME",) * (broker == "kafka"))
