@@ -228,7 +228,6 @@ class Director:
         node, queue = self.chance.choice(followers)
         fault = cluster.fault("kill", "replica", node)
         fault.group = name = title(queue)
-        fault.leader = views[name].leader if self.broker.shares_fetchers else None
         self.broker.stop_replica(node, queue)
         if not cluster.wait(lambda: (name, f"{node} is not in sync") in judge.troubles(self.history.looks[-1], self.history), 120):
             raise Failure(f"the replica of {name} on {node} has not stopped")

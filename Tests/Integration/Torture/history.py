@@ -35,8 +35,6 @@ class Fault:
     """False for what the operator or the machine did."""
     group: str | None = None
     """The group of a replica."""
-    leader: str | None = None
-    """That group's leader, if the fault can also stop the node's other followers of this leader."""
 
     @property
     def hits_broker(self) -> bool:
@@ -44,6 +42,17 @@ class Fault:
 
     def __str__(self) -> str:
         return f"{self.kind} {self.part} {' '.join(self.nodes)}"
+
+
+@dataclass(frozen=True)
+class FetcherFailure:
+    """A broker has logged that it no longer fetches from a leader, as a consequence of a dead replica."""
+
+    node: str
+    leader: str
+    group: str | None
+    """None for all groups of that leader."""
+    time: float
 
 
 @dataclass(frozen=True)
@@ -204,6 +213,7 @@ class History:
     habits: Habits
     features: list[str] = field(default_factory=list)
     faults: list[Fault] = field(default_factory=list)
+    fetcher_failures: list[FetcherFailure] = field(default_factory=list)
     looks: list[Look] = field(default_factory=list)
     answers: list[Answer] = field(default_factory=list)
     orders: list[Answer] = field(default_factory=list)
@@ -241,6 +251,7 @@ class History:
         data["copies"] = [Copy(**each) for each in data.get("copies", [])]
         data["subscriptions"] = [Subscription(**each) for each in data.get("subscriptions", [])]
         data["notices"] = [Notice(**each | {"holds": [Hold(**hold) for hold in each["holds"]]}) for each in data.get("notices", [])]
+        data["fetcher_failures"] = [FetcherFailure(**each) for each in data.get("fetcher_failures", [])]
         data["damages"] = [Damage(**each) for each in data.get("damages", [])]
         data["stops"] = [Stop(**stop | {"look": Look(**stop["look"])}) for stop in data["stops"]]
         data["messages"] = {name: Messages(**each) for name, each in data["messages"].items()}

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from broker import View
+from fetchers import blocks_writes
 from history import Answer, Chore, Copy, Fault, History, Look, Subscription
 from holds import objection
 
@@ -160,15 +161,6 @@ class Judge:
         looks = [look for look in self.looks(fault.begin, fault.end) if name in look.groups]
         return next((look.time for look in looks if fault.nodes[0] not in look.groups[name].in_sync), fault.begin)
 
-    def waits_for_fetcher(self, fault: Fault, name: str, time: float) -> bool:
-        """Whether a group waits for a follower whose fetcher may have died with a dead replica, and the broker later confirms that."""
-        node = fault.nodes[0]
-        if not fault.leader or not fault.begin <= time <= fault.end:
-            return False
-        views = self.views(name, time, fault.end)
-        following = list(itertools.takewhile(lambda view: view.leader == fault.leader and node in view.members, views))
-        return bool(following) and node in following[0].in_sync and any(node not in view.in_sync for view in following)
-
     def gaps(self, name: str) -> list[tuple[float, float]]:
         """The times between a group's acknowledgements."""
         times = [end for _, end, is_confirmed in self.history.messages[name].attempts if is_confirmed]
@@ -269,7 +261,7 @@ class Judge:
         # Kafka's writes wait for a dead follower until it has left the ISR.
         if any(fault.group == name and fault.begin <= time <= self.noticed(fault, name) for fault in self.history.faults):
             return True
-        if any(self.waits_for_fetcher(fault, name, time) for fault in self.history.faults):
+        if any(blocks_writes(failure, name, time, self.history.looks) for failure in self.history.fetcher_failures):
             return True
         faults = self.recent_faults(time)
         hit = {node for fault in faults if fault.hits_broker for node in fault.nodes}

@@ -32,8 +32,6 @@ class SetUp(Broker):
     hosts: Network
     stop_signal = signal.SIGTERM
     """What asks a node to end."""
-    shares_fetchers = False
-    """Whether one thread replicates all groups from a leader, so that ``stop_replica`` may stop them all."""
     reason_to_forget: str | None = None
     """Words in `muster status` at which the operator takes a lost node out of the broker's cluster before its replicas are replaced."""
 
@@ -78,6 +76,10 @@ class SetUp(Broker):
     def stop_replica(self, node: str, queue: Key) -> None:
         """Stops a follower while its broker keeps running. The broker does not start it again by itself."""
         raise NotImplementedError
+
+    def fetcher_failures(self, node: str) -> list[tuple[str, Key | None]]:
+        """What else ``stop_replica`` has stopped on a node so far, in order: each with its leader, and its group or None for all."""
+        return []
 
     def release_replica(self, node: str, queue: Key) -> None:
         """Removes the cause, so that a restart of the broker brings the replica back."""

@@ -8,6 +8,7 @@ from confluent_kafka.admin import AdminClient, ConfigResource
 
 from broker import TIMEOUT, Key
 from children import Child, Failure, output, wait_for_port
+from fetchers import logged_failures
 from history import Damage, Look
 from kafka import JAVA, Kafka, ask
 from network import DISK_BYTES, run
@@ -28,8 +29,6 @@ RIGHTS = {
 
 class Featured(SetUp, Kafka):
     """With ACLs the agents have a listener of their own. All that comes through the other listeners is allowed."""
-
-    shares_fetchers = True
 
     def set_up(self) -> None:
         super().set_up()
@@ -107,12 +106,12 @@ sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule require
             run(f"find {self.second_disk(name)} -mindepth 1 -delete")
 
     def stop_replica(self, node: str, queue: Key) -> None:
-        """The broker has the index mapped, so its next entry fails, within 4 KiB of records. The follower then stops fetching.
-
-        Java throws that error a little later, anywhere in the thread. So Kafka marks only this partition as failed, or the thread dies.
-        """
+        """The broker has the index mapped, so its next entry fails, within 4 KiB of records. The follower then stops fetching."""
         for index in self.hosts.disk(node).parent.glob(f"{self.hosts.disk(node).name}*/{'-'.join(queue)}/*.index"):
             os.truncate(index, 0)
+
+    def fetcher_failures(self, node: str) -> list[tuple[str, Key | None]]:
+        return [(self.node(leader), queue) for leader, queue in logged_failures(self.children[node].log.read_text(errors="replace"))]
 
     # Topics
 

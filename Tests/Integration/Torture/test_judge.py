@@ -443,31 +443,6 @@ class DeadReplicas(Day):
         self.group(20, 45, in_sync=WHOLE.members)
         self.expect()
 
-    def share_a_fetcher(self, leader, noticed):
-        """Another group's replica on n3 dies. `orders`, which n1 leads, refuses writes from 25 s to 60 s."""
-        self.history.faults = [Fault("kill", "replica", ["n3"], 20, 100, group="carts", leader=leader)]
-        self.history.answers.append(Answer("health", "n1", 30, 31, 5, "a replica is down on n3"))
-        self.group(0, 201, in_sync=WHOLE.members)
-        self.group(noticed, 100, in_sync=["n1", "n2"])
-        self.outage(25, 60)
-
-    def test_a_shared_fetcher_excuses_the_groups_of_the_same_leader(self):
-        self.share_a_fetcher("n1", noticed=60)
-        self.expect()
-        for leader in ("n2", None):
-            self.share_a_fetcher(leader, noticed=60)
-            self.expect((HARM, 25, "orders"))
-
-    def test_a_shared_fetcher_excuses_only_until_the_broker_notices_it_and_only_if_it_does(self):
-        for noticed in (40, 100):
-            self.share_a_fetcher("n1", noticed)
-            self.expect((HARM, 25, "orders"))
-
-    def test_a_shared_fetcher_does_not_excuse_a_group_whose_other_follower_lags(self):
-        self.share_a_fetcher("n1", noticed=100)
-        self.group(60, 100, in_sync=["n1", "n3"])
-        self.expect((HARM, 25, "orders"))
-
     def test_its_round_follows_the_drawn_ones(self):
         rounds = plan.draw(7, 5)
         *same, last = features.adapt(rounds, [features.DEAD_REPLICA])

@@ -14,7 +14,7 @@ from typing import Any
 import holds
 from broker import Report, View
 from cluster import Cluster, parts, title
-from history import Answer, Event, Fault, Look
+from history import Answer, Event, Fault, FetcherFailure, Look
 from subscriber import Subscriber
 
 # A disk with fewer free bytes than this, beyond the broker's reserve, is full.
@@ -66,7 +66,7 @@ class Witness:
             threading.Thread(target=self.repeat, args=(work, seconds), daemon=True)
             for work, seconds in [
                 (self.watch, 1), (self.question, 1), (self.ask_for_the_plan, 10), (self.doze, 0), (self.guard, 2),
-                (self.record_alarm, ALARM_INTERVAL)]]
+                (self.record_alarm, ALARM_INTERVAL), (self.watch_fetchers, 1)]]
         self.subscribers = [Subscriber(cluster, node) for node in cluster.broker.names]
         self.threads += [threading.Thread(target=self.repeat, args=(each.follow, 1), daemon=True) for each in self.subscribers]
         for thread in self.threads:
@@ -120,6 +120,14 @@ class Witness:
         with contextlib.suppress(*broker.errors):
             for damage in broker.damage(self.history.looks[-1]):
                 self.history.damages.append(replace(damage, time=self.cluster.now()))
+
+    def watch_fetchers(self) -> None:
+        """Records what a broker with a dead replica has logged since the last time."""
+        known = self.history.fetcher_failures
+        for node in sorted({fault.nodes[0] for fault in self.history.faults if fault.group}):
+            for leader, queue in self.cluster.broker.fetcher_failures(node)[sum(each.node == node for each in known):]:
+                known.append(FetcherFailure(node, leader, queue and title(queue), self.cluster.now()))
+                self.cluster.tell(f"{node} no longer fetches {known[-1].group or 'anything'} from {leader}")
 
     def hunger(self) -> Iterator[tuple[str, str, float, float]]:
         """For each process: since when it was measured, and the largest share of that time that a thread waited for a processor."""

@@ -1,0 +1,104 @@
+"""Partitions that wait for a failed Kafka fetcher, on made-up histories. `make check-tools` runs this."""
+import tempfile
+import unittest
+from dataclasses import replace
+from pathlib import Path
+from unittest import mock
+
+from test_judge import WHOLE, Day  # isort: skip (it sets the path)
+
+from fetchers import logged_failures
+from history import Fault, FetcherFailure, History
+from judge import HARM
+from witness import Witness
+
+INTERNAL = "java.lang.InternalError: a fault occurred in a recent unsafe memory access operation in compiled Java code\n\tat …\n"
+PARTITION = (
+    "[2027-01-04 15:55:45,396] ERROR [ReplicaFetcher replicaId=5, leaderId=4, fetcherId=0] Unexpected error occurred while processing data "
+    "for partition brief-12-3 at offset 227 (kafka.server.ReplicaFetcherThread)\n")
+THREAD = "[2027-01-04 15:56:36,093] ERROR [ReplicaFetcherThread-0-1003]: Error due to (kafka.server.ReplicaFetcherThread)\n"
+
+
+class FailedFetchers(Day):
+    """`orders`, which n1 leads, refuses writes from 50 s to 85 s. Then n3 leaves its ISR."""
+
+    def setUp(self):
+        super().setUp()
+        self.outage(50, 85)
+        self.group(85, 150, in_sync=["n1", "n2"])
+
+    def logged(self, leader, group, time=50, node="n3"):
+        self.history.fetcher_failures = [FetcherFailure(node, leader, group, time)]
+
+    def test_a_dead_replica_alone_excuses_no_other_group(self):
+        self.history.faults.append(Fault("kill", "replica", ["n3"], 20, 100, group="carts"))
+        self.fault("stop", "agent", "n4", 25, 30)
+        self.expect((HARM, 50, "orders"))
+
+    def test_the_failure_of_the_partition_or_its_thread_excuses_it(self):
+        for group in ("orders", None):
+            self.logged("n1", group)
+            self.expect()
+
+    def test_another_partition_leader_or_node_does_not(self):
+        for leader, group, node in [("n1", "carts", "n3"), ("n2", None, "n3"), ("n1", None, "n4")]:
+            self.logged(leader, group, node=node)
+            self.expect((HARM, 50, "orders"))
+
+    def test_the_fault_may_follow_its_partition_to_the_next_leader(self):
+        self.history.fetcher_failures = [FetcherFailure("n3", "n2", None, 20), FetcherFailure("n3", "n1", None, 50)]
+        self.expect()
+
+    def test_it_excuses_nothing_before_the_failure_or_after_the_isr_has_shrunk(self):
+        self.logged("n1", None, time=65)
+        self.expect((HARM, 50, "orders"))
+        self.logged("n1", None)
+        self.group(70, 150, in_sync=["n1", "n2"])
+        self.expect((HARM, 50, "orders"))
+
+    def test_it_excuses_only_as_long_as_kafka_takes_to_shrink_the_isr(self):
+        self.logged("n1", None)
+        self.group(0, 201, in_sync=WHOLE.members)
+        self.outage(50, 105)
+        self.expect()
+        self.outage(50, 115)
+        self.expect((HARM, 50, "orders"))
+
+    def test_a_new_leader_may_end_the_wait_and_then_has_no_excuse(self):
+        self.logged("n1", None)
+        self.group(80, 201, leader="n2", in_sync=WHOLE.members)
+        self.expect()
+        self.outage(50, 95)
+        self.expect((HARM, 50, "orders"))
+
+    def test_a_dead_thread_lasts_until_it_has_no_partition_or_its_broker_restarts(self):
+        self.logged("n1", None, time=5)
+        self.group(0, 50, leader="n2")
+        self.expect((HARM, 50, "orders"))
+        for look in self.history.looks:
+            look.groups["carts"] = replace(WHOLE, in_sync=["n1", "n2"])
+        self.expect()
+        self.brokers(30, 32, down=["n3"])
+        self.expect((HARM, 50, "orders"))
+
+    def test_only_errors_of_the_truncated_index_count(self):
+        other = "java.lang.IllegalStateException: Offset mismatch\n"
+        log = PARTITION + INTERNAL + PARTITION + other + THREAD + other + THREAD + INTERNAL
+        self.assertEqual(logged_failures(log), [("4", ("brief-12", "3")), ("1003", None)])
+
+    def test_the_witness_records_each_failure_once_and_it_is_saved(self):
+        self.history.faults.append(Fault("kill", "replica", ["n3"], 20, 100, group="carts"))
+        witness = mock.Mock(history=self.history)
+        witness.cluster.now.side_effect = [30, 50]
+        first, second = ("n2", ("carts", "0")), ("n1", None)
+        witness.cluster.broker.fetcher_failures.side_effect = [[first], [first], [first, second]]
+        for _ in range(3):
+            Witness.watch_fetchers(witness)
+        with tempfile.TemporaryDirectory() as folder:
+            self.history.save(path := Path(folder) / "history.json")
+            saved = History.load(path).fetcher_failures
+        self.assertEqual(saved, [FetcherFailure("n3", "n2", "carts/0", 30), FetcherFailure("n3", "n1", None, 50)])
+
+
+if __name__ == "__main__":
+    unittest.main()
