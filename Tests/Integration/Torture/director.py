@@ -19,6 +19,7 @@ from broker import Key
 from children import Failure
 from cluster import Cluster, parts, title
 from features import DEAD_REPLICA, LATE
+from fetchers import has_dead_thread
 from history import Damage, Fault, History, Messages
 from plan import JOINER, NODES, VOTERS, Blow, Round
 from tasks import Operator
@@ -233,11 +234,15 @@ class Director:
             raise Failure(f"the replica of {name} on {node} has not stopped")
 
     def await_rebuild(self, fault: Fault) -> None:
-        """Only Muster ends this fault."""
+        """Only Muster ends this fault. If it has killed a fetcher thread, the operator then restarts the broker."""
         cluster = self.cluster
         cluster.wait(self.is_whole, judge.REBUILD + 2)
         fault.end = cluster.now()
         self.broker.release_replica(fault.nodes[0], next(queue for queue in self.broker.queues if title(queue) == fault.group))
+        if has_dead_thread(self.history, node := fault.nodes[0]):
+            cluster.fault("stop", "broker", node, is_drawn=False)
+            cluster.end("broker", node)
+            self.heal()
 
     def heal(self) -> None:
         """Ends all faults but the loss of a node or a replica."""

@@ -7,7 +7,7 @@ import itertools
 import re
 
 from broker import Key
-from history import FetcherFailure, Look
+from history import NEVER, FetcherFailure, History, Look
 
 # A leader removes a follower from the ISR after 1 to 1.5 times `replica.lag.time.max.ms`. The witness needs a moment to see that.
 ISR_SECONDS = 45 + 2
@@ -24,18 +24,28 @@ def logged_failures(log: str) -> list[tuple[str, Key | None]]:
         for error in ERROR.finditer(log)]
 
 
-def blocks_writes(failure: FetcherFailure, name: str, time: float, looks: list[Look]) -> bool:
+def blocks_writes(history: History, failure: FetcherFailure, name: str, time: float) -> bool:
     """Whether a partition's leader waits for the failed follower at some time, because that is still in the ISR."""
-    looks = [look for look in looks if failure.time < look.time <= time]
-    if failure.group not in (None, name) or not all(lasts(failure, look) for look in looks):
+    def waits(look: Look) -> bool:
+        view = look.groups.get(name)
+        return view is not None and view.leader == failure.leader and failure.node in view.in_sync
+
+    if failure.group not in (None, name) or time >= next_start(history, failure):
         return False
-    waiting = list(itertools.takewhile(
-        lambda look: (view := look.groups.get(name)) and view.leader == failure.leader and failure.node in view.in_sync, reversed(looks)))
+    looks = [look for look in history.looks if failure.time < look.time <= time]
+    waiting = list(itertools.takewhile(waits, reversed(looks)))
+    # Kafka retries a failed partition after an election. A dead thread also blocks partitions that come to it later.
+    if failure.group and len(waiting) < len(looks):
+        return False
     return bool(waiting) and time - waiting[-1].time <= ISR_SECONDS
 
 
-def lasts(failure: FetcherFailure, look: Look) -> bool:
-    """Kafka retries a partition when its leader changes. It replaces a dead thread only once that has no partition left."""
-    return failure.node not in look.down and any(
-        view.leader == failure.leader and failure.node in view.members
-        for name, view in look.groups.items() if failure.group in (None, name))
+def has_dead_thread(history: History, node: str) -> bool:
+    """Kafka may keep a dead thread even after its last replica is deleted, and then gives it the next partition of that leader."""
+    return any(next_start(history, each) == NEVER for each in history.fetcher_failures if (each.node, each.group) == (node, None))
+
+
+def next_start(history: History, failure: FetcherFailure) -> float:
+    """When the broker was restarted after a failure."""
+    starts = [each.time for each in history.events if (each.kind, each.part, each.node) == ("start", "broker", failure.node)]
+    return min((time for time in starts if time > failure.time), default=NEVER)

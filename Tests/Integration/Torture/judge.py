@@ -261,7 +261,7 @@ class Judge:
         # Kafka's writes wait for a dead follower until it has left the ISR.
         if any(fault.group == name and fault.begin <= time <= self.noticed(fault, name) for fault in self.history.faults):
             return True
-        if any(blocks_writes(failure, name, time, self.history.looks) for failure in self.history.fetcher_failures):
+        if any(blocks_writes(self.history, failure, name, time) for failure in self.history.fetcher_failures):
             return True
         faults = self.recent_faults(time)
         hit = {node for fault in faults if fault.hits_broker for node in fault.nodes}

@@ -1,14 +1,14 @@
 """Partitions that wait for a failed Kafka fetcher, on made-up histories. `make check-tools` runs this."""
 import tempfile
 import unittest
-from dataclasses import replace
 from pathlib import Path
 from unittest import mock
 
 from test_judge import WHOLE, Day  # isort: skip (it sets the path)
 
+from director import Director
 from fetchers import logged_failures
-from history import Fault, FetcherFailure, History
+from history import Event, Fault, FetcherFailure, History
 from judge import HARM
 from witness import Witness
 
@@ -71,15 +71,31 @@ class FailedFetchers(Day):
         self.outage(50, 95)
         self.expect((HARM, 50, "orders"))
 
-    def test_a_dead_thread_lasts_until_it_has_no_partition_or_its_broker_restarts(self):
+    def test_only_a_dead_thread_blocks_a_partition_that_comes_later_and_only_until_a_restart(self):
+        self.group(20, 50, leader="n2")
+        self.logged("n1", "orders", time=5)
+        self.expect((HARM, 50, "orders"))
         self.logged("n1", None, time=5)
-        self.group(0, 50, leader="n2")
-        self.expect((HARM, 50, "orders"))
-        for look in self.history.looks:
-            look.groups["carts"] = replace(WHOLE, in_sync=["n1", "n2"])
+        self.history.events = [Event("start", "broker", "n3", 0), Event("start", "agent", "n3", 30), Event("start", "broker", "n2", 30)]
         self.expect()
-        self.brokers(30, 32, down=["n3"])
+        self.history.events.append(Event("start", "broker", "n3", 30))
         self.expect((HARM, 50, "orders"))
+
+    def restarts(self):
+        """The processes that the director ends once the dead replica is rebuilt."""
+        director = mock.Mock(history=self.history)
+        director.broker.queues = [("carts", "0")]
+        Director.await_rebuild(director, Fault("kill", "replica", ["n3"], 20, group="carts/0"))
+        self.assertEqual(director.heal.call_count, director.cluster.end.call_count)
+        return [call.args for call in director.cluster.end.call_args_list]
+
+    def test_a_broker_is_restarted_only_if_it_has_a_dead_thread(self):
+        self.logged("n1", "orders")
+        self.assertEqual(self.restarts(), [])
+        self.logged("n1", None)
+        self.assertEqual(self.restarts(), [("broker", "n3")])
+        self.history.events.append(Event("start", "broker", "n3", 100))
+        self.assertEqual(self.restarts(), [])
 
     def test_only_errors_of_the_truncated_index_count(self):
         other = "java.lang.IllegalStateException: Offset mismatch\n"
