@@ -225,6 +225,7 @@ class Judge:
         for stop in self.history.stops:
             # A fault that begins later is no concern of this answer.
             until = min([fault.begin for fault in self.history.faults if fault.is_drawn and fault.begin > stop.time] + [self.history.end])
+            until = min([until, *(failure.time for failure in self.history.fetcher_failures if failure.time > stop.time)])
             said = f"{stop.node} stopped after a yes"
             for name in self.history.messages:
                 view = stop.look.groups.get(name)

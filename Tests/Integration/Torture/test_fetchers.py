@@ -9,7 +9,7 @@ from test_judge import WHOLE, Day  # isort: skip (it sets the path)
 from director import Director
 from fetchers import logged_failures
 from history import Event, Fault, FetcherFailure, History
-from judge import HARM
+from judge import CAN_STOP, HARM
 from witness import Witness
 
 INTERNAL = "java.lang.InternalError: a fault occurred in a recent unsafe memory access operation in compiled Java code\n\tat …\n"
@@ -80,6 +80,13 @@ class FailedFetchers(Day):
         self.expect()
         self.history.events.append(Event("start", "broker", "n3", 30))
         self.expect((HARM, 50, "orders"))
+
+    def test_a_stop_answers_for_a_fetcher_that_had_failed_but_not_for_one_that_fails_later(self):
+        self.stop("n2", 45)
+        self.logged("n1", None, time=51)
+        self.expect()
+        self.logged("n1", None, time=44)
+        self.expect((CAN_STOP, 45, "orders"))
 
     def restarts(self):
         """The processes that the director ends once the dead replica is rebuilt."""
