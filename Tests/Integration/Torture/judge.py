@@ -89,13 +89,22 @@ def unfinished(history: History) -> list[tuple[str, str, list[str]]]:
     return found
 
 
+def covered_seconds(spans: list[tuple[float, float]], begin: float, end: float) -> float:
+    """How much of the time between two others lies in one of some spans."""
+    total = 0.0
+    for first, last in sorted(spans):
+        if (until := min(end, last)) > max(begin, first):
+            total, begin = total + until - max(begin, first), until
+    return total
+
+
+def starvations(history: History, only_brokers: bool) -> list[tuple[float, float]]:
+    return [(fault.begin, fault.end) for fault in history.faults if fault.kind == "starve" and (fault.hits_broker or not only_brokers)]
+
+
 def starved_seconds(history: History, begin: float, end: float, only_brokers: bool = False) -> float:
     """For how long between two times the machine starved some node."""
-    total = 0.0
-    for fault in sorted(history.faults, key=lambda fault: fault.begin):
-        if fault.kind == "starve" and (fault.hits_broker or not only_brokers) and (until := min(end, fault.end)) > max(begin, fault.begin):
-            total, begin = total + until - max(begin, fault.begin), until
-    return total
+    return covered_seconds(starvations(history, only_brokers), begin, end)
 
 
 def is_starved(history: History, since: float) -> bool:
@@ -221,7 +230,15 @@ class Judge:
 
     # "Can stop" is true
 
+    def blocking_alarms(self) -> list[tuple[float, float]]:
+        """When the alarm of a filled disk blocked all publishers, whichever nodes ran. It begins some seconds after its fault."""
+        alarms = [
+            [look.time for look in self.looks(fault.begin, fault.end + self.habits.failover) if fault.nodes[0] in look.alarms]
+            for fault in self.faults if fault.kind == "fill" and self.habits.full_disk_blocks_all]
+        return [(times[0], times[-1]) for times in alarms if times]
+
     def false_stops(self) -> Iterator[Breach]:
+        excuses = starvations(self.history, only_brokers=True) + self.blocking_alarms()
         for stop in self.history.stops:
             # A fault that begins later is no concern of this answer.
             until = min([fault.begin for fault in self.history.faults if fault.is_drawn and fault.begin > stop.time] + [self.history.end])
@@ -241,7 +258,7 @@ class Judge:
                     ((max(begin, stop.time), min(end, until)) for begin, end in self.gaps(name) if -2 < begin - stop.time < HICCUP),
                     key=lambda gap: gap[1] - gap[0], default=(0, 0))
                 seconds = end - begin - starved_seconds(self.history, begin, end, only_brokers=True)
-                if seconds > HICCUP or seconds > 2 and len(others) < view.needs:
+                if end - begin - covered_seconds(excuses, begin, end) > HICCUP or seconds > 2 and len(others) < view.needs:
                     rest = " ".join(sorted(others)) or "no other member"
                     yield Breach(CAN_STOP, stop.time, name, f"{said}, with {rest} in sync, and writes failed for {end - begin:.0f} s")
                 elif view.leader == stop.node and all(each.leader == stop.node for each in earlier):

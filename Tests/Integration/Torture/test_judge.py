@@ -221,6 +221,42 @@ class CanStopIsTrue(Day):
         self.outage(50, 54)
         self.expect((CAN_STOP, 50, "orders"))
 
+    def block_publishers(self, begin, end):
+        """The disk of n4 fills up before the stop at 50 s, and the broker raises its alarm only afterwards."""
+        self.history.habits = replace(self.history.habits, full_disk_blocks_all=True)
+        self.fault("fill", "disk", "n4", 45, end)
+        self.brokers(begin, end, alarms=["n4"])
+        self.stop("n3", 50)
+
+    def test_an_alarm_that_blocks_all_publishers_is_no_effect_of_the_stop(self):
+        self.block_publishers(53, 123)
+        self.outage(53, 123)
+        self.expect()
+        self.history.habits = replace(self.history.habits, full_disk_blocks_all=False)
+        self.expect((CAN_STOP, 50, "orders"), (HARM, 53, "orders"))
+
+    def test_an_alarm_does_not_excuse_the_time_before_it(self):
+        self.block_publishers(65, 123)
+        self.outage(50, 123)
+        self.expect((CAN_STOP, 50, "orders"))
+
+    def test_an_alarm_does_not_excuse_the_time_after_it(self):
+        self.block_publishers(53, 70)
+        self.outage(53, 85)
+        self.expect((CAN_STOP, 50, "orders"))
+
+    def test_an_alarm_does_not_hide_a_lost_majority(self):
+        self.group(40, 123, in_sync=["n1", "n3"])
+        self.block_publishers(50, 123)
+        self.outage(50, 123)
+        self.expect((CAN_STOP, 50, "orders"))
+
+    def test_an_alarm_does_not_hide_a_stopped_leader(self):
+        self.group(0, 51, leader="n3")
+        self.block_publishers(50, 123)
+        self.outage(50, 123)
+        self.expect((CAN_STOP, 50, "orders"))
+
     def test_a_later_fault_is_an_excuse(self):
         self.stop("n3", 50)
         self.fault("kill", "broker", "n2", 55, 80)
