@@ -3,13 +3,17 @@
 -include_lib("eunit/include/eunit.hrl").
 
 keys(Survey, Alarms, Memory) ->
-    Known = #{settings => #{}, disk => #{}, quorums => #{}, split_off => [], split_known_until => 1 bsl 40, zone_tags => []},
+    Known = #{settings => #{}, disk => #{}, quorums => #{}, split_off => [], split_known_until => 1 bsl 40, zone_tags => [],
+        hangs => #{hung => #{}}},
     node_state:keys(recorded:survey(Survey), Alarms, [], "own-rack", maps:merge(Known, Memory)).
 
 only_the_own_alarms_count_test_() ->
     recorded:for_versions(fun(Recorded) ->
         ?assertEqual([[], [disk], []], [maps:get(alarms, keys(#{node => N}, Recorded(alarms), #{})) || N <- recorded:nodes()])
     end).
+
+a_hung_process_is_an_alarm_test() ->
+    ?assertMatch(#{alarms := [<<"hung WAL writer of the quorum queues">>]}, keys(#{}, [], #{hangs => #{hung => #{ra_log_wal => wal}}})).
 
 missing_alarms_are_unseen_test() ->
     Keys = keys(#{}, none, #{}),

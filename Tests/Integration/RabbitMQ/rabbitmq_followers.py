@@ -165,7 +165,7 @@ class FollowersCheck(Check):
     def finds_stopped_raft_system(self) -> None:
         self.evaluate("n1", "ok = supervisor:terminate_child(ra_systems_sup, quorum_queues)")
         answer: dict[str, Any] = self.adapter({"do": "look", "contract": 7, "fresh": True})
-        if not any("start_app" in answer["remedies"].get(alarm, "") for alarm in answer["alarms"]):
+        if not any(alarm in answer["remedies"] for alarm in answer["alarms"]):
             raise Failure(f"a node without a Raft system has the alarms {answer['alarms']}")
         print("a node whose Raft system has stopped has an alarm with a remedy", flush=True)
 

@@ -14,6 +14,8 @@ QUORUM_DIFFERENCES = """
         ++ [rabbit_stream_coordinator || is_pid(whereis(rabbit_stream_coordinator))],
     Lists = [rabbit_nodes:all() | [[N || {_, N} <- element(2, ra:members({Group, node()}))] || Group <- Groups]],
     lists:append([(List -- Nodes) ++ (Nodes -- List) || List <- Lists])"""
+# Erlang: the process of the only quorum queue on a node.
+REPLICA = "whereis(element(1, amqqueue:get_pid(hd(rabbit_amqqueue:list()))))"
 
 
 class OneQueue(Featured):
@@ -75,6 +77,52 @@ def stop_majority(trial: Trial) -> None:
         " || Q <- rabbit_amqqueue:list(), N <- nodes()]")
 
 
+def hang(trial: Trial, node: str, process: str) -> None:
+    """A process stays suspended for as long as the one that has suspended it lives."""
+    rabbitmq(trial).evaluate(f"P = {process}, spawn(fun() -> erlang:suspend_process(P), timer:sleep(infinity) end)", node)
+
+
+def hang_leader(trial: Trial) -> None:
+    trial.victim = trial.groups()[ORDERS].leader or ""
+    hang(trial, trial.victim, REPLICA)
+
+
+def hang_followers(trial: Trial) -> None:
+    leader = trial.groups()[ORDERS].leader
+    for node in {"n1", "n2", "n3"} - {leader}:
+        hang(trial, node, REPLICA)
+
+
+def hang_stream_leader(trial: Trial) -> None:
+    trial.victim = trial.groups()[CLICKS].leader or ""
+    hang(trial, trial.victim, "element(2, hd(supervisor:which_children(osiris_server_sup)))")
+
+
+def hang_wal(trial: Trial) -> None:
+    trial.victim = "n3"
+    hang(trial, "n3", "whereis(ra_log_wal)")
+
+
+def stop_raft(trial: Trial) -> None:
+    """Its supervisors give up, as on a full disk. The node also has a transient message, which a restart would lose."""
+    trial.victim = "n3"
+    trial.broker.create_at("n3", REPORTS)
+    channel = rabbitmq(trial).channel("n3", REPORTS[0])
+    channel.confirm_delivery()
+    channel.basic_publish("", REPORTS[1], b"transient")
+    channel.connection.close()
+    rabbitmq(trial).evaluate("[begin catch exit(whereis(ra_log_wal), kill), timer:sleep(30) end || _ <- lists:seq(1, 200)]", "n3")
+
+
+def transient_message(trial: Trial) -> str:
+    channel = rabbitmq(trial).channel("n3", REPORTS[0])
+    count = channel.queue_declare(REPORTS[1], passive=True).method.message_count
+    channel.connection.close()
+    if count != 1:
+        raise Failure("the transient message of a classic queue is lost")
+    return "a classic queue has kept its transient message"
+
+
 def fill_disk(trial: Trial) -> None:
     trial.victim = "n3"
     trial.network.shrink("n3", 0)
@@ -104,6 +152,11 @@ ROWS = [
     Row("lost-half", WithStream, lose_majority, prepare=install_tools, manual=NEW_NODES, verify=own_groups),
     Row("dead-replica", OneQueue, stop_replica, nodes=3, prepare=install_tools),
     Row("dead-majority", OneQueue, stop_majority, nodes=3, prepare=install_tools),
+    Row("hung-leader", OneQueue, hang_leader, nodes=3, prepare=install_tools),
+    Row("hung-followers", OneQueue, hang_followers, nodes=3, prepare=install_tools),
+    Row("hung-stream-leader", WithStream, hang_stream_leader, nodes=3, prepare=install_tools),
+    Row("hung-wal", WithStream, hang_wal, nodes=3, prepare=install_tools),
+    Row("stopped-raft", WithStream, stop_raft, nodes=3, prepare=install_tools, verify=transient_message),
     Row("full-disk", WithStream, fill_disk, nodes=3, prepare=install_tools, manual={
         r"free up space on (n\d)": enlarge_disk, r"broker on (n\d) .* disk space and start it": enlarge_and_restart}),
     Row("lost-watched-member", WithStream, lose_stream_member, prepare=install_tools, verify=own_groups),

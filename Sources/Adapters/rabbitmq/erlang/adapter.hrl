@@ -7,5 +7,5 @@
 -define(QUORUM_WAL, ra_coordination_log_wal).
 %% The alarm of all nodes while Mnesia is split.
 -define(SPLIT, 'network partition in Mnesia').
-%% The alarm of a node whose Raft system has given up, as it does on a full disk. Only a restart brings it back.
+%% The alarm of a node whose Raft system has given up, as it does on a full disk. RabbitMQ does not start it again.
 -define(RAFT_DOWN, 'all quorum queues have stopped').

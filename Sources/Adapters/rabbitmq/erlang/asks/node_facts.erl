@@ -20,7 +20,9 @@ poll(#{node := Node} = Survey, Queues, Memory) ->
     {Known, Unknown} = lists:partition(fun(Q) -> queue_record:kind(Q) =/= unknown end, lists:filter(fun queue_record:is_lasting/1, Queues)),
     Watched = watch:queues(Survey, Known, maps:get(restarts, Settings, false), maps:get(watched, Memory, #{})),
     Quorums = watch:quorums(Survey, watched_group:quorum_keys(Survey, Settings, Known), maps:get(quorums, Memory, #{})),
-    Next = WithSplit#{settings => Settings, disk => Disk, watched => Watched, quorums => Quorums},
+    Suspects = hung_process:suspects(Node, maps:values(maps:get(groups, Memory)), Known),
+    Hangs = hangs:poll(Survey, Suspects, maps:get(hangs, Memory, #{})),
+    Next = WithSplit#{settings => Settings, disk => Disk, watched => Watched, quorums => Quorums, hangs => Hangs},
     {node_state:keys(Survey, Alarms, Unknown, os:getenv("MUSTER_RABBITMQ_RACK", ""), Next), Next}.
 
 %% The nodes outside the largest side of a split Mnesia, or `none` if no answer comes. Mnesia does not merge when the nodes reach each
@@ -53,6 +55,7 @@ settings(#{node := Node} = Survey, Kept) ->
                 {zone_tag, application, get_env, [rabbit, quorum_queue_member_placement_tag, undefined]},
                 {directory, ra_env, data_dir, []},
                 {shrinks, erlang, function_exported, [rabbit_quorum_queue, force_shrink_member_to_current_member, 2]},
+                {starts_raft, erlang, function_exported, [rabbit_ra_systems, ensure_started, 0]},
                 {size_policy, rabbit_registry, lookup_module, [operator_policy_validator, 'target-group-size']},
                 {restarts, erlang, function_exported, [rabbit_stream_coordinator, restart_stream, 2]}]],
             Deadline = deadline(1500),

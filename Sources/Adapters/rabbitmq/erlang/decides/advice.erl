@@ -21,6 +21,18 @@
     "{_, _, Best} = lists:max([begin {ok, #{log := #{last_written_index_term := {I, T}}}, _} = ra:member_overview({R, N}), {T, I, N} end "
     "|| N <- Up]), ").
 
+%% Ends the members of `R` that hang, starts those that have stopped in the Raft system `S`, and fails unless the group then has a leader
+%% and all its members on running nodes answer. They keep their logs. A member that is reading its log is slow, and does not hang.
+-define(REVIVAL, "Up = [N || N <- [node() | nodes()], lists:member(N, Ns)], "
+    "[catch exit(erpc:call(N, erlang, whereis, [R], 5000), kill) || N <- Up, "
+    "try sys:statistics({R, N}, get), false catch exit:{timeout, _} -> true; exit:_ -> false end, "
+    "[Row] <- [catch erpc:call(N, ets, lookup, [ra_state, R], 5000)], not lists:member(element(2, Row), [init, recover])], "
+    "timer:sleep(1000), [ra:restart_server(S, {R, N}) || N <- Up], {ok, Ms, Leader} = ra:members([{R, N} || N <- Up], 20000), "
+    "[sys:statistics(M, get) || {_, N} = M <- Ms, lists:member(N, Up)], {leader, Leader}").
+
+%% The agent passes on the remedy for an alarm only if it has at most so many bytes.
+-define(LONGEST_REMEDY, 255).
+
 %% Why a node does not answer, and what to do about it.
 -spec absence(string(), file:filename(), probe()) -> unicode:chardata().
 absence(Name, CookieFile, Probe) ->
@@ -36,11 +48,37 @@ absence(Name, CookieFile, Probe) ->
     end.
 
 %% What an operator runs for an alarm. Before contract 7 also for a watched group whose member is lost.
-remedies(Node, SplitOff, Contract) ->
-    maps:from_list([{?RAFT_DOWN, rejoin([Node])}] ++ [{?SPLIT, rejoin(SplitOff)} || SplitOff =/= []]
+-spec remedies(node(), progress:memory(), integer()) -> #{atom() | binary() => binary()}.
+remedies(Node, #{settings := Settings, split_off := SplitOff, hangs := #{hung := Hung}}, Contract) ->
+    Choices = [{?RAFT_DOWN, [start_raft(Node) || maps:get(starts_raft, Settings, false)] ++ [rejoin([Node])]}
+        | [{Alarm, end_process(Node, Id, Part, Settings)} || {Alarm, Id, Part} <- hung_process:alarms(Hung)]],
+    maps:from_list([{Alarm, Command} || {Alarm, Commands} <- Choices, [Command | _] <- [lists:filter(fun is_shown/1, Commands)]]
+        ++ [{?SPLIT, rejoin(SplitOff)} || SplitOff =/= []]
         ++ [Remedy || Contract < 7, Remedy <- [
             {stream, text("~ts delete_replica --vhost {1} {2} {node}", [tool("rabbitmq-streams", Node)])},
             {'classic queue', forget(Node)}]]).
+
+is_shown(Command) -> byte_size(Command) =< ?LONGEST_REMEDY andalso json_text:printable(Command, ?LONGEST_REMEDY) =:= Command.
+
+%% A restart of RabbitMQ would also do that, but loses the transient messages in the node's classic queues.
+start_raft(Node) ->
+    eval(Node, "rabbit_ra_systems:ensure_started(), [] = [R || S <- [coordination, quorum_queues], "
+        "{R, _} <- ra_directory:list_registered(S), whereis(R) == undefined, ra:restart_server(S, {R, node()}) /= ok]", "").
+
+%% The commands that end a hung process, the best one first. Its successor reads the same files, and each fails unless that one answers.
+%% A restart of a whole stream stops its writes for up to half a minute.
+end_process(Node, Name, wal, _) ->
+    [eval(Node, ["W = ", atom_to_list(Name), ", exit(whereis(W), kill), timer:sleep(1000), sys:statistics(W, get, 60000), ok"], "")];
+end_process(Node, Id, {stream, {resource, Host, queue, Name}}, Settings) ->
+    [eval(Node, "F = fun() -> element(2, rabbit_stream_coordinator:local_pid(binary_to_list(_1))) end, "
+        "exit(F(), kill), timer:sleep(10000), sys:statistics(F(), get), ok", quoted(Id))
+        | [eval(Node, "{ok, _} = rabbit_stream_coordinator:restart_stream(rabbit_misc:r(_1, queue, _2))", [quoted(Host), " ", quoted(Name)])
+            || maps:get(restarts, Settings, false)]];
+end_process(Node, Ra, _, _) ->
+    [eval(Node, "R = binary_to_atom(_1), exit(whereis(R), kill), timer:sleep(1000), {ok, _, _} = ra:members(R, 30000)",
+        quoted(atom_to_binary(Ra)))].
+
+quoted(Word) -> [$', binary:replace(Word, <<"'">>, <<"'\\''">>, [global]), $'].
 
 %% Before RabbitMQ 3.13 no policy sets the size of a queue.
 resize(#{size_policy := {error, _}}) -> [{resize, <<"muster topics set {name} --partitions 1 --replicas {replicas}">>}];
@@ -54,11 +92,11 @@ recovery(Node, #{settings := Settings, quorums := Quorums}) ->
     %% No stream can be changed without the coordinator.
     ChangesStreams = case Quorums of #{<<"stream coordinator">> := #{leader := null}} -> false; _ -> true end,
     [force_quorum(Node, Key) || Shrinks, Key <- maps:keys(Quorums)]
-    ++ [#{'when' => When, kind => quorum, name => Key, action => <<"restart its stopped members">>,
-        command => eval(Node, ["[ra:restart_server(coordination, {", atom_to_list(Ra), ", N}) || N <- [node() | nodes()]]"], "")}
+    ++ [#{'when' => When, kind => quorum, name => Key, action => <<"restart its stopped or hung members">>,
+        command => eval(Node, ["S = coordination, R = ", atom_to_list(Ra), ", Ns = [node() | nodes()], " ?REVIVAL], "")}
         || {Key, Ra} <- maps:to_list(?QUORUMS), When <- ['member-stopped', 'no-leader']]
-    ++ [#{'when' => 'no-leader', action => <<"restart its stopped replicas">>, command => eval(Node,
-        ?REPLICAS "[ra:restart_server(quorum_queues, {R, N}) || N <- Ns]", "{1} {2}")}]
+    ++ [#{'when' => 'no-leader', action => <<"restart its stopped or hung replicas">>,
+        command => eval(Node, ?REPLICAS "S = quorum_queues, " ?REVIVAL, "{1} {2}")}]
     ++ [#{'when' => 'quorum-lost', action => <<"shrink it to its newest surviving replica, from which Muster rebuilds the others">>,
         risk => <<"messages that only the lost nodes had are lost, and these nodes must not return with their data">>,
         command => eval(Node, ?REPLICAS ?SURVIVORS

@@ -16,6 +16,7 @@
 -spec keys(progress:survey(), [{term(), term()}] | none, [queue_record:queue()], string(), progress:memory()) -> map().
 keys(#{node := Node, time := Time, contract := Contract} = Survey, Alarms, Unknown, DefaultRack, Memory) ->
     #{settings := Settings, disk := Disk, quorums := Quorums, split_off := SplitOff, split_known_until := SplitKnownUntil} = Memory,
+    #{hangs := #{hung := Hung}} = Memory,
     Unseen = [<<"the node's alarms, which it did not report in time">> || Alarms =:= none]
         ++ [<<"whether Mnesia is split, which the node did not report in time">> || Time >= SplitKnownUntil]
         ++ [text("the members of the quorum \"~ts\", none of which is responding", [Key])
@@ -27,7 +28,7 @@ keys(#{node := Node, time := Time, contract := Contract} = Survey, Alarms, Unkno
         ++ [{room, Space#{reserve => queue_record:number(maps:get(limit, Settings, 0))}}
             || #{space := Space, measured := At} <- [Disk], Time - At < ?SPACE_GRACE]
         ++ [{alarms, lists:usort([Name || {Alarm, _} <- Alarms, Name <- alarm(Alarm, Node)] ++ [?SPLIT || SplitOff =/= []]
-            ++ [?RAFT_DOWN || has_lost_raft(Survey)])} || Alarms =/= none]
+            ++ [?RAFT_DOWN || has_lost_raft(Survey)] ++ [Name || {Name, _, _} <- hung_process:alarms(Hung)])} || Alarms =/= none]
         ++ [{unseen, lists:sublist(Unseen, 20)} || Unseen =/= []],
     maps:from_list(Keys).
 

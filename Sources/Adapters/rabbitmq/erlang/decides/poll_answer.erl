@@ -19,10 +19,10 @@ takes_late(Look) -> maps:get(takes_late, Look, contract(Look) >= 8).
 %% The keys that contract 3 and later ones have added, except those that describe the node. `Run` is the key `run`, if it is known.
 -spec later_keys(progress:survey(), map(), [{run, binary()}], progress:memory()) -> map().
 later_keys(#{node := Node, late := Late}, Look, Run, Memory) ->
-    #{split_off := SplitOff, settings := Settings, quorums := Quorums, watched := Watched, late := Listed} = Memory,
+    #{settings := Settings, quorums := Quorums, watched := Watched, late := Listed} = Memory,
     Contract = contract(Look),
     maps:from_list([{relays, true}, {watched, shown(Look, Late, maps:values(Quorums) ++ maps:values(Watched))}]
-        ++ [Key || Contract >= 5, Key <- [{showsAll, true}, {remedies, advice:remedies(Node, SplitOff, Contract)}, {batch, ?BATCH}]]
+        ++ [Key || Contract >= 5, Key <- [{showsAll, true}, {remedies, advice:remedies(Node, Memory, Contract)}, {batch, ?BATCH}]]
         ++ [Key || Contract >= 6, Key <- [{takesOver, true}, {tool, advice:tool("rabbitmqctl", Node)} | Run]]
         ++ [Key || Contract >= 7, Key <- [{recovery, advice:recovery(Node, Memory)} | advice:resize(Settings)]]
         ++ [{late, lists:sublist(lists:sort(maps:keys(Listed)), 256)} || takes_late(Look), map_size(Listed) > 0]).

@@ -1,8 +1,8 @@
 %% What the record of a queue says.
 -module(queue_record).
 
--export([declared_size/1, is_lasting/1, is_quorum_queue/1, kind/1, name/1, number/1, pid/1, recorded_nodes/1, recorded_writer/2, type/1,
-    type_state/1, wants/2, zone_tags/1]).
+-export([declared_size/1, is_lasting/1, is_quorum_queue/1, kind/1, name/1, number/1, pid/1, recorded_nodes/1, recorded_writer/2,
+    stream_id/1, type/1, type_state/1, wants/2, zone_tags/1]).
 -export_type([queue/0, resource/0]).
 
 -type resource() :: {resource, VirtualHost :: binary(), queue, Name :: binary()}.
@@ -49,6 +49,8 @@ recorded_nodes(Q) ->
         #{nodes := #{} = Map} -> maps:keys(Map);        % since RabbitMQ 4.3
         #{nodes := List} -> List
     end.
+
+stream_id(Stream) -> iolist_to_binary(maps:get(name, type_state(Stream))).
 
 recorded_writer(stream, Q) -> maps:get(leader_node, type_state(Q));
 recorded_writer('classic queue', Q) -> maps:get(home, Q).

@@ -78,7 +78,7 @@ view(behind, true) -> [{mirror, 0, -1}];
 view(Role, true) -> [{Role, 0, 0}];
 view(_, _) -> [].
 
-hung_members(Survey, Stream, Nodes) -> hung(Survey, Nodes, [iolist_to_binary(maps:get(name, queue_record:type_state(Stream)))]).
+hung_members(Survey, Stream, Nodes) -> hung(Survey, Nodes, [queue_record:stream_id(Stream)]).
 
 %% The writer with the latest epoch, and the indexes of the members in that epoch. If none has answered, it may be a `Late` one.
 writer(Views, Late) ->
