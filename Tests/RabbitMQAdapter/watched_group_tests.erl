@@ -27,6 +27,15 @@ stream_test_() ->
         ?assertEqual({?N1, [0, 0, 0]}, Lags(#{silent_members => [?N1], late => [?N1]}))
     end).
 
+counters_of_a_killed_member_do_not_hide_its_successor_test_() ->
+    recorded:for_versions(fun(Recorded) ->
+        [{_, {writer, Writer}}, {_, {replica, Replica}} | _] = Recorded(stream),
+        Later = fun(Counters) -> maps:merge(Counters, maps:map(fun(_, Value) -> Value + 1 end, maps:with([epoch, offset], Counters))) end,
+        ?assertEqual({replica, Later(Replica)}, watched_group:latest_role(Writer, Later(Replica))),
+        ?assertEqual({writer, Later(Writer)}, watched_group:latest_role(Later(Writer), Replica)),
+        [?assertEqual({writer, Writer}, watched_group:latest_role(Writer, Missing)) || Missing <- [undefined, none]]
+    end).
+
 stream_with_two_members_wants_a_third_unless_its_size_is_declared_test_() ->
     recorded:for_versions(fun(Recorded) ->
         ?assertEqual(3, wants(stream(Recorded, [?N1, ?N2], #{}, #{}))),

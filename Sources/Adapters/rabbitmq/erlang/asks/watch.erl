@@ -46,14 +46,23 @@ ask_members(#{node := Node} = Survey, Restarts, Known, Attempts) ->
     Asked = [{N, Arguments, request(Survey, N, lists, map, [Function, Arguments])}
         || {{N, Function}, Arguments} <- maps:to_list(Batches), lists:member(N, Live -- late())],
     Deadlines = remote:deadlines(Survey, 1500),
-    Answers = maps:from_list([{{N, Argument}, Answer} || {N, Arguments, Request} <- Asked,
+    First = maps:from_list([{{N, Argument}, Answer} || {N, Arguments, Request} <- Asked,
         [_ | _] = All <- [reply(Survey, N, Request, Deadlines)], {Argument, Answer} <- lists:zip(Arguments, All)]),
+    Answers = maps:merge(First, former_writers(Survey, Known, First, Deadlines)),
     Informed = remote:with_late(Survey#{live => Live, restarts => Restarts}),
     Serving = [N || deadline(0) < Deadlines(Node), N <- Live -- late()],
     maps:from_list([begin
         Members = [{N, Role, maps:find({N, Argument}, Answers)} || {N, Role, _, Argument} <- Questions],
         {Name, progress:doubted(watched_group:assess_queue(Informed, Members, Before, Attempt), Serving)}
     end || {Name, Before, Attempt, Questions} <- Due]).
+
+%% A writer that was killed leaves its counters behind, and RabbitMQ reports them in place of those of the node's new replica.
+former_writers(Survey, Known, Answers, Deadlines) ->
+    Asked = [{Member, Counters, request(Survey, N, osiris_counters, overview, [{osiris_replica, Name}])}
+        || {{N, Name} = Member, {writer, Counters}} <- maps:to_list(Answers), #{Name := #{now := {Q, _}}} <- [Known],
+        queue_record:recorded_writer(stream, Q) =/= N],
+    maps:from_list([{Member, watched_group:latest_role(Counters, reply(Survey, N, Request, Deadlines))}
+        || {{N, _} = Member, Counters, Request} <- Asked]).
 
 %% The nodes of a queue's members, each with what the record says of it, and the function and argument that show whether it runs.
 questions(_, stream, Q) ->

@@ -1,7 +1,7 @@
 %% What the answers of their members say of Khepri, the stream coordinator, streams and classic queues.
 -module(watched_group).
 
--export([assess_queue/4, assess_quorum/5, quorum_keys/3]).
+-export([assess_queue/4, assess_quorum/5, latest_role/2, quorum_keys/3]).
 -import(progress, [hung/3, running/2]).
 
 -include("../adapter.hrl").
@@ -77,6 +77,11 @@ view(stream, {Role, #{offset := Offset} = Counters}) -> [{Role, maps:get(epoch, 
 view(behind, true) -> [{mirror, 0, -1}];
 view(Role, true) -> [{Role, 0, 0}];
 view(_, _) -> [].
+
+%% The role and counters of a stream's member, if its node has those of a writer and perhaps of a replica.
+-spec latest_role(map(), term()) -> {writer | replica, map()}.
+latest_role(Writer, Replica) ->
+    case view(stream, {any, Replica}) > view(stream, {any, Writer}) of true -> {replica, Replica}; false -> {writer, Writer} end.
 
 hung_members(Survey, Stream, Nodes) -> hung(Survey, Nodes, [queue_record:stream_id(Stream)]).
 
