@@ -104,7 +104,10 @@ def hang_wal(trial: Trial) -> None:
 
 
 def stop_raft(trial: Trial) -> None:
-    """Its supervisors give up, as on a full disk. The node also has a transient message, which a restart would lose."""
+    """Its supervisors give up, as on a full disk. The node also has a transient message, which a restart would lose.
+
+    RabbitMQ 4.2 can fail this row: while Khepri is down, it deletes the node's classic queues by itself.
+    """
     trial.victim = "n3"
     trial.broker.create_at("n3", REPORTS)
     channel = rabbitmq(trial).channel("n3", REPORTS[0])
