@@ -24,6 +24,7 @@ final class ChangeBatch {
     private var reports: [String: (report: ServerReport?, at: Duration)] = [:]
     private var totals: (census: Census, at: Duration)?
     private var streams: [String: (groups: [GroupKey: StreamGroup], at: Duration)] = [:]
+    private var consumers: (census: Census, at: Duration)?
 
     init(_ servers: Servers) { self.servers = servers }
 
@@ -62,7 +63,8 @@ final class ChangeBatch {
                 for change in own[done...] { outcomes[change.place] = fail(error) }
             }
         }
-        return outcomes
+        // A refusal would count against the target, and the next plan would avoid it.
+        return outcomes.map { $0.isUnavailable && contract >= 7 ? .deferred : $0 }
     }
 
     /// A connection that fails is not used again.
@@ -108,6 +110,17 @@ final class ChangeBatch {
         let census: Census = try Census(.totals, through: try system(), absent: [dead])
         totals = (census, servers.host.now)
         return census
+    }
+
+    /// How many consumers of a stream have a replica on a server that responds.
+    ///
+    /// - Parameter dead: a server that the agent has found dead.
+    func reachedConsumers(of key: GroupKey, dead: String) throws(Failure) -> Int {
+        if consumers.map({ servers.host.now >= $0.at + Self.freshness }) ?? true {
+            let census = try Census(.consumers, through: try system(), agents: [], absent: [dead])
+            consumers = (census, servers.host.now)
+        }
+        return Set(consumers?.census.reports.values.flatMap { $0.streams[key]?.consumerNames ?? [] } ?? []).count
     }
 
     /// A stream as its servers list it; nil if none does.

@@ -8,12 +8,15 @@ struct Election {
     private var former: String?
     /// Nil while no wanted one leads.
     private var outcome: Outcome?
+    /// The last response, if it said that NATS is unavailable.
+    private var outage: Outcome?
 
     init(_ key: GroupKey, wish: JSONValue = [:], isWanted: @escaping (_ leader: String, _ first: String) -> Bool) {
         (self.key, self.wish, self.isWanted) = (key, wish, isWanted)
     }
 
-    /// Holds elections of one account side by side. Returns the outcome of each; nil if no wanted one leads in time.
+    /// Holds elections of one account side by side. Returns the outcome of each; nil if NATS has elected no wanted
+    /// leader in time, although it was available.
     static func hold(
         _ elections: [Election], through account: Connection, until deadline: Duration, on host: any Host
     ) throws(Failure) -> [Outcome?] {
@@ -28,20 +31,31 @@ struct Election {
             for (index, answer) in zip(unseated, try account.ask(each: requests, within: Connection.patience)) {
                 let outcome =
                     answer.map { Outcome($0) } ?? .failed("no response to \(Subject.stepDown(elections[index].key))")
-                if outcome != .begun { elections[index].outcome = outcome }
+                elections[index].note(stepDown: outcome)
             }
             guard elections.contains(where: { $0.outcome == nil }) else { break }
             host.sleep(for: .milliseconds(200))
         }
-        return elections.map(\.outcome)
+        return elections.map { $0.outcome ?? $0.outage }
+    }
+
+    private mutating func note(stepDown answer: Outcome) {
+        if answer.isUnavailable {
+            // The same leader has to be asked again.
+            (outage, former) = (answer, nil)
+        } else if answer != .begun {
+            outcome = answer
+        }
     }
 
     /// Handles what the stream says of itself. Returns whether its leader has to step down.
     private mutating func note(_ info: JSON) -> Bool {
         guard !info["error"].exists else {
-            outcome = Outcome(info)
+            let answer = Outcome(info)
+            if answer.isUnavailable { outage = answer } else { outcome = answer }
             return false
         }
+        outage = nil
         guard let leader = info["cluster"]["leader"].text else { return false }
         first = first ?? leader
         if isWanted(leader, first ?? leader) { outcome = .begun }
