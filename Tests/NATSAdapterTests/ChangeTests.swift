@@ -97,7 +97,7 @@ import Testing
         ]
         #expect(
             change(["add": "n4"], now: ["n1", "n2", "n3"], to: ["n1", "n2", "n4"], ["replacedIsDead": true]) == "{}")
-        #expect(host.orders.map { $0.hasPrefix(Self.move) } == [false, true])
+        #expect(host.orders.filter { !$0.contains("INFO") }.map { $0.hasPrefix(Self.move) } == [true])
     }
 
     @Test func aRebuildInPlaceIsRefusedWithAdvice() {

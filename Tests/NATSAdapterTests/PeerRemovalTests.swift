@@ -58,9 +58,64 @@ import Testing
         #expect(repair() == [Self.move])
     }
 
-    @Test func aStreamWithConsumersMoves() {
+    @Test func aStreamWithConsumersNeedsNoMoveEither() {
         host.answers[Self.info] = [["state": ["consumer_count": 1]]]
+        #expect(repair() == [Self.remove])
+    }
+
+    /// NATS could also choose n5, and responds to a move as 2.15 does.
+    private func offerChoice(third: Object = peer("n3", current: false, active: 60_000_000_000)) {
+        run(fifth: report("n5", tags: ["az:5"]), peers: [peer("n5")])
+        let desired: Object = ["origin": ["replicas": 3], "replicas": ["n1", "n2", "n4"].map { peer($0) }]
+        host.answers[Self.move] = [["cluster": raft("n1", [peer("n2"), third], ["desired": desired])]]
+    }
+
+    @Test func theDeadServerIsRemovedAsSoonAsTheMoveHasBegun() {
+        offerChoice()
+        #expect(repair() == [Self.move, Self.remove])
+        #expect(host.orders.last == Self.remove + #" {"peer":"n3"}"#)
+    }
+
+    @Test func aLiveServerStaysUntilTheMoveEnds() {
+        offerChoice(third: peer("n3"))
         #expect(repair() == [Self.move])
+        offerChoice()
+        host.requests = []
+        #expect(repair(isDead: false) == [Self.move])
+    }
+
+    @Test func theRemovalIsRepeatedWhileNATSIsUnavailable() {
+        offerChoice()
+        host.onRequest = { [unowned host] _ in
+            let isFirst = host.requests.count { $0.subject == Self.remove } == 1
+            host.answers[Self.remove] = [isFirst ? ["error": ["err_code": 10008]] : [:]]
+        }
+        #expect(repair() == [Self.move, Self.remove, Self.remove])
+    }
+
+    @Test(arguments: [(2, false), (3, true)])
+    func before215OnlyAConsumerOnTheDeadServerAloneRulesOutAMove(consumers: Int, removes: Bool) {
+        host.greeting["version"] = "2.14.5"
+        let shared = consumer("shared", raft("n1", [peer("n2"), peer("n3")]))
+        let ephemeral = consumer("ephemeral", raft("n2"), isDurable: false)
+        host.reports = [
+            report("n1", [stream(raft("n1"), consumers: [shared])]),
+            report("n2", [stream(raft("n1"), consumers: [shared, ephemeral])]), report("n4"),
+        ]
+        host.answers[Self.info] = [["state": ["consumer_count": consumers]]]
+        #expect(repair() == [removes ? Self.remove : Self.move])
+    }
+
+    @Test(arguments: [true, false]) func aRepairIsNotCancelledBackToTheRemovedServer(isTargetLost: Bool) {
+        let members = ["n1", "n2", "n4"]
+        let desired: Object = ["origin": ["replicas": 3], "replicas": members.map { peer($0) }]
+        host.reports =
+            [report("n1", [stream(raft("n1", [peer("n2"), peer("n4")], ["desired": desired]))]), report("n2")]
+            + (isTargetLost ? [] : [report("n4")])
+        let answer = host.ask([
+            "do": "change", "key": ["APP", "s"], "next": ["cancel": true], "now": members, "becomes": members,
+        ])
+        #expect(answer.isEmpty && host.orders == (isTargetLost ? [Self.remove + #" {"peer":"n4"}"#] : []))
     }
 
     @Test func anAccountWithoutAUserMoves() {

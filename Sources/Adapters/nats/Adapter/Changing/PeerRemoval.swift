@@ -1,9 +1,12 @@
-/// Replaces the replica of a dead server with `peer-remove`, which costs NATS about half as much CPU time as a move.
+/// Takes a dead server out of a stream and its consumers with `peer-remove`, before its replacement has any data.
 ///
-/// NATS then chooses the new server itself. So this is used only if it has no other choice than the plan's target.
+/// A new replica votes at once. With the dead member still counted, a stream of three would need three of four voters,
+/// and stop if the receiver failed. Without it, the two survivors are a majority throughout the copy.
 struct PeerRemoval {
     /// NATS's error for a server that is no member of the stream.
     static let notAMember: UInt64 = 10040
+    /// How often the removal during a move is requested while NATS is unavailable.
+    private static let attempts = 5
 
     let key: GroupKey
     /// The members that the agent has seen.
@@ -11,26 +14,69 @@ struct PeerRemoval {
     let dead: String
     let target: ServerReport
 
-    /// Whether the replacement has begun. If not, nothing has changed.
+    /// Removes the dead server without a move if that is better, so that NATS chooses the new server itself. Returns
+    /// whether the replacement has begun. If not, nothing has changed.
     func begin(in batch: ChangeBatch) throws(Failure) -> Bool {
-        guard target.refusesIrreplaceableRemovals, let account = try? batch.account(key.account) else { return false }
+        guard let account = try? batch.account(key.account),
+            try target.plansMembership ? hasNoRival(account, in: batch) : blocksMoves(account, in: batch)
+        else { return false }
+        return try remove(through: account) == .begun
+    }
+
+    /// Removes the dead server from a stream that is being moved to the target. NATS keeps that destination.
+    ///
+    /// Before 2.15 it would add yet another server instead. But there the move itself drops a dead member within seconds.
+    func follow(_ move: JSON, in batch: ChangeBatch) throws(Failure) -> Outcome {
+        let raft = RaftView(move["cluster"], of: "")
+        // A server that has just returned may be catching up.
+        let isBack = raft.leader == dead || raft.peers.contains { $0.name == dead && $0.isCurrent && !$0.isOverdue }
+        guard move["cluster"]["desired"].exists, !isBack, let account = try batch.account(key.account) else {
+            return .begun
+        }
+        var outcome = try remove(through: account)
+        for _ in 1..<Self.attempts where outcome.isUnavailable {
+            batch.servers.host.sleep(for: .milliseconds(500))
+            outcome = try remove(through: account)
+        }
+        switch outcome {
+        case .refused(let reason), .unavailable(let reason):
+            return .failed("the move has begun, but \(dead) still counts for the quorum: \(reason)")
+        case .begun, .failed, .deferred: return outcome
+        }
+    }
+
+    private func remove(through account: Connection) throws(Failure) -> Outcome {
+        let answer: JSON = try account.ask(Subject.removePeer(key), ["peer": .text(dead)])
+        return answer["error"]["err_code"].number == Self.notAMember ? .begun : Outcome(answer)
+    }
+
+    /// Whether NATS can choose only the target. A removal alone costs it about half as much CPU time as a move.
+    private func hasNoRival(_ account: Connection, in batch: ChangeBatch) throws(Failure) -> Bool {
         let census: Census = try batch.census(dead: dead)
         guard let rivals = rivals(in: census) else { return false }
         let info: JSON = try account.ask(Subject.info(key))
         let placement: [String] = info["config"]["placement"]["tags"].texts
-        // NATS would at once reset a consumer whose only replica is on the dead server. During a move, it can still return.
-        guard info["state"]["consumer_count"].number == 0,
-            !rivals.contains(where: { isEligible($0, placement: placement, in: census) })
-        else { return false }
-        let error: JSON = try account.ask(Subject.removePeer(key), ["peer": .text(dead)])["error"]
-        return !error.exists || error["err_code"].number == Self.notAMember
+        return !info["error"].exists && !rivals.contains { isEligible($0, placement: placement, in: census) }
+    }
+
+    /// Whether the dead server has the only replica of a consumer. Before 2.15 a move would wait for that consumer, and
+    /// keep the dead member meanwhile. The target has to fit, because NATS shrinks the stream if no server does.
+    private func blocksMoves(_ account: Connection, in batch: ChangeBatch) throws(Failure) -> Bool {
+        let info: JSON = try account.ask(Subject.info(key))
+        guard let count = info["state"]["consumer_count"].number, count > 0 else { return false }
+        let census: Census = try batch.census(dead: dead)
+        let placement: [String] = info["config"]["placement"]["tags"].texts
+        guard !census.respondents.contains(dead), isEligible(target, placement: placement, in: census) else {
+            return false
+        }
+        return try batch.reachedConsumers(of: key, dead: dead) < count
     }
 
     /// The other servers of the target's cluster that have no replica. Nil if the meta leader is too old, if the dead
     /// server may be running, or if another one has not responded: NATS can choose a server that is offline.
     private func rivals(in census: Census) -> [ServerReport]? {
         guard let leader = target.meta?.leader, let meta = census.reports[leader]?.meta, meta.leader == leader,
-            census.reports[leader]?.refusesIrreplaceableRemovals == true, census.reports[dead] == nil,
+            census.reports[leader]?.plansMembership == true, census.reports[dead] == nil,
             // A leader that was elected after the server's death has never heard from it.
             meta.peers.contains(where: { $0.name == dead && ($0.isSilent || $0.isOffline || !$0.hasJoined) })
         else { return nil }

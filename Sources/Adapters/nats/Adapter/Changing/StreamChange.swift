@@ -57,12 +57,16 @@ struct StreamChange {
         // NATS takes a target that has just died, and drops the old replica once a majority of the new set is current.
         guard let target = try batch.report(of: coming) else { return .over(silence(of: coming, system)) }
         if let refusal = refusal(of: target, system) { return .over(refusal) }
-        let removal = PeerRemoval(key: key, members: present, dead: going, target: target)
-        if request["replacedIsDead"].isTrue, try removal.begin(in: batch) { return .over(.begun) }
+        if try removal(of: going, for: target)?.begin(in: batch) == true { return .over(.begun) }
         guard !system.greeting.resetsLogsAfterMoves else { return try renewSnapshot(beforeMoveFrom: going, to: target) }
         guard let heir = try heir(of: going) else { return .over(try move(from: going, to: target)) }
         let election = Election(key, wish: ["placement": ["preferred": .text(heir)]]) { leader, _ in leader != going }
         return .electing(election) { _ throws(Failure) in try moveAfterElection(from: going, to: target) }
+    }
+
+    /// Nil unless the replaced member is dead.
+    private func removal(of going: String, for target: ServerReport) -> PeerRemoval? {
+        request["replacedIsDead"].isTrue ? PeerRemoval(key: key, members: present, dead: going, target: target) : nil
     }
 
     /// Why a server that responds cannot be the target of a move; nil if it can.
@@ -110,7 +114,11 @@ struct StreamChange {
             answer = try batch.system().ask(Subject.move(key), order)
         }
         guard answer["error"]["err_code"].number == Self.unknownServer else {
-            return Outcome(answer) == .begun ? .begun : try zoneRefusal(of: target, replacing: going) ?? Outcome(answer)
+            switch Outcome(answer) {
+            case .begun: return try removal(of: going, for: target)?.follow(answer, in: batch) ?? .begun
+            case .refused(let reason): return try zoneRefusal(of: target, replacing: going) ?? .refused(reason)
+            case let other: return other
+            }
         }
 
         // The server that decides has forgotten the name. It can still remove that replica, and chooses the new place
@@ -163,6 +171,10 @@ struct StreamChange {
             stream.group.members.keys.count(where: stream.group.isInSync) >= stream.wants,
             stream.becomes?.contains(going) != true
         else { return .begun }
+        return try remove(lost: going)
+    }
+
+    private func remove(lost going: String) throws(Failure) -> Outcome {
         guard let account = try batch.account(key.account) else {
             return servers.noUser(of: key.account, to: "remove \(going), which is not responding")
         }
@@ -182,6 +194,13 @@ struct StreamChange {
         }
         if let destination = stream.becomes, destination != becomes.sorted() {
             return .refused("it is being moved to \(destination.joined(separator: ", ")) now")
+        }
+        // The old member is gone already, and NATS would try to add it again. Only a lost member can hold up the rest.
+        if stream.becomes == members {
+            guard stream.group.leader != nil, let lost = members.first(where: stream.group.isLost) else {
+                return .begun
+            }
+            return try remove(lost: lost)
         }
         let answer = try system.ask(Subject.cancelMove(key))
         return answer["error"]["description"].text?.contains("not in progress") == true ? .begun : Outcome(answer)

@@ -25,6 +25,11 @@ struct ServerReport {
         var destination: [RaftView.Peer] = []
         /// Its members after a `peer-remove`, until the new one has joined the Raft group.
         var assigned: [RaftView.Peer] = []
+        var configuration: JSON
+        /// All its consumers on this server, if they are listed.
+        var consumers: JSON
+
+        var consumerNames: [String] { consumers.elements.compactMap { $0["name"].text } }
 
         init(_ stream: JSON, of server: String) {
             let (cluster, state, configuration) = (stream["cluster"], stream["state"], stream["config"])
@@ -39,6 +44,7 @@ struct ServerReport {
             if keepsOrder { absent = end - min(end, messages) }
             bytes = state["bytes"].number ?? 0
             wants = configuration["num_replicas"].number ?? 1
+            (self.configuration, consumers) = (configuration, stream["consumer_detail"])
             isMirror = configuration["mirror"].exists
             isInMemory = configuration["storage"].text == "memory"
             placement = configuration["placement"]["tags"].texts.map { $0.lowercased() }
@@ -78,9 +84,9 @@ struct ServerReport {
     }
 
     var name: String
-    /// Whether, as the meta leader, it refuses a `peer-remove` if no server can take the replica. Before 2.15 it shrinks
-    /// the stream.
-    var refusesIrreplaceableRemovals: Bool
+    /// Whether, as the meta leader, it records the desired members of a stream. It then refuses a `peer-remove` if no
+    /// server can take the replica. Before 2.15 it shrinks the stream.
+    var plansMembership: Bool
     /// The server's clock, in seconds since 1970.
     var time: UInt64?
     var budgets: [Limits.Storage: Budget] = [:]
@@ -111,7 +117,7 @@ struct ServerReport {
         let (server, data) = (answer["server"], answer["data"])
         guard let name = server["name"].text, data.exists else { return nil }
         self.name = name
-        refusesIrreplaceableRemovals = !Greeting.isOlder(server["ver"].text ?? "", than: [2, 15])
+        plansMembership = !Greeting.isOlder(server["ver"].text ?? "", than: [2, 15])
         cluster = server["cluster"].text
         domain = server["domain"].text
         tags = server["tags"].texts.map { $0.lowercased() }
@@ -155,6 +161,13 @@ struct ServerReport {
     func view(of key: GroupKey?) -> RaftView? {
         guard let key else { return meta }
         return key.consumer == nil ? streams[key]?.raft : consumers[key]
+    }
+
+    /// The configuration of a stream or a consumer; nil if this server does not list it.
+    func configuration(of key: GroupKey) -> JSON? {
+        guard let name = key.consumer else { return streams[key]?.configuration }
+        let consumers = streams[GroupKey(account: key.account, stream: key.stream)]?.consumers.elements
+        return consumers?.first { $0["name"].text?.utf8.elementsEqual(name.utf8) == true }?["config"]
     }
 
     /// The tag by which a move names this server. Its bare name will do, because NATS expands no variable in a text.

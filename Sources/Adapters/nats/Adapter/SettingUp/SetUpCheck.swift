@@ -46,8 +46,8 @@ struct SetUpCheck {
         for account in Set(reports.flatMap { $0.streams.keys.map(\.account) }).sorted()
         where users.accounts[account] == nil {
             problems.append(
-                "\(users.path) has no user for the account \(account), so its leaders cannot be moved; add a line "
-                    + "with the account name and a user's URL")
+                "\(users.path) has no user for the account \(account), so its leaders cannot be moved, and a stream "
+                    + "stops if the receiver of its repair fails; add a line with the account name and a user's URL")
         }
         for (account, entry) in users.accounts.sorted(by: { $0.key < $1.key }) {
             problems += optionProblems(of: entry)
