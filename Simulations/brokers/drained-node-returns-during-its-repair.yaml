@@ -11,7 +11,7 @@ nodes: {count: 4, config: {act: on-events, recover_after: 20s}}
 voters: [n1, n2, n4]
 topics: |
   orders/0 800MB n1 n2 n3
-brokers: {like: nats, bandwidth: 10MB/s}
+brokers: {like: nats, keeps_dead: true, bandwidth: 10MB/s}
 timeline:
   - {at: 30s, for: 80s, crash: n3}
   - {at: 70s, direct: {drain: n3}}

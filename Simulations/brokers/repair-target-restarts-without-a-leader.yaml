@@ -10,7 +10,7 @@ nodes: {count: 5, racks: 3, config: {recover_after: 40s}}
 voters: [n1, n2, n3]
 topics: |
   orders/1 2000MB n2 n3 n4
-brokers: {like: nats, bandwidth: 10MB/s}
+brokers: {like: nats, keeps_dead: true, bandwidth: 10MB/s}
 timeline:
   - {at: 5s, for: 85s, crash: n2}
   - {at: 81s, for: 6s, crash: n5}

@@ -11,7 +11,7 @@ nodes: {count: 4, config: {recover_after: 20s, stall_after: 40s, act: on-events}
 voters: [n1, n2, n3]
 topics: |
   orders/0 1200MB n1 n2 n3
-brokers: {like: nats, bandwidth: 10MB/s}
+brokers: {like: nats, keeps_dead: true, bandwidth: 10MB/s}
 timeline:
   - {at: 43s, for: 93s, crash: n2}
   - {at: 128s, for: 89s, crash: n1}

@@ -11,7 +11,7 @@ nodes: {count: 7, config: {act: on-events, recover_after: 10s, mass_failure_perc
 voters: [n1, n2, n3]
 topics: |
   orders/0 600MB n1 n2 n3 n4 n5
-brokers: {like: nats, bandwidth: 10MB/s}
+brokers: {like: nats, keeps_dead: true, bandwidth: 10MB/s}
 timeline:
   - {at: 20s, crash: [n4, n5]}
 expect:

@@ -116,8 +116,8 @@ extension SimulatedBrokers {
         commit(next, index, by: nil, at: leader, reach)
     }
 
-    /// Replaces one member by another in one change, and compares nothing. A leader steps down whether or not the
-    /// wanted one can take over.
+    /// Replaces one member by another in one change, and compares nothing. A dead member is removed before the copy,
+    /// and a live one after it. A leader steps down whether or not the wanted one can take over.
     private mutating func beginLikeNATS(
         _ change: RequestedChange, _ index: Int, leader: Int, at time: UInt64, _ reach: Reach
     ) throws(Declined) {
@@ -147,7 +147,15 @@ extension SimulatedBrokers {
             throw Declined(.configuration, "the stream is being moved, or has other servers")
         }
         try admit(joiner, to: index, isReached: hears(leader, joiner, at: time, reach))
-        beginChange(of: index, to: voters.filter { !leaving.contains($0) } + [ids[joiner]], isMusters: true, reach)
+        var next = groups[index].configuration
+        next.voters = voters.filter { !leaving.contains($0) } + [ids[joiner]]
+        let isBack = nodes(of: leaving).contains { reach(leader, $0) && groups[index].isServing($0) }
+        guard change.isReplacedDead, !isBack, !model.keepsDeadMembers else {
+            return beginChange(of: index, to: next.voters, isMusters: true, reach)
+        }
+        next.index += 1
+        groups[index].isMustersChange = true
+        commit(next, index, by: nil, at: leader, reach)
     }
 
     // MARK: - Their checks

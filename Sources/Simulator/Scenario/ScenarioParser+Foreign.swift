@@ -7,7 +7,7 @@ extension ScenarioParser {
         "tag",
         "throttles", "spare", "journal", "consumers", "shows_all", "relays", "spread", "in_memory", "declared",
         "account", "tell_runs", "reserves", "needs_quorum", "caps_needs", "campaigns", "queueing", "snapshots",
-        "tell_progress", "idle", "head_of_line",
+        "tell_progress", "idle", "head_of_line", "keeps_dead",
     ]
 
     /// Reads `like`, which also sets the times of that broker and of its adapter.
@@ -44,6 +44,7 @@ extension ScenarioParser {
         scenario.brokers.needs = try reader.value("needs", "a number from 1 to 64") { text in
             Int(text).flatMap { (1...64).contains($0) ? $0 : nil }
         }
+        scenario.brokers.keepsDeadMembers = try reader.flag("keeps_dead") ?? false
         scenario.brokers.capsNeeds = try reader.flag("caps_needs") ?? false
         if let node = reader["quorum"] {
             scenario.brokers.quorum = try selector(node, name: "quorum", allowing: .fixed).fixedNodes ?? []
