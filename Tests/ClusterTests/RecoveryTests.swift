@@ -139,6 +139,50 @@ import Testing
         #expect(bench.ledger.complaints.isEmpty == (kind == "stream"))
     }
 
+    private mutating func offerReset(when damage: RecoveryProcedure.Damage) {
+        var reset = RecoveryProcedure(damage, action: "update it", command: "update {1}")
+        reset.name = "orders"
+        bench.rules.recovery?.insert(reset, at: 0)
+    }
+
+    @Test(arguments: ["r1", nil]) mutating func aStrayVoterIsAFaultWithARemedy(leader: String?) {
+        let lag: UInt64? = leader == nil ? nil : 0
+        var groups = ["orders", "other"].map {
+            Self.group(["r1": lag, "r2": lag, "r3": lag], leader: leader, topic: $0)
+        }
+        for place in groups.indices { groups[place].needs = 3 }
+        offerReset(when: .tooFew)
+        bench.look(groups)
+        #expect(commands == ["update orders"])
+        #expect(bench.ledger.complaints.map(\.text) == ["the voter list of orders/0"])
+        #expect(bench.ledger.complaints.first?.sentence(about: "n1", others: 0).contains("restart") == false)
+        groups[0].needs = nil
+        bench.look(groups)
+        #expect(commands.isEmpty && bench.ledger.complaints.isEmpty)
+    }
+
+    /// What `status` advises if an in-memory group has had no leader for a while.
+    private mutating func remediesForLeaderlessMemory() -> [Remedy] {
+        var group = Self.group(["r1": nil, "r2": nil, "r3": nil])
+        group.isVolatile = true
+        bench.rules.recovery?.removeAll { $0.damage == .noLeader && $0.name == nil }
+        bench.rules.recovery?.append(.init(.noLeader, action: "restart its servers"))
+        let stored = Self.group(["r1": nil, "r2": nil, "r3": nil], topic: "stored")
+        for second: UInt64 in [0, 15] { bench.look([group, stored], second: second) }
+        var view = ClusterView()
+        (view.recovery, view.volatileGroups) = (bench.ledger.recovery ?? [], bench.ledger.volatileGroups ?? [])
+        return view.remedies(for: ClusterHealth(view))
+    }
+
+    @Test mutating func noRestartIsAdvisedWhileAProcedureKeepsMessagesInMemory() {
+        offerReset(when: .noLeader)
+        #expect(remediesForLeaderlessMemory().map(\.shell) == ["update orders"])
+    }
+
+    @Test mutating func aRestartAsTheLastResortStatesItsRisk() {
+        #expect(remediesForLeaderlessMemory().map { $0.risk?.contains("only in memory, as in orders/0") } == [true])
+    }
+
     @Test func aClusterThatWorksAgainIsToldToRestoreItsRedundancy() throws {
         var view = try ReplacementTests.settled(seed: 170).view(of: 0)
         view.voters = ["a"]

@@ -15,7 +15,11 @@ def meta_peers(server: Server) -> list[Message]:
 def run(server: Server, words: list[str]) -> Message:
     match words:
         case ["request", subject, body]:
-            return server.ask(subject, json.loads(body))
+            try:
+                return server.ask(subject, json.loads(body))
+            except TimeoutError:
+                # `nats request` exits with 0 if no response comes.
+                return {}
         case ["server", "cluster", "peer-remove", name, "--force"]:
             for peer in meta_peers(server):
                 if name in (peer["name"], peer["peer"]):

@@ -1,6 +1,9 @@
 """The faults of NATS. Every stream has a durable consumer. n1 always survives, and the operator's `nats` connects to it."""
+import re
 import shlex
 import shutil
+import signal
+import subprocess
 import sys
 from collections.abc import Callable
 from functools import partial
@@ -12,7 +15,7 @@ from nats import is_in_sync
 from nats_client import Message
 from plan import VOTERS
 from row import Row
-from set_up_nats import Featured
+from set_up_nats import IN_MEMORY, Featured
 from trial import Trial
 
 ORDERS, PAIR = ("SHOP", "orders"), ("SHOP", "pair")
@@ -36,6 +39,10 @@ class WithPair(Small):
     def set_up(self) -> None:
         super().set_up()
         self.sizes = {PAIR: 2}
+
+
+class WithMemory(Small):
+    queues = [ORDERS, IN_MEMORY]
 
 
 def servers(trial: Trial) -> Small:
@@ -101,6 +108,55 @@ def free_disk(trial: Trial) -> None:
     trial.restart(trial.victim)
 
 
+def return_replaced_server(trial: Trial) -> None:
+    """A server returns with its data after its replicas were replaced, while applications write."""
+    node = max(trial.groups()[IN_MEMORY].members)
+    for part in ("broker", "agent"):
+        trial.end(part, node, signal.SIGKILL)
+    wait_until("the repair", lambda: not any(trial.shortfalls()), 120)
+    # A move back would reset the voters.
+    trial.order(f"cordon {node}", "n1")
+    for part in ("broker", "agent"):
+        trial.start(part, node)
+    wait_until("a fourth voter", lambda: voter_counts(trial).get(memory_group(trial)) == 4, 60)
+
+
+def restart_beside_stray_voter(trial: Trial) -> None:
+    """The leader crashes. The vote of its empty successor would count only if all four voters responded."""
+    return_replaced_server(trial)
+    trial.end("broker", node := str(trial.groups()[IN_MEMORY].leader), signal.SIGKILL)
+    trial.restart(node)
+    if trial.wait(lambda: IN_MEMORY in trial.groups(), 15):
+        raise Failure("the in-memory stream has elected a leader despite its stray voter")
+
+
+def memory_group(trial: Trial) -> str:
+    return str(servers(trial).streams("n1")[IN_MEMORY]["cluster"]["raft_group"])
+
+
+def voter_counts(trial: Trial, node: str = "n1") -> dict[str, int]:
+    """The size of each Raft group of a stream or consumer on a server."""
+    groups = servers(trial).monitor(node, f"raftz?acc={IN_MEMORY[0]}").get(IN_MEMORY[0], {})
+    return {name: group["size"] for name, group in groups.items()}
+
+
+def verify_voters(trial: Trial) -> str:
+    counts = {node: voter_counts(trial, node) for node in trial.working("broker")}
+    if {size for sizes in counts.values() for size in sizes.values()} != {3}:
+        raise Failure(f"not every Raft group has three voters: {counts}")
+    return f"every Raft group has three voters; {verify(trial)}"
+
+
+def select_account(trial: Trial, account: str) -> None:
+    trial.environment["NATS_URL"] = servers(trial).address(account, "n1")
+
+
+def has_stray_voters() -> bool:
+    """Whether the nats-server in PATH takes former members back, and tells so."""
+    said = subprocess.run(["nats-server", "--version"], capture_output=True, text=True, check=True).stdout
+    return [2, 10, 26] <= [int(part) for part in re.findall(r"\d+", said)] < [2, 15]
+
+
 def start_empty_servers(trial: Trial) -> None:
     """The meta group has no leader until all of them run. The new hosts get agents, too."""
     for node in trial.lost:
@@ -124,3 +180,7 @@ ROWS = [
     row("lost-watched-member", Small, partial(lose_member, ORDERS), nodes=3),
     row("dead-watched-member", Small, stop_consumer),
 ]
+if shutil.which("nats-server") and has_stray_voters():
+    # This operator would follow advice to restart, too.
+    stray = partial(row, manual=MANUAL | {r"# in the account (\w+)": select_account}, verify=verify_voters, spare_hosts=0)
+    ROWS += [stray("stray-voter", WithMemory, return_replaced_server), stray("leaderless-memory", WithMemory, restart_beside_stray_voter)]

@@ -24,7 +24,10 @@ extension PolledBroker {
     var complaints: [BrokerComplaint] {
         guard isAnswering, let look else { return [] }
         let lacks = look.watched.compactMap { lack(in: $0, of: look) }.sorted { $0.text < $1.text }
-        let watched = BrokerComplaint.Kind.allCases.compactMap { kind in
+        let watched = BrokerComplaint.Kind.allCases.compactMap { kind -> BrokerComplaint? in
+            if kind == .watchedGroupShort, let strays = BrokerComplaint(strayVotersIn: look.groupsWithStrayVoters) {
+                return strays
+            }
             let alike = lacks.filter { $0.kind == kind }
             let subjects: [String] = alike.map { alike.count == 1 ? $0.statement ?? $0.text : $0.text }
             return BrokerComplaint(kind, about: subjects, remedy: alike.first?.remedy)

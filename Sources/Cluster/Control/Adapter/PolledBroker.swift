@@ -98,6 +98,8 @@ struct PolledBroker: Codable {
     /// What an operator can do, by the last poll of all groups.
     private(set) var recovery: [RecoveryStep]?
     private(set) var recoveryOnsets: RecoveryAdvisor.Onsets?
+    /// The groups whose messages a restart can lose, by the same poll; nil if there are none.
+    private(set) var volatileGroups: [VolatileGroup]?
     /// When the leftovers were last listed for deletion.
     var sweptAt: Instant?
     /// True if this run has asked for a throttle.
@@ -283,6 +285,8 @@ struct PolledBroker: Codable {
             let advice = RecoveryAdvisor.advice(for: self, in: cluster, at: now)
             recovery = advice.steps
             recoveryOnsets = advice.onsets
+            let volatile = look.volatileGroups { name in members.first { $0.member.id == names[name] }?.member.name }
+            volatileGroups = volatile.isEmpty ? nil : volatile
         }
         return nil
     }

@@ -23,6 +23,7 @@ struct RecoveryAdvisor {
         var damage: RecoveryProcedure.Damage
         /// The members that are lost or have stopped.
         var missing: [String]
+        var hasStrayVoter = false
     }
 
     private let broker: PolledBroker
@@ -38,10 +39,12 @@ struct RecoveryAdvisor {
         for broker: PolledBroker, in cluster: PolledBroker.Surroundings, at now: Instant
     ) -> (steps: [RecoveryStep], onsets: Onsets) {
         guard let look = broker.look, let procedures = look.rules.recovery else { return ([], [:]) }
-        let watched = look.watched.filter(broker.mayLackMembers)
+        let watched = look.watched.filter { broker.mayLackMembers($0) || look.hasStrayVoter($0) }
         let isAnyDown = broker.names.known.contains { !broker.hasSpeakingAgent($0.name) }
         let isAnyLeaderless = broker.unsettled.contains { broker.entries[$0].leaderlessSince != nil }
-        guard isAnyDown || isAnyLeaderless || !watched.isEmpty else { return ([], [:]) }
+        guard isAnyDown || isAnyLeaderless || !watched.isEmpty || !look.groupsWithStrayVoters.isEmpty else {
+            return ([], [:])
+        }
         let advisor = RecoveryAdvisor(broker, look, cluster)
         var onsets: Onsets = [:]
         let damaged = watched.compactMap(advisor.casualty(_:)) + look.groups.indices.compactMap(advisor.casualty(at:))
@@ -68,13 +71,18 @@ struct RecoveryAdvisor {
 
     private func casualty(at place: Int) -> Casualty? {
         let group = look.groups[place]
-        guard group.leader == nil || group.members.contains(where: { $0.lag == nil }) else { return nil }
+        let hasStrayVoter = look.hasStrayVoter(group)
+        guard hasStrayVoter || group.leader == nil || group.members.contains(where: { $0.lag == nil }) else {
+            return nil
+        }
         let standing = look.standing(of: group)
         func casualty(_ damage: RecoveryProcedure.Damage, _ missing: [String]) -> Casualty {
             Casualty(
                 title: group.partition.description, key: group.key, partition: group.partition.index,
-                standing: standing, damage: damage, missing: missing)
+                standing: standing, damage: damage, missing: missing, hasStrayVoter: hasStrayVoter)
         }
+        // Removing that voter loses nothing, and may be all that the group needs to elect a leader.
+        if hasStrayVoter { return casualty(.tooFew, []) }
         let lost = lostMembers(of: standing)
         // A failed replica on a running broker may have all the data, which a forced election would discard.
         let mayRecover = group.voting == .none && group.leader == nil && group.failed.contains { !lost.contains($0) }
@@ -83,12 +91,13 @@ struct RecoveryAdvisor {
     }
 
     private func casualty(_ group: WatchedGroup) -> Casualty? {
-        let standing = look.standing(of: group)
+        let (standing, hasStrayVoter) = (look.standing(of: group), look.hasStrayVoter(group))
         func casualty(_ damage: RecoveryProcedure.Damage, _ missing: [String]) -> Casualty {
             Casualty(
                 watched: group.id, title: group.id.description, key: group.id.key, standing: standing, damage: damage,
-                missing: missing)
+                missing: missing, hasStrayVoter: hasStrayVoter)
         }
+        if hasStrayVoter { return casualty(.tooFew, []) }
         let lost = lostMembers(of: standing)
         if let damage = outage(of: standing, without: lost) { return casualty(damage, lost) }
         guard standing.isLed else { return casualty(.noLeader, lost) }
@@ -152,7 +161,8 @@ struct RecoveryAdvisor {
     /// Nil if the procedure is for other groups, or needs a node that the cluster does not have.
     private func step(for casualty: Casualty, by procedure: RecoveryProcedure) -> RecoveryStep? {
         guard procedure.damage == casualty.damage, procedure.kind == casualty.watched?.kind,
-            procedure.name == nil || procedure.name == casualty.watched?.name,
+            procedure.name == nil || procedure.name == casualty.watched?.name
+                || procedure.names(kind: casualty.watched?.kind, key: casualty.key),
             procedure.node.map({ casualty.missing.contains($0) }) ?? true
         else { return nil }
         let running = casualty.standing.voters.filter { !casualty.missing.contains($0.node) }
@@ -175,11 +185,13 @@ struct RecoveryAdvisor {
             (command == nil) == (procedure.command == nil), (risk == nil) == (procedure.risk == nil)
         else { return nil }
         let (rule, problem) = Self.fault(of: casualty)
+        let restarted = casualty.damage == .memberStopped ? casualty.missing : running.map(\.node)
         return RecoveryStep(
             rule: rule, problem: "\(casualty.title) \(problem)",
             lost: [.memberStopped, .noLeader].contains(casualty.damage) ? [] : casualty.missing.map(agentName),
             action: action, risk: risk,
-            command: command, host: agentName(host))
+            command: command, host: agentName(host),
+            restarts: procedure.restartsBroker ? restarted.map(agentName) : nil)
     }
 
     /// A node that could become a member, in another failure domain than the members if there is one.
@@ -209,6 +221,7 @@ struct RecoveryAdvisor {
         case .noLeader: return outage(.noLeader, "has no leader, although enough of its brokers are running")
         case .memberLost: return (short, "is missing a member")
         case .memberStopped: return (short, "has a stopped member")
+        case .tooFew where casualty.hasStrayVoter: return (short, "counts a former member as a voter")
         case .tooFew: return (short, "has too few members")
         }
     }

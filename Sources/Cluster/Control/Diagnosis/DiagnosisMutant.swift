@@ -96,6 +96,8 @@ enum DiagnosisMutant: String, Mutant {
     case stopsPairs = "stops-pairs"
     /// A node may stop unasked although only its memory holds a group.
     case stopsMemories = "stops-memories"
+    /// A restart is advised although it can lose messages that are only in memory.
+    case restartsMemories = "restarts-memories"
     /// The preflight passes an operation whose copies stop writes.
     case operationsStopWrites = "operations-stop-writes"
     /// `status` does not warn that the loss of one rack would stop writes.

@@ -13,7 +13,9 @@ extension ClusterView {
         all += recovery.map { Remedy($0) }
         all += warnings.compactMap(advisor.remedy) + advisor.lastSteps(after: health)
         var seen: Set<Remedy> = []
-        return all.filter { advisor.isAccepted($0.action) && seen.insert($0).inserted }
+        return all.compactMap { $0.protecting(volatileGroups) }.filter {
+            advisor.isAccepted($0.action) && seen.insert($0).inserted
+        }
     }
 
     fileprivate var isCoordinated: Bool { coordination.coordinator != nil && coordination.quorumLost == nil }
@@ -140,7 +142,7 @@ private struct Advisor {
             guard case .node(let node) = hold.subject else { return [] }
             let advice =
                 "check with the broker's tools that \(node) receives data, and if it does not, restart that broker or drain it"
-            return [Remedy(hold.rule, .manual(advice), on: node)]
+            return [Remedy(hold.rule, .manual(advice), on: node).restarting([node])]
         case .flapping:
             guard case .node(let node) = hold.subject else { return [] }
             let command: String = Remedy.Action.uncordon(node).commandLine ?? ""
@@ -172,7 +174,7 @@ private struct Advisor {
         case .groups(.noLeader, _, _, _) where areAllRunning, .groups(.noMajority, _, _, _) where areAllRunning:
             let advice: String =
                 "if this lasts, find the missing replicas with 'muster partitions list', and restart their brokers"
-            return [Remedy(rule, .manual(advice + " one at a time"))]
+            return [Remedy(rule, .manual(advice + " one at a time")).restarting([])]
         case .groups(.belowMinimum, _, _, let words):
             return [Remedy(rule, .manual("start the missing brokers, or lower \(words.minimum)"))]
         case .replicasDown(let node, _, _): return [restart(of: node)]
@@ -185,6 +187,8 @@ private struct Advisor {
             var remedy = Remedy(rule, .manual(fault.reason.text), on: nodes.first)
             // The command for a group has a condition that only its text states.
             if complaint.kind == .alarm { remedy.shell = complaint.remedy }
+            // The node that reports a group's missing member is not that member.
+            if complaint.advisesRestart { remedy.restarts = complaint.kind.isAboutGroup ? [] : nodes }
             return [remedy]
         // These follow from another fault, or from a hold.
         case .groups(.underReplicated, _, _, _), .groups(.noLeader, _, _, _), .groups(.noMajority, _, _, _),
@@ -208,7 +212,8 @@ private struct Advisor {
             HoldCode.replicaStalled.rawValue,
             .manual(
                 "if this lasts, check the broker's log and its connection to the leader, and restart the broker on \(node) once 'muster ok-to-stop' allows it"
-            ), on: node)
+            ), on: node
+        ).restarting([node])
     }
 
     func remedy(for warning: Reason) -> Remedy? {

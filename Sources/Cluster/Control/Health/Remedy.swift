@@ -34,6 +34,8 @@ package struct Remedy: Hashable, Sendable {
     package var shell: String?
     /// What it may lose.
     package var risk: String?
+    /// The nodes whose brokers it may restart: nil if it restarts none, and empty if it does not say which.
+    var restarts: [String]?
     /// What is wrong with the one group that it is for.
     private var problem: String?
 
@@ -53,6 +55,38 @@ package struct Remedy: Hashable, Sendable {
             step.rule, .manual(step.action + warning + command), if: step.lost.isEmpty ? .none : .lost(step.lost),
             on: step.host)
         (problem, shell, risk) = (step.problem, step.command, step.risk)
+        restarts = step.restarts
+    }
+
+    /// The same, marked as advice to restart brokers.
+    func restarting(_ nodes: [String]) -> Remedy {
+        var remedy = self
+        remedy.restarts = nodes
+        return remedy
+    }
+
+    /// The same advice, changed so that no restart loses messages that are only in memory. Nil if the broker has a
+    /// procedure that has to come first.
+    func protecting(_ groups: [VolatileGroup]) -> Remedy? {
+        guard let restarts, case .manual(let text) = action, !DiagnosisMutant.restartsMemories.isActive else {
+            return self
+        }
+        let affected = groups.filter { restarts.isEmpty || $0.nodes.contains(where: restarts.contains) }
+        guard !affected.contains(where: \.hasProcedure) else { return nil }
+        guard let group = affected.first(where: { !$0.isLed }) ?? affected.first else { return self }
+        let nodes = Set(affected.flatMap(\.nodes)).sorted().filter { restarts.isEmpty || restarts.contains($0) }
+        let loss =
+            "a restart of \(NameList(nodes).text) can lose messages that are only in memory, as in \(group.partition)"
+        var remedy = self
+        if group.isLed {
+            remedy.action = .manual("\(loss), so first move them with 'muster drain'; then, \(text)")
+        } else {
+            // Nothing can be copied from a group without a leader.
+            remedy.action = .manual(
+                "start any broker that is down; only if that does not help: \(text) (risk: \(loss))")
+            remedy.risk = loss
+        }
+        return remedy
     }
 
     /// Whether it is the remedy for a hold. Several nodes may have holds with one rule.

@@ -73,6 +73,7 @@ extension ClusterNode {
             polledBroker?.overduePollAt = nil
         }
         let shown = (polledBroker?.look?.rules.nodes, polledBroker?.unmoved?.text, polledBroker?.recovery ?? [])
+        let volatileGroups = polledBroker?.volatileGroups
         let rules = changes.rules ?? polledBroker?.look?.rules ?? BrokerRules()
         // Until the first report the room lacks the node's replicas. Adding them is no rise that has to last.
         if polledBroker?.hasReported == false, rules.room != nil, !NodeMutant.keepsFirstRoom.isActive {
@@ -91,7 +92,9 @@ extension ClusterNode {
         if isNewRack, polledBroker?.rack == rules.rack { requireApprovalForRack(at: now, into: &effects) }
         output.isLookTaken = isOwnCluster && output.rival == nil && polledBroker != nil
         // The view shows these from the look itself.
-        if shown != (polledBroker?.look?.rules.nodes, polledBroker?.unmoved?.text, polledBroker?.recovery ?? []) {
+        if shown != (polledBroker?.look?.rules.nodes, polledBroker?.unmoved?.text, polledBroker?.recovery ?? [])
+            || volatileGroups != polledBroker?.volatileGroups
+        {
             replication.noteChange(.progress)
         }
         noteLook(at: now, &output)

@@ -48,6 +48,7 @@ extension ClusterNode {
         // Removing a node may delete what a recovery would save.
         let needed = recovery.flatMap(\.lost)
         view.recovery = recovery + lingering.map(\.removal).filter { !$0.lost.contains(where: needed.contains) }
+        view.volatileGroups = polledBroker?.volatileGroups ?? []
         view.warnings += [VoterStanding(view).warning, rivalryWarning].compactMap(\.self)
         (view.nextVoters, view.resizes) = (nextVoters, resizeViews(view.partitions, at: now))
         view.areVotersChanged = election.list.isWritten

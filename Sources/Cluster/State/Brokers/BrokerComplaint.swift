@@ -40,6 +40,8 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
 
     /// The most bytes of a text, because all complaints must fit into one packet with the node's attributes.
     private static let longestText = 100
+    /// Begins the text of a complaint about stray voters. It has no kind of its own, so that 0.7.0 can read it.
+    private static let strayVoterPrefix = "the voter list of "
 
     package let kind: Kind
     /// What it is about, for people: `disk, memory`.
@@ -63,6 +65,19 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
         }
         guard version < ProtocolVersion.standing else { return self }
         return kind.isAboutGroup ? nil : BrokerComplaint(kind, text: text)
+    }
+
+    /// Whether it is about groups that still count a former member as a voter.
+    var isAboutStrayVoters: Bool { kind == .watchedGroupShort && text.hasPrefix(Self.strayVoterPrefix) }
+
+    /// Whether its sentence advises restarting a broker.
+    var advisesRestart: Bool {
+        switch kind {
+        case .alarm: remedy == nil
+        case .failedDisk: true
+        case .watchedGroupShort: !isAboutStrayVoters
+        case .unseen, .watchedGroup, .watchedGroupBehind, .otherCluster, .overduePoll, .lateBroker: false
+        }
     }
 
     /// What the complaint keeps Muster from judging, as a noun phrase; nil if nothing.
@@ -93,6 +108,9 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
             "\(text) (reported by \(node)): start the missing members, or check their network"
         case .watchedGroup:
             "members of \(text) are down or out of sync (reported by \(node)): check their brokers"
+        case .watchedGroupShort where isAboutStrayVoters:
+            "\(text) still has a former member, so one more failure stops writes: "
+                + "reset it with the command that 'muster status' shows on \(node)"
         case .watchedGroupShort:
             "a member is missing in \(text), which Muster does not repair: restart its broker, or replace the member"
         case .watchedGroupBehind: "a member is catching up in \(text)"
@@ -111,6 +129,12 @@ extension BrokerComplaint {
     init?(_ kind: Kind, about subjects: [String], remedy: String? = nil) {
         guard !subjects.isEmpty, !StateMutant.ignoresAlarms.isActive else { return nil }
         self.init(kind, text: NameList(subjects).text, remedy: remedy)
+    }
+
+    /// Nil if there are no such groups.
+    init?(strayVotersIn groups: [String]) {
+        guard !groups.isEmpty else { return nil }
+        self.init(.watchedGroupShort, text: Self.strayVoterPrefix + NameList(groups).text)
     }
 }
 

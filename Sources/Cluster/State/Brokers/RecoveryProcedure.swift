@@ -15,7 +15,7 @@ package struct RecoveryProcedure: Hashable, Codable, Sendable {
         case memberLost = "member-lost"
         /// A watched group's leader does not reach a member whose broker runs.
         case memberStopped = "member-stopped"
-        /// A watched group has fewer members than it should.
+        /// A watched group has fewer members than it should, or any group has fewer members than voters.
         case tooFew = "too-few"
     }
 
@@ -31,7 +31,7 @@ package struct RecoveryProcedure: Hashable, Codable, Sendable {
     package var damage: Damage
     /// The kind of watched group; nil for the groups that Muster moves.
     package var kind: String?
-    /// Limits it to the watched group with this name.
+    /// Limits it to one group: the texts of its key, with slashes between them.
     package var name: String?
     /// Limits it to the loss of this member.
     package var node: String?
@@ -42,6 +42,12 @@ package struct RecoveryProcedure: Hashable, Codable, Sendable {
     package var command: String?
     /// On whose host to do it; nil: on that of the node that was polled.
     package var host: Role?
+
+    /// Whether it leaves it to the operator to restart a broker.
+    var restartsBroker: Bool { command == nil && action.split { !$0.isLetter }.contains("restart") }
+
+    /// Whether it is limited to the group of this kind and key.
+    func names(kind: String?, key: [String]) -> Bool { self.kind == kind && name == key.joined(separator: "/") }
 
     package init(_ damage: Damage, kind: String? = nil, action: String, command: String? = nil) {
         (self.damage, self.kind, self.action, self.command) = (damage, kind, action, command)

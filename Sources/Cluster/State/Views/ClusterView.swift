@@ -61,6 +61,8 @@ public struct ClusterView: Sendable {
     package var quotas: Quotas?
     /// What an operator can do with the broker's own tools, in order.
     var recovery: [RecoveryStep] = []
+    /// The groups whose messages a restart can lose. Each stands for all that are like it.
+    var volatileGroups: [VolatileGroup] = []
     /// Where each partition stands in ``partitions``.
     var places = PartitionPlaces()
 

@@ -11,4 +11,6 @@ struct RecoveryStep: Hashable, Codable, Sendable {
     var command: String?
     /// The node on whose host to do it.
     var host: String
+    /// The nodes whose brokers it may restart; nil if it restarts none.
+    var restarts: [String]?
 }

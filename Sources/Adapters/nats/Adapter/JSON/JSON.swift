@@ -80,6 +80,24 @@ package struct JSON {
     /// The strings in an array.
     var texts: [String] { elements.compactMap(\.text) }
 
+    /// The value as printable ASCII that can stand between a shell's single quotes. Its strings have no opening brace,
+    /// which the agent or the `nats` tool could take for a placeholder.
+    var portableText: String? {
+        guard let index, exists else { return nil }
+        var (text, isInString, isEscaped) = ("", false, false)
+        for unit in String(decoding: document.bytes[document.tokens[index].range], as: UTF8.self).utf16 {
+            let character = Unicode.Scalar(unit).flatMap { (" "..."~").contains($0) ? $0 : nil }
+            if let character, !isInString || (character != "'" && character != "{") {
+                text.unicodeScalars.append(character)
+            } else if isInString {
+                text += "\\u" + String(0x10000 + Int(unit), radix: 16).dropFirst()
+            }
+            if character == "\"", !isEscaped { isInString.toggle() }
+            isEscaped = character == "\\" && !isEscaped
+        }
+        return text
+    }
+
     /// A whole number that is not negative.
     var number: UInt64? {
         guard let index else { return nil }

@@ -3,6 +3,23 @@ enum Advice {
     /// Without `--force` the tool first asks the offline stream for its state, and gives up.
     static let deleteStream = "nats stream rm {2} --force # in the account {1}; works although it reports a timeout"
 
+    static let cancelMove =
+        "nats request '$JS.API.ACCOUNT.STREAM.CANCEL_MOVE.'{1}.{2} '{}' # in the system account; \(withoutLeader)"
+
+    /// Only a group's leader responds to a change.
+    private static let withoutLeader = "works even if it gets no response"
+
+    /// Updates a stream or a consumer.
+    ///
+    /// - Parameter configuration: ``JSON/portableText``
+    static func update(isConsumer: Bool, to configuration: String) -> String {
+        let request =
+            isConsumer
+            ? #"'$JS.API.CONSUMER.CREATE.'{2}.{3} '{"stream_name":"'{2}'","config":\#(configuration)}'"#
+            : "'$JS.API.STREAM.UPDATE.'{2} '\(configuration)'"
+        return "nats request \(request) # in the account {1}; \(withoutLeader)"
+    }
+
     static let checkAccount = "its usage is unknown because the account is not responding; try: nats account info"
 
     /// Without `--force` the tool needs a terminal.
@@ -15,7 +32,9 @@ enum Advice {
     }
 
     /// What to do about a replica that has stopped.
-    static func restart(_ server: String) -> String { "restart \(server) after fixing any write error in its log" }
+    static func restart(_ server: String) -> String {
+        "restart \(server) once 'muster ok-to-stop' allows it, after fixing any write error in its log"
+    }
 
     /// What to do if a copy does not fit into an account's quota.
     ///

@@ -16,6 +16,8 @@ struct Listing {
     let missesRunningServer: Bool
     /// The value of `limits`.
     let limits: JSONValue
+    /// ``GroupRecovery/procedures``
+    var procedures: [JSONValue] = []
 
     private let taken: Duration
     /// The bytes of the servers' answers.

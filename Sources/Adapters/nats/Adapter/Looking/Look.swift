@@ -45,7 +45,8 @@ struct Look {
         if contract >= 3, let meta {
             let recovery = Recovery(
                 census: census, meta: meta, greeting: connection.greeting, isRemovalUnsafe: isRemovalUnsafe)
-            fields += [("forgetEach", recovery.forgetEach), ("recovery", recovery.value.only(if: contract >= 7))]
+            let procedures = JSONValue.array(listing.procedures + recovery.procedures)
+            fields += [("forgetEach", recovery.forgetEach), ("recovery", procedures.only(if: contract >= 7))]
         }
         return .object(fields)
     }

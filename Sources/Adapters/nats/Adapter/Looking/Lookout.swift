@@ -107,8 +107,8 @@ struct Lookout {
         gaps.mark(&streams, by: census, at: taken)
         figures.update(&streams, by: census, isFresh: isFresh, at: taken)
         releaseStuckMoves(in: &streams)
-        if contract >= 3, let report = census.reports[own] {
-            quorums.update(for: report, through: connection, isFresh: isFresh, at: taken)
+        if contract >= 3, census.reports[own] != nil {
+            quorums.update(by: census, through: connection, isFresh: isFresh, at: taken)
             for key in streams.keys where quorums[key] != nil { streams[key]?.needs = quorums[key] }
         }
         let consumers = sample.consumers?.map { consumer in
@@ -120,9 +120,12 @@ struct Lookout {
             contract >= 5
             ? limits.mark(&streams, by: census, servers: servers, greeting: connection.greeting, isFresh: isFresh)
             : .absent
-        let listing = Listing(
+        var listing = Listing(
             streams: streams, consumers: consumers, limits: limits, of: census, greeting: connection.greeting,
             contract: contract, taken: taken)
+        listing.procedures =
+            GroupRecovery(census: census, streams: streams, strays: quorums.strays, greeting: connection.greeting)
+            .procedures
         self.listing = listing
         return (census, sample.meta, listing)
     }

@@ -8,7 +8,15 @@ struct Quorums {
     /// How long the last answer is used while the server gives no new one.
     private static let grace = Duration.seconds(150)
 
+    /// For how long every listing asks after a server has returned. It votes as soon as a leader hears from it.
+    private static let vigil = Duration.seconds(30)
+
     private var needs: [GroupKey: UInt64] = [:]
+    /// The groups for which the last two answers have shown a stray voter, in order.
+    private(set) var strays: [GroupKey] = []
+    /// The servers of the last listing, and when one was last new among them.
+    private var servers: Set<String>?
+    private var returnedAt: Duration?
     private var askedAt: Duration?
     /// When the server last answered, or else when it was first asked.
     private var answeredAt: Duration?
@@ -20,9 +28,13 @@ struct Quorums {
 
     /// Asks the server if that is due. If it does not answer, its last answer stands for ``grace``, except in a
     /// fresh poll.
-    mutating func update(for own: ServerReport, through connection: Connection, isFresh: Bool, at now: Duration) {
+    mutating func update(by census: Census, through connection: Connection, isFresh: Bool, at now: Duration) {
+        guard let own = census.reports[connection.name] else { return }
+        if let servers, !servers.isSuperset(of: census.reports.keys) { returnedAt = now }
+        servers = Set(census.reports.keys)
+        let isWatchful = returnedAt.map { now - $0 < Self.vigil } ?? false
         // A move that began during the last question looks the same. So bad news is checked at each listing.
-        let isDue = isFresh || !needs.isEmpty || askedAt.map { now - $0 >= Self.lifetime } ?? true
+        let isDue = isFresh || isWatchful || !needs.isEmpty || askedAt.map { now - $0 >= Self.lifetime } ?? true
         guard connection.greeting.tellsStrayVoters else {
             self = Quorums()
             return
@@ -31,6 +43,7 @@ struct Quorums {
         if isDue {
             askedAt = now
             if let latest = try? Self.ask(about: own, through: connection) {
+                strays = latest.keys.filter { needs[$0] != nil }.sorted()
                 (needs, answeredAt, hasAnswered) = (latest, now, true)
             }
         }

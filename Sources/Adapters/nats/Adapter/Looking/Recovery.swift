@@ -9,8 +9,8 @@ struct Recovery {
     /// ``Limits/isRemovalUnsafe``
     let isRemovalUnsafe: Bool
 
-    /// The value of `recovery`. Procedures that keep the data come first.
-    var value: JSONValue {
+    /// Elements of `recovery`. Those that keep the data come first.
+    var procedures: [JSONValue] {
         let (consumer, quorum) = (WatchedGroup.consumerKind, WatchedGroup.metaKind)
         var procedures = [rescue, restart(kind: quorum), restart(kind: consumer)]
         procedures += [quorum, nil, consumer].map(restartAll)
@@ -20,7 +20,7 @@ struct Recovery {
         }
         procedures += removals(when: "quorum-lost") + removals(when: "quorum-lost", kind: consumer)
         if !isRemovalUnsafe { procedures += removals(when: "member-lost", kind: consumer) }
-        return .array(procedures + [deletion])
+        return procedures + [deletion]
     }
 
     /// The value of `forgetEach`.

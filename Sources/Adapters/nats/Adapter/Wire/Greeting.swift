@@ -33,8 +33,14 @@ struct Greeting {
     /// shares an entry of the log with the removal of the old replica.
     var resetsLogsAfterMoves: Bool { isOlder(than: [2, 10, 26]) }
 
-    /// Whether the server may count a former member of a group as a voter, and can tell so. Earlier ones cannot tell.
-    var tellsStrayVoters: Bool { !isOlder(than: [2, 10, 26]) && isOlder(than: [2, 15]) }
+    /// Whether Raft counts a replaced server as a voter again if it returns with its data.
+    var readmitsFormerMembers: Bool { isOlder(than: [2, 15]) }
+
+    /// Whether the server may have such a stray voter, and can tell so. Earlier ones cannot tell.
+    var tellsStrayVoters: Bool { readmitsFormerMembers && !isOlder(than: [2, 10, 26]) }
+
+    /// Whether a cancelled move takes effect in a stream without a quorum. Since 2.15 its leader has to commit that.
+    var cancelsWithoutQuorum: Bool { isOlder(than: [2, 15]) }
 
     /// Whether an account gets back the quota that a removed server has used. Before 2.15 it does not, and the replicas
     /// that NATS then adds can take the account over its limit, which stops all its writes.
