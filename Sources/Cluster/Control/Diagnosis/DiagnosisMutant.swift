@@ -132,6 +132,8 @@ enum DiagnosisMutant: String, Mutant {
     case rebuildsInMaintenance = "rebuilds-in-maintenance"
     /// Groups that come and go delay each plan as long as members that do.
     case waitsOutChurn = "waits-out-churn"
+    /// Plans wait as long for a broker that keeps freezing as for members that keep coming and going.
+    case waitsOutFreezes = "waits-out-freezes"
     /// A drain does not say that the broker keeps placing new groups on its node.
     case hidesArrivals = "hides-arrivals"
     /// A node keeps the leaderships that it has won from healthy leaders during its restart.

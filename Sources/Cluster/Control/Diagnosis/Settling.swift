@@ -15,9 +15,9 @@ struct Settling: Codable {
     }
 
     var configuration: ClusterConfiguration
-    /// When members or their attributes last changed, and since when they have been changing without a pause.
+    /// When members last came or went, and since when they have been doing so without a pause.
     private var members: Disturbance
-    /// The same for groups.
+    /// The same for changes of groups, and of what members report about themselves.
     private var groups: Disturbance
     /// When too many members were last missing at once; nil if that never happened, or an operator has confirmed the
     /// loss.
@@ -34,10 +34,10 @@ struct Settling: Codable {
     }
 
     mutating func note(_ changes: StateChanges, at now: Instant) {
-        if !changes.isDisjoint(with: [.presence, .attributes]) {
-            members.note(at: now, pause: configuration.stabilize)
-        }
-        if changes.contains(.groups) { groups.note(at: now, pause: configuration.stabilize) }
+        // A broker that freezes again and again changes its agent's attributes each time, and must not hold up repairs.
+        let lasting: StateChanges = DiagnosisMutant.waitsOutFreezes.isActive ? [.presence, .attributes] : [.presence]
+        if !changes.isDisjoint(with: lasting) { members.note(at: now, pause: configuration.stabilize) }
+        if !changes.isDisjoint(with: [.groups, .attributes]) { groups.note(at: now, pause: configuration.stabilize) }
     }
 
     /// Until when plans wait after the last change. If changes never end, the wait is limited.
