@@ -179,6 +179,20 @@ import Testing
         #expect(remediesForLeaderlessMemory().map(\.shell) == ["update orders"])
     }
 
+    @Test(arguments: ["n1", "n2"]) func aCommandThatKeepsDataReplacesTheRestartOfItsNode(host: String) {
+        func step(_ action: String, command: String?, restarts: [String]?, on host: String) -> RecoveryStep {
+            RecoveryStep(
+                rule: "no-leader", problem: "orders has no leader", lost: [], action: action, risk: nil,
+                command: command, host: host, restarts: restarts)
+        }
+        var view = ClusterView()
+        view.recovery = [
+            step("restart the broker", command: nil, restarts: ["n1"], on: "n1"),
+            step("end the process", command: "end it", restarts: nil, on: host),
+        ]
+        #expect(view.remedies(for: ClusterHealth(view)).map(\.shell) == (host == "n1" ? ["end it"] : [nil, "end it"]))
+    }
+
     @Test mutating func aRestartAsTheLastResortStatesItsRisk() {
         #expect(remediesForLeaderlessMemory().map { $0.risk?.contains("only in memory, as in orders/0") } == [true])
     }

@@ -12,6 +12,11 @@ extension ClusterView {
         all += coordination.holds.flatMap(advisor.remedies) + health.faults.flatMap(advisor.remedies)
         all += recovery.map { Remedy($0) }
         all += warnings.compactMap(advisor.remedy) + advisor.lastSteps(after: health)
+        // A restart loses transient messages, so a command that keeps them comes first.
+        let hosts = all.filter { $0.shell != nil && $0.risk == nil && $0.restarts == nil }.map { $0.host ?? "" }
+        all.removeAll { remedy in
+            remedy.restarts.map { nodes in hosts.contains { nodes.isEmpty || nodes.contains($0) } } ?? false
+        }
         var seen: Set<Remedy> = []
         return all.compactMap { $0.protecting(volatileGroups) }.filter {
             advisor.isAccepted($0.action) && seen.insert($0).inserted
