@@ -104,6 +104,10 @@ import Testing
         ]
         host.answers[Self.info] = [["state": ["consumer_count": consumers]]]
         #expect(repair() == [removes ? Self.remove : Self.move])
+        let meta = raft("n1", [peer("n2"), peer("n3"), peer("n5", current: false, active: 60_000_000_000)])
+        host.reports[0] = report("n1", [stream(raft("n1"), consumers: [shared])], data: ["meta_cluster": meta])
+        host.requests = []
+        #expect(repair() == [Self.move], "NATS could choose the dead n5")
     }
 
     @Test(arguments: [true, false]) func aRepairIsNotCancelledBackToTheRemovedServer(isTargetLost: Bool) {

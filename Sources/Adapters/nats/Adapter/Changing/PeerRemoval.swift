@@ -66,7 +66,8 @@ struct PeerRemoval {
         guard let count = info["state"]["consumer_count"].number, count > 0 else { return false }
         let census: Census = try batch.census(dead: dead)
         let placement: [String] = info["config"]["placement"]["tags"].texts
-        guard !census.respondents.contains(dead), isEligible(target, placement: placement, in: census) else {
+        // NATS would also choose another server that has died.
+        guard census.absentees == [dead], isEligible(target, placement: placement, in: census) else {
             return false
         }
         return try batch.reachedConsumers(of: key, dead: dead) < count
