@@ -88,7 +88,8 @@ import Testing
         engine.run(until: 0)
         engine.nodes[0].startRecording(memory: 8 << 20)
         engine.run(until: 40 * RecordingTests.second)
-        let (now, epoch) = (engine.hosts[0].clock(at: engine.now), 1_700_000_000 * RecordingTests.second)
+        let now = engine.hosts[0].clock(at: engine.now)
+        let epoch = 1_700_000_000 * RecordingTests.second - Instant.hostStart.nanoseconds
         let recording = engine.nodes[0].recording(release: "test", epoch: epoch, at: now)
         let run = try RecordedRun([("a", try #require(recording).encoded())], release: "test")
         let history = run.history()

@@ -6,7 +6,12 @@ import SWIM
 /// Each agent advises from its own poll, because commands are too long for gossip.
 struct RecoveryAdvisor {
     /// Since when each group has had its damage. Never iterated.
-    typealias Onsets = [String: Instant]
+    typealias Onsets = [OnsetKey: Instant]
+
+    /// Not a plain string, because checkpoints cannot hold a dictionary with such keys.
+    struct OnsetKey: Hashable, Codable {
+        var text: String
+    }
 
     /// How many groups get advice at once. The others follow when these are repaired.
     private static let mostGroups = 20
@@ -49,7 +54,7 @@ struct RecoveryAdvisor {
         var onsets: Onsets = [:]
         let damaged = watched.compactMap(advisor.casualty(_:)) + look.groups.indices.compactMap(advisor.casualty(at:))
         let casualties = damaged.filter { casualty in
-            let key = "\(casualty.damage.rawValue) \(casualty.title)"
+            let key = OnsetKey(text: "\(casualty.damage.rawValue) \(casualty.title)")
             let since = broker.recoveryOnsets?[key] ?? now
             onsets[key] = since
             return advisor.isDue(casualty, after: now - since)
