@@ -58,11 +58,12 @@ extension Coordinator {
         for index in trusting.nodes.indices where basis.avoided.contains(basis.nodes[index].id) {
             trusting.nodes[index].state = .up
         }
-        let other: Plan = try promptPlan(trusting, for: purposes)
-        if PlanningMutant.fillsNodesOnProbation.isActive { return other }
+        if PlanningMutant.fillsNodesOnProbation.isActive { return try promptPlan(trusting, for: purposes) }
         let stuck: Set<PartitionID> = Set(plan.refused.map(\.partition))
         let copies: Int = plan.replicaMoves
         plan.moves.removeAll { stuck.contains($0.partition) }
+        if !PlanningMutant.spendsCapacityTwice.isActive { trusting.assume(plan.moves) }
+        let other: Plan = try promptPlan(trusting, for: purposes.subtracting([.balance]))
         for var move in other.moves where stuck.contains(move.partition) && move.class != .leader {
             if move.leaderAfter.map(basis.avoided.contains) == true { move.keepLeader() }
             plan.moves.append(move)

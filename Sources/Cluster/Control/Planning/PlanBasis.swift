@@ -45,4 +45,14 @@ struct PlanBasis: Equatable, Codable {
 
     /// - Complexity: O(log partitions)
     func partition(_ id: PartitionID) -> Partition? { partitions.element(id, sortedBy: \.id) }
+
+    /// Treats some moves as done, so that another plan cannot use the same capacity.
+    mutating func assume(_ moves: [Move]) {
+        for move in moves {
+            let place: Int = partitions.partitioningIndex { $0.id >= move.partition }
+            guard place < partitions.count, partitions[place].id == move.partition else { continue }
+            partitions[place].replicas = partitions[place].replicas.filter { !move.remove.contains($0) } + move.add
+            _ = rooms.take(move.bytes, on: move.add)
+        }
+    }
 }

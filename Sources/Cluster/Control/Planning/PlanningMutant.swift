@@ -30,6 +30,8 @@ enum PlanningMutant: String, Mutant {
     case insistsOnFailed = "insists-on-failed"
     /// If one partition has no other place, all of them may go to a node on probation.
     case fillsNodesOnProbation = "fills-nodes-on-probation"
+    /// The plan that uses nodes on probation ignores the capacity that the other partitions' moves need.
+    case spendsCapacityTwice = "spends-capacity-twice"
     /// A replica stays missing although a node on probation could take it.
     case hasNoLastResort = "has-no-last-resort"
     /// Nothing is proposed or rebalanced until a flapping node has its leaders back.
