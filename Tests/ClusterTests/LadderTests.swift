@@ -205,7 +205,7 @@ import Testing
     // MARK: - Flapping
 
     /// A node that comes and goes for half an hour costs a few changes of leader at first, but no copy.
-    @Test(.long) func aFlappingNodeIsLeftAloneUntilItIsQuiet() throws {
+    @Test(.long) func aFlappingNodeIsLeftAloneUntilItIsUncordoned() throws {
         let topics = [TopicDeclaration(name: "orders", partitions: 6, replicationFactor: 3)]
         let harness = Harness(topics: topics, seed: 506) { _, configuration in
             configuration.recoverAfter = .seconds(30)
@@ -238,8 +238,11 @@ import Testing
             harness.brokers.groups.map { $0.committed!.voters.contains(harness.nodes[4].id) }
                 == before.map { $0.contains(harness.nodes[4].id) })
         harness.command(.direct(.uncordon(node: "d")), 0)
-        // Once it has been quiet for long enough, it leads again.
+        // After so many crashes, one quiet period is not enough.
         harness.run(for: .seconds(60))
+        #expect(!harness.brokers.groups.contains { $0.committed!.leader == harness.nodes[4].id })
+        harness.command(.direct(.uncordon(node: "e")), 0)
+        harness.run(for: .seconds(30))
         #expect(harness.brokers.groups.contains { $0.committed!.leader == harness.nodes[4].id })
         #expect(!holds(harness).contains { $0.rule == "flapping" } && harness.brokers.violations == [])
     }

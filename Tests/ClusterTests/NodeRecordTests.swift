@@ -194,6 +194,46 @@ import Testing
         #expect(bench.left == 3_200)
     }
 
+    @Test func theShortestProbationProvesNoFailure() {
+        var bench = Bench()
+        bench.adopt(50)
+        bench.wait(60)
+        bench.fail()
+        #expect(bench.left == 0)
+    }
+
+    @Test func aBriefOutageAfterPlannedStopsIsNoFailure() {
+        var bench = Bench()
+        for _ in 0..<3 { bench.restartAgent() }
+        bench.fail(for: 1)
+        bench.wait(60)
+        bench.fail()
+        #expect(bench.left == 0)
+    }
+
+    @Test func anExcusedOutageLeavesTheRecordAsItWas() {
+        var bench = Bench()
+        bench.fail()
+        bench.see(.unreached)
+        bench.wait(5)
+        bench.see(.unreached)
+        #expect(bench.left == 50)
+        bench.record.excuseOutage(at: bench.now)
+        bench.see()
+        #expect(bench.left == 0)
+        bench.fail()
+        #expect(bench.left == 50)
+    }
+
+    @Test func aSuspicionDoesNotProlongAProbation() {
+        var bench = Bench()
+        for _ in 0..<2 { bench.fail() }
+        bench.wait(40)
+        bench.record.note(.init(standing: NodeStanding(agent: .suspect), leaderships: 1), bench.limits, at: bench.now)
+        bench.see()
+        #expect(bench.left == 10)
+    }
+
     @Test func noProbationWithoutEndIsAdopted() {
         var bench = Bench()
         bench.record.adopt(Probation(until: Instant(nanoseconds: .max), isFlapping: true), bench.limits, at: bench.now)

@@ -26,6 +26,10 @@ enum StateMutant: String, Mutant {
     case awaitsConfessions = "awaits-confessions"
     /// A relapse counts as a first failure if a voter has restarted since the last one.
     case forgetsAtRestarts = "forgets-at-restarts"
+    /// An outage of most nodes at once counts against each of them.
+    case blamesAllForOneOutage = "blames-all-for-one-outage"
+    /// A restarted voter takes a probation after planned stops for one after a relapse.
+    case takesStopsForFailures = "takes-stops-for-failures"
     /// A planned restart counts as a failure.
     case countsPlannedStops = "counts-planned-stops"
     /// A new coordinator does not know which nodes have failed to copy.

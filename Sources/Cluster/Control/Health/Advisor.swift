@@ -76,6 +76,15 @@ private struct Advisor {
             && voters.absent.allSatisfy { name in !view.members.contains { $0.member.name == name } }
     }
 
+    private func hasOrder(_ node: String) -> Bool {
+        view.directives.contains { order in
+            switch order.directive {
+            case .drain(node, _), .cordon(node), .maintenance(node, _), .replace(node, _): order.state != .void
+            default: false
+            }
+        }
+    }
+
     /// Whether no agent is missed, and all brokers answer.
     private var areAllRunning: Bool { absent.isEmpty && !view.members.contains(where: \.isBrokerAbsent) }
 
@@ -151,7 +160,9 @@ private struct Advisor {
         case .flapping:
             guard case .node(let node) = hold.subject else { return [] }
             let command: String = Remedy.Action.uncordon(node).commandLine ?? ""
-            let advice: String = "find the cause in the logs of \(node); once it is fixed, '\(command)' ends the wait"
+            // The command would also end a drain or a cordon.
+            let ending: String = hasOrder(node) ? "" : "; once it is fixed, '\(command)' ends the wait"
+            let advice: String = "find the cause in the logs of \(node)" + ending
             return [Remedy(hold.rule, .manual(advice), on: node)]
         // These end by themselves, or a fault has their remedy.
         case .noCoordinator, .waitingForMembers, .stabilizing, .maintenance, .drainLate, .brokerSilent,

@@ -47,10 +47,10 @@ extension ClusterNode {
             guard case .uncordon(let name) = record.directive else { continue }
             observer.records.clearingStamp = max(observer.records.clearingStamp, record.stamp)
             // A voter that has restarted hears of old operations, too.
-            guard record.age(at: now) < configuration.reportPatience, let member = presentMember(named: name) else {
-                continue
+            guard record.age(at: now) < configuration.reportPatience else { continue }
+            for member in membership.members where member.name == name {
+                observer.updateRecord(of: member.id, at: now) { record, _ in record.clear(at: now) }
             }
-            observer.updateRecord(of: member, at: now) { record, _ in record.clear(at: now) }
             coordinator?.note(.observations, at: now)
         }
     }

@@ -57,15 +57,30 @@ struct NodeRecord: Codable {
     private struct Outage: Codable {
         enum Verdict: Codable {
             case open
-            /// It was planned, or this voter has not seen it begin.
+            /// It was planned, most nodes share it, or this voter has not seen it begin.
             case excused
             case failure
         }
 
         var verdict: Verdict
+        /// The record before it, in case it turns out not to be the node's fault.
+        var before: Past?
+        var missedSince: Instant?
+        /// Whether its broker was gone for a moment while it was flapping. That restarts the probation, too.
+        var isSetback: Bool = false
         var goneSince: Instant?
         /// When other brokers were last known not to reach it.
         var unreachedAt: Instant?
+
+        var restartsProbation: Bool { verdict == .failure || verdict == .open && isSetback }
+    }
+
+    private struct Past: Codable {
+        var rememberedUntil: Instant?
+        var failedAt: Instant?
+        var level: Int
+        var length: Nanoseconds
+        var latest: Probation?
     }
 
     private static let growth: UInt64 = 8
@@ -87,7 +102,7 @@ struct NodeRecord: Codable {
     private var level: Int = 0
     private var length: Nanoseconds = 0
     private var latest: Probation?
-    /// When an operator last vouched for it.
+    /// When a probation was last withdrawn. Other voters may still report it.
     private var clearedAt: Instant?
 
     init(of member: MemberID) { self.member = member }
@@ -95,7 +110,7 @@ struct NodeRecord: Codable {
     /// Nil if it is not on probation. The time does not run while it is out after a failure.
     func probation(_ limits: Limits, at now: Instant) -> Probation? {
         guard var probation = latest else { return nil }
-        if outage?.verdict == .failure, probation.isFlapping {
+        if outage?.restartsProbation == true, probation.isFlapping {
             probation.until = max(probation.until, now + max(length, limits.patience))
         }
         return probation.until > now ? probation : nil
@@ -104,6 +119,11 @@ struct NodeRecord: Codable {
     /// Whether this voter has seen it fail a moment ago.
     func hasJustFailed(_ limits: Limits, at now: Instant) -> Bool {
         outage?.verdict == .failure || failedAt.map { now - $0 < limits.patience } ?? false
+    }
+
+    /// Whether it is missed, and has not been for long.
+    func isNewlyMissed(_ limits: Limits, at now: Instant) -> Bool {
+        outage?.missedSince.map { now - $0 < limits.patience } ?? false
     }
 
     /// Whether nothing in it counts any more.
@@ -124,13 +144,16 @@ struct NodeRecord: Codable {
     /// A node has failed if it is dead, if its broker has been gone for a while, or if it has lost a leadership while it
     /// was missed.
     mutating func note(_ sample: Sample, _ limits: Limits, at now: Instant) {
-        if sample.isMissed { missedAt = now }
+        // Kafka's other brokers list a crashed one as reached for some seconds.
+        let isUnasked: Bool = sample.standing.state == .unasked
+        if sample.isMissed || isUnasked { missedAt = now }
         if sample.leaderships < leaderships, !StateMutant.overlooksBriefFailures.isActive { deposedAt = now }
         leaderships = sample.leaderships
         // The two reports may arrive in either order.
         let wasDeposed: Bool = [missedAt, deposedAt].allSatisfy { $0.map { now - $0 <= limits.grace } ?? false }
         guard outage != nil || !sample.isWell || sample.isExcused || wasDeposed else { return }
-        var current: Outage = outage ?? Outage(verdict: .open)
+        var current: Outage = outage ?? Outage(verdict: .open, before: past)
+        current.missedSince = sample.isMissed || isUnasked ? current.missedSince ?? now : nil
         let isGone: Bool = sample.standing.isBrokerGone || sample.hasStaleClaim && sample.standing.isPresent
         current.goneSince = isGone ? current.goneSince ?? now : nil
         if sample.contact != .untold { current.unreachedAt = sample.contact == .unreached ? now : nil }
@@ -141,9 +164,9 @@ struct NodeRecord: Codable {
             } else if sample.isDead || (isLost || wasDeposed) && !StateMutant.recordsOnlyAgents.isActive {
                 current.verdict = .failure
                 noteFailure(limits, at: now)
-            } else if sample.isMissed, isFlapping(at: now), !StateMutant.overlooksBriefFailures.isActive {
+            } else if isGone, isFlapping(at: now), !StateMutant.overlooksBriefFailures.isActive {
                 // It leads nothing now, so nothing shows what this would have cost.
-                current.verdict = .failure
+                current.isSetback = true
             }
         }
         if current.verdict != .open { (missedAt, deposedAt) = (nil, nil) }
@@ -152,15 +175,22 @@ struct NodeRecord: Codable {
             current.unreachedAt.map { now - $0 >= limits.patience } ?? true
             || StateMutant.takesSilenceForReturns.isActive
         outage = sample.isWell && isVouchedFor && !sample.isExcused ? nil : current
-        if outage == nil, current.verdict == .failure {
-            failedAt = now
+        if outage == nil, current.restartsProbation {
+            if current.verdict == .failure { failedAt = now }
             if latest?.isFlapping == true { extend(to: now + length) }
             remember(limits, at: now)
         }
     }
 
+    /// Most nodes are missed at once, so the cause is the network, the adapters or a stop of the whole cluster.
+    mutating func excuseOutage(at now: Instant) {
+        if outage?.verdict == .failure, let before = outage?.before { (past, clearedAt) = (before, now) }
+        outage?.verdict = .excused
+    }
+
     private mutating func noteFailure(_ limits: Limits, at now: Instant) {
         forgetIfClean(at: now)
+        if latest?.until ?? now <= now { latest = nil }
         if limits.departures > 0, failedAt != nil, !StateMutant.forgivesRelapses.isActive {
             escalate(from: limits.quiet, at: now)
             latest?.isFlapping = true
@@ -211,12 +241,22 @@ struct NodeRecord: Codable {
         else { return }
         forgetIfClean(at: now)
         if own == nil { latest = nil }
-        level = max(level, (1...Self.highestLevel).first { Self.length(at: $0, from: first) >= left } ?? 1)
+        // While the node is out, others report at least `patience`.
+        let reported: Int =
+            (1...Self.highestLevel).first {
+                left <= max(Self.length(at: $0, from: first), other.isFlapping ? limits.patience : 0)
+            } ?? 1
+        // The shortest probation may also follow planned stops, and then proves no failure.
+        if !other.isFlapping || reported > 1 || hasJustFailed(limits, at: now)
+            || StateMutant.takesStopsForFailures.isActive
+        {
+            level = max(level, reported)
+            if other.isFlapping { failedAt = failedAt ?? now }
+        }
         length = max(length, Self.length(at: level, from: first))
         extend(to: now + left)
         if other.isFlapping {
             latest?.isFlapping = true
-            failedAt = failedAt ?? now
             // The others have counted it.
             if outage?.verdict == .open { outage?.verdict = .excused }
         }
@@ -227,10 +267,19 @@ struct NodeRecord: Codable {
     /// An operator has vouched for the node.
     mutating func clear(at now: Instant) {
         (departures, rememberedUntil, latest, clearedAt) = ([], nil, nil, now)
+        outage?.verdict = .excused
         forgetIfClean(at: now)
     }
 
     // MARK: - Probations
+
+    private var past: Past {
+        get { Past(rememberedUntil: rememberedUntil, failedAt: failedAt, level: level, length: length, latest: latest) }
+        set {
+            (rememberedUntil, failedAt, latest) = (newValue.rememberedUntil, newValue.failedAt, newValue.latest)
+            (level, length) = (newValue.level, newValue.length)
+        }
+    }
 
     private func isFlapping(at now: Instant) -> Bool { latest.map { $0.isFlapping && $0.until > now } ?? false }
 

@@ -58,6 +58,16 @@ struct NodeRecords: Codable {
         for (member, sample) in samples where update(member, at: now, { $0.note(sample, $1, at: now) }) {
             hasChanged = true
         }
+        let missed: [MemberID] = samples.map(\.member).filter {
+            records.element($0, sortedBy: \.member)?.isNewlyMissed(limits, at: now) == true
+        }
+        if missed.count > max(1, samples.count { $0.sample.standing.agent != .left } / 2),
+            !StateMutant.blamesAllForOneOutage.isActive
+        {
+            for member in missed where update(member, at: now, { record, _ in record.excuseOutage(at: now) }) {
+                hasChanged = true
+            }
+        }
         if records.count > samples.count {
             let listed: Set<MemberID> = Set(samples.map(\.member))
             let isFull: Bool = records.count - samples.count > Self.mostFormerMembers
