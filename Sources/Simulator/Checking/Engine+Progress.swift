@@ -57,7 +57,15 @@ extension Engine {
         let receivers: [Int] = receivers(of: group)
         let added: [Int] = receivers.filter { !commit.step.expectedVoters.contains(hosts[$0].id) }
         guard added.contains(where: { former?.receivers.contains($0) != true }) else { return }
-        for node in added { watchChoice(of: node, for: index) }
+        for node in added {
+            watchChoice(of: node, for: index)
+            guard former?.deleted.contains(node) == true, scenario.lists(.noWastedCopy), !placement.hasTakenBack,
+                !hasHadFault(node, within: 2 * reactionTime)
+            else { continue }
+            observer.violate(
+                .noWastedCopy,
+                "the complete copy of \(group.partition) on \(hosts[node].name) is deleted and made again", at: now)
+        }
         guard former?.receivers.contains(where: receivers.contains) != true else {
             promises.progressWatch.reassignments[index]?.receivers = receivers
             return
@@ -101,6 +109,9 @@ extension Engine {
             let (group, node) = (brokers.groups[dropped.group], dropped.replica.node)
             let reassignment: ProgressWatch.Reassignment? = promises.progressWatch.reassignments[dropped.group]
             promises.progressWatch.reassignments[dropped.group]?.receivers.removeAll { $0 == node }
+            if dropped.wasInSync, reassignment?.receivers.contains(node) == true {
+                promises.progressWatch.reassignments[dropped.group]?.deleted.append(node)
+            }
             if dropped.wasStalled {
                 failures.nodes[node].stalledAt = now
                 promises.progressWatch.stalledGroups[node] = dropped.group
@@ -168,6 +179,31 @@ extension Engine {
             promises.progressWatch.reassignments[index] = next
             return next != nil
         }
+        for index in promises.progressWatch.reassigned { watchReceivers(of: index, canCancel: canCancel) }
+    }
+
+    /// Checks that a copy does not go on to a node that has to be emptied.
+    private mutating func watchReceivers(of index: Int, canCancel: Bool) {
+        let group: ReplicaGroup = brokers.groups[index]
+        let drained: Int? = receivers(of: group).first { node in
+            guard let coordinator = actingCoordinator, case .drain? = order(for: node, of: coordinator) else {
+                return false
+            }
+            return group.replica(at: node).map { isKnownToAdvance($0) } ?? false
+        }
+        guard canCancel, let drained, scenario.lists(.noWastedCopy), missingVoters(of: index).isEmpty,
+            formerVoters(of: group).allSatisfy({ isPolled($0) }),
+            hosts.indices.contains(where: { brokers.mayReceive($0, index) })
+        else {
+            promises.progressWatch.reassignments[index]?.pointlessSince = nil
+            return
+        }
+        let since: UInt64 = promises.progressWatch.reassignments[index]?.pointlessSince ?? now
+        promises.progressWatch.reassignments[index]?.pointlessSince = since
+        guard now - since > 2 * reactionTime else { return }
+        observer.violate(
+            .noWastedCopy, "\(group.partition) is still being copied to \(hosts[drained].name), which is being drained",
+            at: now)
     }
 
     /// The record of a reassignment one second later; nil if it has ended.

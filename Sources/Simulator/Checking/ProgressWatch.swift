@@ -10,6 +10,10 @@ struct ProgressWatch {
         var missing: [Int]
         /// The members that have been so at any time.
         var lapsed: [Int]
+        /// The receivers whose complete copies it has deleted.
+        var deleted: [Int] = []
+        /// Since when it has copied to a node that is being drained.
+        var pointlessSince: UInt64?
         /// When its last copy was found to have ended.
         var endedAt: UInt64?
         /// Since when all former replicas have been in sync again.

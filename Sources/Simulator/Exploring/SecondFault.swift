@@ -61,7 +61,7 @@ struct SecondFault {
             "brokers: {\(keys.joined(separator: ", "))}", "links:",
             "  default: {latency: {uniform: {min: 1ms, max: 10ms}}}", "timeline:",
         ] + timeline + [
-            "expect:", "  always: [\(Invariant.neverWorse.rawValue)]", "  eventually:",
+            "expect:", "  always: [never-worse, no-wasted-copy]", "  eventually:",
             "    - {partitions: replicated, within: \(patience)s, after: quiet}",
         ]
     }

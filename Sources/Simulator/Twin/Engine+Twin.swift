@@ -4,8 +4,11 @@ import Placement
 
 extension Scenario {
     /// Whether each run is repeated with `act: never`, and compared with that.
-    var hasTwin: Bool {
-        expectations.contains { if case .always(.neverWorse) = $0.claim { true } else { false } }
+    var hasTwin: Bool { lists(.neverWorse) }
+
+    /// Whether its expectations name a rule.
+    func lists(_ rule: Invariant) -> Bool {
+        expectations.contains { if case .always(rule) = $0.claim { true } else { false } }
     }
 
     /// The same scenario with the rule `never-worse`.

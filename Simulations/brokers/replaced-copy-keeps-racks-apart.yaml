@@ -1,6 +1,10 @@
+# A Kafka leader serves no follower for a minute, and another broker crashes meanwhile.
+#
+# Why this exists: a stalled copy completed after a later plan had replaced it, and two replicas shared a rack.
 format: 1
-name: replaced-copy-ends-in-a-shared-rack
+name: replaced-copy-keeps-racks-apart
 about: A copy that a later plan has replaced should not end in a shared rack.
+seeds: [523496018]
 run: {warmup: 30s, until: 107s, ends: settled}
 nodes:
   count: 5

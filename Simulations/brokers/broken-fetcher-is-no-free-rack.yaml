@@ -1,6 +1,10 @@
+# The fetcher of a Kafka broker dies, and that broker is the only one in its rack.
+#
+# Why this exists: the check blamed the repair for leaving that rack, although no replica can be rebuilt there.
 format: 1
-name: broken-fetcher-counts-as-free
+name: broken-fetcher-is-no-free-rack
 about: A rack whose only broker cannot fetch should not count as free.
+seeds: [523495855]
 run: {warmup: 30s, until: 109s, ends: settled}
 nodes:
   count: 4

@@ -1,0 +1,14 @@
+# The leader crashes while a follower is being drained.
+format: 1
+name: drain-copies-twice
+run: {warmup: 10s, until: 400s}
+nodes: {count: 9, racks: 3, config: {act: on-events, recover_after: 20s}}
+voters: [n7, n8, n9]
+topics: |
+  orders/0 600MB n1 n2 n3
+brokers: {like: kafka, bandwidth: 5MB/s}
+timeline:
+  - {at: 15s, direct: {drain: n2}}
+  - {at: 60s, crash: n1}
+expect:
+  always: [no-wasted-copy]
