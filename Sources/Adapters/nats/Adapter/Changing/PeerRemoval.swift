@@ -28,7 +28,7 @@ struct PeerRemoval {
     /// Before 2.15 it would add yet another server instead. But there the move itself drops a dead member within seconds.
     func follow(_ move: JSON, in batch: ChangeBatch) throws(Failure) -> Outcome {
         let raft = RaftView(move["cluster"], of: "")
-        // A server that has just returned may be catching up.
+        // A server that is back in sync counts towards the quorum again.
         let isBack = raft.leader == dead || raft.peers.contains { $0.name == dead && $0.isCurrent && !$0.isOverdue }
         guard move["cluster"]["desired"].exists, !isBack, let account = try batch.account(key.account) else {
             return .begun
