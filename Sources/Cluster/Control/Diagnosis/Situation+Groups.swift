@@ -30,12 +30,17 @@ extension Situation {
         let exclusions = leaderExclusions[partition.id.topic]
         var barred = voters.filter { diagnoses[node: $0].isRelieved || isExcluded($0, by: exclusions) }
         // A flapping node keeps what its groups give it: a transfer would only be undone at its next election.
-        let flapping = voters.filter { diagnoses[node: $0].isFlapping && $0 != partition.group.leader }
-        var defeated = defeated(in: partition) + (DiagnosisMutant.handsOverToFlapping.isActive ? [] : flapping)
+        let flapping = voters.filter {
+            diagnoses[node: $0].isFlapping && $0 != partition.group.leader
+                && !DiagnosisMutant.handsOverToFlapping.isActive
+        }
+        var defeated = defeated(in: partition) + flapping
         guard let leader = partition.group.leader, diagnoses[node: leader].isRelieved else { return barred + defeated }
         var hasHeir: Bool { voters.contains { partition.isInSync($0) && !(barred + defeated).contains($0) } }
-        // If no other voter can take over from a leader that has to step down, one that was voted out or flaps may lead.
-        if !hasHeir, !DiagnosisMutant.waitsOutDefeats.isActive { defeated = [] }
+        // If no other voter can take over from a leader that has to step down, one that was voted out may lead.
+        if !hasHeir, !DiagnosisMutant.waitsOutDefeats.isActive { defeated = flapping }
+        // Only then a flapping one: its own freezes may be why the other was voted out.
+        if !hasHeir { defeated.removeAll(where: flapping.contains) }
         // If every voter in sync is about to stop, those that stop after the leader may lead until then.
         if !hasHeir, let turn = roster[leader]?.stopTurn, !DiagnosisMutant.leadsToTheEnd.isActive {
             barred.removeAll { id in roster[id]?.stopTurn.map { turn < $0 } ?? false }

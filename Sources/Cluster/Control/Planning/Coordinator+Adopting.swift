@@ -156,6 +156,11 @@ extension Coordinator {
             leader = subject.partition.flatMap { situation.relief(of: $0, leaving: removed) }
             move.leaderAfter = leader.map(roster.name) ?? move.leaderBefore
             if leader == nil, added.isEmpty, removed.isEmpty { return nil }
+        } else if let id = leader, situation.diagnoses[node: id].isFlapping,
+            let heir = subject.partition.flatMap({ situation.relief(of: $0, leaving: removed) })
+        {
+            // To the planner, a flapping node is no worse an heir than one that is cordoned or was voted out.
+            (leader, move.leaderAfter) = (heir, roster.name(of: heir))
         }
         var members = subject.placed.filter { !removed.contains($0) } + added
         // A lost replica that no node can replace stays in the list, so that the others are replaced anyway.
