@@ -42,6 +42,19 @@ def finds_stalled_followers(cluster: Cluster, adapter: Adapter) -> None:
     expect("a log that only the leader has emptied", members(adapter), in_sync)
 
 
+def sees_the_isr_shrink(cluster: Cluster, adapter: Adapter) -> None:
+    """a record that is committed during a fresh poll, because the ISR shrinks, does not vouch for the dropped follower"""
+    adapter.rules()
+    cluster.tell({"size.orders.3": 700, "uncommitted": "orders"})
+    with ThreadPoolExecutor(1) as pool:
+        found = pool.submit(members, adapter)
+        # The poll waits a second for that record.
+        time.sleep(0.6)
+        with cluster.change():
+            cluster.partitions[ORDERS], cluster.facts = Partition([1, 2, 3], [1, 2], 1, copied=700), {}
+        expect("whether the dropped follower counts", found.result() == {"1": 0, "2": 0, "3": 0}, False)
+
+
 def uses_no_cached_sizes(cluster: Cluster, adapter: Adapter) -> None:
     """a fresh poll has the current sizes, or none"""
     adapter.rules()
@@ -70,4 +83,4 @@ def uses_no_cached_answers(cluster: Cluster, adapter: Adapter) -> None:
         None, ["the running reassignments, which Kafka did not report in time"]])
 
 
-TESTS = [finds_hung_brokers, finds_stalled_followers, uses_no_cached_sizes, uses_no_cached_answers]
+TESTS = [finds_hung_brokers, finds_stalled_followers, sees_the_isr_shrink, uses_no_cached_sizes, uses_no_cached_answers]

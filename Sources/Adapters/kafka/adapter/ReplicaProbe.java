@@ -53,15 +53,19 @@ final class ReplicaProbe {
     /** The lag of a replica in the ISR: 0 unless it has stalled. */
     long lag(TopicPartition partition, int replica) { return lags.getOrDefault(partition, Map.of()).getOrDefault(replica, 0L); }
 
-    /** Takes a second if any partition has an uncommitted record. */
-    void findStalls(Admin admin, int own, Map<TopicPartition, TopicPartitionInfo> partitions) throws InterruptedException {
+    /** Takes a second if any partition has an uncommitted record. Returns whether it has checked any partition. */
+    boolean findStalls(Admin admin, int own, Map<TopicPartition, TopicPartitionInfo> partitions) throws InterruptedException {
         Set<TopicPartition> suspects = active(admin, own, partitions);
+        if (suspects.isEmpty()) {
+            logs = Map.of();
+            return false;
+        }
         retainUncommitted(admin, suspects);
         if (!suspects.isEmpty()) TimeUnit.MILLISECONDS.sleep(STALL_MILLISECONDS);
         retainUncommitted(admin, suspects);
         Map<Integer, Map<TopicPartition, ReplicaInfo>> before = logs;
         logs = Map.of();
-        if (suspects.isEmpty()) return;
+        if (suspects.isEmpty()) return true;
         before.values().forEach(each -> each.keySet().retainAll(suspects));
         // The sizes come last, so that a follower has had time to fetch what the leader has just reported.
         Map<Integer, Map<TopicPartition, ReplicaInfo>> after = readLogs(admin, before.keySet());
@@ -74,6 +78,7 @@ final class ReplicaProbe {
                 lags.computeIfAbsent(partition, each -> new HashMap<>()).put(follower, lag);
             }
         }
+        return true;
     }
 
     /**
