@@ -53,7 +53,7 @@ import Testing
         bench.setGroup(0, voters: [1, 2, 3], learners: [(4, copied)], configuration: 2)
         bench.look()
         bench.look(after: .seconds(60))
-        #expect(bench.state(0) == .stalled)
+        #expect(bench.state(0) == (copied < 1_000 ? .removing : .stalled))
         let failures = bench.coordinator.outbox.takeFailures()
         #expect(failures.map(\.member) == (copied < 1_000 ? [.fixture(4)] : []))
         guard let partition = failures.first?.partition else { return }

@@ -189,8 +189,13 @@ import Testing
     private func kept(
         _ former: [UInt64], _ goal: [UInt64], voters: [UInt64], learners: [UInt64] = []
     ) -> [MemberID] {
-        GroupChange(target: goal.map { .fixture($0) })
-            .kept(in: .fixture(voters, learners: learners), former: former.map { .fixture($0) }).target
+        var bench = Workbench()
+        bench.add(0, .balance, target: goal)
+        var cancelled = bench.goals[0]
+        cancelled.transfer = Transfer(.adding, from: former.map { .fixture($0) }, startedAt: nil, progressAt: bench.now)
+        cancelled.ending = .cancelled
+        return cancelled.destination(of: Replicas([]).pairing(of: .fixture(voters, learners: learners)).partition)
+            .target
     }
 
     @Test func theVotesStayAsTheyAre() {

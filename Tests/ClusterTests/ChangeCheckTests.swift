@@ -217,7 +217,7 @@ import Testing
     @Test func whatTheBrokerDoesByItselfIsLeftAlone() {
         let (add, drop) = (Bench.step(.addLearner(.fixture(3))), Bench.step(.demote(.fixture(2))))
         let cases: [(ReplicaStep, lag: UInt64?, earlier: String, cancelling: String)] = [
-            (add, 5, "change-in-flight", "change-in-flight"), (add, nil, "add r3", "cancel"),
+            (add, 5, "change-in-flight", "change-in-flight"), (add, nil, "add r3", "add r3"),
             (drop, 5, "cannot-cancel", "cancel"), (drop, nil, "drop r2", "cancel"),
         ]
         for (step, lag, earlier, cancelling) in cases {
@@ -230,6 +230,16 @@ import Testing
                 #expect(bench.outcome(step) == (cancels ? cancelling : earlier))
             }
         }
+    }
+
+    /// The copy to r3 began for r4. Another list lets it replace r2, but only if that one is dead or has to go.
+    @Test(arguments: [(nil, "add r3"), (0, "done"), (5, "done")] as [(UInt64?, String)])
+    func aRunningCopyIsRedirectedWithoutACancel(lag: UInt64?, expected: String) {
+        var bench = Bench()
+        bench.heading.cancels = true
+        bench.look([group(["r1": 0, "r2": lag, "r3": 9, "r4": 0], becomes: ["r1", "r2", "r3"])])
+        #expect(
+            bench.outcome(Bench.step(.addLearner(.fixture(3)), voters: [1, 2, 3, 4], goal: [1, 3, 4])) == expected)
     }
 
     /// A member that leads only for a moment does not keep the lead.

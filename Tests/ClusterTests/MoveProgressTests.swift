@@ -29,6 +29,10 @@ import Testing
         bench.look(after: .seconds(59))
         #expect(bench.state(0) == .catchingUp)
         bench.look(after: .seconds(2))
+        #expect(bench.action(0) == .removeLearner(.fixture(4)))
+        #expect(bench.move(0)?.toldMove.reasons.first?.text == "the copy to n4 has made no progress")
+        bench.setGroup(0, voters: [1, 2, 3], configuration: 3)
+        bench.look()
         #expect(bench.state(0) == .stalled && bench.action(0) == nil)
     }
 

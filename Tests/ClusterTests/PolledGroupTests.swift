@@ -111,7 +111,9 @@ import Testing
         var health = Replicas(
             (1...9).map { (.fixture($0), gone.contains($0) ? .gone : copying.contains($0) ? .catchingUp : .inSync) })
         health.voting = voting
-        (health.upcomingVoters, health.need) = (upcoming.map { .fixture($0) }, .followBroker(isStuck: isUpcomingLost))
+        (health.upcomingVoters, health.lost) = (
+            upcoming.map { .fixture($0) }, isUpcomingLost ? gone.map { .fixture($0) } : []
+        )
         let change = GroupChange(target: target.map { .fixture($0) }, leader: wantedLeader.map { .fixture($0) })
         return change.next(.fixture(voters, leader: leader), health, receivers: receivers.map { .fixture($0) })
     }

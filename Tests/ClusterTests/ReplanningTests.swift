@@ -126,68 +126,52 @@ import Testing
         return bench.move(0)?.move == before ? nil : bench.move(0)?.move
     }
 
-    /// One of two replacements is done, and the new member of the other one already has its vote. An old member that is
-    /// still there may stay in place of another, because that copies nothing.
-    @Test func aGroupTurnsToWhereNothingHasToBeCopied() throws {
-        var bench = Workbench()
-        bench.setGroup(0, voters: [1, 2, 3])
-        bench.add(0, .drain, add: [4, 5], remove: [1, 2], target: [3, 4, 5])
-        bench.look()
-        bench.setGroup(0, voters: [2, 3, 4, 5], leader: 3, configuration: 5)
-        bench.look()
-        #expect(bench.action(0) == .demote(.fixture(2)))
-        // `n6` would need a copy, so the present goal is reached first.
-        #expect(try adopt(&bench, placed: [3, 4, 5], add: "n6", remove: "n5") == nil)
-        let turned = try adopt(&bench, placed: [3, 4, 5], add: "n2", remove: "n5")
-        #expect(turned?.add == [] && turned?.remove == ["n5"])
-        #expect(Set(bench.move(0)?.change.target ?? []) == [.fixture(2), .fixture(3), .fixture(4)])
-    }
-
-    /// The copy is dropped, and the group stays as it was. But not if that needs a voter that has lost its data.
-    @Test(arguments: [false, true]) func aGroupTurnsBack(isLost: Bool) throws {
-        var bench = Workbench()
-        bench.setGroup(0, voters: [1, 2, 3], leader: 3)
-        bench.add(0, .balance, add: [4], remove: [1], target: [2, 3, 4])
-        bench.look()
-        bench.setGroup(
-            0, voters: [1, 2, 3], learners: [(4, 500)], leader: 3, lacking: isLost ? [1] : [], configuration: 2)
-        bench.look()
-        let turned = try adopt(&bench, placed: [2, 3, 4], add: "n1", remove: "n4")
-        #expect(turned?.remove == (isLost ? nil : ["n4"]))
-    }
-
-    /// The target of the copy is to be emptied, so its replica would have to move on at once.
-    @Test func aGroupTurnsAwayFromANodeThatIsEmptied() throws {
+    /// No plan replaces a goal that has begun. One that does more than balancing is made again afterwards.
+    @Test(arguments: [Move.Class.balance, .drain]) func aNewPlanWaitsForARunningCopy(kind: Move.Class) throws {
         var bench = Workbench()
         bench.setGroup(0, voters: [1, 2, 3], leader: 3)
         bench.add(0, .balance, add: [4], remove: [1], target: [2, 3, 4])
         bench.look()
         bench.setGroup(0, voters: [1, 2, 3], learners: [(4, 500)], leader: 3, configuration: 2)
         bench.look()
-        #expect(try adopt(&bench, placed: [2, 3, 4], add: "n7", remove: "n4") == nil)
-        let turned = try adopt(&bench, .drain, placed: [2, 3, 4], add: "n7", remove: "n4")
-        #expect(turned?.add == ["n7"] && turned?.remove == ["n1", "n4"])
-        // Both moves can be undone as one.
-        #expect(bench.move(0)?.former?.target == [1, 2, 3].map { .fixture($0) })
+        #expect(try adopt(&bench, kind, placed: [2, 3, 4], add: "n5", remove: "n2") == nil)
+        bench.setGroup(0, voters: [2, 3, 4], leader: 3, configuration: 4)
+        bench.look()
+        #expect(bench.state(0) == .done && bench.coordinator.target.open.count == (kind == .drain ? 1 : 0))
     }
 
-    /// `n2` dies while another replica moves from `n3` to `n4`. Brokers whose new members vote at once would wait for
-    /// `n2` before they drop `n3`, so the new goal replaces both. With other brokers the move is done soon, and the
-    /// lost replica is planned afterwards.
-    @Test(arguments: [false, true]) func aDeathBesideACopyIsPartOfTheNewGoal(votesAtOnce: Bool) throws {
+    /// The target of the copy is to be emptied, so its replica would have to move on at once.
+    @Test func aCopyToANodeThatIsEmptiedIsCancelled() {
         var bench = Workbench()
-        bench.votesAtOnce = votesAtOnce
-        bench.setGroup(0, voters: [1, 2, 3], leader: 1)
-        bench.add(0, .drain, add: [4], remove: [3], target: [1, 2, 4])
+        bench.setGroup(0, voters: [1, 2, 3], leader: 3)
+        bench.add(0, .balance, add: [4], remove: [1], target: [2, 3, 4])
         bench.look()
-        bench.setGroup(0, voters: [1, 2, 3, 4], leader: 1, configuration: 2)
+        bench.setGroup(0, voters: [1, 2, 3], learners: [(4, 500)], leader: 3, configuration: 2)
+        bench.direct(.drain(node: "n4", within: nil))
+        bench.look()
+        #expect(bench.action(0) == .removeLearner(.fixture(4)))
+        #expect(bench.move(0)?.toldMove.reasons.first?.text == "no longer needed: n4 is being drained")
+    }
+
+    /// The move shows whom it replaces now, and a rollback still leads to where it began.
+    @Test func aLostMemberTakesOverTheCopyOfADrain() throws {
+        var bench = Workbench()
+        bench.direct(.drain(node: "n3", within: nil))
+        bench.setGroup(0, voters: [1, 2, 3])
+        bench.add(0, .drain, add: [6], remove: [3], target: [1, 2, 6], for: .drain)
+        bench.look()
+        bench.setGroup(0, voters: [1, 2, 3], learners: [(6, 400)], configuration: 2)
         bench.setStates([2: .dead])
-        let turned = try adopt(&bench, .recover, placed: [1, 2, 4], add: "n5", remove: "n2")
-        #expect(turned?.add == (votesAtOnce ? ["n5"] : nil) && turned?.remove == (votesAtOnce ? ["n2", "n3"] : nil))
-        guard !votesAtOnce else { return }
-        bench.setGroup(0, voters: [1, 2, 4], leader: 1, configuration: 3)
-        bench.look()
-        #expect(bench.state(0) == .done && bench.coordinator.target.open.count == 1)
+        bench.describe("n2") { $0.isConfirmed = true }
+        bench.look(after: .seconds(1))
+        #expect(bench.move(0)?.move.remove == ["n3"])
+        bench.setGroup(0, voters: [1, 2, 3], learners: [(6, 1_000)], configuration: 2)
+        bench.look(after: bench.coordinator.configuration.recoverAfter)
+        let goal = try #require(bench.move(0))
+        #expect(goal.move.class == .recover && goal.move.add == ["n6"] && goal.move.remove == ["n2"])
+        #expect(goal.move.reasons.first?.text == "its copy replaces n2, which is lost")
+        #expect(goal.former?.target == [1, 2, 3].map { .fixture($0) } && goal.isOutdated)
+        #expect(bench.action(0) == .promote(.fixture(6), demoting: .fixture(2)))
     }
 
     /// A node returns while its replicas are being copied. Copies without a vote are not needed any more.

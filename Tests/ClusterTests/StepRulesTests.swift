@@ -33,7 +33,7 @@ import Testing
                 == .step(.removeLearner(.fixture(3)), .removing))
         #expect(change.next(.fixture([1, 2, 4]), health(all)) == .done)
         all[3].1 = .gone
-        #expect(change.next(.fixture([1, 2, 3], learners: [4]), health(all)) == .impossible)
+        #expect(change.next(.fixture([1, 2, 3], learners: [4]), health(all)) == .wait(.catchingUp))
     }
 
     @Test func aLeaderHandsOverBeforeItGoes() {

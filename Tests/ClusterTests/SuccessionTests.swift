@@ -73,7 +73,7 @@ import Testing
         bench.setGroup(0, voters: [1, 2, 3], learners: [(6, 500)])
         bench.plan()
         #expect(Set(bench.move(0)?.change.target ?? []) == [.fixture(1), .fixture(2), .fixture(6)])
-        #expect(bench.move(0)?.move.add == [])
+        #expect(bench.move(0)?.move.add == ["n6"] && bench.move(0)?.move.cause == .unfinished)
     }
 
     /// `n4` has begun to replace the lost `n1`. The replica of `n3` still goes to its successor.

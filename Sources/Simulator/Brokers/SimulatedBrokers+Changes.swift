@@ -64,9 +64,12 @@ extension SimulatedBrokers {
         guard change.next != .cancel else { return cancelChange(of: index, reach) }
         let (group, list) = (groups[index], members(named: change.replicas))
         guard list.sorted() != group.upcoming.sorted() else { return }
-        guard
-            nodes(of: group.upcoming).contains(where: { !hears(leader, $0, at: time, reach) }) || group.upcoming.isEmpty
+        guard members(named: change.group.becomes ?? []).sorted() == group.upcoming.sorted() || group.upcoming.isEmpty
         else { throw Declined(.configuration, "it is already being reassigned") }
+        if !group.joiners.allSatisfy(list.contains), list.allSatisfy(group.configuration.voters.contains) {
+            // Kafka would go on waiting for the others. An adapter without `cancel` takes the list for one.
+            guard !model.cancels else { throw Declined(.senseless, "its reassignment has to be cancelled first") }
+        }
         try compare(change, index)
         if list.count != group.replicationFactor {
             guard change.resizes == true else { throw Declined(.senseless, "it would have \(list.count) replicas") }
@@ -131,8 +134,11 @@ extension SimulatedBrokers {
             return
         }
         let now = change.group.members.map(\.name)
-        guard change.next != .cancel, change.group.becomes?.allSatisfy(change.replicas.contains) ?? true else {
-            return cancelChange(of: index, reach)
+        guard change.next != .cancel else { return cancelChange(of: index, reach) }
+        guard change.group.becomes?.allSatisfy(change.replicas.contains) ?? true else {
+            // An adapter without `cancel` takes another list for one.
+            guard model.cancels else { return cancelChange(of: index, reach) }
+            throw Declined(.configuration, "the stream is being moved")
         }
         if case .drop(let name) = change.next, change.replaces == nil, change.replicas.contains(name) {
             throw Declined(.unreachable, "a replica cannot be rebuilt on the same server")
@@ -141,7 +147,9 @@ extension SimulatedBrokers {
         guard let going = change.replaces ?? now.first(where: { !change.replicas.contains($0) }) else {
             throw Declined(.senseless, "a stream has as many replicas as it was created with")
         }
-        guard let joiner = change.replicas.first(where: { !now.contains($0) }).flatMap(names.firstIndex) else { return }
+        guard let joiner = change.replicas.first(where: { !now.contains($0) }).flatMap(names.firstIndex) else {
+            return removeDeadSource(going, of: index, leader: leader, reach)
+        }
         let leaving = members(named: [going])
         guard groups[index].upcoming.isEmpty, voters.contains(leaving[0]), !voters.contains(ids[joiner]) else {
             throw Declined(.configuration, "the stream is being moved, or has other servers")
@@ -155,6 +163,18 @@ extension SimulatedBrokers {
         }
         next.index += 1
         groups[index].isMustersChange = true
+        commit(next, index, by: nil, at: leader, reach)
+    }
+
+    /// `peer-remove` during a move. The copy goes on.
+    private mutating func removeDeadSource(_ name: String, of index: Int, leader: Int, _ reach: Reach) {
+        guard let node = names.firstIndex(of: name), !reach(leader, node), !model.keepsDeadMembers,
+            !groups[index].upcoming.isEmpty, !groups[index].upcoming.contains(ids[node])
+        else { return }
+        var next = groups[index].configuration
+        next.index += 1
+        next.voters.removeAll { $0 == ids[node] }
+        (groups[index].upcoming, groups[index].joiners) = ([], [])
         commit(next, index, by: nil, at: leader, reach)
     }
 

@@ -271,7 +271,13 @@ struct PlacementWatch {
             guard ![.unfinished, .rollback, .succession, .capacity].contains(move.cause) else { continue }
             // It was checked with an earlier plan. The node that it replaces may be back by now.
             if place < firstNew, changes.contains(Change(move)) { continue }
-            added += move.add.count
+            // A copy that goes on for another member is not a new one.
+            let goesOn =
+                place < firstNew
+                && newestMoves.joined().contains {
+                    $0.partition == move.partition && move.add.allSatisfy($0.add.contains)
+                }
+            if !goesOn { added += move.add.count }
             guard move.class == .recover else { continue }
             // The same move may also take a replica from a live node for another reason. But at least one of the nodes
             // must be missing, or the partition had too few replicas. And no replica may be taken from a node that went

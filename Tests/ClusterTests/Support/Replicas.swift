@@ -26,26 +26,34 @@ struct Replicas {
     var lastToLead: [MemberID] = []
     var voting = ReplicaReport.Voting.promoted
     var upcomingVoters: [MemberID] = []
-    var need = Diagnosis.Need.none
+    /// The members whose nodes are given up, and those that are being drained.
+    var lost: [MemberID] = []
+    var drained: [MemberID] = []
 
     init(_ states: [(id: MemberID, state: State)], domains: [[String]] = []) {
         (self.states, self.domains) = (states, domains)
     }
 
-    func rules(for change: GroupChange, of group: GroupConfiguration) -> StepRules {
-        func state(_ id: MemberID) -> State { states.first { $0.id == id }?.state ?? .gone }
+    private func state(_ id: MemberID) -> State { states.first { $0.id == id }?.state ?? .gone }
+
+    func pairing(of group: GroupConfiguration) -> Pairing {
         let replicas = (group.voters + group.learners).map { id in
             Diagnosis.Replica(
                 id: id, role: group.voters.contains(id) ? .voter : .learner, condition: state(id).condition,
-                presence: state(id) == .gone ? .gone : .present)
+                presence: state(id) == .gone ? .gone : .present, isNodeLost: lost.contains(id))
         }
         let partition = Diagnosis(
             id: PartitionID(topic: "t", index: 0), group: group, replicas: replicas, voting: voting,
-            upcomingVoters: upcomingVoters, need: need)
-        return StepRules(
-            change: change, partition: partition, lastToLead: lastToLead,
-            away: change.target.filter { state($0) == .gone },
-            rack: { id in zip(states, domains).first { $0.0.id == id }?.1 ?? [] })
+            upcomingVoters: upcomingVoters)
+        return Pairing(
+            partition: partition, rack: { id in zip(states, domains).first { $0.0.id == id }?.1 ?? [] },
+            isEmptied: drained.contains)
+    }
+
+    func rules(for change: GroupChange, of group: GroupConfiguration) -> StepRules {
+        StepRules(
+            change: change, pairing: pairing(of: group), lastToLead: lastToLead,
+            away: change.target.filter { state($0) == .gone })
     }
 
     func election(in group: GroupConfiguration) -> StepRules.Next? {

@@ -34,10 +34,6 @@ enum AdapterMutant: String, Mutant {
     case actsForOtherLeaders = "acts-for-other-leaders"
     /// A step replaces the change that the broker is making by itself.
     case overridesBrokersChanges = "overrides-brokers-changes"
-    /// The broker's change to a dead broker stands as long as that broker's agent is present.
-    case waitsForPresentAgents = "waits-for-present-agents"
-    /// An adapter that cannot stop a change is asked for another one.
-    case hidesLackOfCancel = "hides-lack-of-cancel"
     /// A member is dropped before its successor is added, although its broker is healthy.
     case dropsTheAgentless = "drops-the-agentless"
     /// A member is added whose broker cannot take a replica.
@@ -56,8 +52,6 @@ enum AdapterMutant: String, Mutant {
     case keepsAgentlessLeaders = "keeps-agentless-leaders"
     /// A step that was made while a broker was gone stops the change that waited for it, although it is back.
     case cancelsForTheReturned = "cancels-for-the-returned"
-    /// Of several new members the planned leader is added first, whichever rack it is in.
-    case addsLeadersFirst = "adds-leaders-first"
     /// The leader is dropped while it leads.
     case dropsTheLeader = "drops-the-leader"
     /// A new group that is still electing its first leader counts as a fault.

@@ -26,16 +26,16 @@ struct ChangeCheck {
     /// The change that the step demands; nil if the group is already in that state.
     func change() throws(Objection) -> RequestedChange? {
         var next = try next()
-        if next.isDone(in: group) { return nil }
+        if next.isDone(in: group), !isRedirect(next) { return nil }
         guard let goal = step.goal else {
             throw Objection(.goalUnknown, "the planned replicas are not known yet")
         }
         try checkConfiguration(for: next)
         try checkOrder(of: goal)
-        if let becomes = group.becomes, try cancels(becomes, for: next) {
-            // An heir may take the lead, but only the leader's agent stops a change.
-            if group.leader != nil { try checkConfiguration(for: .cancel) }
-            return try change(.cancel, goal)
+        if let becomes = group.becomes {
+            // To remove a member that the broker is adding is the step that cancels its reassignment.
+            if case .drop(let name) = next, becomes.contains(name), heading.cancels { return try change(.cancel, goal) }
+            try checkOverriding(becomes, by: next)
         }
         try checkTimeliness()
         // The coordinator may take a member for lost whose broker is healthy. Then the new member is added first.
@@ -90,6 +90,8 @@ struct ChangeCheck {
 
     private func holdsEverything(_ name: String) -> Bool { seen[name] == .inSync }
 
+    private func isDead(_ name: String) -> Bool { seen[name]?.isReached != true }
+
     // MARK: - Rules
 
     /// Only one agent acts for a group, and only on the members that the coordinator saw.
@@ -132,23 +134,31 @@ struct ChangeCheck {
         throw Objection(.orderUnknown, "no request for \(goal.voters.count) replicas has arrived", isPassing: true)
     }
 
-    /// Whether the broker's own change has to be stopped first. It stands unless the coordinator takes it back, or
-    /// unless it waits for a member that the broker does not reach.
-    private func cancels(_ becomes: [String], for next: RequestedChange.Next) throws(Objection) -> Bool {
-        let isTakenBack = if case .drop(let name) = next { becomes.contains(name) } else { false }
-        let isStuck = becomes.contains { name in
-            seen[name]?.isReached != true && !(AdapterMutant.waitsForPresentAgents.isActive && node(name).isPresent)
-        }
+    /// Whether a step lets a running copy replace another member: one that is dead, or that has to go.
+    private func isRedirect(_ next: RequestedChange.Next) -> Bool {
+        guard case .add(let name) = next, group.voting == .none, let becomes = group.becomes, becomes.contains(name),
+            let goal = step.goal?.voters, goal.count == becomes.count, goal.allSatisfy(step.expectedVoters.contains)
+        else { return false }
+        let replaced = becomes.filter { names[$0].map(goal.contains) != true }
+        return !replaced.isEmpty && !replaced.contains(name)
+            && replaced.allSatisfy { isDead($0) || names[$0].map(cluster.relieved.contains) == true }
+    }
+
+    /// The broker's own change stands, unless it waits for a member that the broker does not reach, or counts one.
+    private func checkOverriding(_ becomes: [String], by next: RequestedChange.Next) throws(Objection) {
         let members = becomes.joined(separator: ", ")
-        guard isTakenBack || isStuck || AdapterMutant.overridesBrokersChanges.isActive else {
-            throw Objection(.changeInFlight, "the broker is already reassigning it to \(members)")
-        }
-        // Other adapters replace a change that cannot end by the next one.
-        guard heading.cancels || isStuck || AdapterMutant.hidesLackOfCancel.isActive else {
+        switch next {
+        case .add where isRedirect(next): return
+        // A list with another new member replaces a change that cannot end. So does any step if the adapter cannot cancel.
+        case .add where group.voting == .none && becomes.contains(where: isDead): return
+        case _ where !heading.cancels && becomes.contains(where: isDead): return
+        case .drop(let name) where becomes.contains(name):
             throw Objection(
                 .cannotCancel, "its adapter cannot cancel the reassignment to \(members), so the copy continues")
+        case .drop(let name) where group.voting == .atOnce && isDead(name): return
+        case _ where AdapterMutant.overridesBrokersChanges.isActive: return
+        default: throw Objection(.changeInFlight, "the broker is already reassigning it to \(members)")
         }
-        return heading.cancels
     }
 
     private func checkAdding(_ name: String) throws(Objection) {
@@ -205,19 +215,18 @@ struct ChangeCheck {
         for id in goal.voters { goals.append(try name(of: id)) }
         let planned = goal.leader.flatMap { names.name(of: $0) } ?? group.leader
         let leader = if case .lead(let name) = next { name } else { planned }
-        let replicas = rotatedList(of: goals, to: leader) ?? newList(of: goals, ledBy: leader, for: next)
+        let replicas = rotatedList(of: goals, to: leader) ?? newList(of: goals, ledBy: leader)
         var change = RequestedChange(group, next: next, replicas: replicas)
         if replicas.count == orderedReplicas { change.resizes = true }
         let (leaving, coming) = (now.filter { !replicas.contains($0) }, replicas.first { !now.contains($0) })
-        let isDead = { (name: String) in seen[name]?.isReached != true }
         switch (next, coming) {
-        case (.add, let coming?):
-            change.replaces = leaving.first(where: isDead) ?? mostCrowded(of: leaving, among: now + [coming])
+        case (.add, .some):
+            change.replaces = leaving.first(where: isDead) ?? leaving.first
+            change.isReplacedDead = change.replaces.map(isDead) ?? false
         // A broker that replaces a member in one change begins it here.
-        case (.drop(let name), .some): change.replaces = name
+        case (.drop(let name), .some): (change.replaces, change.isReplacedDead) = (name, !holdsEverything(name))
         default: break
         }
-        change.isReplacedDead = change.replaces.map(isDead) ?? false
         return change
     }
 
@@ -234,49 +243,18 @@ struct ChangeCheck {
         return Array(order[first...] + order[..<first])
     }
 
-    private func newList(of goals: [String], ledBy leader: String?, for next: RequestedChange.Next) -> [String] {
+    private func newList(of goals: [String], ledBy leader: String?) -> [String] {
         let now = group.members.map(\.name)
-        let joiners = ordered(goals.filter { !now.contains($0) }, for: next)
-        var replicas = now.filter(goals.contains) + joiners
+        var replicas = now.filter(goals.contains) + goals.filter { !now.contains($0) }
         // Such a broker makes the next one in the list the leader. In the order of their names, one node would get all
         // leaders of a dead one.
         if group.voting == .none {
             let salt = group.partition.description.digest
             replicas.sort { RandomGenerator.mix(salt ^ $0.digest) < RandomGenerator.mix(salt ^ $1.digest) }
         }
-        // A broker with votes adds one member at a time: the first new one.
-        if let leader, let index = replicas.firstIndex(of: leader),
-            group.voting == .none || !joiners.dropFirst().contains(leader) || AdapterMutant.addsLeadersFirst.isActive
-        {
+        if let leader, let index = replicas.firstIndex(of: leader) {
             replicas.insert(replicas.remove(at: index), at: 0)
         }
         return replicas
-    }
-
-    // MARK: - Failure domains
-
-    /// New members, beginning with the one that this change adds. A broker that replaces one member at a time then keeps
-    /// the group spread between two changes.
-    private func ordered(_ joiners: [String], for next: RequestedChange.Next) -> [String] {
-        var first: String?
-        if case .add(let name) = next { first = name }
-        if case .drop(let name) = next, joiners.count > 1 {
-            let staying = group.members.map(\.name).filter { $0 != name }
-            first = joiners.min { crowd(of: $0, among: staying) < crowd(of: $1, among: staying) }
-        }
-        return joiners.filter { $0 == first } + joiners.filter { $0 != first }
-    }
-
-    /// The first of some members that shares the most failure domains with the others.
-    private func mostCrowded(of candidates: [String], among members: [String]) -> String? {
-        candidates.max { crowd(of: $0, among: members) < crowd(of: $1, among: members) }
-    }
-
-    /// How many failure domains a member shares with some others, all together.
-    private func crowd(of name: String, among members: [String]) -> Int {
-        guard !StepMutant.crowdsAmidChanges.isActive else { return 0 }
-        func domain(_ name: String) -> [String] { cluster.members.first { $0.member.id == names[name] }?.domain ?? [] }
-        let own = domain(name)
-        return members.reduce(0) { $0 + ($1 == name ? 0 : own.sharedDomains(with: domain($1))) }
     }
 }

@@ -49,8 +49,8 @@ extension Diagnoser {
         // Without a position, a falling lag still shows progress.
         let isMeasured = position != nil || DiagnosisMutant.discardsWithoutProof.isActive
         progress.advance(to: position?.value ?? report?.bytes ?? 0, isMeasured: isMeasured)
-        guard isPolledInTime(replica.id) else { return progress.wait(as: .unknown, at: now) }
-        if position?.isRising == true, !DiagnosisMutant.forgetsLateProgress.isActive { progress.resume() }
+        guard isPolledInTime(replica.id) else { return progress.missPoll(at: now) }
+        progress.resume(isRising: position?.isRising == true && !DiagnosisMutant.forgetsLateProgress.isActive)
         let patience = configuration.stallPatience
         // That needs no word from its leader.
         if progress.state == .advancing, progress.idleTime(at: now) < patience, replica.condition != .unreached {

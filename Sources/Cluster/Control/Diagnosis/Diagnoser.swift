@@ -36,6 +36,7 @@ struct Diagnoser: BrokerEvidence {
         }
         partition.surplusVoters = row.surplusVoters(of: group)
         noteProgress(in: &partition, row, after: former)
+        partition.copies = copies(of: partition, row)
         for place in partition.replicas.indices where partition.replicas[place].role != .leftover {
             partition.replicas[place].isPlaced = isPlaced(partition.replicas[place], in: partition)
         }
@@ -100,17 +101,28 @@ struct Diagnoser: BrokerEvidence {
         partition.replicas.append(replica)
     }
 
+    /// A broker without learners does not say which members are new. One that is down counts as new only if the group is
+    /// whole without it.
+    private func copies(of partition: Diagnosis, _ row: ReplicaTable.Row) -> [MemberID] {
+        guard !partition.hasLearners else { return partition.group.learners }
+        guard !partition.upcomingVoters.isEmpty || !partition.surplusVoters.isEmpty else { return [] }
+        let leaving = partition.reportedLeavers
+        let isWhole = partition.standing.inSync >= partition.voters.count - leaving.count
+        return partition.voters.filter { replica in
+            let wasComplete = row.holder(replica.id).map { $0.report.bytes >= max(1, $0.report.totalBytes) } ?? false
+            return replica.condition != .inSync && !wasComplete && !leaving.contains(replica.id)
+                && (isWhole || replica.isAnswering || partition.progress(of: replica.id) != nil)
+        }.map(\.id)
+    }
+
+    /// A new member that has failed to copy does not count, even if it already votes.
     private func isPlaced(_ replica: Diagnosis.Replica, in partition: Diagnosis) -> Bool {
-        if replica.condition == .failed { return false }
-        guard replica.role == .learner else {
-            // A new member that already votes and has failed to copy does not count.
-            return partition.hasLearners || replica.condition == .inSync || replica.condition == .unreached
-                || !hasFailedToCopy(replica, in: partition)
+        switch replica.condition {
+        case .failed: false
+        case .inSync, .unreached: true
+        case .catchingUp, .unknown:
+            partition.hasLearners && replica.role == .voter || !hasFailedToCopy(replica, in: partition)
         }
-        let node = self[replica.id]
-        if node.isEmptied { return false }
-        return node.presence == .gone
-            ? node.isAwaited : replica.condition == .inSync || !hasFailedToCopy(replica, in: partition)
     }
 
     /// A node that has failed one copy may still complete its others.
@@ -146,7 +158,7 @@ struct Diagnoser: BrokerEvidence {
         // The broker of a node that has left permanently may still serve its replicas.
         let survivors = voters.count { $0.isAnswering || ($0.condition != .failed && !self[$0.id].isGivenUp) }
         if survivors < partition.voting.quorum(of: voters.count) { return .stranded(survivors: survivors) }
-        if !partition.upcomingVoters.isEmpty { return need(whileReassigning: partition, row) }
+        if !partition.upcomingVoters.isEmpty { return .followBroker }
         if let rival = duplicate(of: partition, row) { return .resolveDuplicate(rival) }
         let hasLostNode = voters.contains(where: \.isNodeLost)
         if !partition.hasQuorum {
@@ -159,23 +171,6 @@ struct Diagnoser: BrokerEvidence {
         }
         let kept = voters.count { $0.condition != .failed && !self[$0.id].isGivenUp }
         return kept < max(voters.count, partition.replicationFactor) ? .repair : .none
-    }
-
-    private func need(whileReassigning partition: Diagnosis, _ row: ReplicaTable.Row) -> Diagnosis.Need {
-        let upcoming = partition.upcomingVoters
-        let isCopyLost = upcoming.contains { id in
-            // A member that held everything has the usual time to return.
-            let wasComplete = row.holder(id).map { $0.report.bytes >= max(1, $0.report.totalBytes) } ?? false
-            return self[id].isLostAsTarget && (!wasComplete || DiagnosisMutant.abandonsTheComplete.isActive)
-        }
-        let inSync = partition.group.voters.filter(partition.isInSync)
-        guard isCopyLost, inSync.count >= upcoming.count, !DiagnosisMutant.waitsForDeadTargets.isActive else {
-            return .followBroker(isStuck: upcoming.contains { self[$0].isGivenUp })
-        }
-        // The members that are to leave come first: they were there before the reassignment.
-        let former = inSync.filter { !upcoming.contains($0) } + inSync.filter(upcoming.contains)
-        return .revertBroker(
-            to: DiagnosisMutant.fallsBackToTooMany.isActive ? former : Array(former.prefix(upcoming.count)))
     }
 
     /// The voters of another group for the same partition: a majority of them reports it, and it shares no member with

@@ -7,10 +7,8 @@ struct Diagnosis: Equatable, Codable {
     enum Need: Equatable, Codable {
         /// So many voters are lost permanently that no change can be committed.
         case stranded(survivors: Int)
-        /// The broker is reassigning the partition, and waits for a copy to a broker that is gone.
-        case revertBroker(to: [MemberID])
-        /// The broker is reassigning the partition. It is stuck if one of the new replicas is on a lost node.
-        case followBroker(isStuck: Bool)
+        /// The broker is reassigning the partition.
+        case followBroker
         /// Another group with these voters holds the same partition. Any change could overwrite one of them.
         case resolveDuplicate([MemberID])
         /// Too few voters answer to commit a change, and others may return.
@@ -53,6 +51,7 @@ struct Diagnosis: Equatable, Codable {
 
         /// Whether it is in sync or behind, or has been unknown only for a moment.
         var isAnswering: Bool { condition <= .unknown }
+        var isLost: Bool { isNodeLost || condition == .failed }
     }
 
     let id: PartitionID
@@ -70,6 +69,8 @@ struct Diagnosis: Equatable, Codable {
     var upcomingVoters: [MemberID] = []
     /// The voters that an interrupted move has not removed.
     var surplusVoters: [MemberID] = []
+    /// The members that have joined for a change that is not complete, as far as the reports tell.
+    var copies: [MemberID] = []
 
     var need = Need.none
     var leaderChange = LeaderChange.none
@@ -103,13 +104,9 @@ struct Diagnosis: Equatable, Codable {
     func isAnswering(_ id: MemberID) -> Bool { self[id]?.isAnswering ?? false }
     func isCatchingUp(_ id: MemberID) -> Bool { isAnswering(id) && !isInSync(id) }
 
-    /// The members that the planner counts on: voters that have their data, and learners as long as voters are missing.
-    /// So a change that was interrupted goes on.
-    func placed(wanting factor: Int) -> [MemberID] {
-        let missing = factor - voters.count { $0.isPlaced && !$0.isNodeLost }
-        let learners = replicas.filter { $0.role == .learner && $0.isPlaced }.prefix(max(0, missing))
-        let placed = (voters.filter(\.isPlaced) + learners).map(\.id)
-        return placed == group.voters ? group.voters : placed
+    /// The voters that the broker's reassignment removes, or that an interrupted move was to remove.
+    var reportedLeavers: [MemberID] {
+        upcomingVoters.isEmpty ? surplusVoters : group.voters.filter { !upcomingVoters.contains($0) }
     }
 
     // MARK: - The group
@@ -136,7 +133,4 @@ struct Diagnosis: Equatable, Codable {
     var isLed: Bool { group.leader.map(isAnswering) ?? false }
 
     var lacksReplica: Bool { need == .repair || standing.isUnderReplicated }
-
-    /// The voters to which the broker's reassignment has to be reverted; empty if it can go on.
-    var fallbackVoters: [MemberID] { if case .revertBroker(let voters) = need { voters } else { [] } }
 }

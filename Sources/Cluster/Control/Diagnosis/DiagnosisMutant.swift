@@ -50,12 +50,6 @@ enum DiagnosisMutant: String, Mutant {
     case leadsToTheEnd = "leads-to-the-end"
     /// A partition that was created twice is changed like any other.
     case mergesIncarnations = "merges-incarnations"
-    /// A move waits for a member whose broker died while it copied.
-    case waitsForDeadTargets = "waits-for-dead-targets"
-    /// A change is given up at once because a member is gone that stays and holds everything.
-    case abandonsTheComplete = "abandons-the-complete"
-    /// A change that waits for a dead broker is replaced by one to all members that hold everything, which the broker refuses.
-    case fallsBackToTooMany = "falls-back-to-too-many"
     /// Replicas of a dead member are placed elsewhere before the coordinator has looked for further deaths.
     case plansWhileProbesFail = "plans-while-probes-fail"
     /// Groups that Muster does not see or does not report count as fine.

@@ -24,6 +24,7 @@ struct NodeDiagnosis: Equatable, Codable {
     var hasReported = false
     var hasFailedDisk = false
     var hasFailedCopy = false
+    var isFull = false
     var isFlapping = false
     var isAwaited = false
     var isLostAsTarget = true
@@ -38,8 +39,9 @@ extension Situation {
         NodeDiagnosis(
             standing: entry.standing, presence: presence(of: entry), state: node(for: entry, isTarget: true)?.state,
             hasReported: entry.isPresent && entry.hasReported, hasFailedDisk: entry.hasFailedDisk,
-            hasFailedCopy: hasFailed(entry), isFlapping: isFlapping(entry), isAwaited: awaitedUntil(entry) != nil,
-            isLostAsTarget: isLostAsTarget(entry), isGivenUp: isGivenUp(entry), isRelieved: isRelieved(entry),
+            hasFailedCopy: hasFailed(entry), isFull: entry.isFull, isFlapping: isFlapping(entry),
+            isAwaited: awaitedUntil(entry) != nil, isLostAsTarget: isLostAsTarget(entry), isGivenUp: isGivenUp(entry),
+            isRelieved: isRelieved(entry),
             isEmptied: directives.emptying(of: entry.name) != nil, isStopping: entry.isSteppingAside)
     }
 

@@ -33,6 +33,7 @@ struct ReplicaProgress: Equatable, Codable {
     private var position: UInt64?
     /// Whether that is the replica's own. Otherwise it is an estimate from its lag.
     private var isMeasured: Bool = false
+    private var wasLate: Bool = false
     /// The time that the clock had counted when it last started, and when that was; nil while it is paused.
     private var counted: Nanoseconds = 0
     private var runningSince: Instant?
@@ -62,9 +63,18 @@ struct ReplicaProgress: Equatable, Codable {
         (position, self.isMeasured) = (next, isMeasured)
     }
 
-    /// Its polls are on time again, and its position has risen lately. A late poll may have shown that rise.
-    mutating func resume() {
-        if state == .unknown { state = .advancing }
+    /// Its agent has no timely poll.
+    mutating func missPoll(at now: Instant) {
+        wait(as: .unknown, at: now)
+        wasLate = true
+    }
+
+    /// Its poll is on time.
+    ///
+    /// - Parameter isRising: whether its position has risen lately. A late poll may have shown that rise.
+    mutating func resume(isRising: Bool) {
+        if wasLate, isRising, state == .unknown { state = .advancing }
+        wasLate = false
     }
 
     /// It responds, and has stored nothing since the previous poll.

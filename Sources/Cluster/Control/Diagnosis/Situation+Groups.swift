@@ -19,9 +19,8 @@ extension Situation {
     /// The rules for the steps of a change.
     func rules(for change: GroupChange, of partition: Diagnosis) -> StepRules {
         StepRules(
-            change: change, partition: partition, lastToLead: lastToLead(of: partition),
-            away: change.target.filter { diagnoses[node: $0].presence.isAway },
-            rack: { [roster] in roster.rack(of: $0) ?? [] })
+            change: change, pairing: pairing(of: partition), lastToLead: lastToLead(of: partition),
+            away: change.target.filter { diagnoses[node: $0].presence.isAway })
     }
 
     /// The voters that lead only if no other can.

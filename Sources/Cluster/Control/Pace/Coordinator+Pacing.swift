@@ -125,18 +125,16 @@ extension Coordinator {
         let limit = bandwidth.total.rate == 0 ? .max : max(1, bandwidth.total.rate / UInt64(max(1, senders)))
         for (index, source) in copies {
             let (goal, sender) = (target.goals[index], source.id)
-            guard let group = situation.diagnosis(of: goal.partition, in: table)?.group,
-                let rate = bandwidth.rates[sender]
-            else {
-                continue
-            }
+            guard let partition = situation.diagnosis(of: goal.partition, in: table), let rate = bandwidth.rates[sender]
+            else { continue }
+            let (group, upcoming) = (partition.group, partition.upcomingVoters)
             var step = goal.transfer?.step
             // The copy began under another coordinator or leader. A step that is done already carries the rate.
             if step == nil || step?.leader != sender, goal.ending == nil, goal.state == .catchingUp,
                 let receiver = source.receivers.first(where: group.voters.contains)
             {
-                step = makeStep(
-                    .addLearner(receiver), of: goal.partition, group: group, leader: sender, to: goal.change)
+                let change = upcoming.isEmpty ? goal.change : GroupChange(target: upcoming, leader: goal.change.leader)
+                step = makeStep(.addLearner(receiver), of: goal.partition, group: group, leader: sender, to: change)
             }
             guard case .addLearner? = step?.action else { continue }
             step?.bytesPerSecond = min(rate.throttle.rounded(toBits: 5), limit)

@@ -44,15 +44,9 @@ extension Coordinator {
                 partition: situation.diagnosis(of: partition.id, in: table), placed: input.placed[number],
                 ordered: table.row(of: partition.id).flatMap(input.resizes.replicas(of:)))
             if let index = active[partition.id] {
-                target.goals[index].isOutdated = false
-                guard let move else { continue }
-                if let goal = replacement(of: target.goals[index], by: move, subject) {
-                    adopted.append(goal)
-                    copies += goal.move.add.count
-                } else {
-                    leavesOut = true
-                    target.goals[index].isOutdated = !move.isBalance
-                }
+                // No plan replaces a goal that has begun.
+                target.goals[index].isOutdated = move?.isBalance == false
+                if move != nil { leavesOut = true }
             } else if let move, !isCancelled(partition.id, relieving: Coordinator.nodesRelieved(by: move)) {
                 if let goal = goal(of: move, subject) {
                     adopted.append(goal)
@@ -97,8 +91,6 @@ extension Coordinator {
             // A rollback also undoes what the previous coordinator has done.
             target.goals = inherited.goals(in: table, situation).filter { $0.outcome == .done && !$0.isRollback }
         }
-        // The goals that they replace return what is left of their budgets.
-        for index in adopted.compactMap({ active[$0.partition] }) { settle(target.goals[index], as: .cancelled) }
         target.adopt(adopted, limit: configuration.scale.largestPlan)
         let copying = adopted.lazy.map(\.move).filter { $0.isBalance && !$0.add.isEmpty }
         if basis.isByLoad, !copying.isEmpty { loadTrigger.noteCopies(Array(copying), at: situation.now) }
@@ -186,41 +178,8 @@ extension Coordinator {
             members.insert(leader, at: 0)
         }
         let change = GroupChange(target: members, leader: leader, isCreation: subject.partition == nil)
-        return Goal(
-            move: move, change: change, receivers: subject.partition?.receivers(adding: added, to: members) ?? added)
-    }
-
-    /// The goal that replaces a group's present goal; nil if the group reaches the present goal first.
-    ///
-    /// The newer goal replaces the older one if the older one cannot be reached any more, or if its copies would be for
-    /// nothing. It also does so if it needs no further copy. In the middle of a change a group may have one voter too
-    /// many. That voter should not give up its replica only to get it back.
-    private func replacement(of old: Goal, by planned: Move, _ subject: Subject) -> Goal? {
-        guard let partition = subject.partition, old.ending == nil, !old.change.isCreation,
-            !PlanningMutant.neverTurns.isActive, let wanted = goal(of: planned, subject)
-        else { return nil }
-        let (members, group) = (wanted.change.target, partition.group)
-        // If members vote at once, none is dropped before all others hold everything. So the older goal would wait for
-        // a lost member.
-        let awaitsVoters = !partition.hasLearners && !PlanningMutant.waitsForTheLost.isActive
-        let dropped = old.change.target.filter { !members.contains($0) && (awaitsVoters || !group.voters.contains($0)) }
-        let isThere =
-            !wanted.receivers.isEmpty && members.allSatisfy(group.voters.contains)
-            && wanted.receivers.allSatisfy(partition.isInSync)
-        guard (!planned.isBalance && !dropped.isEmpty) || isThere else { return nil }
-        let reasons = dropped.filter { !group.voters.contains($0) }.map(situation.roster.name).map { name in
-            MoveReasonCode.copyDropped.reason(
-                "\(name) had not finished its copy, and the partition needs another change first")
-        }
-        // The planner misses a lost member of the older goal. That is no repair if the group has enough without it.
-        let isWhole =
-            planned.class == .recover && !partition.lacksReplica && !PlanningMutant.repairsWholeGroups.isActive
-        let former =
-            old.lane == .recovery ? (Move.Class.balance, Move.Cause.unfinished) : (old.move.class, old.move.cause)
-        let (kind, cause) = isWhole ? former : (planned.class, planned.cause)
-        return difference(
-            of: partition, to: GroupChange(target: members, leader: wanted.change.leader), kind, for: cause,
-            because: planned.reasons + reasons)
+        // The planner counts on the broker's reassignment, so it may add a member that has not left yet.
+        return Goal(move: move, change: change, receivers: added.filter { subject.partition?.isInSync($0) != true })
     }
 
     /// The goal that completes a change which an earlier coordinator or plan left unfinished, where the planner sees
@@ -246,8 +205,10 @@ extension Coordinator {
         }
         let isCopying = placed.contains { !group.voters.contains($0) }
         let text = "an earlier reassignment was left unfinished on \(names.joined(separator: ", "))"
+        let isDraining = group.voters.contains { !placed.contains($0) && situation.diagnoses[node: $0].isEmptied }
+        let kind: Move.Class = !isCopying ? .balance : isDraining && !partition.lacksReplica ? .drain : .recover
         return difference(
-            of: partition, to: GroupChange(target: placed), isCopying ? .recover : .balance, for: .unfinished,
+            of: partition, to: GroupChange(target: placed), kind, for: .unfinished,
             because: [MoveReasonCode.unfinished.reason(text)])
     }
 }
@@ -276,16 +237,5 @@ extension [Refusal] {
     /// Whether the same partitions are refused by the same rules. The texts contain sizes, which change all the time.
     fileprivate func isSame(as other: [Refusal]) -> Bool {
         elementsEqual(other) { $0.partition == $1.partition && $0.reason.rule == $1.reason.rule }
-    }
-}
-
-extension Diagnosis {
-    /// The members that have to copy for a move. The planner counts on the broker's reassignment. If that is stuck and the
-    /// move only keeps a member that it removes, it is the reassignment's own copy that begins again.
-    fileprivate func receivers(adding added: [MemberID], to members: [MemberID]) -> [MemberID] {
-        if PlanningMutant.overlooksRevertedCopies.isActive { return added }
-        guard need != .followBroker(isStuck: false), !added.isEmpty, added.allSatisfy(isInSync) else { return added }
-        let copying = upcomingVoters.filter { members.contains($0) && isCatchingUp($0) }
-        return copying.isEmpty ? added : copying
     }
 }

@@ -29,6 +29,7 @@ extension Coordinator {
     mutating func review(in table: ReplicaTable) {
         let now = situation.now
         endResizes(in: table)
+        judgeCopies(in: table)
         var input = input(from: table)
         let hasCapacities = input.basis.nodes.contains { $0.capacity != nil }
         reviews.begin(losses: situation.diagnoses.losses)
@@ -115,8 +116,8 @@ extension Coordinator {
             let (row, partition) = (table.rows[number], situation.diagnoses[number])
             if let index = active[row.id] {
                 let goal = target.goals[index]
-                append(
-                    row, placed: destination(of: goal, partition), ledBy: nextLeader(of: goal), partition, to: &input)
+                let placed = partition.map { goal.destination(of: $0).target } ?? goal.change.target
+                append(row, placed: placed, ledBy: nextLeader(of: goal), partition, to: &input)
                 guard let partition, !PlanningMutant.replansShrink.isActive else { continue }
                 keep(goal.change.target.count, replicasOf: partition, in: &input)
             } else if !(1...ReplicaPage.largestGroup).contains(row.replicationFactor) {
@@ -147,25 +148,28 @@ extension Coordinator {
         _ partition: Diagnosis, _ row: ReplicaTable.Row, in table: ReplicaTable, dropped: inout [MemberID: Int],
         to input: inout Input
     ) {
-        // A reassignment that the broker is making by itself counts as done, unless it waits for a dead broker.
-        if case .followBroker = partition.need {
-            append(row, placed: partition.upcomingVoters, partition, to: &input)
-            return keep(partition.upcomingVoters.count, replicasOf: partition, in: &input)
-        }
-        if case .revertBroker(let voters) = partition.need {
-            input.basis.unfinished.append(row.id)
-            return append(row, placed: voters, partition, to: &input)
+        if partition.need == .followBroker {
+            // The broker's reassignment counts as done, unless all its copies are dropped.
+            let rules = situation.copyRules(of: partition)
+            let verdicts = rules.verdicts
+            let placed = verdicts.areAllDropped ? rules.members(after: verdicts) : partition.upcomingVoters
+            if verdicts.areAllDropped { input.basis.unfinished.append(row.id) }
+            append(row, placed: placed, partition, to: &input)
+            return keep(placed.count, replicasOf: partition, in: &input)
         }
         let factor = input.factor(of: row)
-        var size = factor
-        var placed = partition.placed(wanting: factor)
-        if input.resizes.record(for: row) != nil {
-            placed = kept(factor, of: placed, partition, in: table, dropped: &dropped)
-        } else {
-            size = max(factor, partition.voters.count - partition.surplusVoters.count)
-            if !partition.surplusVoters.isEmpty {
-                placed = kept(size, of: placed, partition, in: table, dropped: &dropped)
-            }
+        let isResized = input.resizes.record(for: row) != nil
+        let size = isResized ? factor : max(factor, partition.voters.count - partition.surplusVoters.count)
+        var placed = partition.group.voters
+        if !partition.copies.isEmpty {
+            let rules = situation.copyRules(of: partition, size: size)
+            placed = rules.members(after: rules.verdicts)
+        }
+        if partition.replicas.contains(where: { !$0.isPlaced }) {
+            placed.removeAll { partition[$0]?.isPlaced == false }
+        }
+        if isResized || !partition.surplusVoters.isEmpty {
+            placed = kept(size, of: placed, partition, in: table, dropped: &dropped)
         }
         append(row, placed: placed, partition, to: &input)
         keep(size, replicasOf: partition, in: &input)
@@ -236,22 +240,6 @@ extension Coordinator {
             return nil
         }
         return situation.roster.standing(of: leader).canTake ? leader : nil
-    }
-
-    /// The members that count as holding a partition that is on its way to a goal. Usually these are the members of the
-    /// goal. If the goal is given up, they are those that the group keeps. If the group has lost a replica since and
-    /// the goal brings none back, they are the present voters, so that the recovery does not wait for the copy.
-    private func destination(of goal: Goal, _ partition: Diagnosis?) -> [MemberID] {
-        let members = goal.change.target
-        guard let partition else { return members }
-        let group = partition.group
-        if goal.ending != nil || isForNobody(goal, partition) { return goal.kept(of: partition).target }
-        // The copy is complete.
-        if case .promote? = goal.transfer?.step?.action { return members }
-        let isHoldingUp =
-            goal.lane != .recovery && members.contains { situation.diagnoses[node: $0].state == .dead }
-            && !goal.receivers.contains(where: group.voters.contains)
-        return isHoldingUp && !PlanningMutant.copiesHoldUpRecovery.isActive ? group.voters : members
     }
 
     /// Why a node that is to be emptied keeps a replica of a group that Muster does not manage.

@@ -36,7 +36,7 @@ extension Coordinator {
             return Refusal(
                 id, .createdTwice,
                 "\(id) exists twice, on \(sides[0]) and on \(sides[1]): delete one set with the broker's tools")
-        case .revertBroker, .followBroker, .repair, .none:
+        case .followBroker, .repair, .none:
             return nil
         }
     }

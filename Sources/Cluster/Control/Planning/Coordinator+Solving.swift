@@ -8,7 +8,7 @@ extension Coordinator {
     /// How much of a node's capacity balancing leaves free, in thousandths, because replicas grow and shrink.
     static let balanceReserve: UInt32 = 100
 
-    /// How often a plan is made again because its moves together exceed a limit of a node.
+    /// How often a plan is made again because some of its moves are sent elsewhere.
     private static let mostRetries = 4
 
     /// Whether any successor still has replicas to take over. Partitions that cannot be changed now do not count.
@@ -27,7 +27,8 @@ extension Coordinator {
         }
     }
 
-    /// Makes a plan. The planner knows only disks. So a move that exceeds another limit of its node is sent elsewhere.
+    /// Makes a plan. The planner knows only disks, and upper limits for racks. So a move that exceeds another limit of
+    /// its node, or that leaves a rack without a replica, is sent elsewhere.
     ///
     /// - Throws: `PlacementError` if the input contradicts itself.
     func plan(
@@ -35,11 +36,8 @@ extension Coordinator {
     ) throws(PlacementError) -> Plan {
         var basis = basis
         var plan = try carefulPlan(basis, for: purposes)
-        for _ in 0..<Self.mostRetries where basis.rooms.quotas != nil && !PlanningMutant.insistsOnCrowdedNodes.isActive
-        {
-            let rules = basis.rooms.misfits(among: plan.moves).compactMap { misfit in
-                misfit.limit?.node.map { PlacementRule(misfit.move.partition, .exclude([.node($0)])) }
-            }
+        for _ in 0..<Self.mostRetries {
+            let rules = basis.rulesAgainstExceededLimits(in: plan) + basis.rulesAgainstVacatedRacks(in: plan)
             // A partition without another place gets its misfit again.
             guard !Set(rules).isSubset(of: basis.refusedTargets) else { break }
             basis.refusedTargets += rules

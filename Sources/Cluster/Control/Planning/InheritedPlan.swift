@@ -33,7 +33,8 @@ struct InheritedPlan: Codable {
         let roster = situation.roster
         var goals: [PlacementTarget.Goal] = []
         for planned in moves {
-            guard let group = situation.diagnosis(of: planned.partition, in: table)?.group else { continue }
+            guard let partition = situation.diagnosis(of: planned.partition, in: table) else { continue }
+            let group = partition.group
             let added = planned.move.add.compactMap { roster.id(named: $0) }
             let removed = planned.move.remove.compactMap { roster.id(named: $0) }
             var target = group.voters.filter { !removed.contains($0) } + added.filter { !group.voters.contains($0) }
@@ -57,7 +58,10 @@ struct InheritedPlan: Codable {
             switch InheritedPlan.state(of: planned, from: group, to: target, added: added) {
             case .waiting: break
             case let state where state.isOver: goal.outcome = state
-            case let state: goal.transfer = Transfer(state, from: former, startedAt: nil, progressAt: situation.now)
+            case let state:
+                var transfer = Transfer(state, from: former, startedAt: nil, progressAt: situation.now)
+                transfer.noteStart(of: goal, by: situation.copyRules(of: partition))
+                goal.transfer = transfer
             }
             goals.append(goal)
         }

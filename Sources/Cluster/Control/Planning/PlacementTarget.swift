@@ -99,13 +99,14 @@ extension PlacementTarget {
     struct Goal: Codable {
         /// Why the group keeps what it has instead.
         enum Ending: Codable {
+            /// By an operator.
             case cancelled
             /// The change is not needed any more.
             case needless(String)
             /// A member that was copying is gone, or has run out of room.
-            case abandoned
+            case abandoned(String)
             /// There was no progress for too long.
-            case stalled
+            case stalled(String)
 
             /// How the goal ends once the group is back.
             var outcome: PlanView.MoveState {
@@ -115,14 +116,22 @@ extension PlacementTarget {
                 case .stalled: .stalled
                 }
             }
+
+            var reason: Reason? {
+                switch self {
+                case .cancelled: nil
+                case .needless(let text): MoveReasonCode.notNeeded.reason("no longer needed: \(text)")
+                case .abandoned(let text), .stalled(let text): MoveReasonCode.copyDropped.reason(text)
+                }
+            }
         }
 
         /// What changes, for people: with the names of nodes.
-        let move: Move
+        var move: Move
         /// What the group should be.
-        let change: GroupChange
+        var change: GroupChange
         /// The members that have to copy.
-        let receivers: [MemberID]
+        var receivers: [MemberID]
         /// What the group was before the plan's first step; nil if there was none. That step may have belonged to an
         /// earlier goal of the same plan: a rollback undoes both.
         var former: GroupChange?
@@ -164,33 +173,29 @@ extension PlacementTarget {
         /// All bytes that are copied for it.
         var bytes: UInt64 { move.bytes.multipliedSaturating(by: UInt64(receivers.count)) }
 
-        /// The move as it is published. If it is not needed any more, that reason comes first.
+        /// The move as it is published. If it is given up, that reason comes first.
         var toldMove: Move {
-            guard case .needless(let text)? = ending else { return move }
+            guard let reason = ending?.reason else { return move }
             var told = move
-            let reason = MoveReasonCode.notNeeded.reason("no longer needed: \(text)")
             told.reasons.insert(reason, at: 0)
             return told
         }
 
         /// Where the group goes: it keeps what it has if the goal is given up.
-        func destination(of partition: Diagnosis) -> GroupChange { ending == nil ? change : kept(of: partition) }
-
-        /// What the group keeps if the goal is given up.
-        ///
-        /// Where new members vote at once, they are removed like learners. One that has finished its copy stays only if
-        /// the group would lack a replica without it.
-        func kept(of partition: Diagnosis) -> GroupChange {
+        func destination(of partition: Diagnosis) -> GroupChange {
+            guard ending != nil, let transfer else { return change }
             let group = partition.group
+            // Learners go. But a voter that lost its data and was copying it again gets its vote back.
             guard !partition.hasLearners, !PlanningMutant.cancelsOnPaper.isActive else {
-                return change.kept(in: group, former: transfer?.formerVoters ?? [])
+                let returning = group.learners.filter {
+                    transfer.formerVoters.contains($0) && change.target.contains($0)
+                }
+                return GroupChange(target: group.voters + returning)
             }
-            guard partition.fallbackVoters.isEmpty else { return GroupChange(target: partition.fallbackVoters) }
-            let areEnough =
-                group.voters.count { !receivers.contains($0) && partition.isInSync($0) } >= change.target.count
-            let staying = group.voters.filter { id in
-                !receivers.contains(id) || (!areEnough && transfer?.copied.contains(id) == true)
-            }
+            // Where new members vote at once, one that has finished its copy stays only if the group needs it.
+            let new = receivers + transfer.dropped
+            let areEnough = group.voters.count { !new.contains($0) && partition.isInSync($0) } >= change.target.count
+            let staying = group.voters.filter { !new.contains($0) || (!areEnough && transfer.copied.contains($0)) }
             return GroupChange(target: staying.isEmpty ? group.voters : staying)
         }
     }

@@ -4,8 +4,6 @@ import SWIM
 enum PlanningMutant: String, Mutant {
     /// A move that has ended between two coordinators is shown as running for ever.
     case leavesEndedMovesOpen = "leaves-ended-moves-open"
-    /// A repair does not know of the copy that begins again after the broker's reassignment was reverted.
-    case overlooksRevertedCopies = "overlooks-reverted-copies"
     /// A proposal stands although other partitions have come to share a rack.
     case overlooksNewCrowding = "overlooks-new-crowding"
     /// The number of replicas that are copied at once is not limited.
@@ -36,16 +34,14 @@ enum PlanningMutant: String, Mutant {
     case hasNoLastResort = "has-no-last-resort"
     /// Nothing is proposed or rebalanced until a flapping node has its leaders back.
     case waitsForFlappingNodes = "waits-for-flapping-nodes"
-    /// A copy that replaces no lost replica is finished before a lost replica of its group is replaced.
-    case copiesHoldUpRecovery = "copies-hold-up-recovery"
-    /// A group finishes its present change, even if a newer plan wants another one.
-    case neverTurns = "never-turns"
+    /// A move takes the last replica out of one rack, and puts a second one into another.
+    case vacatesRacks = "vacates-racks"
+    /// A move waits for a member that was lost on the way.
+    case waitsForTheLost = "waits-for-the-lost"
     /// Leaders are balanced although a former leader may soon be back.
     case evensOutLeadersAmidDelay = "evens-out-leaders-amid-delay"
     /// Plans never use the solver that minimises copies.
     case plansFastOnly = "plans-fast-only"
-    /// Where members vote at once, a change goes on although a member that was to stay is lost.
-    case waitsForTheLost = "waits-for-the-lost"
     /// Nodes with little free space are filled up when replicas are balanced.
     case fillsSmallNodes = "fills-small-nodes"
     /// Partitions are created before the voters remember on which members.
@@ -112,8 +108,6 @@ enum PlanningMutant: String, Mutant {
     case proposesReliefLate = "proposes-relief-late"
     /// Groups that refuse writes are repaired no sooner than others.
     case repairsInOrder = "repairs-in-order"
-    /// A move counts as a repair because a member that had not joined yet is lost.
-    case repairsWholeGroups = "repairs-whole-groups"
     /// Plans know no limits of the broker but its disks.
     case plansBeyondLimits = "plans-beyond-limits"
     /// Moves that together exceed a limit of their node are not sent elsewhere.

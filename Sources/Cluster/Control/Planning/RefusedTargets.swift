@@ -99,6 +99,8 @@ extension ReplicaStep {
 extension Situation {
     /// How long a member can pause before gossip or its leader is sure to show it.
     private static let unnoticedPause: Nanoseconds = .seconds(8)
+    /// How long a broker may take to replace a dead leader, and to report that.
+    private static let longestElection: Nanoseconds = .seconds(14)
 
     /// How much longer a refusal has to last before a new replica goes to its second choice of racks. A group refuses
     /// every target while too many of its members pause.
@@ -106,7 +108,8 @@ extension Situation {
         guard let (member, isLead) = step.target, !isLead, partition[member] == nil, roster.rack(of: member) != nil,
             !PlanningMutant.blamesTargetsForPauses.isActive
         else { return 0 }
-        return Self.unnoticedPause
+        let usual = configuration.stabilize.multipliedSaturating(by: 2)
+        return max(Self.unnoticedPause, Self.longestElection - min(Self.longestElection, usual))
     }
 
     /// Forgets the refusals for groups that cannot decide anything: their brokers would refuse every target.

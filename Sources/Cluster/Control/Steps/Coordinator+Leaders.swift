@@ -42,7 +42,7 @@ extension Coordinator {
                 && !situation.refusedTargets.refusesLead(of: partition.id, to: id)
         }
         let change = GroupChange(target: voters, leader: preferred)
-        let rules = StepRules(change: change, partition: partition, lastToLead: lastToLead)
+        let rules = StepRules(change: change, pairing: Pairing(partition: partition), lastToLead: lastToLead)
         guard case .step(.transferLeader(let heir), _)? = rules.election ?? rules.relief else { return nil }
         return heir
     }

@@ -96,14 +96,15 @@ extension Coordinator {
 
     /// Starts a goal, and takes the bytes that are left to copy from the budgets.
     private mutating func start(_ goal: inout Goal, _ partition: Diagnosis?, in table: ReplicaTable) {
-        let (now, group) = (situation.now, partition?.group)
+        let now = situation.now
+        let voters = partition.map { partition in partition.group.voters.filter { !partition.copies.contains($0) } }
         var transfer = Transfer(
-            goal.change.isCreation ? .creating : .adding, from: group?.voters ?? [], startedAt: now, progressAt: now)
+            goal.change.isCreation ? .creating : .adding, from: voters ?? [], startedAt: now, progressAt: now)
         if !goal.change.isCreation {
             let copied = table.row(of: goal.partition)?.bytes(on: goal.receivers) ?? 0
             transfer.owed = goal.bytes - min(goal.bytes, copied)
         }
-        transfer.outOfSync = partition?.voters.filter { $0.condition != .inSync }.map(\.id) ?? []
+        if let partition { transfer.noteStart(of: goal, by: situation.copyRules(of: partition)) }
         let addsReplicas = !goal.change.isCreation && !goal.receivers.isEmpty
         bandwidth.start(
             &transfer, in: goal.lane, addsReplicas: addsReplicas, from: source(of: goal, partition), at: now)

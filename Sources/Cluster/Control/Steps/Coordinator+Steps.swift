@@ -44,9 +44,8 @@ extension Coordinator {
             return end(&goal, as: .cancelled)
         }
         var transfer = progress(of: goal, since: former, partition, row)
-        goal.transfer = transfer
-        if goal.ending == nil { goal.ending = reasonToTurnBack(goal, partition) }
-        if let ending = goal.ending, isTooLateToTurnBack(goal, partition) { return end(&goal, as: ending.outcome) }
+        judgeCopies(of: &goal, &transfer, partition)
+        if let ending = goal.ending, isBack(goal, partition) { return end(&goal, as: ending.outcome) }
         if let outcome = takeNextStep(of: &goal, &transfer, partition, row, brakes) {
             return end(&goal, as: outcome)
         }
@@ -54,16 +53,12 @@ extension Coordinator {
         if !brakes.permitSteps(of: goal) { transfer.progressAt = situation.now }
         goal.transfer = transfer
         if transfer.state != former.state { tell(&goal) }
-        if hasStalled(goal, transfer, partition), !StepMutant.neverStalls.isActive { stall(&goal, transfer, partition) }
+        if hasStalled(transfer) { stall(&goal, transfer, partition) }
     }
 
-    /// Whether a goal is to be given up: its copy has provably failed, or its next step has not come about.
-    private func hasStalled(_ goal: Goal, _ transfer: Transfer, _ partition: Diagnosis) -> Bool {
-        let (now, limit) = (situation.now, configuration.stallAfter)
-        guard now - transfer.progressAt >= limit else { return false }
-        let copies = copies(of: goal, partition)
-        if !copies.isEmpty, copies.allSatisfy({ $0.hasFailed(for: limit, at: now) }) { return true }
-        return transfer.waitedAt.map { now - $0 >= limit } ?? true
+    /// Whether a goal's next step has not come about, although no copy is to blame.
+    private func hasStalled(_ transfer: Transfer) -> Bool {
+        situation.now - max(transfer.progressAt, transfer.waitedAt ?? transfer.progressAt) >= configuration.stallAfter
     }
 
     /// The copies that a goal waits for, as far as they have a leader to copy from.
@@ -78,16 +73,7 @@ extension Coordinator {
         -> Transfer
     {
         var transfer = former
-        // Kafka ends a reassignment once the new replicas have joined the ISR, even if they drop out again at once.
-        let isReassigned =
-            partition.voting == .none && partition.upcomingVoters.isEmpty
-            && partition.group.voters.sorted() == goal.change.target.sorted()
-            && !StepMutant.pacesFinishedCopies.isActive
-        // A replica that restarts without a leader does not know how much it lacks.
-        let isLagKnown = partition.hasLearners || partition.isLed || StepMutant.trustsLeaderlessCopies.isActive
-        transfer.copied += goal.receivers.filter {
-            (isReassigned || isLagKnown && partition.isInSync($0)) && !former.copied.contains($0)
-        }
+        transfer.noteCopied(by: goal, partition, row)
         transfer.notice(Transfer.Seen(partition, row), at: situation.now)
         let (copies, copied) = (copies(of: goal, partition), row.bytes(on: goal.receivers))
         transfer.notice(copied: copied)
@@ -95,7 +81,11 @@ extension Coordinator {
         let isQueued = goal.receivers.contains { id in
             partition.group.leader.map { situation.diagnoses.flows.isBusy(between: $0, id) } ?? false
         }
-        if !copies.isEmpty || isQueued { transfer.waitedAt = situation.now }
+        // Late polls prove nothing.
+        let isInDoubt = (goal.receivers + [partition.group.leader].compactMap(\.self)).contains {
+            partition[$0] != nil && situation.diagnoses[node: $0].standing.isSlow
+        }
+        if !copies.isEmpty || isQueued || isInDoubt { transfer.waitedAt = situation.now }
         // Without a copy, it may wait for a follower.
         let awaited = copies.isEmpty ? partition.progress : copies
         for progress in awaited where progress.state == .advancing && !transfer.keepsRestarting {
@@ -108,15 +98,6 @@ extension Coordinator {
         return transfer
     }
 
-    /// Why the group should keep what it has instead; nil if the goal stands.
-    private mutating func reasonToTurnBack(_ goal: Goal, _ partition: Diagnosis) -> Goal.Ending? {
-        if let reason = reasonToCancel(of: goal, partition) ?? reasonToAbandon(of: goal, partition) { return reason }
-        guard let full = fullReceiver(of: goal) else { return nil }
-        situation.noteOverfilled(full)
-        noteFailedCopy(by: full, of: goal.partition)
-        return .abandoned
-    }
-
     /// Gives a group its next step, or notes what it waits for. Returns how the goal ends, if it does.
     private mutating func takeNextStep(
         of goal: inout Goal, _ transfer: inout Transfer, _ partition: Diagnosis, _ row: ReplicaTable.Row,
@@ -126,27 +107,30 @@ extension Coordinator {
         var rules = situation.rules(for: change, of: partition)
         (rules.receivers, rules.added) = (goal.receivers, transfer.added)
         rules.isTakenBack = goal.isGoingBack && !PlanningMutant.cancelsOnPaper.isActive
+        rules.copies = goal.newMembers(of: partition).filter { !transfer.copied.contains($0) }
+        rules.dropped = droppedCopies(of: goal, transfer, partition)
+        rules.isOverdue = situation.now - transfer.progressAt >= configuration.stallPatience
+        // A replica that was lost or drained on the way is replaced next.
+        let hasLoss = change.target.contains { id in
+            (partition[id]?.isLost == true || situation.diagnoses[node: id].isEmptied)
+                && !transfer.irreplaceable.contains(id)
+                && (id != transfer.added || transfer.copied.contains(id))
+        }
+        if hasLoss, !PlanningMutant.repairsAfterThePlan.isActive { goal.isOutdated = true }
         goal.wait = nil
         switch rules.next {
         case .done:
             // The intended leader is gone. When it is back the planner's input may be the same as now, and yet the lead
             // still has to change.
             if let leader = change.leader, leader != partition.group.leader { basis.leavesOut = true }
-            // A replica that was lost on the way is repaired next.
-            let hasLoss = goal.lane == .other && partition.voters.contains { $0.condition == .failed }
-            if hasLoss, !PlanningMutant.repairsAfterThePlan.isActive { goal.isOutdated = true }
             return goal.ending?.outcome ?? .done
         case .impossible:
-            guard let away = awaitedReceiver(by: rules) else { return .failed }
-            goal.wait = .away(away)
-            withdrawStep(of: &transfer)
+            return .failed
         case .step(let action, let state):
             // A group without a leader gets one even during a pause.
             if brakes.permitSteps(of: goal) || (brakes.permitRepairs && rules.election != nil) {
-                transfer.step = step(action, keeping: transfer.step, of: partition, to: change)
-                if case .addLearner(let learner) = action {
-                    (transfer.added, transfer.fillsGap) = (learner, partition.group.voters.count < change.target.count)
-                }
+                transfer.step = step(action, keeping: transfer.step, of: partition, to: rules.stage(of: action))
+                if case .addLearner(let learner) = action, partition[learner] == nil { transfer.added = learner }
                 transfer.state = state
             } else if transfer.step?.action != action, !StepMutant.hidesPausedSteps.isActive {
                 goal.wait = brakes.wait
@@ -158,7 +142,14 @@ extension Coordinator {
             if let slow { (goal.wait, transfer.waitedAt) = (.slow(slow), situation.now) }
             let refusal = row.holder(step.leader)?.report.refusal
             if let refusal { goal.wait = .refused(by: step.leader, refusal) }
-            guard !goal.isGoingBack else { return nil }
+            // NATS drops a member only for another one. Once the old one is gone, the next plan replaces the new one.
+            if refusal != nil, let ending = goal.ending, partition.voters.count <= goal.change.target.count,
+                partition.voting == .atOnce, !StepMutant.abandonsEndedMoves.isActive
+            {
+                return ending.outcome
+            }
+            // A refusal during a reassignment says nothing against its target.
+            guard !goal.isGoingBack, !rules.isCopying else { return nil }
             let patience = goal.move.patienceWithRefusals + situation.doubt(aboutRefusalOf: step, partition)
             if situation.refusedTargets.note(
                 step, refusal: refusal, configuration, patience: patience, at: situation.now)
@@ -166,6 +157,12 @@ extension Coordinator {
                 return .failed
             }
         case .wait(let state):
+            // The goal has done what it can. The next plan does not wait for the member that is behind.
+            let isBehind = partition.voters.contains { change.target.contains($0.id) && $0.condition != .inSync }
+            if goal.isOutdated, isBehind, !goal.isGoingBack, !rules.isCopying, !PlanningMutant.waitsForTheLost.isActive
+            {
+                return goal.receivers.allSatisfy(transfer.copied.contains) ? .done : .cancelled
+            }
             transfer.state = state
             goal.wait = goal.ending != nil && state == .removing ? .unsafe : rules.obstacle
             withdrawStep(of: &transfer)
@@ -234,69 +231,21 @@ extension Coordinator {
         }
     }
 
-    /// The member that is to copy, is gone, and may be back in a moment; nil if there is none, or if one of several is
-    /// gone for longer.
-    private func awaitedReceiver(by rules: StepRules) -> MemberID? {
-        let gone = rules.joining.filter { !situation.roster.isPresent($0) || rules.away.contains($0) }
-        // A broker that takes many replicas at once may answer one poll late.
-        func isLate(_ id: MemberID) -> Bool {
-            !rules.partition.hasLearners && situation.roster.isPresent(id)
-                && !situation.diagnoses[node: id].isLostAsTarget
-                && !StepMutant.failsForLateTargets.isActive
-        }
-        return gone.allSatisfy { situation.isAwaited($0) || isLate($0) } ? gone.first : nil
-    }
-
     // MARK: - The end
 
-    /// Gives up a goal without progress. The next plan looks for another target, and a member that failed to copy gets
-    /// no new replicas for a while.
+    /// Gives up a goal without progress. The next plan looks for another target, and a member that had a leader to copy
+    /// from and has not connected to it gets no new replicas for a while.
     private mutating func stall(_ goal: inout Goal, _ transfer: Transfer, _ partition: Diagnosis) {
-        let group = partition.group
-        let joiners = goal.receivers.filter {
-            !group.voters.contains($0) || (!partition.hasLearners && partition.isCatchingUp($0))
-                || partition.progress(of: $0) != nil
-        }
-        // Of several new members only one has been tried.
-        let tried = joiners.first(where: group.learners.contains) ?? transfer.added ?? joiners.first
-        // A member has not failed if the group never took it in, if it has no leader to copy from, or if it holds
-        // everything and only waits for its vote.
-        let hasBegun = tried.flatMap { partition[$0] } != nil
-        let hasSource = group.leader.map(partition.isInSync) ?? false
-        if let tried, joiners.contains(tried), !partition.isInSync(tried),
-            (hasBegun && hasSource) || StepMutant.blamesBystanders.isActive
-        {
-            noteFailedCopy(by: tried, of: goal.partition)
+        guard goal.ending == nil else { return end(&goal, as: .stalled) }
+        let begun = goal.receivers.filter { partition[$0] != nil && !partition.isInSync($0) }
+        let hasSource = partition.group.leader.map(partition.isInSync) ?? false
+        for id in StepMutant.blamesBystanders.isActive ? goal.receivers : hasSource ? begun : [] {
+            noteFailedCopy(by: id, of: goal.partition)
         }
         // A broker that makes the change by itself would go on with it for ever.
-        guard hasBegun, !partition.upcomingVoters.isEmpty, goal.ending == nil else { return end(&goal, as: .stalled) }
-        goal.ending = .stalled
+        guard !begun.isEmpty, !partition.upcomingVoters.isEmpty else { return end(&goal, as: .stalled) }
+        goal.ending = .stalled("its copy has made no progress")
         goal.transfer?.progressAt = situation.now
-    }
-
-    /// Notes a failed copy, so that other members get the next ones for a while.
-    private mutating func noteFailedCopy(by member: MemberID, of partition: PartitionID) {
-        outbox.add(Outbox.CopyFailure(member: member, partition: partition))
-    }
-
-    /// Keeps a node on probation while it has a stalled replica that was given up, so that the repair looks elsewhere,
-    /// and no rebalance follows it. Returns whether there was any news.
-    mutating func noteStalledReplicas() -> Bool {
-        guard !isOnlyWatching, !StepMutant.returnsToStalledNodes.isActive else { return false }
-        var isNews = false
-        for partition in situation.diagnoses.withProgress {
-            for progress in partition.progress where progress.state == .stalled {
-                guard partition[progress.member]?.condition == .failed, let entry = situation.roster[progress.member]
-                else { continue }
-                let left = situation.hasFailed(entry) ? (entry.probation?.until ?? situation.now) - situation.now : 0
-                guard left <= configuration.copyPause - configuration.stallAfter / 2 else { continue }
-                noteFailedCopy(by: entry.id, of: partition.id)
-                situation.roster.noteFailedCopy(
-                    of: partition.id, by: entry.id, pause: configuration.copyPause, at: situation.now)
-                isNews = true
-            }
-        }
-        return isNews
     }
 
     /// Ends a goal. If it was given up or is not enough, the planner is asked for another one.

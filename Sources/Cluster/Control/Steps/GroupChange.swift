@@ -9,15 +9,6 @@ struct GroupChange: Hashable, Codable {
     /// The group is being created: the change is done only when all members have caught up.
     var isCreation = false
 
-    /// The change that follows if this one is given up: the present voters stay, and learners are removed. But a voter
-    /// that lost its data and was copying it again gets its vote back.
-    ///
-    /// - Parameter former: the voters when the change began.
-    func kept(in group: GroupConfiguration, former: [MemberID]) -> GroupChange {
-        let returning = group.learners.filter { former.contains($0) && target.contains($0) }
-        return GroupChange(target: group.voters + returning)
-    }
-
     /// The members and the leader that the change leads to, for the brokers.
     ///
     /// - Parameter voters: the present voters.

@@ -4,8 +4,6 @@ import SWIM
 enum StepMutant: String, Mutant {
     /// A learner that is still copying gets its vote.
     case promotesTooEarly = "promotes-too-early"
-    /// A move whose target is gone waits for it.
-    case insistsOnTarget = "insists-on-target"
     /// Moves go on after an operator has cancelled them.
     case neverCancels = "never-cancels"
     /// Where new members of a group vote at once, they are added while a late member that is to leave is still there.
@@ -16,8 +14,6 @@ enum StepMutant: String, Mutant {
     case neverStalls = "never-stalls"
     /// A group without a leader gets one only if its partition is being moved.
     case leavesLeaderless = "leaves-leaderless"
-    /// A copy goes on although the member that it replaces is back.
-    case finishesNeedlessCopies = "finishes-needless-copies"
     /// Copies that replace no lost replica may use the whole budget.
     case keepsNothingForRecoveries = "keeps-nothing-for-recoveries"
     /// Replicas may share a rack while several of a group are moved.
@@ -34,14 +30,8 @@ enum StepMutant: String, Mutant {
     case blamesBystanders = "blames-bystanders"
     /// A replica moves to another rack because of a dead member that is about to be replaced.
     case spreadsBesideTheDead = "spreads-beside-the-dead"
-    /// A member that is back is replaced because another member of its group is missing.
-    case replacesTheReturned = "replaces-the-returned"
-    /// A rollback cancels its own change if it takes more than one to reach the former members.
-    case cancelsItsWayBack = "cancels-its-way-back"
     /// A planned copy starts although its target has lost the room for it since.
     case startsWithoutRoom = "starts-without-room"
-    /// A copy goes on although its target has run out of room.
-    case copiesToFullDisks = "copies-to-full-disks"
     /// A leadership transfer changes the order of the followers.
     case reordersFollowers = "reorders-followers"
     /// A node's rate does not fall when its followers lag.
@@ -84,8 +74,6 @@ enum StepMutant: String, Mutant {
     case forgetsEarlierCopies = "forgets-earlier-copies"
     /// Copies start side by side although together they exceed a limit of the broker.
     case startsBeyondLimits = "starts-beyond-limits"
-    /// A move fails if its target's broker misses one look.
-    case failsForLateTargets = "fails-for-late-targets"
     /// A replica that has crashed on a running broker is waited for, and never removed and added again.
     case waitsForCrashedReplicas = "waits-for-crashed-replicas"
     /// Of a long plan only the first moves are checked, although later ones could start.
@@ -98,34 +86,24 @@ enum StepMutant: String, Mutant {
     case startsAllAtOnce = "starts-all-at-once"
     /// A move that has begun does not say that a pause keeps it from its next step.
     case hidesPausedSteps = "hides-paused-steps"
-    /// A finished copy waits for an old member that is behind, although another replica needs a repair.
-    case movesHoldUpRepairs = "moves-hold-up-repairs"
     /// A target that dies as its move ends is only to be removed, and no repair replaces that goal.
     case abandonsEndedMoves = "abandons-ended-moves"
-    /// A repair is cancelled and started again, because it keeps a lost member that no node can replace.
-    case restartsItsOwnRepair = "restarts-its-own-repair"
-    /// A repair goes on although its replica is back, because the broker already lists the new one.
-    case finishesListedCopies = "finishes-listed-copies"
     /// A copy starts from a leader that serves no follower.
     case copiesFromStarvingLeaders = "copies-from-starving-leaders"
     /// A replica that has stalled is rebuilt on the same node, or moved back to it at once.
     case returnsToStalledNodes = "returns-to-stalled-nodes"
+    /// The wait after a stall runs while the replica is still being replaced.
+    case forgivesStallsDuringRepairs = "forgives-stalls-during-repairs"
     /// A move that has happened waits for a follower that lags.
     case finishedMovesWait = "finished-moves-wait"
     /// A replica that fails while a move waits is rebuilt as a part of that move.
     case rebuildsAmidMoves = "rebuilds-amid-moves"
-    /// A repair is cancelled when its replica is back, although that node is being drained.
-    case cancelsRepairsOfDrainedNodes = "cancels-repairs-of-drained-nodes"
     /// A new replica that lags after its reassignment has ended still counts as an urgent copy.
     case pacesFinishedCopies = "paces-finished-copies"
     /// A slow broker also blocks repairs, cancellations and its own drain.
     case slownessBlocksAll = "slowness-blocks-all"
     /// A copy that starts again and again is shown as making progress.
     case hidesRestartingCopies = "hides-restarting-copies"
-    /// A repair of several replicas is never cancelled once its first copy is complete.
-    case finishesCombinedRepairs = "finishes-combined-repairs"
-    /// A repair's copy is cancelled because the stream has lost another member.
-    case restartsRepairsForSecondLosses = "restarts-repairs-for-second-losses"
     /// A copy counts as complete because its replica sees no lag while the partition has no leader.
     case trustsLeaderlessCopies = "trusts-leaderless-copies"
 }

@@ -38,7 +38,7 @@ extension StepRules {
         // A member that should not lead may still take over from a leader that should not lead either.
         if lastToLead.contains(wanted), let leader = group.leader, !lastToLead.contains(leader) { return nil }
         if partition.isInSync(wanted) { return .step(.transferLeader(to: wanted), .transferring) }
-        return holdsUpRepair ? nil : .wait(.transferring)
+        return .wait(.transferring)
     }
 
     /// The first of some members that is in sync. One that should not lead takes over only if no other can. Members

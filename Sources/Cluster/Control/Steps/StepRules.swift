@@ -12,24 +12,30 @@ struct StepRules {
         case step(ReplicaStep.Action, PlanView.MoveState)
         /// No new step: something else has to happen first.
         case wait(PlanView.MoveState)
-        /// A node that should receive a replica is gone.
+        /// The target cannot be reached.
         case impossible
     }
 
     let change: GroupChange
-    let partition: Diagnosis
+    let pairing: Pairing
     /// The voters that lead only if no other can.
     var lastToLead: [MemberID] = []
     /// The members of the target whose brokers are gone, so that they can neither copy nor lead.
     var away: [MemberID] = []
-    var rack: (MemberID) -> [String] = { _ in [] }
     /// The members that get a replica by this change. NATS adds one at any step of it.
     var receivers: [MemberID] = []
     /// The member that was added last. Its broker may take a while to report the replica.
     var added: MemberID?
     /// Whether a change that Muster has begun is being taken back.
     var isTakenBack = false
+    /// The new members whose copies are not complete.
+    var copies: [MemberID] = []
+    /// The new members that go again unless the target has them: see ``CopyRules``.
+    var dropped: [MemberID] = []
+    /// Whether the group has made no progress for a while.
+    var isOverdue = false
 
+    var partition: Diagnosis { pairing.partition }
     var group: GroupConfiguration { partition.group }
     var target: [MemberID] { change.target }
     var leaving: [MemberID] { group.voters.filter { !target.contains($0) } }
@@ -43,8 +49,24 @@ struct StepRules {
         return next
     }
 
+    /// Whether a copy that is kept is running.
+    var isCopying: Bool { copies.contains { !partition.isInSync($0) && !isDropped($0) } }
+
+    /// What a step leads to. Where new members vote at once, that is the first swap of several, so that a broker which
+    /// exchanges two members in one change exchanges these.
+    func stage(of action: ReplicaStep.Action) -> GroupChange {
+        guard partition.voting == .atOnce, joining.count > 1, group.voters.count == target.count,
+            let swap = firstSwap(of: action), let leaver = swap.leaver
+        else { return change }
+        // Otherwise the group might elect the member that is replaced next.
+        let heir = leaver == group.leader ? heir(among: target) : nil
+        let leader = change.leader.flatMap { $0 == swap.joiner || group.voters.contains($0) ? $0 : nil }
+        return GroupChange(target: group.voters.filter { $0 != leaver } + [swap.joiner], leader: leader ?? heir)
+    }
+
     /// Why a change that waits copies nothing; nil if a replica is catching up.
     var obstacle: MoveWait? {
+        if let id = awaitedJoiner { return .away(id) }
         guard partition.hasQuorum else { return .noQuorum }
         let awaited = (partition.upcomingVoters.isEmpty ? target : partition.upcomingVoters).compactMap {
             partition[$0]
@@ -55,38 +77,37 @@ struct StepRules {
 
     // MARK: - The broker's own reassignment
 
-    /// It stands, because an operator may have asked for it, unless it is stuck or is Muster's own.
+    /// It stands while a copy that is kept is running, and an operator may have asked for it.
     private var brokersChange: Next? {
-        let upcoming = partition.upcomingVoters
-        guard !upcoming.isEmpty else { return nil }
-        // The target keeps a lost member if no node can replace it. To begin again would not help.
-        if upcoming.sorted() == target.sorted(), !StepMutant.restartsItsOwnRepair.isActive { return .wait(.catchingUp) }
-        let isStuck = partition.need != .followBroker(isStuck: false) && !StepMutant.waitsInVain.isActive
-        // To remove a member that the broker is adding cancels the reassignment.
-        if isTakenBack, isStuck || !isOnTheWay(to: upcoming),
-            let undone = upcoming.first(where: { !target.contains($0) && $0 != group.leader })
+        guard !partition.upcomingVoters.isEmpty else { return nil }
+        let unwanted = partition.upcomingVoters.filter { !target.contains($0) }
+        let cancelled = unwanted.filter(isDropped)
+        // Kafka takes another list with the same new members, and their copies go on.
+        if partition.voting == .none, joining.isEmpty, !unwanted.isEmpty, !unwanted.contains(where: copies.contains),
+            cancelled.isEmpty, let copy = (copies + receivers).first(where: partition.upcomingVoters.contains)
         {
-            return .step(.demote(undone), .removing)
+            return .step(.addLearner(copy), .catchingUp)
         }
-        return isStuck && !isRepairing(to: upcoming) ? nil : .wait(.catchingUp)
+        if isCopying, !CopyMutant.restartsRunningCopies.isActive { return deadSource ?? .wait(.catchingUp) }
+        let lost = unwanted.filter { partition[$0]?.isNodeLost == true && !StepMutant.waitsInVain.isActive }
+        guard let member = (cancelled + lost).first(where: { $0 != group.leader }) else { return .wait(.catchingUp) }
+        // To remove a member that the broker is adding cancels the reassignment, which deletes all its copies.
+        if isTakenBack || partition.reportedLeavers.count <= cancelled.count {
+            return .step(.demote(member), .removing)
+        }
+        // A list with another new member keeps the complete ones. Other brokers may still finish by themselves.
+        if partition.voting == .none, !joining.isEmpty, !partition.isAnswering(member) { return nil }
+        return isOverdue ? .step(.demote(member), .removing) : .wait(.catchingUp)
     }
 
-    /// Whether a broker that replaces one member at a time is copying in place of a lost one. If that were cancelled for
-    /// another lost member, the same copy would begin again.
-    private func isRepairing(to upcoming: [MemberID]) -> Bool {
-        if StepMutant.restartsRepairsForSecondLosses.isActive { return false }
-        return partition.voting == .atOnce && !isTakenBack
-            && leaving.contains { !upcoming.contains($0) && !partition.isAnswering($0) }
-            && upcoming.contains { target.contains($0) && partition.isCatchingUp($0) }
+    /// A dead member that the broker would remove after the copy goes now, so that the group survives the receiver's loss.
+    private var deadSource: Next? {
+        guard partition.voting == .atOnce, !CopyMutant.keepsDeadSources.isActive else { return nil }
+        let dead = partition.reportedLeavers.first { partition[$0]?.isNodeLost == true && !target.contains($0) }
+        return dead.flatMap { $0 == group.leader ? nil : demotion(of: $0) }
     }
 
-    /// Whether the broker's reassignment is a part of this change: it only removes members that are to go, and can end.
-    private func isOnTheWay(to upcoming: [MemberID]) -> Bool {
-        let removed = group.voters.filter { !upcoming.contains($0) }
-        guard !removed.isEmpty, !removed.contains(where: target.contains) else { return false }
-        return upcoming.allSatisfy { target.contains($0) || partition.isInSync($0) }
-            && !StepMutant.cancelsItsWayBack.isActive
-    }
+    private func isDropped(_ id: MemberID) -> Bool { dropped.contains(id) && !target.contains(id) }
 
     // MARK: - Replicas
 
@@ -98,7 +119,6 @@ struct StepRules {
         }
         if let dropped { return .step(.removeLearner(dropped), .removing) }
         guard let id = target.first(where: group.learners.contains), let replica = partition[id] else { return nil }
-        if replica.presence == .gone { return StepMutant.insistsOnTarget.isActive ? .wait(.catchingUp) : .impossible }
         if replica.condition == .inSync { return promotion(of: id) }
         if partition.isAnswering(id), StepMutant.promotesTooEarly.isActive { return promotion(of: id) }
         // Its broker does not know of the learner and will never copy, so it has to be added again.
@@ -109,7 +129,7 @@ struct StepRules {
     }
 
     private func promotion(of learner: MemberID) -> Next {
-        var demoted = nextToLeave(for: learner)
+        var demoted = pairing.leaver(for: learner, among: leaving)
         if demoted != nil, demoted == group.leader {
             if let transfer = transferBeforeRemoval { return transfer }
             // No other member can lead: the new member gets its vote first.
@@ -133,20 +153,24 @@ struct StepRules {
         guard let failed else { return nil }
         // NATS would replace it with the next new member, whatever its rack. So the planner has to see the loss first.
         let isUnplanned = !partition.hasLearners && !joining.isEmpty && !receivers.contains(failed.id)
-        return isUnplanned && !StepMutant.rebuildsAmidMoves.isActive ? .impossible : demotion(of: failed.id)
+        return isUnplanned && !StepMutant.rebuildsAmidMoves.isActive ? nil : demotion(of: failed.id)
     }
 
     private var lostTarget: Next? {
         if change.isCreation, partition.voters.contains(where: { $0.presence == .gone }) { return .impossible }
-        return nextToJoin.map(away.contains) == true ? .impossible : nil
+        return awaitedJoiner == nil ? nil : .wait(.adding)
     }
+
+    /// The next new member, if its broker is gone. Its copy is dropped unless it is back in a moment.
+    private var awaitedJoiner: MemberID? { away.isEmpty ? nil : nextToJoin.flatMap { away.contains($0) ? $0 : nil } }
 
     /// Where a new member votes before it has any data, a leaving member that is not in sync goes first if the group
     /// would otherwise take no writes until the copy is complete. So does a copy that is given up.
     private var earlyRemoval: Next? {
-        guard !partition.hasLearners, let late = leaving.first(where: { !partition.isInSync($0) }) else { return nil }
+        let behind = leaving.filter { !partition.isInSync($0) }
+        guard !partition.hasLearners, let late = behind.first(where: isDropped) ?? behind.first else { return nil }
         let isNeeded = !canDecide(group.voters + joining.prefix(1)) && !StepMutant.keepsLaggards.isActive
-        guard isNeeded || isTakenBack else { return nil }
+        guard isNeeded || isTakenBack || isDropped(late) else { return nil }
         let next = late == group.leader ? .wait(.removing) : demotion(of: late)
         return isNeeded || next != .wait(.removing) ? next : nil
     }
@@ -167,22 +191,17 @@ struct StepRules {
             return !leaving.contains(where: partition.isAnswering) && canDecide(group.voters + joining.prefix(1))
                 && !PlanningMutant.repairsAllOrNothing.isActive
         }
-        if holdsUpRepair { return true }
         // Nothing is left to do.
         if partition.isLed, finalLeader == nil, !StepMutant.finishedMovesWait.isActive { return true }
         // Nor does a transfer of the leadership wait for a member that is gone.
         return partition.isLed && !partition.isAnswering(replica.id) && !StepMutant.leadersWaitForTheGone.isActive
     }
 
-    /// Whether another replica has been lost during this change, and its repair begins when the change ends.
-    var holdsUpRepair: Bool {
-        !receivers.isEmpty && partition.need == .repair && !StepMutant.movesHoldUpRepairs.isActive
-    }
-
     private var addition: Next? { nextToJoin.map { .step(.addLearner($0), .adding) } }
 
     private var removal: Next? {
-        guard let voter = nextToLeave() else { return nil }
+        let last = receivers.last(where: group.voters.contains)
+        guard let voter = pairing.leaver(for: last, among: leaving) else { return nil }
         return voter == group.leader ? transferBeforeRemoval ?? .wait(.transferring) : demotion(of: voter)
     }
 
@@ -194,54 +213,17 @@ struct StepRules {
 
     // MARK: - The order of several replicas
 
-    /// The member that shares the fewest failure domains with the members beside it. Among equals, a member that
-    /// replaces an absent voter comes first.
     private var nextToJoin: MemberID? {
-        let joining = joining
-        guard joining.count > 1 else { return joining.first }
         // Where members vote at once, a group that is short first gets its number back.
         let isShort = !partition.hasLearners && group.voters.count < target.count
-        return joining.min(byRank: { id in
-            let replaced = isShort ? nil : nextToLeave(for: id)
-            return [closeness(of: id, to: group.voters.filter { $0 != replaced }), replaced.map(worth) ?? 0]
-        })
+        return pairing.firstSwap(joining: joining, leaving: isShort ? [] : leaving)?.joiner
     }
 
-    /// First a voter that is gone, then one that shares its failure domain with another member, and the leader last. So
-    /// the replicas stay apart at every moment of a change.
-    ///
-    /// A new member replaces a voter in its own failure domain before a dead one, which the next new member replaces.
-    /// But the dead one comes first if the group would lose its quorum otherwise.
-    private func nextToLeave(for joiner: MemberID? = nil) -> MemberID? {
-        let leaving = leaving
-        guard leaving.count > 1 else { return leaving.first }
-        let members = group.voters + (joiner.map { [$0] } ?? [])
-        return leaving.min(byRank: { id in
-            let rest = members.filter { $0 != id }
-            let isNeeded = joiner != nil && partition.hasQuorum && !canDecide(rest)
-            return [
-                isNeeded ? 1 : 0, joiner.map { closeness(of: $0, to: rest) } ?? 0, worth(of: id),
-                -closeness(of: id, to: members), id == group.leader ? 1 : 0,
-            ]
-        })
-    }
-
-    /// How much is left of a replica: lost ones sort first.
-    private func worth(of id: MemberID) -> Int {
-        guard let replica = partition[id], replica.presence != .gone else { return 0 }
-        return replica.condition == .failed ? 1 : replica.condition == .unreached ? 2 : 3
-    }
-
-    /// How many failure domains, from the outermost inwards, a member shares with the nearest of some others.
-    private func closeness(of id: MemberID, to others: [MemberID]) -> Int {
-        guard !StepMutant.crowdsAmidChanges.isActive else { return 0 }
-        return others.filter { $0 != id }.map { rack(id).sharedDomains(with: rack($0)) }.max() ?? 0
-    }
-}
-
-extension [MemberID] {
-    /// The first of the members with the lowest rank.
-    fileprivate func min(byRank rank: (MemberID) -> [Int]) -> MemberID? {
-        map { (id: $0, rank: rank($0)) }.min { $0.rank.lexicographicallyPrecedes($1.rank) }?.id
+    private func firstSwap(of action: ReplicaStep.Action) -> Swap? {
+        switch action {
+        case .addLearner(let joiner): pairing.firstSwap(joining: [joiner], leaving: leaving)
+        case .demote(let leaver) where !target.contains(leaver): pairing.firstSwap(joining: joining, leaving: [leaver])
+        default: nil
+        }
     }
 }

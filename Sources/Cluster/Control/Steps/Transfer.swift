@@ -8,11 +8,11 @@ struct Transfer: Codable {
     var step: ReplicaStep?
     /// A learner that was added. Its broker may take a moment to report it.
     var added: MemberID?
-    /// Whether the group was short of a member when that one was added.
-    var fillsGap = false
-    /// The receivers that have held everything at some time.
+    /// The new members that have held everything at some time.
     var copied: [MemberID] = []
-    /// The voters at the start. They get their votes back if the goal is given up.
+    /// The new members whose copies were dropped.
+    var dropped: [MemberID] = []
+    /// The voters at the start, without the copies that were running then.
     let formerVoters: [MemberID]
     /// When this coordinator started it; nil if an earlier one did.
     let startedAt: Instant?
@@ -20,8 +20,10 @@ struct Transfer: Codable {
     var progressAt: Instant
     /// When it last waited for something that may be working. The time until then is no reason to give it up.
     var waitedAt: Instant?
-    /// The voters that were out of sync at the start.
-    var outOfSync: [MemberID] = []
+    /// The voters that are to go although nothing was wrong with them at the start.
+    var balanced: [MemberID] = []
+    /// The voters that are to stay although they were lost or drained at the start.
+    var irreplaceable: [MemberID] = []
     /// The most bytes that the new members have had so far.
     private(set) var copiedBytes: UInt64 = 0
     private var lastBytes: UInt64 = 0

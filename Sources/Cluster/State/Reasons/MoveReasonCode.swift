@@ -2,8 +2,10 @@
 enum MoveReasonCode: String, RuleCode {
     /// A failback.
     case leaderReturns = "leader-returns"
-    /// A newer goal has replaced one whose copy had not finished.
+    /// A copy cannot be completed.
     case copyDropped = "copy-dropped"
+    /// A copy replaces another member than the one for which it began.
+    case copyTakenOver = "copy-taken-over"
     /// An earlier change was left unfinished.
     case unfinished
     case rollback

@@ -58,7 +58,7 @@ public struct ReplicaStep: Hashable, Codable, Sendable {
     public var bytesPerSecond: UInt64?
     /// What the whole change leads to, for brokers that have to know it at the first step. Nil for
     /// ``Action/create(voters:)``, which names all members itself, and while a member is present whose release cannot
-    /// read it.
+    /// read it. If new members vote at once, several are replaced one at a time, and this is the result of the next swap.
     public var goal: Goal?
 
     /// Creates a step.

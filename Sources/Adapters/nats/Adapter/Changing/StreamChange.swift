@@ -31,8 +31,9 @@ struct StreamChange {
         if request["next"]["cancel"].isTrue { return .over(try cancel()) }
         if let name = request["next"]["lead"].text { return try lead(name) }
         let goal = request["replicas"].texts
-        // The server that a replica is on its way to has died, and NATS would wait for it.
-        guard becomes.allSatisfy(goal.contains) else { return .over(try cancel()) }
+        guard becomes.allSatisfy(goal.contains) else {
+            return .over(.refused("it is being moved to \(becomes.joined(separator: ", ")) already"))
+        }
         let going = present.filter { !goal.contains($0) }
         guard let first = going.first else {
             // NATS removes a member only if another server replaces it.
@@ -165,12 +166,17 @@ struct StreamChange {
         }
     }
 
-    /// NATS drops the old replica by itself, unless its server is dead and has the only replica of a consumer.
+    /// NATS drops the old replica by itself after the copy, unless its server is dead and has the only replica of a
+    /// consumer. Since 2.15 a dead one can go during the copy, and NATS keeps the destination.
     private func endMove(from going: String) throws(Failure) -> Outcome {
-        guard let stream = try batch.stream(key), stream.group.isLost(going),
-            stream.group.members.keys.count(where: stream.group.isInSync) >= stream.wants,
-            stream.becomes?.contains(going) != true
+        guard let stream = try batch.stream(key), stream.group.isLost(going), stream.becomes?.contains(going) != true
         else { return .begun }
+        let isCopied = stream.group.members.keys.count(where: stream.group.isInSync) >= stream.wants
+        if !isCopied {
+            guard stream.becomes != nil, let leader = stream.group.leader,
+                try batch.report(of: leader)?.plansMembership == true
+            else { return .begun }
+        }
         return try remove(lost: going)
     }
 
@@ -195,12 +201,14 @@ struct StreamChange {
         if let destination = stream.becomes, destination != becomes.sorted() {
             return .refused("it is being moved to \(destination.joined(separator: ", ")) now")
         }
-        // The old member is gone already, and NATS would try to add it again. Only a lost member can hold up the rest.
+        // The old member is gone already, and NATS would try to add it again. It replaces a removed receiver by itself.
         if stream.becomes == members {
-            guard stream.group.leader != nil, let lost = members.first(where: stream.group.isLost) else {
+            let goal = request["replicas"].texts
+            let receiver = members.first { !goal.contains($0) && !stream.group.isInSync($0) }
+            guard stream.group.leader != nil, let going = receiver ?? members.first(where: stream.group.isLost) else {
                 return .begun
             }
-            return try remove(lost: lost)
+            return try remove(lost: going)
         }
         let answer = try system.ask(Subject.cancelMove(key))
         return answer["error"]["description"].text?.contains("not in progress") == true ? .begun : Outcome(answer)
