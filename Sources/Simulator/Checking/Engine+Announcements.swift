@@ -47,8 +47,13 @@ extension Engine {
     /// Checks a move that is shown as given up. Only a fault of its receiver may fail a copy that advances.
     mutating func watch(abandoned ended: EndedMove, by node: Int) {
         guard let index = brokers.group(of: ended.move.partition) else { return }
-        for receiver in hosts.indices where ended.move.add.contains(hosts[receiver].name) {
-            let mayFail = hosts[receiver].wasTouched || promises.wasBrokerHit[receiver] || brokers.model.disk != nil
+        let receivers: [Int] = hosts.indices.filter { ended.move.add.contains(hosts[$0].name) }
+        // A creation fails with any of its members, and deletes nothing.
+        let isCreation: Bool = ended.move.leaderBefore == nil && ended.move.remove.isEmpty
+        for receiver in receivers {
+            let mayFail =
+                (isCreation ? receivers : [receiver]).contains { hosts[$0].wasTouched || promises.wasBrokerHit[$0] }
+                || brokers.model.disk != nil
             guard ended.state == .stalled || !mayFail,
                 brokers.groups[index].replica(at: receiver).map({ isKnownToAdvance($0) }) == true
             else { continue }

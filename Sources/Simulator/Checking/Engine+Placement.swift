@@ -94,7 +94,7 @@ extension Engine {
             let isOpen =
                 isFree && isAttended(host) && hosts[host].isBrokerUp && reach(coordinator ?? host, host)
                 && !hosts[host].isDeaf && !brokers.processes[host].faults.contains(where: \.keepsReplicasAway)
-                && !isReserved(host)
+                && !isReserved(host) && brokers.processes[host].delays.poll < scenario.configuration.reportPatience / 2
             brokers.setOpen(host, isOpen, isPassedOver: avoided.contains(host), at: now)
             if placement.isRepairDue(of: host, observer.views, at: now) { brokers.processes[host].wasGivenUp = true }
         }

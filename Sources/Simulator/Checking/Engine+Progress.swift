@@ -81,6 +81,8 @@ extension Engine {
             healthyLeavers: leavers.filter { !lapsed.contains($0) && group.isServing($0) }, missing: missing,
             lapsed: lapsed)
         for node in leavers where missing.contains(node) && former == nil { watchDelay(of: node, for: index) }
+        // A command that only rebalances repairs nothing.
+        if case .rebalance? = lastOperation { return }
         for node in leavers where group.replica(at: node).map({ isKnownToAdvance($0) }) == true {
             watchRepair(of: index, dropping: node)
         }
@@ -111,6 +113,10 @@ extension Engine {
             promises.progressWatch.reassignments[dropped.group]?.receivers.removeAll { $0 == node }
             if dropped.wasInSync, reassignment?.receivers.contains(node) == true {
                 promises.progressWatch.reassignments[dropped.group]?.deleted.append(node)
+            }
+            // The repair was cancelled because its group is whole, so the next copy is no part of it.
+            if !dropped.replica.wasWhole, missingVoters(of: dropped.group).isEmpty, receivers(of: group).isEmpty {
+                promises.progressWatch.reassignments[dropped.group]?.lapsed = []
             }
             if dropped.wasStalled {
                 failures.nodes[node].stalledAt = now
@@ -144,9 +150,22 @@ extension Engine {
             !isReserved(node), !brokers.isOverfilled(node, with: dropped.group)
         else { return }
         var staying: Int = receivers(of: group).count { group.replica(at: $0)?.bytes ?? 0 >= dropped.replica.bytes }
-        for voter in formerVoters(of: group) where !reassignment.missing.contains(voter) && !isOrderedAway(voter) {
+        let missing: [Int] = missingVoters(of: dropped.group)
+        // A member that was lost meanwhile needs the copy, too. But NATS cannot give a running copy to another member.
+        let lost: [Int] = missing.filter { brokers.processes[$0].wasGivenUp && brokers.model.kind != .nats }
+        for voter in formerVoters(of: group)
+        where !(reassignment.missing + lost).contains(voter) && !isOrderedAway(voter) {
             staying += 1
         }
+        // The replica that is needed belongs into a free rack, not beside one that stays.
+        var covered: [String?] = []
+        for voter in formerVoters(of: group) where !missing.contains(voter) && !isOrderedAway(voter) {
+            covered.append(brokers.racks[voter])
+        }
+        let isMisplaced: Bool =
+            brokers.racks[node] != nil && covered.contains(brokers.racks[node])
+            && hosts.indices.contains { brokers.mayReceive($0, dropped.group) && !covered.contains(brokers.racks[$0]) }
+        if isMisplaced, !missing.isEmpty { return }
         // A rebalance may give way to a better plan, but only after something has happened.
         guard staying < group.replicationFactor || placement.disturbedAt < reassignment.beganAt else { return }
         observer.violate(
