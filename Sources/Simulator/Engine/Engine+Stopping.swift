@@ -48,7 +48,8 @@ extension Engine {
         placement.disturb(at: now)
         settleBrokers()
         // No program can know more than the brokers knew when the question came.
-        let isKnown = !scenario.brokers.areForeign || objection != nil
+        let isBurstKnown = promises.burstAt.map { now - $0 > newsTime } ?? true
+        let isKnown = scenario.brokers.areForeign ? objection != nil : isBurstKnown
         if !answer.isShutdown, isKnown, let loss = loss(without: node) {
             observer.violate(.stopsUnnoticed, "\(hosts[node].name) stops, and \(loss)", at: now)
         }

@@ -56,10 +56,10 @@ extension Engine {
         twin.run(until: now)
         let faults: [FaultImpact] = twin.finishImpacts()
         guard let other = twin.ledger else { return }
-        // A broker acts on its timers once in this time.
+        // A broker acts on its timers once in this time. An election takes one such turn to notice, and one to vote.
         let tick: UInt64 = (adapters.isEmpty ? scenario.brokers.reportInterval : 1_000_000_000) + Engine.checkInterval
         let comparison: TwinComparison = TwinComparison(
-            acting: own, idle: other, end: rehearsedTime, jitter: tick,
+            acting: own, idle: other, end: rehearsedTime, jitter: 2 * tick,
             electionTime: scenario.brokers.notice.addingSaturating(2 * tick))
         // With `act: never`, Muster creates no partitions.
         for index in brokers.order where twin.brokers.groups[index].exists {
