@@ -1,6 +1,10 @@
+# The agents of the receiver and of all live replicas crash during a repair. Then the lost follower returns.
+#
+# Why this exists: a replica that no agent reports on is presumed to be in sync, which does not make its copy complete.
 format: 1
-name: unwatched-copy-counts-as-complete
-about: The agents of all live replicas crash during a repair. Then the lost follower returns, and should keep its replica.
+name: unwatched-copy-is-cancelled
+about: A repair is cancelled although no agent has watched it for a moment.
+seeds: [1]
 run: {until: 280s}
 nodes: {count: 5, racks: 3, config: {recover_after: 40s}}
 voters: [n1, n2, n3]

@@ -1,6 +1,9 @@
 # A leader's broker crashes just after a drain has added a member.
+#
+# Why this exists: if a new plan replaced the drain's move, the queue could keep a fourth voter.
 format: 1
-name: repair-during-a-drain-leaves-a-voter
+name: leader-fails-during-a-drain
+about: A queue has its replication factor after a repair during a drain.
 seeds: [8101141]
 run: {warmup: 20s, until: 611s, quiet: 191s, ends: settled}
 nodes: {count: 5, config: {recover_after: 20s, stall_after: 40s, act: on-events, scale: 4000}}

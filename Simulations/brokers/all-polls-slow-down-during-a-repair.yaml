@@ -1,6 +1,9 @@
 # All polls become slow in the middle of a repair.
+#
+# Why this exists: without timely polls, nothing shows the progress of the copy, and nothing proves that it has none.
 format: 1
-name: advancing-copy-is-abandoned
+name: all-polls-slow-down-during-a-repair
+about: A copy is not abandoned because polls are late.
 seeds: [9573479]
 run: {warmup: 30s, until: 145s, ends: settled}
 nodes: {count: 5, config: {recover_after: 40s, stall_after: 20s, act: always, scale: 400}}

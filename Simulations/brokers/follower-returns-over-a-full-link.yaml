@@ -1,6 +1,9 @@
 # A Kafka broker returns while its replica is being rebuilt over a full link.
+#
+# Why this exists: the repair would remove a replica that is back in sync, and a rebalance would copy it back.
 format: 1
-name: returned-kafka-replica-is-replaced
+name: follower-returns-over-a-full-link
+about: A Kafka repair over a full link is cancelled when its follower is back.
 seeds: [8100581]
 run: {warmup: 30s, until: 2820s, quiet: 2400s, ends: settled}
 nodes:

@@ -1,6 +1,9 @@
 # A leader crashes beside a drained broker.
+#
+# Why this exists: the same election can take a little longer in one run than in its twin.
 format: 1
-name: election-is-slower-than-its-twin
+name: election-beside-a-drained-broker
+about: An election takes no longer with Muster than the brokers' timers explain.
 seeds: [8100406]
 run: {warmup: 20s, until: 580s, quiet: 40s, ends: settled}
 nodes: {count: 6, config: {recover_after: 20s, stall_after: 40s, act: always, scale: 400}}

@@ -1,6 +1,9 @@
 # A drain is cancelled while a replica of the drained node is stalled.
+#
+# Why this exists: the end of the drain must not turn its move into a repair that is not due.
 format: 1
-name: repair-begins-before-its-delay
+name: drain-is-cancelled-beside-a-stall
+about: Cancelling a drain starts no repair before its delay.
 seeds: [9573057]
 run: {warmup: 30s, until: 218s, ends: settled}
 nodes: {count: 5, config: {recover_after: 40s, stall_after: 40s, act: always, scale: 400}}

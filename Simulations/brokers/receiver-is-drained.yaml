@@ -1,6 +1,9 @@
 # The receiver of a drain is drained too.
+#
+# Why this exists: the replica would have to move on as soon as it is complete.
 format: 1
-name: copy-continues-to-a-drained-node
+name: receiver-is-drained
+about: A copy to a node that is being drained is cancelled at once.
 run: {warmup: 10s, until: 200s}
 nodes: {count: 9, racks: 3, config: {act: on-events, recover_after: 20s}}
 voters: [n7, n8, n9]

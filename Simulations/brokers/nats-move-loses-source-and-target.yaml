@@ -1,6 +1,9 @@
 # The source of a NATS move dies, and later its target.
+#
+# Why this exists: while the dead source votes, the loss of the target costs the stream its quorum.
 format: 1
 name: nats-move-loses-source-and-target
+about: A dead source loses its vote before its move ends.
 seeds: [8101915]
 run: {warmup: 20s, until: 617s, quiet: 77s, ends: settled}
 nodes:

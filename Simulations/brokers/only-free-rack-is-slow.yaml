@@ -1,6 +1,9 @@
 # A broker has a fault while polls are slow.
+#
+# Why this exists: a broker whose polls take a minute gets no replica, so the repair has to share a rack.
 format: 1
-name: repair-beside-slow-polls-shares-a-rack
+name: only-free-rack-is-slow
+about: A repair does not wait for a broker whose polls are slow.
 seeds: [8101280]
 run: {warmup: 30s, until: 173s, ends: settled}
 nodes:

@@ -1,6 +1,9 @@
 # A host crashes, and the coordinator's polls become slow.
+#
+# Why this exists: a replica whose leader is slow has not missed a poll of its own.
 format: 1
-name: slow-poll-outdates-a-diagnosis
+name: coordinator-polls-slowly
+about: A diagnosis stays current while the leader's polls are slow.
 seeds: [8100489]
 run: {warmup: 30s, until: 82s, ends: settled}
 nodes: {count: 4, config: {recover_after: 20s, stall_after: 40s, act: always, scale: 1}}

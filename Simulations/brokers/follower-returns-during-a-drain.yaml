@@ -1,6 +1,10 @@
+# A follower is lost and returns while a drain copies its stream. Then the drain is taken back.
+#
+# Why this exists: the copy must not go on for a follower that is back in sync.
 format: 1
-name: repair-takes-over-a-drain
-about: A follower returns while its repair uses the copy of a drain, and should keep its replica.
+name: follower-returns-during-a-drain
+about: A follower that returns during a drain keeps its replica.
+seeds: [502838]
 run: {until: 1826s, quiet: 1440s, ends: settled}
 nodes: {count: 5, config: {recover_after: 20s}}
 voters: [n1, n2, n3]

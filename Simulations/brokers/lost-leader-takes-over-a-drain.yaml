@@ -1,6 +1,9 @@
 # The leader crashes while a follower is being drained.
+#
+# Why this exists: the drain's copy would be completed, deleted, and made again.
 format: 1
-name: drain-copies-twice
+name: lost-leader-takes-over-a-drain
+about: A lost replica takes over the copy of a drain.
 run: {warmup: 10s, until: 400s}
 nodes: {count: 9, racks: 3, config: {act: on-events, recover_after: 20s}}
 voters: [n7, n8, n9]

@@ -1,6 +1,9 @@
+# A second broker dies just as `remove` begins without agents.
+#
+# Why this exists: Kafka refuses changes until it has elected new leaders, which says nothing against the targets.
 format: 1
-name: command-repair-crowds-a-rack
-about: A repair without agents should use the free rack, also when a second broker dies.
+name: second-broker-dies-during-remove
+about: A repair without agents uses the free rack, also when a second broker dies.
 seeds: [1099511628279]
 run: {warmup: 5s, until: 50s, ends: settled}
 nodes: {count: 6, racks: 3, config: {stall_after: 40s, scale: 1, balance: counts}}

@@ -1,6 +1,9 @@
 # A burst of writes arrives a tenth of a second before a stop.
+#
+# Why this exists: no agent can know of followers that have fallen behind since their last report.
 format: 1
 name: burst-just-before-a-stop
+about: A stop is judged by what the agents can know.
 seeds: [8100117]
 nodes:
   count: 9

@@ -1,6 +1,9 @@
 # The replicas of a NATS server stall for three minutes.
+#
+# Why this exists: if the wait ran during the repairs, a move that spreads racks would choose the node while it is still faulty.
 format: 1
-name: stalled-node-is-chosen-after-its-wait
+name: stalled-node-waits-for-its-repairs
+about: A node is avoided for a while after its stalled replicas are replaced.
 seeds: [8101840]
 run: {warmup: 30s, until: 233s, ends: settled}
 nodes:

@@ -1,6 +1,10 @@
+# A follower is lost during a rebalance, takes over its copy, and returns.
+#
+# Why this exists: the rebalance that follows may remove the follower, although a repair must not.
 format: 1
-name: rebalance-is-taken-for-a-repair
-about: A follower crashes during a rebalance, whose source was always in sync and may be removed.
+name: rebalance-follows-a-cancelled-repair
+about: A rebalance continues after the repair that interrupted it is cancelled.
+seeds: [502222]
 run: {until: 2933s, quiet: 2640s, ends: settled}
 nodes: {count: 6, config: {recover_after: 40s}}
 voters: [n1, n2, n3]

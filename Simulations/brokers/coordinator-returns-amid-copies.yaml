@@ -1,6 +1,10 @@
+# The coordinator crashes while streams are being created, and returns.
+#
+# Why this exists: a replica whose leader was slow for a moment seemed to have missed its own poll, so each diagnosis changed it.
 format: 1
-name: new-coordinator-misses-a-change
-about: A new coordinator should diagnose a partition again when its predecessor returns.
+name: coordinator-returns-amid-copies
+about: A diagnosis stays current when a crashed coordinator returns.
+seeds: [523495050]
 nodes:
   count: 6
   config:

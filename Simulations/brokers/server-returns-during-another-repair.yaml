@@ -1,6 +1,9 @@
 # A NATS server crashes for a minute while a stalled replica of another one is being replaced.
+#
+# Why this exists: a repair that waited behind another one would remove a replica that is back in sync.
 format: 1
-name: returned-replica-is-removed
+name: server-returns-during-another-repair
+about: A replica that returns while its repair waits is kept.
 seeds: [9573225]
 run: {warmup: 30s, until: 1860s, quiet: 1440s, ends: settled}
 nodes: {count: 6, config: {recover_after: 20s, stall_after: 20s, act: on-events, scale: 1}}

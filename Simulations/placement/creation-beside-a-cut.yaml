@@ -1,6 +1,9 @@
 # A node is cut off while a slow broker copies.
+#
+# Why this exists: a creation fails with any of its members, and that must not cost the others their copies.
 format: 1
-name: copy-fails-beside-a-cut
+name: creation-beside-a-cut
+about: A creation that loses a member keeps its other copies.
 seeds: [8101318]
 nodes:
   count: 5

@@ -1,6 +1,10 @@
+# A drain is cancelled while all followers lag, and the adapter reports no progress.
+#
+# Why this exists: a copy that cannot be taken back yet has not stalled, and its node is not to blame.
 format: 1
-name: cancelled-copy-counts-as-stalled
-about: A drain is cancelled while all followers lag and the adapter reports no progress.
+name: drain-is-cancelled-while-followers-lag
+about: A cancelled copy is not reported as stalled.
+seeds: [502966]
 run: {until: 150s, ends: settled}
 nodes: {count: 4, racks: 3, config: {stall_after: 20s}}
 voters: [n1, n2, n3]
