@@ -97,15 +97,16 @@ final class Changes {
                 refusals.put(change.partition, refusal);
                 continue;
             }
-            if (present != null && !isUnderWay && !canRedirect(change, info, present)) cancelled.put(change.partition, Optional.empty());
-            if (change.cancels) continue;
+            if (change.cancels) {
+                if (present != null) cancelled.put(change.partition, Optional.empty());
+                continue;
+            }
             if (!isUnderWay && (present != null || !Looks.numbers(info.replicas()).equals(change.goal))) {
                 lists.put(change.partition, Optional.of(new NewPartitionReassignment(change.goal)));
             }
             if (change.elects) led.add(change.partition);
         }
         refusals.putAll(alter(admin, cancelled));
-        lists.keySet().removeAll(refusals.keySet());
         if (throttle != null && !lists.isEmpty()) throttle.set(admin, connection.own(brokers).id());
         refusals.putAll(alter(admin, lists));
         led.removeAll(refusals.keySet());
@@ -153,29 +154,13 @@ final class Changes {
         return refusals;
     }
 
-    /**
-     * Whether a new list should replace a reassignment without a cancel before it: only if a cancel would delete a finished copy that
-     * the list keeps.
-     *
-     * <p>After a list that adds no broker, Kafka goes on waiting for those that the former list added. After any other list it counts
-     * them as original replicas, which a later cancel brings back.
-     */
-    private static boolean canRedirect(Change change, TopicPartitionInfo info, PartitionReassignment present) {
-        if (present.replicas().containsAll(change.goal)) return false;
-        return Looks.numbers(info.isr()).stream().filter(present.addingReplicas()::contains).anyMatch(change.goal::contains);
-    }
-
     /** Why a reassignment is not cancelled; null if nothing is against it, or if there is none. */
     private static String objection(Change change, TopicPartitionInfo info, PartitionReassignment present) {
         if (present == null) return null;
         if (info == null) return "there is no such partition";
         List<Integer> goal = Looks.goal(present);
         if (change.becomes == null || !isSame(change.becomes, goal)) return "it is being reassigned to " + list(goal) + " now";
-        return loss(info, present);
-    }
-
-    /** Why a cancel would lose messages; null if it would not. Kafka carries it out if the topic allows unclean elections. */
-    private static String loss(TopicPartitionInfo info, PartitionReassignment present) {
+        // Kafka carries out such a cancel if the topic allows unclean elections.
         if (!present.addingReplicas().containsAll(Looks.numbers(info.isr()))) return null;
         return "none of its original replicas is in the ISR, so cancelling its reassignment would lose messages";
     }
@@ -186,11 +171,9 @@ final class Changes {
         List<Integer> replicas = Looks.numbers(info.replicas());
         int factor = replicas.size();
         if (present != null) {
-            // A new reassignment replaces it without a word. That is right only if it cannot end: it waits for a broker that is gone.
+            // A new list replaces it without a word, so it must be the one that the agent has seen.
             List<Integer> goal = Looks.goal(present);
-            if (alive.containsAll(goal) || change.becomes == null || !isSame(change.becomes, goal)) {
-                return "it is being reassigned to " + list(goal) + " already";
-            }
+            if (change.becomes == null || !isSame(change.becomes, goal)) return "it is being reassigned to " + list(goal) + " already";
             factor = goal.size();
         }
         if (!isSame(replicas, change.now)) return "its replicas are on " + list(replicas) + " now";
@@ -202,7 +185,26 @@ final class Changes {
             boolean isToLead = broker == change.goal.get(0) && broker != replicas.get(0);
             if (!alive.contains(broker) && (isToLead || !replicas.contains(broker))) return "broker " + broker + " is offline";
         }
-        return present == null || canRedirect(change, info, present) ? null : loss(info, present);
+        return present == null ? null : conflict(change.goal, present);
+    }
+
+    /**
+     * Why Kafka would never reach a list that replaces a reassignment; null if it would.
+     *
+     * <p>Kafka compares the list with all replicas, including those being added. It keeps the former adding replicas if the list adds
+     * none, and the former removing replicas if it removes none.
+     */
+    private static String conflict(List<Integer> goal, PartitionReassignment present) {
+        List<Integer> omitted = new ArrayList<>(present.addingReplicas());
+        omitted.removeAll(goal);
+        String advice = ": cancel the running reassignment first";
+        if (present.replicas().containsAll(goal) && !omitted.isEmpty()) {
+            return "Kafka would never complete a reassignment to " + list(goal) + ", because it is still adding " + list(omitted) + advice;
+        }
+        if (goal.containsAll(present.replicas()) && !present.removingReplicas().isEmpty()) {
+            return "Kafka would still remove " + list(present.removingReplicas()) + " from " + list(goal) + advice;
+        }
+        return null;
     }
 
     private static boolean isSame(List<Integer> some, List<Integer> others) { return new HashSet<>(some).equals(new HashSet<>(others)); }
