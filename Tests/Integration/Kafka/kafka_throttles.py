@@ -85,6 +85,25 @@ def evens_out(cluster: Cluster, adapter: Adapter) -> None:
     wait("the value of a pause", lambda: value(901_000_000, 200_000_000) == "496878")
 
 
+def ignores_existing_bytes(cluster: Cluster, adapter: Adapter) -> None:
+    """what a replica held before the adapter first measured it does not raise the throttle"""
+    def check(what: str, isr: list[int], copied: int) -> None:
+        with cluster.change():
+            cluster.partitions[ORDERS] = Partition([1, 2, 4, 3], isr, 1, [4], [3], 900_000_000, 400_000_000)
+        flow = adapter.rules(contract=5, **throttle(1_000_000))["flow"]
+        expect(f"the value {what}, if it is above the rate", max(int(throttles(cluster)["1"]), 1_000_000), 1_000_000)
+        expect(f"the bytes copied {what}", flow["copied"], copied)
+
+    check("for a copy that began earlier", [1, 2, 3], 2_000_000)
+    check("at the next look", [1, 2, 3], 2_000_000)
+    check("after a follower has left the ISR", [1, 3], 4_000_000)
+    cluster.kill(4)
+    check("without the receiver", [1, 3], 4_000_000)
+    with cluster.change():
+        cluster.brokers.append(4)
+    check("after its restart", [1, 3], 6_000_000)
+
+
 def pauses_if_asked(cluster: Cluster, adapter: Adapter) -> None:
     """a look counts what was copied and written, and a copy pauses only when the agent asks"""
     pauses, flows = [], []
@@ -275,6 +294,6 @@ def does_without(cluster: Cluster, adapter: Adapter) -> None:
 
 
 TESTS = [
-    sets_throttles, evens_out, pauses_if_asked, removes_own, removes_only_if_asked, removes_orphans, ends_pauses, respects_foreign,
-    removes_all_at_the_end, removes_before_reading, tolerates_slow_reads, outwaits_a_late_removal, removes_lists_of_stopped_broker,
-    does_without]
+    sets_throttles, evens_out, ignores_existing_bytes, pauses_if_asked, removes_own, removes_only_if_asked, removes_orphans, ends_pauses,
+    respects_foreign, removes_all_at_the_end, removes_before_reading, tolerates_slow_reads, outwaits_a_late_removal,
+    removes_lists_of_stopped_broker, does_without]

@@ -28,6 +28,11 @@ final class Allowance {
     private static final long WINDOW_SECONDS = 10;
     /** The largest credit, and the largest debt. */
     private static final long LONGEST_SECONDS = 3;
+    /**
+     * How much of the replicas that the last look did not measure counts as sent, in seconds of the rate. A new copy cannot have got more.
+     * The rest was there before, as after a restart or a change of the leader or the ISR, and Kafka's window does not hold it.
+     */
+    private static final long UNMEASURED_SECONDS = 2;
 
     /** The sizes of the throttled partitions at the last look, by broker. */
     private Map<Integer, Map<TopicPartition, Long>> sizes = Map.of();
@@ -75,7 +80,7 @@ final class Allowance {
         }
         watched.keySet().retainAll(alive);
         Map<Integer, Map<TopicPartition, Long>> found = new HashMap<>();
-        long bytes = 0, copied = 0, written = 0, deadline = Looks.deadline(1);
+        long bytes = 0, copied = 0, written = 0, unmeasured = 0, deadline = Looks.deadline(1);
         for (Map.Entry<Integer, KafkaFuture<Map<String, LogDirDescription>>> answer :
             admin.describeLogDirs(watched.keySet()).descriptions().entrySet()) {
             int broker = answer.getKey();
@@ -87,7 +92,8 @@ final class Allowance {
                     TopicPartitionInfo info = partitions.get(partition);
                     if (info == null || !logs.containsKey(partition)) continue;
                     long size = logs.get(partition).size();
-                    long growth = Math.max(0, size - before.getOrDefault(partition, broker == own ? size : 0));
+                    long growth = Math.max(0, size - before.getOrDefault(partition, size));
+                    if (broker != own && !before.containsKey(partition)) unmeasured += size;
                     bytes += broker == own ? growth * (info.isr().size() - 1) : growth;
                     if (broker == own) written += growth;
                     else copied += growth;
@@ -98,6 +104,9 @@ final class Allowance {
                 found.put(broker, before);
             }
         }
+        unmeasured = throttle == null ? 0 : Math.min(unmeasured, UNMEASURED_SECONDS * throttle.rate);
+        bytes += unmeasured;
+        copied += unmeasured;
         double pause = sizes.isEmpty() || sent.isEmpty() ? 1 : (System.nanoTime() - sent.getLast()[0]) / 1e9;
         double most = Math.max(1, Math.min(LONGEST_SECONDS, Math.floor(pause * 1.5)));
         if (throttle != null) credit = Math.max(-LONGEST_SECONDS, Math.min(most, credit + pause - (double) bytes / throttle.rate));
