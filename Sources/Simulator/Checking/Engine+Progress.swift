@@ -165,7 +165,7 @@ extension Engine {
         let isMisplaced: Bool =
             brokers.racks[node] != nil && covered.contains(brokers.racks[node])
             && hosts.indices.contains { brokers.mayReceive($0, dropped.group) && !covered.contains(brokers.racks[$0]) }
-        if isMisplaced, !missing.isEmpty { return }
+        if isMisplaced, missing.contains(where: { brokers.processes[$0].wasGivenUp || hosts[$0].isBrokerUp }) { return }
         // A rebalance may give way to a better plan, but only after something has happened.
         guard staying < group.replicationFactor || placement.disturbedAt < reassignment.beganAt else { return }
         observer.violate(

@@ -29,8 +29,8 @@ struct PromiseWatch {
     var hasVoterForgotten = false
     /// When a line of the timeline last began or ended.
     var lineAt: UInt64 = 0
-    /// When a burst of writes last put the followers behind.
-    var burstAt: UInt64?
+    /// The last burst of writes that has put the followers of a topic behind.
+    var burst: (topic: String, at: UInt64)?
     /// The node that a roll has stopped last, and when its broker starts again.
     var rolled: RolledNode?
     /// When two looks of one agent in a row last showed a group without a leader.

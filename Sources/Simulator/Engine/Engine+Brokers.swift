@@ -150,7 +150,7 @@ extension Engine {
             for node in picks[index] { hosts[node].isDeaf = true }
         case .append(let topic, let bytes):
             brokers.append(bytes, to: topic, at: now, brokerReach)
-            promises.burstAt = now
+            promises.burst = (topic, now)
             // For a moment no follower is in sync.
             noteComplaints()
             afterBrokers()

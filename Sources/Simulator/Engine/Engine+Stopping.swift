@@ -48,8 +48,7 @@ extension Engine {
         placement.disturb(at: now)
         settleBrokers()
         // No program can know more than the brokers knew when the question came.
-        let isBurstKnown = promises.burstAt.map { now - $0 > newsTime } ?? true
-        let isKnown = scenario.brokers.areForeign ? objection != nil : isBurstKnown
+        let isKnown = !scenario.brokers.areForeign || objection != nil
         if !answer.isShutdown, isKnown, let loss = loss(without: node) {
             observer.violate(.stopsUnnoticed, "\(hosts[node].name) stops, and \(loss)", at: now)
         }
@@ -117,9 +116,14 @@ extension Engine {
                     ?? (group.isHidden ? 1 : nil)
             else { continue }
             let leads = group.configuration.leader.map { brokers.nodes(of: [$0]) } == [node]
+            // A broker that was written for Muster is not polled before a stop, so a burst may be in no report yet.
+            let isBurstUnknown =
+                !scenario.brokers.areForeign
+                && promises.burst.map { $0.topic == group.partition.topic && now - $0.at <= newsTime } == true
             let staying = voters.count { voter in
+                let isInSync = group.isServing(voter) || isBurstUnknown && group.replica(at: voter)?.wasWhole == true
                 let isThere = scenario.brokers.areForeign ? reach(node, voter) : seemsUp(voter)
-                return voter != node && isThere && group.isServing(voter)
+                return voter != node && isThere && isInSync
             }
             guard leads || staying < needed else { continue }
             let loss = leads ? "its leader" : "a replica in sync: \(staying) of the \(needed) that it needs are left"
