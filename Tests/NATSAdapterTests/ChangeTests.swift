@@ -148,12 +148,13 @@ import Testing
     }
 
     /// A stream on n1, n2 and n4 is being moved from n4 to n3.
-    private func moving(isOldAlive: Bool = false, copied: Int = 7, isAnnounced: Bool = true) {
+    private func moving(isOldAlive: Bool = false, copied: Int = 7, isAnnounced: Bool = true, version: String = "2.14.5")
+    {
         let desired: Object = ["origin": ["replicas": 3], "replicas": ["n1", "n2", "n3"].map { peer($0) }]
         let cluster = raft("n1", ["n2", "n3", "n4"].map { peer($0) }, isAnnounced ? ["desired": desired] : [:])
         host.reports =
             (isOldAlive ? [report("n4", [stream(raft("n1"))])] : []) + [
-                report("n1", [stream(cluster)]), report("n2", [stream(raft("n1"))]),
+                report("n1", [stream(cluster)], version: version), report("n2", [stream(raft("n1"))]),
                 report("n3", [stream(raft("n1"), end: copied)]),
             ]
     }
@@ -178,6 +179,19 @@ import Testing
         host.now += .seconds(60)
         #expect(host.stream["becomes"] != nil)
         #expect(drop() == "{}" && host.orders.isEmpty)
+    }
+
+    @Test func since215ADeadSourceIsRemovedDuringTheCopy() {
+        moving(copied: 6, version: "2.15.1")
+        host.answers[Self.remove] = [[:]]
+        #expect(drop() == "{}" && host.orders == [Self.remove + #" {"peer":"n4"}"#])
+    }
+
+    /// The agent then asks for another server in its place.
+    @Test func aReceiverThatHasReplacedItsSourceIsNotJustDropped() {
+        host.reports = [report("n1", [stream(raft("n1", [peer("n2"), peer("n3")]))]), report("n2"), report("n3")]
+        #expect(change(["drop": "n3"], now: ["n1", "n2", "n3"], to: ["n1", "n2"]).contains("num_replicas"))
+        #expect(host.orders.isEmpty)
     }
 
     @Test func theServerThatReplacesARemovedPeerIsAMemberAtOnce() {

@@ -148,6 +148,9 @@ extension SimulatedBrokers {
             throw Declined(.senseless, "a stream has as many replicas as it was created with")
         }
         guard let joiner = change.replicas.first(where: { !now.contains($0) }).flatMap(names.firstIndex) else {
+            guard voters.count > groups[index].replicationFactor else {
+                throw Declined(.senseless, "a stream has as many replicas as it was created with")
+            }
             return removeDeadSource(going, of: index, leader: leader, reach)
         }
         let leaving = members(named: [going])

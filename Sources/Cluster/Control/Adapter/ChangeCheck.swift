@@ -215,19 +215,28 @@ struct ChangeCheck {
         for id in goal.voters { goals.append(try name(of: id)) }
         let planned = goal.leader.flatMap { names.name(of: $0) } ?? group.leader
         let leader = if case .lead(let name) = next { name } else { planned }
-        let replicas = rotatedList(of: goals, to: leader) ?? newList(of: goals, ledBy: leader)
+        let replicas = rotatedList(of: goals, to: leader) ?? newList(of: goals, ledBy: leader, for: next)
         var change = RequestedChange(group, next: next, replicas: replicas)
         if replicas.count == orderedReplicas { change.resizes = true }
         let (leaving, coming) = (now.filter { !replicas.contains($0) }, replicas.first { !now.contains($0) })
         switch (next, coming) {
-        case (.add, .some):
-            change.replaces = leaving.first(where: isDead) ?? leaving.first
+        case (.add(let name), .some):
+            change.replaces = leaving.first(where: isDead) ?? nearest(of: leaving, to: name)
             change.isReplacedDead = change.replaces.map(isDead) ?? false
         // A broker that replaces a member in one change begins it here.
         case (.drop(let name), .some): (change.replaces, change.isReplacedDead) = (name, !holdsEverything(name))
         default: break
         }
         return change
+    }
+
+    /// The member in the nearest failure domain. Only a coordinator before 0.8.0 leaves a choice.
+    private func nearest(of members: [String], to joiner: String) -> String? {
+        guard members.count > 1 else { return members.first }
+        func domain(_ name: String) -> [String] { cluster.members.first { $0.member.id == names[name] }?.domain ?? [] }
+        return members.max {
+            domain(joiner).sharedDomains(with: domain($0)) < domain(joiner).sharedDomains(with: domain($1))
+        }
     }
 
     // MARK: - The order of replicas
@@ -243,16 +252,19 @@ struct ChangeCheck {
         return Array(order[first...] + order[..<first])
     }
 
-    private func newList(of goals: [String], ledBy leader: String?) -> [String] {
+    private func newList(of goals: [String], ledBy leader: String?, for next: RequestedChange.Next) -> [String] {
         let now = group.members.map(\.name)
-        var replicas = now.filter(goals.contains) + goals.filter { !now.contains($0) }
+        let joiners = goals.filter { !now.contains($0) }
+        // A broker with votes adds one member at a time: the first new one.
+        let later = group.voting == .none || joiners.count == 1 ? [] : joiners.filter { next != .add($0) }
+        var replicas = now.filter(goals.contains) + joiners.filter { !later.contains($0) } + later
         // Such a broker makes the next one in the list the leader. In the order of their names, one node would get all
         // leaders of a dead one.
         if group.voting == .none {
             let salt = group.partition.description.digest
             replicas.sort { RandomGenerator.mix(salt ^ $0.digest) < RandomGenerator.mix(salt ^ $1.digest) }
         }
-        if let leader, let index = replicas.firstIndex(of: leader) {
+        if let leader, let index = replicas.firstIndex(of: leader), !later.contains(leader) {
             replicas.insert(replicas.remove(at: index), at: 0)
         }
         return replicas

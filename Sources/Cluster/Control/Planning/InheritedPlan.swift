@@ -38,6 +38,14 @@ struct InheritedPlan: Codable {
             let added = planned.move.add.compactMap { roster.id(named: $0) }
             let removed = planned.move.remove.compactMap { roster.id(named: $0) }
             var target = group.voters.filter { !removed.contains($0) } + added.filter { !group.voters.contains($0) }
+            // A repair does not name a replica that has failed on a running broker.
+            if planned.move.class == .recover, added.count > removed.count, !CopyMutant.inheritsFailedReplicas.isActive
+            {
+                let old = target.filter { !added.contains($0) && $0 != group.leader }
+                let failed = (partition.reportedLeavers + old.filter { !partition.isInSync($0) } + old).filter(
+                    old.contains)
+                for id in failed where target.count > partition.replicationFactor { target.removeAll { $0 == id } }
+            }
             // A move was rolled back in the middle of a step: a member that has just given up its vote gets it back.
             if planned.move.cause == .rollback, added.isEmpty, removed.contains(where: group.voters.contains) {
                 target += group.learners.filter { !removed.contains($0) }

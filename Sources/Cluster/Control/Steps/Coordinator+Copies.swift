@@ -58,6 +58,7 @@ extension Coordinator {
         let (target, new) = (goal.change.target, goal.newMembers(of: partition))
         var rules: CopyRules = situation.copyRules(of: partition, size: target.count)
         (rules.target, rules.receivers, rules.isRollback) = (target, goal.receivers, goal.isRollback)
+        rules.admits = { [basis] in basis.admits($0, partition.id, bytes: partition.bytes) }
         rules.complete = new.filter { partition.isInSync($0) || !partition.hasLearners && transfer.copied.contains($0) }
         // A complete copy has taken its place once the group has no voter too many.
         let voting: [MemberID] = new.filter { partition[$0]?.role == .voter }
@@ -134,8 +135,9 @@ extension Transfer {
         if startedAt != nil { irreplaceable = partition.group.voters.filter { target.contains($0) && isForced($0) } }
     }
 
-    /// Notes the new members that are known to have held everything.
+    /// Notes how much is copied, and the new members that are known to have held everything.
     mutating func noteCopied(by goal: PlacementTarget.Goal, _ partition: Diagnosis, _ row: ReplicaTable.Row?) {
+        notice(copied: row?.bytes(on: goal.receivers) ?? 0)
         // Kafka ends a reassignment once the new replicas have joined the ISR, even if they drop out again at once.
         let isReassigned: Bool =
             partition.voting == .none && partition.upcomingVoters.isEmpty

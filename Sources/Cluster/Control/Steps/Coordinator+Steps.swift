@@ -76,7 +76,6 @@ extension Coordinator {
         transfer.noteCopied(by: goal, partition, row)
         transfer.notice(Transfer.Seen(partition, row), at: situation.now)
         let (copies, copied) = (copies(of: goal, partition), row.bytes(on: goal.receivers))
-        transfer.notice(copied: copied)
         // A new replica may not even start while another copy takes its link.
         let isQueued = goal.receivers.contains { id in
             partition.group.leader.map { situation.diagnoses.flows.isBusy(between: $0, id) } ?? false
@@ -158,8 +157,13 @@ extension Coordinator {
             }
         case .wait(let state):
             // The goal has done what it can. The next plan does not wait for the member that is behind.
-            let isBehind = partition.voters.contains { change.target.contains($0.id) && $0.condition != .inSync }
-            if goal.isOutdated, isBehind, !goal.isGoingBack, !rules.isCopying, !PlanningMutant.waitsForTheLost.isActive
+            let isBehind = (change.target + partition.upcomingVoters).contains {
+                partition[$0]?.role == .voter && !partition.isInSync($0)
+            }
+            // While the leader changes, the newest report may be an old one.
+            let isSettled = situation.now - transfer.progressAt >= configuration.stabilize
+            if goal.isOutdated, isBehind, isSettled, !goal.isGoingBack, !rules.isCopying,
+                !PlanningMutant.waitsForTheLost.isActive
             {
                 return goal.receivers.allSatisfy(transfer.copied.contains) ? .done : .cancelled
             }

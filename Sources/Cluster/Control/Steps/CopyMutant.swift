@@ -20,6 +20,8 @@ enum CopyMutant: String, Mutant {
     case copiesHoldUpRecovery = "copies-hold-up-recovery"
     /// The broker's reassignment is replaced while its copy is running.
     case restartsRunningCopies = "restarts-running-copies"
+    /// A new coordinator takes the repair of a failed replica for one more replica.
+    case inheritsFailedReplicas = "inherits-failed-replicas"
     /// A dead member keeps its vote until the move that replaces it has ended.
     case keepsDeadSources = "keeps-dead-sources"
 }

@@ -55,6 +55,8 @@ struct CopyRules {
     var balanced: [MemberID] = []
     /// The members that were lost or drained when the target was planned, and that no node could replace.
     var irreplaceable: [MemberID] = []
+    /// Whether a node has room for a replica of the partition, and no rule excludes it.
+    var admits: (String) -> Bool = { _ in true }
     /// Whether an operator has ordered exactly these members, even on a node that is being drained.
     var isRollback: Bool = false
 
@@ -107,7 +109,7 @@ struct CopyRules {
             guard target.contains(id), !irreplaceable.contains(id), !isRollback, let need = need(of: id) else {
                 return false
             }
-            return least.map { need < $0 } ?? true
+            return least.map { need == .lost && $0 != .lost } ?? true
         }
         let fitting: [MemberID] = urgent.filter { fits(joiner, replacing: $0) }
         let takers: [MemberID] = CopyMutant.neverTakesOver.isActive ? [] : fitting.filter(voters.contains)
@@ -165,7 +167,7 @@ struct CopyRules {
         let crowding: Int = pairing.crowding(by: joiner, replacing: id)
         return !roster.entries.contains { entry in
             partition[entry.id] == nil && node(entry.id).state == .up
-                && pairing.crowding(by: entry.id, replacing: id) < crowding
+                && pairing.crowding(by: entry.id, replacing: id) < crowding && admits(entry.name)
         }
     }
 

@@ -55,6 +55,9 @@ struct StepRules {
     /// What a step leads to. Where new members vote at once, that is the first swap of several, so that a broker which
     /// exchanges two members in one change exchanges these.
     func stage(of action: ReplicaStep.Action) -> GroupChange {
+        if case .demote(let id) = action, !partition.upcomingVoters.isEmpty, !partition.upcomingVoters.contains(id) {
+            return GroupChange(target: partition.upcomingVoters)
+        }
         guard partition.voting == .atOnce, joining.count > 1, group.voters.count == target.count,
             let swap = firstSwap(of: action), let leaver = swap.leaver
         else { return change }

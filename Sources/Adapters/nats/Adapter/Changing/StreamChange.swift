@@ -6,6 +6,7 @@ struct StreamChange {
     private static let unloadedAccount: [UInt64] = [10035, 10039]
     /// NATS's error "peer remap failed".
     private static let noReplacement: UInt64 = 10075
+    private static let fixedCount: String = "a stream's replica count is set by num_replicas"
 
     private let request: JSON
     private let batch: ChangeBatch
@@ -31,6 +32,8 @@ struct StreamChange {
         if request["next"]["cancel"].isTrue { return .over(try cancel()) }
         if let name = request["next"]["lead"].text { return try lead(name) }
         let goal = request["replicas"].texts
+        // That is how an agent of contract 1 cancels.
+        if let name = request["next"]["drop"].text, becomes.contains(name) { return .over(try cancel()) }
         guard becomes.allSatisfy(goal.contains) else {
             return .over(.refused("it is being moved to \(becomes.joined(separator: ", ")) already"))
         }
@@ -40,7 +43,7 @@ struct StreamChange {
             if let name = request["next"]["drop"].text {
                 return .over(.refused("NATS cannot rebuild a replica in place: \(Advice.restart(name))"))
             }
-            return .over(.refused("a stream's replica count is set by num_replicas"))
+            return .over(.refused(Self.fixedCount))
         }
         guard let coming = goal.first(where: { !present.contains($0) }) else {
             return .over(try endMove(from: request["next"]["drop"].text ?? first))
@@ -169,8 +172,9 @@ struct StreamChange {
     /// NATS drops the old replica by itself after the copy, unless its server is dead and has the only replica of a
     /// consumer. Since 2.15 a dead one can go during the copy, and NATS keeps the destination.
     private func endMove(from going: String) throws(Failure) -> Outcome {
-        guard let stream = try batch.stream(key), stream.group.isLost(going), stream.becomes?.contains(going) != true
-        else { return .begun }
+        guard let stream = try batch.stream(key), stream.group.members[going] != nil else { return .begun }
+        guard stream.group.members.count > stream.wants else { return .refused(Self.fixedCount) }
+        guard stream.group.isLost(going), stream.becomes?.contains(going) != true else { return .begun }
         let isCopied = stream.group.members.keys.count(where: stream.group.isInSync) >= stream.wants
         if !isCopied {
             guard stream.becomes != nil, let leader = stream.group.leader,
@@ -201,14 +205,12 @@ struct StreamChange {
         if let destination = stream.becomes, destination != becomes.sorted() {
             return .refused("it is being moved to \(destination.joined(separator: ", ")) now")
         }
-        // The old member is gone already, and NATS would try to add it again. It replaces a removed receiver by itself.
+        // The old member is gone already, and NATS would try to add it again. Only a lost member can hold up the rest.
         if stream.becomes == members {
-            let goal = request["replicas"].texts
-            let receiver = members.first { !goal.contains($0) && !stream.group.isInSync($0) }
-            guard stream.group.leader != nil, let going = receiver ?? members.first(where: stream.group.isLost) else {
+            guard stream.group.leader != nil, let lost = members.first(where: stream.group.isLost) else {
                 return .begun
             }
-            return try remove(lost: going)
+            return try remove(lost: lost)
         }
         let answer = try system.ask(Subject.cancelMove(key))
         return answer["error"]["description"].text?.contains("not in progress") == true ? .begun : Outcome(answer)
