@@ -15,3 +15,5 @@ timeline:
   - {at: 60s, crash: n1}
 expect:
   always: [no-wasted-copy]
+  eventually:
+    - {replicas: 0, at: n1, within: 140s, after: 60s}

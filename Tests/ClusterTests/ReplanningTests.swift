@@ -84,6 +84,17 @@ import Testing
         #expect(isSeen())
     }
 
+    /// So its moves are shown as a drain, and leave the capacity for repairs free.
+    @Test(arguments: [false, true]) func aRemovedMemberIsDrainedWhileItsBrokerRuns(isRunning: Bool) {
+        var bench = Workbench()
+        bench.setGroup(0, voters: [1, 2, 3])
+        bench.setStates([3: .dead])
+        bench.describe("n3") { $0.isBrokerSeen = isRunning }
+        _ = bench.coordinator.situation.directives.merge(.fixture(.confirm, author: 1, lost: 3), at: bench.now)
+        bench.survey()
+        #expect(bench.coordinator.nodes.first { $0?.id == "n3" }??.state == (isRunning ? .draining : .dead))
+    }
+
     /// Finished moves of a plan are remembered while others are open, so that the whole plan can be undone.
     @Test func whatIsDoneIsKeptUntilAllIsDone() {
         func goal(_ index: Int, _ state: PlanView.MoveState) -> PlacementTarget.Goal {
@@ -141,7 +152,7 @@ import Testing
     }
 
     /// The target of the copy is to be emptied, so its replica would have to move on at once.
-    @Test func aCopyToANodeThatIsEmptiedIsCancelled() {
+    @Test func aCopyToANodeThatIsEmptiedIsCancelled() throws {
         var bench = Workbench()
         bench.setGroup(0, voters: [1, 2, 3], leader: 3)
         bench.add(0, .balance, add: [4], remove: [1], target: [2, 3, 4])
@@ -151,6 +162,10 @@ import Testing
         bench.look()
         #expect(bench.action(0) == .removeLearner(.fixture(4)))
         #expect(bench.move(0)?.toldMove.reasons.first?.text == "no longer needed: n4 is being drained")
+        bench.setGroup(0, voters: [1, 2, 3], leader: 3, configuration: 3)
+        bench.look()
+        let next = try adopt(&bench, placed: [1, 2, 3], add: "n7", remove: "n1")
+        #expect(next?.reasons.last?.text == "the copy to n4 was cancelled: no longer needed: n4 is being drained")
     }
 
     /// The move shows whom it replaces now, and a rollback still leads to where it began.

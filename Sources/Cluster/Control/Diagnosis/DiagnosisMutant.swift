@@ -66,8 +66,6 @@ enum DiagnosisMutant: String, Mutant {
     case balancesEveryTopic = "balances-every-topic"
     /// A node's rate falls for a follower that is throttled together with a copy.
     case yieldsToTheThrottled = "yields-to-the-throttled"
-    /// A broker that runs on after its agent has left for good counts as dead.
-    case buriesRunningBrokers = "buries-running-brokers"
     /// A Pod's broker stops although its agent knows that a group needs it.
     case podsStopDespiteHarm = "pods-stop-despite-harm"
     /// A Pod's broker waits for an agent that does not answer.

@@ -35,9 +35,7 @@ extension Situation {
         }
         if !entry.isPresent, DiagnosisMutant.recoversAtOnce.isActive { return node(.dead) }
         // A broker that runs on after its agent has left for good still serves its replicas until they have moved.
-        if isGivenUp(entry) {
-            return node(entry.isBrokerSeen && !DiagnosisMutant.buriesRunningBrokers.isActive ? .draining : .dead)
-        }
+        if isGivenUp(entry) { return node(entry.isBrokerSeen ? .draining : .dead) }
         // Without its broker it keeps what it has, but leads nothing. A look may only be late, so for a broker that
         // elects by itself another one has to miss it, too.
         let isOnlyLate = voting != .promoted && entry.contact != .unreached && !DiagnosisMutant.relievesTheLate.isActive

@@ -12,27 +12,15 @@ extension Coordinator {
         var isUrgent = false
         /// Whether the broker keeps the copy to a rate.
         var isThrottled: Bool
-        /// The members that copy from it.
-        var receivers: [MemberID]
     }
 
     /// Nil if the goal copies nothing, or if its group has no leader.
     func source(of goal: Goal, _ partition: Diagnosis?) -> Source? {
         guard !goal.change.isCreation, let partition, let leader = partition.group.leader else { return nil }
-        let receivers = receivers(of: goal, partition)
-        guard !receivers.isEmpty else { return nil }
+        guard !goal.receivers.isEmpty else { return nil }
         let isLarge = partition.bytes > MoveTime.smallCopy || StepMutant.throttlesSmallCopies.isActive
         let isUrgent = goal.lane == .recovery && partition.standing.isAtRisk && !StepMutant.repairsGently.isActive
-        return Source(id: leader, isUrgent: isUrgent, isThrottled: isLarge && throttles(leader), receivers: receivers)
-    }
-
-    /// The members whose copies a goal waits for: its own, or those of an earlier change that the broker goes on with.
-    func receivers(of goal: Goal, _ partition: Diagnosis) -> [MemberID] {
-        guard goal.isActive, !goal.receivers.contains(where: partition.group.voters.contains),
-            !StepMutant.forgetsEarlierCopies.isActive
-        else { return goal.receivers }
-        let copying = partition.upcomingVoters.filter { partition[$0]?.condition == .catchingUp }
-        return copying.isEmpty ? goal.receivers : copying
+        return Source(id: leader, isUrgent: isUrgent, isThrottled: isLarge && throttles(leader))
     }
 
     /// Why a copy has to wait for its sender; nil if it need not.
@@ -68,7 +56,7 @@ extension Coordinator {
             var rate = bandwidth.rates[source.id] ?? SendingRate(at: now)
             // A copy that cannot go on takes no bandwidth.
             let isHeld = goal.ending != nil || goal.wait != nil || now - transfer.progressAt >= .seconds(60)
-            let copying = source.receivers.filter { id in
+            let copying = goal.receivers.filter { id in
                 !isHeld && !transfer.copied.contains(id) && row.holder(id)?.report.isCaughtUp != true
                     && situation.roster.standing(of: id).canTake
             }
@@ -80,7 +68,7 @@ extension Coordinator {
             }
             // No rate helps a copy that has not begun. It may wait for a follower, whose gains are progress, too.
             let begun = copying.count { row.holder($0) != nil || StepMutant.starvesBeforeItsStart.isActive }
-            transfer.flow.note(copied: row.bytes(on: source.receivers), lacking: lacking, receivers: begun, at: now)
+            transfer.flow.note(copied: row.bytes(on: goal.receivers), lacking: lacking, receivers: begun, at: now)
             target.goals[index].transfer = transfer
             bandwidth.rates[source.id] = rate
 
@@ -131,7 +119,7 @@ extension Coordinator {
             var step = goal.transfer?.step
             // The copy began under another coordinator or leader. A step that is done already carries the rate.
             if step == nil || step?.leader != sender, goal.ending == nil, goal.state == .catchingUp,
-                let receiver = source.receivers.first(where: group.voters.contains)
+                let receiver = goal.receivers.first(where: group.voters.contains)
             {
                 let change = upcoming.isEmpty ? goal.change : GroupChange(target: upcoming, leader: goal.change.leader)
                 step = makeStep(.addLearner(receiver), of: goal.partition, group: group, leader: sender, to: change)

@@ -118,8 +118,6 @@ extension Coordinator {
                 let goal = target.goals[index]
                 let placed = partition.map { goal.destination(of: $0).target } ?? goal.change.target
                 append(row, placed: placed, ledBy: nextLeader(of: goal), partition, to: &input)
-                guard let partition, !PlanningMutant.replansShrink.isActive else { continue }
-                keep(goal.change.target.count, replicasOf: partition, in: &input)
             } else if !(1...ReplicaPage.largestGroup).contains(row.replicationFactor) {
                 if let refusal = partition.flatMap(refusal(ofUnmanaged:)) { input.basis.refused.append(refusal) }
             } else if let partition {

@@ -49,6 +49,14 @@ struct PlacementTarget: Codable {
         let goingOn = goals.filter { $0.isActive && places[$0.partition] == nil }
         backlog = Array(adopted.dropFirst(max(0, limit - goingOn.count)))
         adopted.removeLast(backlog.count)
+        // A cancelled copy is shown only for a moment, so its successor gives the reason, too.
+        for index in goals.indices {
+            guard let reason = goals[index].ending?.reason, let place = places[goals[index].partition],
+                place < adopted.count
+            else { continue }
+            let text = "the copy to \(goals[index].move.add.joined(separator: ", ")) was cancelled: \(reason.text)"
+            adopted[place].move.reasons.append(MoveReasonCode.copyDropped.reason(text))
+        }
         // Between two steps of a plan there may be no group that is on its way, and yet the plan goes on.
         let isUnderWay = goals.contains { $0.isActive || !$0.isOver && places[$0.partition] != nil }
         var finished: [Goal] = []

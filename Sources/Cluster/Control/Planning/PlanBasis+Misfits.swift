@@ -49,7 +49,11 @@ extension PlanBasis {
                 !after.contains { racks[$0] == rack }
             }
             let free: [Node] = nodes.filter { $0.state == .up && $0.weight > 0 && !before.contains($0.id) }
-            guard free.contains(where: { vacated.contains($0.domain) }) else { return nil }
+            let isAvoidable: Bool = free.contains { node in
+                vacated.contains(node.domain) && !away.contains(node.id)
+                    && admits(node.id, move.partition, bytes: move.bytes)
+            }
+            guard isAvoidable else { return nil }
             let others: [Node] = free.filter { node in after.contains { racks[$0] == node.domain } }
             return others.isEmpty ? nil : PlacementRule(move.partition, .exclude(others.map { .node($0.id) }))
         }

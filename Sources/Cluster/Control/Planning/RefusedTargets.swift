@@ -100,7 +100,7 @@ extension Situation {
     /// How long a member can pause before gossip or its leader is sure to show it.
     private static let unnoticedPause: Nanoseconds = .seconds(8)
     /// How long a broker may take to replace a dead leader, and to report that.
-    private static let longestElection: Nanoseconds = .seconds(14)
+    private static let longestElection: Nanoseconds = .seconds(10)
 
     /// How much longer a refusal has to last before a new replica goes to its second choice of racks. A group refuses
     /// every target while too many of its members pause.

@@ -64,7 +64,7 @@ extension Coordinator {
     /// The copies that a goal waits for, as far as they have a leader to copy from.
     private func copies(of goal: Goal, _ partition: Diagnosis) -> [ReplicaProgress] {
         guard goal.ending == nil, !partition.progress.isEmpty else { return [] }
-        let receivers = goal.change.isCreation ? goal.change.target : receivers(of: goal, partition)
+        let receivers = goal.change.isCreation ? goal.change.target : goal.receivers
         return partition.progress.filter { receivers.contains($0.member) && $0.state != .disconnected }
     }
 
@@ -165,7 +165,7 @@ extension Coordinator {
             if goal.isOutdated, isBehind, isSettled, !goal.isGoingBack, !rules.isCopying,
                 !PlanningMutant.waitsForTheLost.isActive
             {
-                return goal.receivers.allSatisfy(transfer.copied.contains) ? .done : .cancelled
+                return rules.leaving.isEmpty && rules.joining.isEmpty ? .done : .cancelled
             }
             transfer.state = state
             goal.wait = goal.ending != nil && state == .removing ? .unsafe : rules.obstacle

@@ -70,8 +70,6 @@ enum StepMutant: String, Mutant {
     case waitsOutDebts = "waits-out-debts"
     /// A search stays ended although the copies then reach the rate that it has tried.
     case trustsFirstMeasurements = "trusts-first-measurements"
-    /// A copy that outlasts its goal keeps its last rate.
-    case forgetsEarlierCopies = "forgets-earlier-copies"
     /// Copies start side by side although together they exceed a limit of the broker.
     case startsBeyondLimits = "starts-beyond-limits"
     /// A replica that has crashed on a running broker is waited for, and never removed and added again.
@@ -96,8 +94,6 @@ enum StepMutant: String, Mutant {
     case forgivesStallsDuringRepairs = "forgives-stalls-during-repairs"
     /// A move that has happened waits for a follower that lags.
     case finishedMovesWait = "finished-moves-wait"
-    /// A replica that fails while a move waits is rebuilt as a part of that move.
-    case rebuildsAmidMoves = "rebuilds-amid-moves"
     /// A new replica that lags after its reassignment has ended still counts as an urgent copy.
     case pacesFinishedCopies = "paces-finished-copies"
     /// A slow broker also blocks repairs, cancellations and its own drain.

@@ -153,10 +153,7 @@ struct StepRules {
             replica.condition == .failed && target.contains(replica.id)
                 && (replica.id != added || partition.progress(of: replica.id) == nil)
         }
-        guard let failed else { return nil }
-        // NATS would replace it with the next new member, whatever its rack. So the planner has to see the loss first.
-        let isUnplanned = !partition.hasLearners && !joining.isEmpty && !receivers.contains(failed.id)
-        return isUnplanned && !StepMutant.rebuildsAmidMoves.isActive ? nil : demotion(of: failed.id)
+        return failed.map { demotion(of: $0.id) }
     }
 
     private var lostTarget: Next? {
