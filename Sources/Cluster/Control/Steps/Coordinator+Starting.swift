@@ -143,7 +143,13 @@ extension Coordinator {
         if !goal.receivers.isEmpty, !goal.change.isCreation, !bandwidth.total.hasRoom(in: goal.lane) {
             return .bytes(bandwidth.total.rate)
         }
-        if let source = source(of: goal, partition), let wait = paceWait(of: goal, from: source) { return wait }
+        // A goal that ends a needless copy takes over its bandwidth.
+        let endsCopy =
+            partition?.progress.contains { $0.state == .advancing && !goal.change.target.contains($0.member) } == true
+            && !CopyMutant.queuesBehindDroppedCopies.isActive
+        if !endsCopy, let source = source(of: goal, partition), let wait = paceWait(of: goal, from: source) {
+            return wait
+        }
         let limit = usage.quotas?.exceeded(by: goal.partition, bytes: partition?.bytes ?? 0, on: goal.move.add)
         return limit.map { .limit($0.shortage) }
     }

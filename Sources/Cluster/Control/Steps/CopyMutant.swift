@@ -22,6 +22,8 @@ enum CopyMutant: String, Mutant {
     case restartsRunningCopies = "restarts-running-copies"
     /// A new coordinator takes the repair of a failed replica for one more replica.
     case inheritsFailedReplicas = "inherits-failed-replicas"
+    /// A needless copy goes on while its replacement waits for bandwidth.
+    case queuesBehindDroppedCopies = "queues-behind-dropped-copies"
     /// A dead member keeps its vote until the move that replaces it has ended.
     case keepsDeadSources = "keeps-dead-sources"
 }
