@@ -157,6 +157,8 @@ import Testing
                 cluster.logTail("n1", lines: 50).joined().contains("does not match")
             }
             #expect(await ask(urls, caFile: cluster.path("ca.crt")).contains("expired on"))
+            func rules() async throws -> [String] { try await cluster.agent("n1").client.status().warnings.map(\.rule) }
+            #expect(try await rules().contains("certificate-refused"))
 
             for suffix in ["crt", "key"] {
                 unlink(cluster.path("n1.\(suffix)"))
@@ -166,6 +168,7 @@ import Testing
                 await ask(urls, caFile: cluster.path("ca.crt")) == "n1"
             }
             #expect(try await expiry() > 29 * 86_400)
+            #expect(try await rules() == [])
         }
     }
 

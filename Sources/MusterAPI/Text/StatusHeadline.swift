@@ -25,7 +25,7 @@ package enum StatusHeadline {
     /// All problems, the worst first. Consequences of an earlier problem are left out.
     package static func problems(_ status: Status) -> [String] {
         // Warnings about the API and the tags explain no fault, so they must not take the place of one.
-        let rules: [String] = ["token-unencrypted", "certificate-expiry", "tags-too-large"]
+        let rules: [String] = ["token-unencrypted", "certificate-expiry", "certificate-refused", "tags-too-large"]
         let harmless = status.warnings.filter { rules.contains($0.rule) }
         var status = status
         status.warnings.removeAll(where: harmless.contains)

@@ -75,19 +75,22 @@ actor Reloader {
     /// Serves the API's certificate files if they have been renewed. Nothing else is reloaded.
     func renewCertificate() {
         guard let settings = configuration.settings.listener, var listener = configuration.listener,
-            let current = listener.certificate, let finding = certificateWatch.check(settings, serving: current)
+            let current = listener.certificate
         else { return }
-        switch finding {
-        case .renewed(let certificate):
+        switch certificateWatch.check(settings, serving: current) {
+        case .renewed(let certificate)?:
             listener.certificate = certificate
-            configuration.listener = listener
-            security?.renew(listener)
             logger.notice("serving the renewed certificate", metadata: ["event": "certificate-renewed"])
-        case .refused(let reason):
+        case .refused(let reason)?:
             logger.error(
                 "the new certificate cannot be served; the former one stays in use",
                 metadata: ["event": "certificate-refused", "error": "\(reason)"])
+        case nil:
+            break
         }
+        listener.certificateRefusal = certificateWatch.refusal
+        configuration.listener = listener
+        security?.renew(listener)
     }
 
     /// This takes seconds, in which the files may change. So ``adopt(successor:)`` reads them again, and reports their errors.

@@ -17,6 +17,9 @@ struct CertificateWatch {
     /// Why the last checks have failed, and how many of them.
     private var failure: (reason: String, count: Int)?
 
+    /// Why the files cannot be served, from the time at which that is reported until they change.
+    var refusal: String? { failure.flatMap { $0.count >= 2 ? $0.reason : nil } }
+
     /// Reads the files. Nil if there is nothing new.
     ///
     /// A failure is reported once, when it happens the second time: the chain and the key are not replaced at the same instant.

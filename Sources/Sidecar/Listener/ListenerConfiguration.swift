@@ -13,6 +13,8 @@ struct ListenerConfiguration: Sendable {
     var readToken: APIToken?
     /// Nil for plain HTTP.
     var certificate: ServerCertificate?
+    /// Why the certificate's files, which have changed since, cannot be served.
+    var certificateRefusal: String?
 
     var access: APIAccess {
         guard token == nil, readToken == nil else { return .tokens(full: token, readOnly: readToken) }
@@ -27,13 +29,17 @@ struct ListenerConfiguration: Sendable {
             text: "API tokens are accepted unencrypted at \(address): set api.tls_cert_file and api.tls_key_file")
     }
 
-    /// Empty unless clients reject the certificate, or will soon.
+    /// Empty unless clients reject the certificate or will soon, or its renewal has failed.
     var certificateWarnings: [ReasonRecord] {
-        guard let text = certificate?.validity.warning(at: time(nil)) else { return [] }
-        return [
+        let refusal: ReasonRecord? = certificateRefusal.map {
             ReasonRecord(
-                rule: "certificate-expiry", text: "the API's certificate chain \(text): renew api.tls_cert_file")
-        ]
+                rule: "certificate-refused",
+                text: "the API's new certificate cannot be served, so the former one stays in use: \($0)")
+        }
+        let expiry: ReasonRecord? = certificate?.validity.warning(at: time(nil)).map {
+            ReasonRecord(rule: "certificate-expiry", text: "the API's certificate chain \($0): renew api.tls_cert_file")
+        }
+        return [refusal, expiry].compactMap(\.self)
     }
 
     /// The settings whose files have new contents.

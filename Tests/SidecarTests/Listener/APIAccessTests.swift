@@ -109,6 +109,14 @@ import Testing
         #expect(error?.expectation == "two different tokens")
     }
 
+    @Test func aRefusedRenewalIsAWarning() {
+        var listener = ListenerConfiguration(address: Endpoint(ipv4: 0, port: 1))
+        #expect(listener.certificateWarnings.isEmpty)
+        listener.certificateRefusal = "the key does not match"
+        #expect(listener.certificateWarnings.map(\.rule) == ["certificate-refused"])
+        #expect(listener.certificateWarnings.first?.text.hasSuffix(": the key does not match") == true)
+    }
+
     @Test func aFileWithAToken() throws {
         let token = try read("0123456789abcdef\n")
         #expect(token.opens("Bearer 0123456789abcdef"))
