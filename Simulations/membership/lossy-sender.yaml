@@ -20,11 +20,11 @@ expect:
     - only-owner-raises-incarnation
     - self-never-accused
     - events-match-views
+    - current-lists-complete
     - datagram-fits-mtu
     - traffic-bounded
   never:
-    # The conclusions of the lossy member itself do not count: its accusations do not arrive, so they are not refuted.
-    - {member: "n[2-32]", is: dead, at: "n[2-32]"}
+    - {member: "n[2-32]", is: dead, at: all}
     - {member: "n[2-32]", is: suspect, at: "n[2-32]", longer_than: 5s}
   eventually:
     - {views: agree, within: 15s, after: quiet}

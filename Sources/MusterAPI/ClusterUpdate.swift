@@ -13,7 +13,7 @@ public enum ClusterUpdate: Hashable, Sendable {
     /// Partitions are new, have another leader or other replicas, or do not exist any more. Only with ``Subjects/partitions``.
     case partitions(changed: [Partition], removed: [Partition.ID])
     /// The subscriber's state may be out of date until the next snapshot. Either the agent does not answer, and nothing comes before that
-    /// snapshot. Or the node hears no other member, and the updates in between are only what it believes.
+    /// snapshot. Or no other member answers the node, and the updates in between are only what it believes.
     case interrupted(reason: String)
 
     /// What happened to a member.

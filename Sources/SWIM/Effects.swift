@@ -10,8 +10,8 @@ public struct Effects: ~Copyable {
     public private(set) var events: [MembershipEvent] = []
     /// The arrivals and ends of absent members that were never present here, each with the number of ``events`` before
     /// it. They are no news about the cluster, but a copy of the list needs them.
-    private var strangerEvents: [(place: Int, event: MembershipEvent)] = []
-    /// The members that are back after a death which this one had declared while it heard nobody.
+    package private(set) var strangerEvents: [(place: Int, event: MembershipEvent)] = []
+    /// The members that are back after a death which this one had declared without a witness.
     var acquitted: [MemberID] = []
     /// The accusations that this member makes or learns of, each once per suspicion, in order.
     public private(set) var accusations: [Accusation] = []

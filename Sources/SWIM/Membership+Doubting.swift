@@ -1,13 +1,19 @@
-/// Doubt: after a cut-off or a restart, this member checks the others again. Each ends alive or dead.
+/// Doubt: after a cut-off, a long pause or a restart, this member checks the others again. Each ends alive or dead.
 ///
-/// A death that it has declared while it heard nobody may say more about its own network than about the dead. So that
-/// death stays in its list, but is not passed on until it is confirmed, and is taken back without a refutation.
-/// Otherwise the whole healthy cluster would have to refute one member.
+/// A death that it has declared while nobody answered it, or as the only accuser, may say more about its own network than
+/// about the dead. So that death stays in its list, but is not passed on until it is confirmed, and is taken back without a
+/// refutation. Otherwise the whole healthy cluster would have to refute one member.
 extension Membership {
     /// Whether any member is still to be checked.
     package var hasDoubts: Bool { table.doubtfulCount > 0 || !doubts.former.isEmpty }
 
-    /// Whether this member has declared another one dead since it last heard of any, and still lists one that should run.
+    /// Whether this member has yet to learn what the others have concluded without it.
+    package var isCatchingUp: Bool { doubts.catchUp != nil || !doubts.reportedDead.isEmpty }
+
+    /// The last time in which this member may have missed what the others know.
+    package var lastAbsence: ClosedRange<Instant>? { doubts.lastAbsence }
+
+    /// Whether this member has declared another one dead since any last answered it, and still lists one that should run.
     package var isCutOff: Bool { doubts.isCutOff && !(table.peers.isEmpty && table.dead.isEmpty) }
 
     /// The members to save for ``recall(_:)`` after the next start, the dead ones first. The others are more likely to
@@ -32,33 +38,48 @@ extension Membership {
 
     // MARK: - Evidence
 
-    /// A packet has arrived. Call it before its claims are applied.
-    mutating func noteContact(with sender: Sender, slot: Int?, into effects: inout Effects) {
-        let silentSince = lastHeard
-        lastHeard = clock
-        guard doubts.isCutOff || hasDoubts else { return }
-        if doubts.isCutOff { endCutOff(since: silentSince, through: sender, into: &effects) }
-        if let slot, table.records[slot].isDoubtful, table.records[slot].incarnation == sender.incarnation {
-            withdrawVerdict(on: slot, into: &effects)
+    /// This member's timer has just declared another one dead.
+    ///
+    /// - Parameter isUnconfirmed: whether it was the only accuser. Other members confirm a real failure long before that
+    ///   timer expires, so the accusation has probably not reached them, or the refutation has not arrived here.
+    mutating func reviewVerdict(on slot: Int, isUnconfirmed: Bool) {
+        if contact.isLost {
+            doubts.isCutOff = true
+        } else if isUnconfirmed, !table.peers.isEmpty, configuration.suspicionConfirmations > 0,
+            configuration.features.contains([.suspicionAwareness, .antiEntropy]),
+            !MembershipMutant.trustsItsOwnAccusation.isActive
+        {
+            beginCatchingUp(since: clock)
+        } else {
+            return
         }
+        table.markDoubtful(slot)
+        if isKeptBack(slot) { queue.remove(slot) }
+    }
+
+    /// A member has answered while there are doubts.
+    mutating func pursueDoubts(through sender: Sender, into effects: inout Effects) {
+        if let catchUp = doubts.catchUp, clock >= catchUp.until { doubts.catchUp = nil }
+        if doubts.isCutOff {
+            endCutOff(through: sender, into: &effects)
+        } else if doubts.catchUp != nil, reconciliation.isIdle, reconciliation.urgent.isEmpty,
+            let slot = table.slot(of: sender.id)
+        {
+            reconcileSoon(with: slot)
+        }
+        guard hasDoubts else { return }
         // The sender's list usually settles most doubts, so it gets a head start.
         doubts.nextRound =
             doubts.nextRound
             ?? max(clock + configuration.probeInterval / 2, doubts.lastRound + configuration.probeInterval)
     }
 
-    private mutating func endCutOff(since silentSince: Instant, through sender: Sender, into effects: inout Effects) {
+    private mutating func endCutOff(through sender: Sender, into effects: inout Effects) {
         (doubts.isCutOff, doubts.checks) = (false, [])
-        for slot in table.dead.map({ Int($0) }) where table.records[slot].isDoubtful {
-            if MembershipMutant.forgetsDoubtfulMembers.isActive {
+        if MembershipMutant.forgetsDoubtfulMembers.isActive {
+            for slot in table.dead.map({ Int($0) }) where table.records[slot].isDoubtful {
                 forget(slot, into: &effects)
-            } else if !MembershipMutant.spreadsDoubtfulDeaths.isActive {
-                queue.remove(slot)
             }
-        }
-        for slot in table.peers.map({ Int($0) }) where table.suspicion(of: slot).map({ $0.since > silentSince }) == true
-        {
-            withdrawVerdict(on: slot, into: &effects)
         }
         healing.preferred.removeAll()
         guard reconciliation.pull.map({ !$0.isJoin }) ?? true else { return }
@@ -79,12 +100,44 @@ extension Membership {
         doubts.former = doubts.former.filter { table.slot(of: $0.member.id) == nil }
     }
 
+    // MARK: - Catching up
+
+    /// The list is not to be trusted until it has been compared with another one.
+    mutating func beginCatchingUp(since: Instant) {
+        doubts.lastAbsence = min(since, clock)...clock
+        guard configuration.features.contains(.antiEntropy), !MembershipMutant.skipsCatchingUp.isActive else { return }
+        doubts.catchUp = Doubts.CatchUp(
+            sequence: lastSequence, until: clock + Doubts.catchUpPeriods * configuration.probeInterval)
+    }
+
+    /// This list has everything that another one had when it answered the request with this number.
+    mutating func noteComparedList(sequence: UInt32) {
+        // An answer to an earlier request may have waited here throughout a pause.
+        guard let catchUp = doubts.catchUp, Int32(truncatingIfNeeded: sequence &- catchUp.sequence) > 0 else { return }
+        doubts.catchUp = nil
+    }
+
+    /// A member has been declared dead while this one was away. Nobody will confirm that suspicion any more, so it gets the
+    /// shortest timeout, and the member is asked at once.
+    mutating func checkMissedDeath(of slot: Int, into effects: inout Effects) {
+        let record = table.records[slot]
+        guard record.state == .suspect, !doubts.reportedDead.contains(record.id) else { return }
+        doubts.reportedDead.append(record.id)
+        shortenSuspicion(of: slot)
+        sendLastCall(to: slot, into: &effects)
+    }
+
+    /// Drops the members that have refuted such a death, or are dead here too.
+    mutating func settleReportedDeaths() {
+        doubts.reportedDead = doubts.reportedDead.filter { standing(of: $0)?.state == .suspect }
+    }
+
     // MARK: - Checks
 
     mutating func advanceDoubts(into effects: inout Effects) {
         guard let due = doubts.nextRound, due <= clock else { return }
         (doubts.nextRound, doubts.lastRound) = (nil, clock)
-        for check in doubts.checks where check.attempts >= Doubts.attemptLimit {
+        for check in doubts.checks where check.attempts >= Doubts.attemptLimit && doubts.catchUp == nil {
             confirmDeath(of: check.id, into: &effects)
         }
         doubts.checks = doubts.checks.filter { doubtedMember($0.id) != nil }
@@ -95,6 +148,8 @@ extension Membership {
         where doubts.checks.count < Doubts.checkLimit && !doubts.checks.contains(where: { $0.id == id }) {
             doubts.checks.append(Doubts.Check(id: id))
         }
+        // The next round follows only an answer.
+        if !doubts.checks.isEmpty { checkContact(into: &effects) }
         for place in doubts.checks.indices {
             doubts.checks[place].attempts += 1
             // The member that has its address now could not decrypt the packet.
@@ -110,7 +165,7 @@ extension Membership {
         return table.records[slot].isDoubtful ? table.member(at: slot) : nil
     }
 
-    /// A member has not answered, although others were heard meanwhile.
+    /// A member has not answered, although others have.
     private mutating func confirmDeath(of id: MemberID, into effects: inout Effects) {
         if let slot = table.slot(of: id) {
             guard table.records[slot].isDoubtful else { return }

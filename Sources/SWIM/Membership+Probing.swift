@@ -4,6 +4,7 @@ extension Membership {
         if probing.nextPeriod == nil {
             // A random phase, so that members that start together do not probe in step.
             probing.nextPeriod = clock + random.below(configuration.probeInterval)
+            if !contact.isLost { expectAnswer() }
         }
     }
 
@@ -185,6 +186,7 @@ extension Membership {
         if !ended.isProbablyDead || MembershipMutant.deathsSlowProbing.isActive {
             health.worsen(by: ended.helpersHeard < ended.helpersAsked ? 2 : 1)
         }
+        guard !ended.isInconclusive else { return }
         let record = table.records[ended.target]
         guard record.isOccupied, record.id == ended.id, record.incarnation == ended.incarnation, record.state.isPresent
         else { return }
@@ -234,7 +236,8 @@ extension Membership {
     mutating func acknowledge(
         _ sequence: UInt32, to sender: Sender, slot: Int?, isUnknown: Bool, into effects: inout Effects
     ) {
-        if let slot, !table.records[slot].state.isPresent, configuration.features.contains(.stormControl),
+        if let slot, !table.records[slot].state.isPresent, !table.records[slot].isDoubtful,
+            configuration.features.contains(.stormControl),
             !limits.notices.allow(slot, at: clock, period: configuration.probeInterval)
         {
             // It was told recently that it is dead here. To repeat that would only add traffic.

@@ -48,7 +48,7 @@ extension Membership {
             return answerFormerProcess(known, at: sender, into: &effects)
         }
         statistics.received[Int(header.kind.rawValue)] &+= 1
-        noteContact(with: sender, slot: known, into: &effects)
+        noteContact(by: header.kind, with: sender, slot: known, into: &effects)
         informant = Informant(id: sender.id)
         defer { informant = nil }
         if case .page(let start, let next) = request {

@@ -143,7 +143,9 @@ extension Membership {
             writeComparison(sequence: sequence, isAnswer: true, to: sender.id, at: sender.endpoint, into: &effects)
         }
         guard !differing.isEmpty else {
-            if isAnswer { statistics.exchangesCompleted &+= 1 }
+            guard isAnswer else { return }
+            statistics.exchangesCompleted &+= 1
+            noteComparedList(sequence: sequence)
             return
         }
         guard reconciliation.pull == nil else { return }
@@ -201,7 +203,7 @@ extension Membership {
         let nextOffset = writer.count
         writer.write(Membership.endOfList)
         let own = table.slot(of: sender.id)
-        if let own, start == 0, !table.records[own].isDoubtful,
+        if let own, start == 0, !isKeptBack(own),
             table.records[own].state != .alive || table.records[own].endpoint != sender.endpoint
         {
             // The receiver's own entry goes first, so that it can refute, or find out that it is a copy.
@@ -210,7 +212,7 @@ extension Membership {
         var slot = Int(start)
         while slot < table.records.count {
             let record = table.records[slot]
-            let isShown = record.isOccupied && (!record.isDoubtful || MembershipMutant.spreadsDoubtfulDeaths.isActive)
+            let isShown = record.isOccupied && !isKeptBack(slot)
             if isShown, slot != own, ranges == .all || ranges.contains(ViewDigest.range(of: record.id)) {
                 guard Update.write(slot: slot, of: table, asPageAt: clock, to: &writer) else { break }
             }
@@ -267,6 +269,7 @@ extension Membership {
     private mutating func endPull(into effects: inout Effects) {
         guard let pull = reconciliation.pull else { return }
         reconciliation.pull = nil
+        noteComparedList(sequence: pull.sequence)
         if pull.isJoin {
             completeJoin(into: &effects)
         } else {
@@ -330,7 +333,9 @@ extension Membership {
         if MembershipMutant.pagesKill.isActive, update.state == .dead, update.incarnation >= record.incarnation {
             change(slot, to: .dead, incarnation: update.incarnation, event: .died, into: &effects)
         } else if update.state == .dead, record.state.isPresent {
-            if update.incarnation >= record.incarnation { suspectReportedDead(update, of: slot, into: &effects) }
+            guard update.incarnation >= record.incarnation else { return }
+            suspectReportedDead(update, of: slot, into: &effects)
+            if doubts.catchUp != nil { checkMissedDeath(of: slot, into: &effects) }
         } else if update.state == .alive, record.isDoubtful, update.incarnation == record.incarnation {
             withdrawVerdict(on: slot, into: &effects)
         } else if update.state.isPresent, record.state == .dead, update.incarnation == record.incarnation {

@@ -26,6 +26,7 @@ extension Membership {
     mutating func piggyback(on writer: inout PacketWriter, receiver slot: Int?) {
         var skipped: Int?
         if let slot, table.records[slot].state != .alive, configuration.features.contains(.buddySystem),
+            !isKeptBack(slot),
             Update.write(slot: slot, of: table, asPageAt: nil, to: &writer)
         {
             skipped = slot

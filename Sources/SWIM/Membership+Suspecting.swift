@@ -91,7 +91,7 @@ extension Membership {
         table.update(slot, state: .suspect, incarnation: incarnation, at: clock)
         table.beginSuspicion(
             of: slot, Suspicion(since: clock, accusers: Array(accusers.prefix(Suspicion.accuserLimit))))
-        queue.enqueue(slot, .doubt)
+        if isKeptBack(slot) { queue.remove(slot) } else { queue.enqueue(slot, .doubt) }
         if !MembershipMutant.noTimerForLearntSuspicion.isActive || accusers.contains(table.records[0].id) {
             armVerdict(of: slot)
         }
@@ -128,7 +128,7 @@ extension Membership {
         statistics.inquiries &+= 1
         var writer = effects.makeWriter()
         header(.gossip, flags: Header.isUnknown).write(to: &writer)
-        if table.records[slot].state != .alive {
+        if table.records[slot].state != .alive, !isKeptBack(slot) {
             _ = Update.write(slot: slot, of: table, asPageAt: nil, to: &writer)
         }
         send(writer, kind: .gossip, to: endpoint, receiver: table.records[slot].id, into: &effects)

@@ -33,8 +33,7 @@ public struct Membership: ~Copyable {
     public internal(set) var isSuperseded = false
     /// The ``nextDeadline`` at the end of the last call. It shows how late the next call is.
     var awaited: Instant?
-    /// When a valid packet from another member last arrived.
-    var lastHeard = Instant(nanoseconds: 0)
+    var contact: Contact = Contact()
     /// This member's present incarnation.
     package private(set) var localIncarnation: Incarnation
     /// The digest of the state that is replicated beside the member list; carried in every packet.
@@ -234,6 +233,7 @@ public struct Membership: ~Copyable {
         if let nextGossip { earliest = min(earliest, nextGossip) }
         if let round = joining.nextRound { earliest = min(earliest, round) }
         if let round = healing.nextRound { earliest = min(earliest, round) }
+        if let check = contact.nextCheck { earliest = min(earliest, check) }
         if let round = doubts.nextRound { earliest = min(earliest, round) }
         if let reconciliation = reconciliation.deadline { earliest = min(earliest, max(clock, reconciliation)) }
         let isCrowded = table.tombstoneCount > configuration.maximumTombstones
@@ -257,6 +257,7 @@ public struct Membership: ~Copyable {
             advanceLeaving(into: &effects)
             return updateDeadline()
         }
+        advanceContact(into: &effects)
         while let timer = timers.popFirst(dueBy: clock) { fire(timer, into: &effects) }
         if let pendingRefutation, pendingRefutation.at <= clock {
             raiseIncarnation(above: pendingRefutation.incarnation, into: &effects)
@@ -296,6 +297,7 @@ public struct Membership: ~Copyable {
     /// Schedules gossip and healing. Ends every call that may have changed anything.
     mutating func finishCall() {
         if !doubts.former.isEmpty { settleFormerMembers() }
+        if !doubts.reportedDead.isEmpty { settleReportedDeaths() }
         armGossip()
         armHealing()
         updateDeadline()
@@ -324,12 +326,9 @@ public struct Membership: ~Copyable {
         else { return }
         switch timer.kind {
         case .suspicion:
-            let since = table.suspicion(of: slot)?.since
+            let isUnconfirmed = isOnlyAccuser(of: slot)
             expireSuspicion(of: slot, into: &effects)
-            if let since, lastHeard < since, table.records[slot].state == .dead {
-                table.markDoubtful(slot)
-                doubts.isCutOff = true
-            }
+            if table.records[slot].state == .dead { reviewVerdict(on: slot, isUnconfirmed: isUnconfirmed) }
         case .inquiry:
             inquireAgain(of: slot, into: &effects)
         case .lastCall:

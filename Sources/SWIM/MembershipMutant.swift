@@ -100,4 +100,12 @@ package enum MembershipMutant: String, Mutant {
     case forgetsFormerMembers = "forgets-former-members"
     /// Subscribers do not hear of dead members that were never present here.
     case hidesTombstones = "hides-tombstones"
+    /// Any packet that arrives counts as contact, even if nobody receives this member's own.
+    case anyPacketIsContact = "any-packet-is-contact"
+    /// A member tells the others of the suspicions from a time in which nobody answered it.
+    case spreadsLonelySuspicions = "spreads-lonely-suspicions"
+    /// A death counts as certain although no other member has confirmed the accusation.
+    case trustsItsOwnAccusation = "trusts-its-own-accusation"
+    /// After a cut-off or a pause, a list counts as current before it has been compared with another one.
+    case skipsCatchingUp = "skips-catching-up"
 }

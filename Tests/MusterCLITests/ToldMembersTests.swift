@@ -62,6 +62,17 @@ extension UpdateRecord {
         #expect(events([.snapshot("a:alive"), next]) == ["tags a"])
     }
 
+    @Test(arguments: [UpdateRecord.snapshot("a:dead"), .snapshot("a:left"), .change(.died, "a:dead")])
+    func aDepartureKeepsTheLabelsThatWereTold(next: UpdateRecord) {
+        var first = UpdateRecord.snapshot("a:alive")
+        first.members?[0].tags = ["role": "web"]
+        first.members?[0].domain = ["r1"]
+        var told = ToldMembers(followsTags: false)
+        _ = told.lines(for: first)
+        let member = told.lines(for: next).first?.member
+        #expect(member?.tags == ["role": "web"] && member?.domain == ["r1"])
+    }
+
     @Test func oneBatchPrecedesASnapshotOfBatchedChanges() {
         var told = ToldMembers(followsTags: false)
         let lines = ["a:alive b:alive", "b:alive c:alive", "b:alive c:alive"].flatMap {

@@ -164,6 +164,25 @@ import Testing
         #expect(bench.readNextView() == [])
     }
 
+    @Test(arguments: [MembershipEvent.Kind.died, .left])
+    func aMissedDepartureWaitsForTheLabels(kind: MembershipEvent.Kind) {
+        var bench = Bench()
+        bench.happen(kind, "n3")
+        bench.members["n3"]?.areAttributesAwaited = true
+        #expect(bench.read() == [] && bench.readNextView() == [])
+        bench.describe("n3", role: "web")
+        bench.members["n3"]?.areAttributesAwaited = false
+        #expect(bench.readNextView() == [kind == .died ? "died n3 r1 web" : "left n3 r1 web forNow"])
+    }
+
+    @Test func labelsThatComeAfterADeathFollowAsTags() {
+        var bench = Bench(tellsTags: true)
+        bench.happen(.died, "n3")
+        #expect(bench.readNextView() == ["died n3"])
+        bench.describe("n3", role: "web")
+        #expect(bench.readNextView() == ["tags n3 r1 web"] && bench.readNextView() == [])
+    }
+
     @Test func aRemovedMemberKeepsItsTags() {
         var bench = Bench()
         bench.happen(.left, "n2")

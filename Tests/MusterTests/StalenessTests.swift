@@ -36,7 +36,7 @@ import Testing
     private func hear(
         _ watch: inout StalenessWatch, _ members: [MemberView], hasDoubts: Bool = false, at seconds: UInt64
     ) {
-        _ = watch.noteHeard(at: time(seconds))
+        _ = watch.noteContact(at: time(seconds))
         update(&watch, members, hasDoubts: hasDoubts, at: seconds)
     }
 
@@ -58,6 +58,23 @@ import Testing
         for seconds: UInt64 in [5, 100] { hear(&watch, [member(2), member(3, .dead)], hasDoubts: true, at: seconds) }
         #expect(watch.staleness == .syncing && watch.deadline == time(105))
         hear(&watch, [member(2), member(3, .dead)], at: 101)
+        #expect(watch.staleness == nil)
+    }
+
+    @Test func doubtsMakeACurrentListStale() {
+        var watch = restarted
+        hear(&watch, [member(2), member(3)], at: 1)
+        hear(&watch, [member(2), member(3, .dead)], hasDoubts: true, at: 2)
+        #expect(watch.staleness == .syncing)
+        hear(&watch, [member(2), member(3)], at: 3)
+        #expect(watch.staleness == nil)
+    }
+
+    @Test func aFirstMemberThatWasNeverAnsweredIsIsolatedToo() {
+        var watch = StalenessWatch(nil, probeInterval: .seconds(1), at: time(0))
+        update(&watch, [member(2, .dead)], hasDoubts: true, isCutOff: true, at: 4)
+        #expect(watch.staleness == .isolated)
+        update(&watch, [member(2, .left)], at: 9)
         #expect(watch.staleness == nil)
     }
 

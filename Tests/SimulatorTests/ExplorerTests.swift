@@ -94,7 +94,7 @@ import Testing
         #expect(Set(texts).count == texts.count && ScenarioDraw.text(seed: 7) == texts[6])
         let words = [
             "like: kafka", "like: rabbitmq", "like: nats", "racks:", "broker-crash", "agent-crash", "cut:", "rollback",
-            "never-worse", "when: {copied", "nodes: target",
+            "never-worse", "when: {copied", "nodes: target", " -> *", " -> n[", "] -> n",
         ]
         for word in words + BrokerFault.allCases.map(\.rawValue) {
             #expect(texts.contains { $0.contains(word) }, "\(word)")

@@ -7,6 +7,13 @@ extension ClusterNode {
     @discardableResult
     mutating func settle(at now: Instant, into effects: inout ClusterEffects) -> Bool {
         var changes: StateChanges = []
+        let mayLackLabels = replication.noteReturn(membership, at: now) || !effects.network.strangerEvents.isEmpty
+        if mayLackLabels {
+            for (_, event) in effects.network.strangerEvents {
+                replication.note(ofStranger: event, membership, at: now)
+            }
+            effects.markViewChanged()
+        }
         if effects.network.events.count > firstEvent {
             changes = noteEvents(effects.network.events, at: now)
             publishAgentless(at: now)
@@ -16,7 +23,7 @@ extension ClusterNode {
         changes.formUnion(replication.takeChanges())
         if !changes.isEmpty { distribute(changes, at: now, into: &effects) }
         membership.stateDigest = replication.state.digest
-        return !changes.isEmpty || effects.network.renewedBootEpoch != nil
+        return !changes.isEmpty || mayLackLabels || effects.network.renewedBootEpoch != nil
     }
 
     /// Tells each part what has changed. The order matters: each part reads what those before it have concluded.
@@ -80,7 +87,7 @@ extension ClusterNode {
     private mutating func noteEvents(_ events: [MembershipEvent], at now: Instant) -> StateChanges {
         for event in events[firstEvent...] {
             noteReturn(event, at: now)
-            replication.note(event, membership)
+            replication.note(event, membership, at: now)
             election.note(event, membership)
             observer.note(event, at: now)
         }

@@ -6,7 +6,9 @@ extension ClusterNode {
 
     /// Publishes, sends and compares replicated state, and repeats steps, if that is due.
     mutating func advanceReplication(at now: Instant, into effects: inout ClusterEffects) {
+        let wanted = replication.absentMembers.wantedCount
         replication.advance(to: now, &membership, into: &effects.network, counting: &statistics)
+        if replication.absentMembers.wantedCount != wanted { effects.markViewChanged() }
         updateInbox(at: now, into: &effects)
         if let deadline = inbox.deadline, deadline <= now {
             let overdue = inbox.takeOverdue(for: local, in: replication.state.partitions, at: now)

@@ -148,4 +148,6 @@ enum StateMutant: String, Mutant {
     case gossipsEndedOrders = "gossips-ended-orders"
     /// A node that has missed the end of a dormant operation never learns of it.
     case ignoresStaleOrders = "ignores-stale-orders"
+    /// A node never asks for the attributes of members that have died or left in its absence.
+    case forgetsLabels = "forgets-labels"
 }

@@ -18,8 +18,8 @@ extension NodeEngine {
         if !durability.holdsSteps { for step in effects.steps { setup.steps.offer(step) } }
         if effects.desiredChanged { isDesiredStale = true }
         handOverDesired()
+        noteContact()
         if effects.network.hasListChanges { publishListChanges(at: now) }
-        noteDoubts()
         if let roundTrip = effects.network.roundTrip { metrics.record(roundTrip: roundTrip) }
         for move in effects.endedMoves { metrics.record(move) }
         if !effects.endedMoves.isEmpty { log(coordinationLog.note(effects.endedMoves)) }
@@ -52,7 +52,7 @@ extension NodeEngine {
         let changes = effects.network.listChanges.map(\.event)
         if changes.contains(where: { $0.kind != .suspected && $0.kind != .refuted }) { remembering.noteChange(at: now) }
         // A subscriber must not take such a death for certain.
-        if node.membership.isCutOff, watches.events.staleness == nil { publishView(at: now) }
+        if node.membership.isCutOff || hasDoubts, watches.events.staleness == nil { publishView(at: now) }
         listRevision &+= UInt64(changes.count)
         setup.hub.publish(changes)
         setup.wakeUps.wakeAll()

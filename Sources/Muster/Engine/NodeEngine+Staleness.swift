@@ -17,15 +17,14 @@ extension NodeEngine {
         return min(events, watches.changes.deadline ?? events)
     }
 
-    /// Notes a packet of another member.
-    func noteHeard(at now: Instant) {
-        let (events, changes) = (watches.events.noteHeard(at: now), watches.changes.noteHeard(at: now))
-        if events || changes { publishing.isViewStale = true }
-    }
+    /// Whether the node has members to check, or a list to compare.
+    var hasDoubts: Bool { node.membership.hasDoubts || node.membership.isCatchingUp }
 
-    /// A check can end without any change of the list.
-    func noteDoubts() {
-        if hadDoubts, !node.membership.hasDoubts { publishing.isViewStale = true }
+    /// An answer, and the beginning or the end of a check, can come without any change of the list.
+    func noteContact() {
+        let time = node.membership.lastContact
+        let (events, changes) = (watches.events.noteContact(at: time), watches.changes.noteContact(at: time))
+        if events || changes || hadDoubts != hasDoubts { publishing.isViewStale = true }
     }
 
     /// Publishes a view together with whether its members are current, and tells the subscribers if that has changed.
@@ -34,9 +33,11 @@ extension NodeEngine {
         // A view also has members that only groups name.
         let others = view.members.dropFirst().filter { $0.member.endpoint.port != 0 }
         let facts = node.membership.stalenessFacts
-        hadDoubts = node.membership.hasDoubts
+        hadDoubts = hasDoubts
         func members() -> [Member] { others.map(\.member) }
-        func hasTags() -> Bool { others.allSatisfy { $0.areAttributesCurrent || !$0.member.state.isPresent } }
+        func hasTags() -> Bool {
+            others.allSatisfy { !$0.areAttributesAwaited && ($0.areAttributesCurrent || !$0.member.state.isPresent) }
+        }
         watches.events.update(facts, members: members, hasTags: hasTags, at: now)
         watches.changes.update(facts, members: members, hasTags: hasTags, includes: detector.contains, at: now)
         let freshness = PublishedState.Freshness(

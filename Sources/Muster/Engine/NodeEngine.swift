@@ -268,7 +268,6 @@ final class NodeEngine {
             guard packet.byteCount == 0 || opened[0] != PeerMessage.first else {
                 return receive(peerMessage: plaintext, from: sender, at: now)
             }
-            if sender.id != setup.local.id { noteHeard(at: now) }
             node.receive(plaintext, from: sender, at: now, into: &effects)
             perform(at: now)
         case .reply(let count):

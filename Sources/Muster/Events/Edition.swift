@@ -16,6 +16,8 @@ struct Edition: Sendable {
         var labels: Labels?
         /// Whether the labels are those of the member's last process.
         var areLabelsCurrent: Bool
+        /// Whether it seems to be gone, and its last labels may arrive at any moment.
+        var areLabelsAwaited: Bool
         var isGoneForGood: Bool
     }
 
@@ -46,6 +48,7 @@ extension Edition.Entry {
         let attributes = view.protocolVersion == nil ? nil : view.attributes
         self.init(
             member: view.member, labels: attributes.map { Edition.Labels(domain: $0.domain, tags: $0.tagsByKey) },
-            areLabelsCurrent: view.areAttributesCurrent, isGoneForGood: view.isGoneForGood)
+            areLabelsCurrent: view.areAttributesCurrent, areLabelsAwaited: view.areAttributesAwaited,
+            isGoneForGood: view.isGoneForGood)
     }
 }

@@ -86,6 +86,7 @@ struct MemberFeed {
     // MARK: - Events
 
     private mutating func restart(with members: [Member], _ edition: Edition) {
+        tellWaiting(edition) { $0.event.kind == .died }
         (waiting, absent, provisional, compared) = ([:], [:], [:], (edition.members, edition.number))
         var line = UpdateRecord(.snapshot)
         line.members = members.map { member in
@@ -103,8 +104,10 @@ struct MemberFeed {
         if let earlier = waiting.removeValue(forKey: id) { tell(earlier, edition) }
         let next = Waiting(
             event: event, revision: revision, labels: labels(of: id, edition), until: now + MemberFeed.patience)
+        let hasLastLabels = edition.members[id].map { $0.areLabelsCurrent && !$0.areLabelsAwaited } ?? false
         switch event.kind {
         case .joined, .updated, .left: waiting[id] = next
+        case .died where !hasLastLabels: waiting[id] = next
         case .suspected, .refuted, .died, .forgotten, .nameConflict: tell(next, edition)
         }
     }
@@ -174,7 +177,8 @@ struct MemberFeed {
         }
         tellLateLabels(edition)
         tellWaiting(edition) { due in
-            due.event.kind == .left || edition.members[due.event.member.id]?.areLabelsCurrent ?? true
+            guard let entry = edition.members[due.event.member.id] else { return true }
+            return due.event.member.state.isPresent ? entry.areLabelsCurrent : !entry.areLabelsAwaited
         }
         compared = (edition.members, edition.number)
     }
@@ -191,11 +195,13 @@ struct MemberFeed {
     private mutating func tellTags(_ edition: Edition) {
         let changed = edition.members.values.filter { entry in
             let id = entry.member.id
-            return entry.member.state.isPresent && waiting[id] == nil && entry.labels != nil
-                && entry.labels != compared.members[id]?.labels
+            guard waiting[id] == nil, entry.labels != nil else { return false }
+            guard entry.member.state.isPresent else { return absent[id].map { $0.labels != entry.labels } ?? false }
+            return entry.labels != compared.members[id]?.labels
         }
         for entry in changed.sorted(by: { $0.member.name < $1.member.name }) {
-            append(.tags, nil, Description(member: entry.member, labels: entry.labels))
+            absent[entry.member.id]?.labels = entry.labels
+            append(.tags, nil, absent[entry.member.id] ?? Description(member: entry.member, labels: entry.labels))
         }
     }
 

@@ -10,7 +10,7 @@ extension Membership {
         try parts.exchange(&clock)
         try parts.exchange(&isSuperseded)
         try parts.exchange(&awaited)
-        try parts.exchange(&lastHeard)
+        try parts.exchange(&contact)
         try parts.exchange(&stateDigest)
         try parts.exchange(&nextGossip)
         try parts.exchange(&informant)

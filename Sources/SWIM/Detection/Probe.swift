@@ -49,6 +49,8 @@ struct Probe: Codable {
     var helpersHeard = 0
     /// Whether an ack came, directly or through a helper.
     var isAcknowledged = false
+    /// Whether this member was out of contact during the probe, so that its failure is no reason for an accusation.
+    var isInconclusive: Bool = false
 }
 
 extension Probe.Attempts: Codable {

@@ -22,7 +22,7 @@ struct MemberSlots: ~Copyable {
         var isOccupied: Bool
         /// Whether the member was ever present here. If not, ``Effects/events`` has neither its death nor its end.
         var wasPresent = true
-        /// Whether the member was declared dead while this one heard from no other member.
+        /// Whether the member was declared dead without a witness, and has not been checked since.
         var isDoubtful = false
         /// Whether the member is a suspect only because another member has declared it dead.
         var isQuestioned = false
@@ -364,7 +364,7 @@ struct MemberSlots: ~Copyable {
         records[slot].stateSince = since
     }
 
-    /// Marks a death that was declared while no other member was heard.
+    /// Marks a death that was declared without a witness.
     mutating func markDoubtful(_ slot: Int) {
         changeCount &+= 1
         guard records[slot].state == .dead, !records[slot].isDoubtful else { return }

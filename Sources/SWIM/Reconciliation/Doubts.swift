@@ -22,8 +22,8 @@ package struct FormerMember: Hashable, Codable, Sendable {
     }
 }
 
-/// The members of which this one does not know whether they are alive: those that it has declared dead while it heard
-/// nobody, and those that it listed before its restart.
+/// The members of which this one does not know whether they are alive: those that it has declared dead without a
+/// witness, those that others have declared dead in its absence, and those that it listed before its restart.
 struct Doubts: Codable {
     /// A member that is being asked.
     struct Check: Codable {
@@ -31,6 +31,16 @@ struct Doubts: Codable {
         var attempts: Int = 0
     }
 
+    /// A comparison with another member's list that is still to be completed.
+    struct CatchUp: Codable {
+        /// Only answers to requests after this number count.
+        var sequence: UInt32
+        /// When it is given up, because the others answer but refuse their lists.
+        var until: Instant
+    }
+
+    /// For how many periods a comparison is tried.
+    static let catchUpPeriods: UInt64 = 15
     /// How many former members are kept.
     static let formerLimit: Int = 1_024
     /// How many members are asked at a time.
@@ -38,12 +48,16 @@ struct Doubts: Codable {
     /// In how many periods a member is asked until it counts as dead.
     static let attemptLimit: Int = 4
 
-    /// When members are asked next. Only a packet sets it, so a round never counts while this member is cut off.
+    /// When members are asked next. Only an answer sets it, so a round never counts while this member is cut off.
     var nextRound: Instant?
-    /// Whether a member was declared dead since the last packet.
+    /// Whether a member was declared dead since the last answer, while this one was out of contact.
     var isCutOff: Bool = false
+    var catchUp: CatchUp?
+    /// The suspects that were dead in the list with which this one caught up.
+    var reportedDead: [MemberID] = []
     /// Those that are not in the list yet.
     var former: [FormerMember] = []
     var checks: [Check] = []
     var lastRound: Instant = Instant(nanoseconds: 0)
+    var lastAbsence: ClosedRange<Instant>?
 }

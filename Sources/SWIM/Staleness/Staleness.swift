@@ -2,9 +2,9 @@
 package enum Staleness: Hashable, Sendable {
     /// No seed has answered since the node's start.
     case unjoined
-    /// No member has been heard since the node's restart.
+    /// No member has answered since the node's restart.
     case forgotten
-    /// No member has been heard for several protocol periods. They may be down, or the node may be cut off.
+    /// No member has answered for several protocol periods. They may be down, or the node may be cut off.
     case isolated
     /// The node has just reached other members, and does not know all of them or their tags yet.
     case syncing
@@ -15,8 +15,8 @@ package enum Staleness: Hashable, Sendable {
     package var text: String {
         switch self {
         case .unjoined: "no other members found yet"
-        case .forgotten: "no packets are arriving from the members that it knew before restarting"
-        case .isolated: "no packets are arriving from the other members"
+        case .forgotten: "no answers are arriving from the members that it knew before restarting"
+        case .isolated: "no answers are arriving from the other members"
         case .syncing: "still syncing the cluster state"
         case .unreported: "some brokers have not reported yet"
         }

@@ -1,22 +1,22 @@
 /// Decides whether a node may present its member list as that of the cluster. A plain value.
 ///
-/// After a start, subscribers and queries wait until the list is complete. If that takes too long, or if the node stops
-/// hearing other members, they get the list together with the reason why it may be wrong. That lasts until the node has
+/// After a start, subscribers and queries wait until the list is complete. If that takes too long, or if other members
+/// stop answering, they get the list together with the reason why it may be wrong. That lasts until the node has
 /// checked all members of which it is in doubt.
 package struct StalenessWatch: Sendable {
     /// What the member list says about itself.
     package struct Facts: Equatable, Sendable {
-        /// Whether a member is listed that would be heard if nothing were wrong.
+        /// Whether a member is listed that would answer if nothing were wrong.
         var expectsPackets: Bool
         /// Whether the node has received a seed's whole list, or has no seed to ask.
         var hasJoined: Bool
-        /// ``Membership/hasDoubts``
+        /// ``Membership/hasDoubts`` or ``Membership/isCatchingUp``
         var hasDoubts: Bool = false
         /// ``Membership/isCutOff``
         var isCutOff: Bool = false
     }
 
-    /// For how many protocol periods a node may hear nothing. It usually gets two packets in each.
+    /// For how many protocol periods a node may get no answer. It usually gets one in each.
     static let silentPeriods: UInt64 = 5
     /// How long the first snapshot waits, and how long a node waits at least for members that it expects. They may be
     /// gone.
@@ -30,7 +30,7 @@ package struct StalenessWatch: Sendable {
     private var withheldUntil: Instant?
     private let silenceLimit: Nanoseconds
     private let patience: Nanoseconds
-    private var heardAt: Instant?
+    private var contactAt: Instant?
     private var expectsPackets = false
     /// The members that fell silent together. The list is right again once they are alive. Never iterated.
     private var silent: Set<MemberID> = []
@@ -50,14 +50,15 @@ package struct StalenessWatch: Sendable {
 
     /// When to call ``update(_:members:hasTags:includes:at:)`` even if the list has not changed.
     package var deadline: Instant? {
-        let silenceAt = expectsPackets && staleness != .isolated ? heardAt.map { $0 + silenceLimit } : nil
+        let silenceAt = expectsPackets && staleness != .isolated ? contactAt.map { $0 + silenceLimit } : nil
         guard staleness != nil else { return silenceAt }
         return [withheldUntil, syncing?.until, silenceAt].compactMap(\.self).min()
     }
 
-    /// Notes a packet of another member. Returns whether that may end the staleness.
-    package mutating func noteHeard(at now: Instant) -> Bool {
-        heardAt = now
+    /// Takes the present ``Membership/lastContact``. Returns whether that may end the staleness.
+    package mutating func noteContact(at time: Instant?) -> Bool {
+        guard time != contactAt else { return false }
+        contactAt = time
         return staleness != nil && staleness != .syncing
     }
 
@@ -65,18 +66,20 @@ package struct StalenessWatch: Sendable {
     ///   - members: the other members.
     ///   - hasTags: whether the tags of all present members have arrived.
     ///   - includes: whether subscribers have been given a live member.
-    /// - Complexity: O(1) while the list is current or the node hears nobody, else O(members).
+    /// - Complexity: O(1) while the list is current or nobody answers, else O(members).
     package mutating func update(
         _ facts: Facts, members: () -> [Member], hasTags: () -> Bool = { true },
         includes: (MemberID) -> Bool = { _ in true }, at now: Instant
     ) {
         expectsPackets = facts.expectsPackets
-        if let heardAt, facts.isCutOff || expectsPackets && now >= heardAt + silenceLimit {
+        let isSilent = contactAt.map { expectsPackets && now >= $0 + silenceLimit } ?? false
+        if facts.isCutOff || isSilent {
             if staleness != .isolated { silent = Set(members().filter(\.state.isPresent).map(\.id)) }
             (staleness, syncing) = (.isolated, nil)
-        } else if heardAt == nil {
+        } else if contactAt == nil {
             if staleness == .unjoined, facts.hasJoined { staleness = nil }
-        } else if staleness != nil {
+            if staleness == .isolated, !expectsPackets { staleness = nil }
+        } else if staleness != nil || facts.hasDoubts {
             let since = syncing?.since ?? now
             let (membersDue, tagsDue) = (since + patience, since + patience * Self.tagPatienceFactor)
             let hasMembers = now >= membersDue || facts.hasJoined && isComplete(members(), includes: includes)
@@ -99,6 +102,7 @@ extension Membership {
     package var stalenessFacts: StalenessWatch.Facts {
         StalenessWatch.Facts(
             expectsPackets: !table.peers.isEmpty || !table.dead.isEmpty, hasJoined: hasJoined,
-            hasDoubts: hasDoubts && !MembershipMutant.trustsDoubtfulLists.isActive, isCutOff: isCutOff)
+            hasDoubts: (hasDoubts || isCatchingUp) && !MembershipMutant.trustsDoubtfulLists.isActive, isCutOff: isCutOff
+        )
     }
 }

@@ -102,7 +102,7 @@ extension AgentQueries {
 
     /// Why the node may not know the state of its cluster; nil if it should.
     ///
-    /// A node that knows other members but gets no packets from them cannot tell whether they are down or it is cut
+    /// A node that knows other members but gets no answers from them cannot tell whether they are down or it is cut
     /// off.
     private func isolation(_ view: ClusterView, _ statistics: NodeStatistics) -> String? {
         guard Self.isAlone(view) else {

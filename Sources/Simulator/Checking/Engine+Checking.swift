@@ -51,6 +51,7 @@ extension Engine {
         checkConservation()
         watchSilence()
         for node in hosts.indices { watchList(of: node) }
+        watchLabels()
         watchDiagnoses()
         watchPromises()
         watchMajorities()

@@ -2,7 +2,7 @@ import BasicContainers
 import Cluster
 import SWIM
 
-/// Checks that no member list forgets a member, and that a list which lacks one says that it is stale.
+/// Checks that no member list forgets a member, and that a list which is wrong about one says that it is stale.
 extension Engine {
     /// A node has started, and has yet to find the members of its last run.
     mutating func startWatchingList(of node: Int, among former: [Member]) {
@@ -31,7 +31,15 @@ extension Engine {
                 observer.lists.fates[subject].leftIn ?? lack.incarnation, lack.incarnation)
         case .died:
             observer.lists.fates[subject].diedAt = observer.lists.fates[subject].diedAt ?? now
-            guard observer.hasHeardNobody(sinceSuspecting: subject, at: node) else { break }
+            guard observer.isTimer else { break }
+            let silence = now - observer.lists.nodes[node].answeredAt
+            let isOnlyAccuser = observer.isOnlyAccuser(node, of: subject)
+            guard isOnlyAccuser || silence >= 2 * observer.limits.period else { break }
+            if hosts[subject].isUp, !observer.subjects[subject].isReplaced,
+                silence >= 3 * observer.limits.period || isOnlyAccuser && isAliveElsewhere(subject, than: node)
+            {
+                observer.lists.nodes[node].wronged.append(subject)
+            }
             observer.lists.nodes[node].lacks.append(lack)
             observer.lists.nodes[node].lonelyVerdicts.insert(subject)
             observer.lists.nodes[node].regainedAt = nil
@@ -61,13 +69,15 @@ extension Engine {
     mutating func watchList(of node: Int) {
         guard hosts[node].isUp, hosts[node].pausedUntil <= now, var watch = observer.lists.nodes[node].staleness.take()
         else { return }
-        let heardAt = observer.lists.nodes[node].heardAt
-        // The clock has no reading from before the last change of its drift.
-        if heardAt > 0 { _ = watch.noteHeard(at: hosts[node].clock(at: max(heardAt, hosts[node].driftBase.time))) }
+        _ = watch.noteContact(at: nodes[node].membership.lastContact)
         watch.update(
             nodes[node].membership.stalenessFacts, members: { Array(nodes[node].membership.members.dropFirst()) },
             at: hosts[node].clock(at: now))
         observer.lists.nodes[node].staleness = watch
+        let isCurrent = watch.staleness == nil && !nodes[node].membership.isSuperseded
+        if !observer.lists.nodes[node].wronged.isEmpty { checkVerdicts(of: node, isCurrent: isCurrent) }
+        if observer.lists.nodes[node].hasReturned { noteReturn(of: node) }
+        if isCurrent, !observer.lists.nodes[node].longDead.isEmpty { checkMissedDeaths(at: node) }
         guard !observer.lists.nodes[node].lacks.isEmpty else { return }
         var lacks = observer.lists.nodes[node].lacks.filter { lack in
             guard let state = state(of: lack.subject, at: node) else { return true }
@@ -77,8 +87,49 @@ extension Engine {
             lacks[place].unreachableAt = now
         }
         observer.lists.nodes[node].lacks = watch.staleness == nil ? [] : lacks
-        guard watch.staleness == nil, !nodes[node].membership.isSuperseded else { return }
+        guard isCurrent else { return }
         for lack in lacks where !isExcused(lack) { judge(lack, at: node) }
+    }
+
+    /// Whether another node lists a member as alive, and none has it in any other state.
+    private func isAliveElsewhere(_ subject: Int, than node: Int) -> Bool {
+        observer.views.holders(of: subject, .alive) > 1 && observer.views.holders(of: subject, .suspect) == 1
+            && observer.views.holders(of: subject, .dead) == 0 && observer.views.presentCount(at: node) > 2
+    }
+
+    private mutating func checkVerdicts(of node: Int, isCurrent: Bool) {
+        for subject in observer.lists.nodes[node].wronged where isCurrent {
+            observer.violate(
+                .currentListsComplete,
+                "\(hosts[node].name) calls its list current, but has declared \(hosts[subject].name) dead without a "
+                    + "witness, although that is running", at: now)
+        }
+        observer.lists.nodes[node].wronged = []
+    }
+
+    private mutating func noteReturn(of node: Int) {
+        observer.lists.nodes[node].hasReturned = false
+        guard observer.limits.hasWitnesses else { return }
+        let others = hosts.indices.filter { $0 != node && hosts[$0].isUp }
+        observer.lists.nodes[node].longDead = hosts.indices.filter { subject in
+            !hosts[subject].isUp && !others.isEmpty
+                && others.allSatisfy {
+                    observer.views.state(of: subject, at: $0) == .dead
+                        && now >= observer.views.since(of: subject, at: $0) + 5 * observer.limits.period
+                        && !observer.lists.nodes[$0].lonelyVerdicts.contains(subject)
+                }
+        }
+    }
+
+    private mutating func checkMissedDeaths(at node: Int) {
+        for subject in observer.lists.nodes[node].longDead
+        where !hosts[subject].isUp && state(of: subject, at: node)?.isPresent == true {
+            observer.violate(
+                .currentListsComplete,
+                "\(hosts[node].name) calls its list current, but has missed the death of \(hosts[subject].name)",
+                at: now)
+        }
+        observer.lists.nodes[node].longDead = []
     }
 
     private func state(of subject: Int, at node: Int) -> MemberState? {
@@ -120,8 +171,8 @@ extension Engine {
 }
 
 extension Observer {
-    /// Whether no datagram has reached a node since it began to suspect a member.
-    func hasHeardNobody(sinceSuspecting subject: Int, at node: Int) -> Bool {
-        suspicions[key(subject, node)].map { lists.nodes[node].heardAt < $0.since } ?? false
+    /// Whether a node knows of no accuser of a member but itself, although there are others that could confirm.
+    func isOnlyAccuser(_ node: Int, of subject: Int) -> Bool {
+        limits.hasWitnesses && accusers[key(subject, node)] == [UInt32(node)]
     }
 }

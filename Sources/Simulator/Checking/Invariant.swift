@@ -5,7 +5,7 @@ enum Invariant: String, CaseIterable, Sendable {
     /// An observer sees the states of one incarnation in the order alive, suspect, dead or left. It may skip some.
     case statesInOrder = "states-in-order"
     /// A member that was seen as dead or left comes back only with a higher incarnation. But an observer may take
-    /// back a verdict that it has reached while no datagram arrived.
+    /// back a verdict that it has reached while nobody answered it, or as the only accuser.
     case noResurrection = "no-resurrection"
     /// No node lists a member at an incarnation that the member has not reached.
     case onlyOwnerRaisesIncarnation = "only-owner-raises-incarnation"
@@ -27,7 +27,10 @@ enum Invariant: String, CaseIterable, Sendable {
     /// A member disappears from a list only if it has left, was removed or replaced, or its retention has ended.
     case membersKept = "members-kept"
     /// A list that is not stale has every member that the node has known, and that is running and reachable.
+    /// It has no running member as dead without a witness, and no member as present that died while the node was away.
     case currentListsComplete = "current-lists-complete"
+    /// A node that lists a member as dead or left gets its labels if all other nodes have them.
+    case labelsKept = "labels-kept"
     /// No datagram is larger than a sealed packet may carry.
     case datagramFitsMTU = "datagram-fits-mtu"
     /// Every datagram sent was delivered, dropped for a reason that was counted, or is in flight.

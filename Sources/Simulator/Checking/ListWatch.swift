@@ -2,7 +2,7 @@ import SWIM
 
 /// What the checks of the member lists remember.
 struct ListWatch {
-    /// A member that a node has known, and that it does not list, or has declared dead while it heard nobody.
+    /// A member that a node has known, and that it does not list, or has declared dead without a witness.
     struct Lack {
         var subject: Int
         var incarnation: Incarnation
@@ -13,14 +13,20 @@ struct ListWatch {
     struct Node {
         /// Tells the node's subscribers whether its list is current; nil until its first start.
         var staleness: StalenessWatch?
-        /// When the last datagram of the membership protocol arrived, and the one before it.
-        var heardAt: UInt64 = 0
-        var heardBefore: UInt64 = 0
-        /// When the first one arrived since the node's start, or since its last verdict without any.
+        /// When the last ack, nack or page arrived, and the one before it.
+        var answeredAt: UInt64 = 0
+        var answeredBefore: UInt64 = 0
+        /// When the first one arrived since the node's start, or since its last verdict without a witness.
         var regainedAt: UInt64?
+        /// Whether answers have resumed after a long time, and the list has not been checked since.
+        var hasReturned: Bool = false
         var lacks: [Lack] = []
-        /// The members that it has declared dead while it heard nobody. Never iterated.
+        /// The members that it has declared dead while nobody answered it, or as their only accuser. Never iterated.
         var lonelyVerdicts: Set<Int> = []
+        /// The running members that it has just declared dead in that way.
+        var wronged: [Int] = []
+        /// The members that all other nodes had long listed as dead when it returned.
+        var longDead: [Int] = []
         /// The absent members that its subscribers were told of, and that it never saw present. Never iterated.
         var tombstones: [Int: MemberState] = [:]
     }
@@ -32,6 +38,8 @@ struct ListWatch {
         /// When any node first declared it dead.
         var diedAt: UInt64?
         var hasLostName: Bool = false
+        /// For how many seconds one node has listed it as absent without the labels that all others have.
+        var unlabelled: (node: Int, seconds: UInt64)?
     }
 
     var nodes: [Node]
@@ -42,8 +50,11 @@ struct ListWatch {
         fates = [Fate](repeating: Fate(), count: count)
     }
 
-    mutating func noteHeard(by node: Int, at time: UInt64) {
-        (nodes[node].heardBefore, nodes[node].heardAt) = (nodes[node].heardAt, time)
+    /// - Parameter absence: after how long without an answer a node has been away.
+    mutating func noteAnswer(to node: Int, absence: UInt64, at time: UInt64) {
+        let last: UInt64 = nodes[node].answeredAt
+        (nodes[node].answeredBefore, nodes[node].answeredAt) = (last, time)
         if nodes[node].regainedAt == nil { nodes[node].regainedAt = time }
+        if last > 0, time >= last + absence { nodes[node].hasReturned = true }
     }
 }

@@ -33,13 +33,15 @@ extension Observer {
         }
     }
 
-    /// Whether a node has reached its verdict while no datagram arrived, and has received one since.
+    /// Whether a node has reached its verdict without a witness, or has just got its first answer since it began to
+    /// suspect the member.
     private mutating func mayWithdraw(_ state: MemberState, of subject: Int, at observer: Int) -> Bool {
         switch state {
         case .dead: lists.nodes[observer].lonelyVerdicts.remove(subject) != nil
         case .suspect:
             suspicions[key(subject, observer)].map {
-                lists.nodes[observer].heardBefore < $0.since && $0.since <= lists.nodes[observer].heardAt
+                let (before, last) = (lists.nodes[observer].answeredBefore, lists.nodes[observer].answeredAt)
+                return before <= $0.since && $0.since <= last && last - before >= 2 * limits.period
             } ?? false
         case .alive, .left: false
         }
@@ -150,7 +152,9 @@ extension Observer {
     mutating func delivered(_ kind: UInt8, from: Int, to: Int, at time: UInt64) {
         guard isEnabled else { return }
         traffic[to].receive(at: time)
-        if MessageKind(rawValue: kind) != nil { lists.noteHeard(by: to, at: time) }
+        if kind == MessageKind.ack.rawValue || kind == MessageKind.nack.rawValue || kind == MessageKind.page.rawValue {
+            lists.noteAnswer(to: to, absence: 7 * limits.period, at: time)
+        }
         switch MessageKind(rawValue: kind) {
         case .ack:
             if traffic[to].target != UInt32(from), traffic[to].helpers.contains(UInt32(from)) {

@@ -109,7 +109,7 @@ class Trial:
         keyring: str = self.cluster.kubectl("get", "secret", "muster-keyring", "--output", "json")
         set_key(self.cluster)
         self.cluster.kubectl("rollout", "restart", "statefulset", "muster")
-        until(lambda: "no packets are arriving from the other members" in self.status(PODS[2]), "the Pod with another key says what is wrong")
+        until(lambda: "no answers are arriving from the other members" in self.status(PODS[2]), "the Pod with another key says what is wrong")
         time.sleep(15)
         if self.ready() != set(PODS[:2]):
             raise SystemExit(f"with a wrong key these Pods are ready: {sorted(self.ready())}")

@@ -39,10 +39,10 @@ import Testing
         let restarted = { (statistics: inout NodeStatistics) in statistics.remembersOthers = true }
         #expect(
             queries(restarted).ability().reason
-                == "no packets are arriving from the members that it knew before restarting")
+                == "no answers are arriving from the members that it knew before restarting")
         #expect(
             queries(view: FakeSource.twoMembers).ability().reason
-                == "no packets are arriving from the other members: n2")
+                == "no answers are arriving from the other members: n2")
         // An orchestrator may wait for this agent before it starts the others. Until then their names have no
         // addresses.
         let first = queries {

@@ -67,6 +67,11 @@ extension ClusterNode {
     /// Whether this node has announced that it is about to stop.
     package var isAboutToStop: Bool { replication.state.attributes(of: local)?.stopping != nil }
 
+    /// The last attributes that a member has published, as far as they have reached this node.
+    package func publishedAttributes(of member: MemberID) -> NodeAttributes? {
+        replication.state.attributes(of: member)
+    }
+
     /// The holds that `status` shows, if this node coordinates. This is cheaper than a view.
     package var ownHolds: [Reason] { coordinator?.holds.map(\.reason) ?? [] }
 

@@ -118,7 +118,10 @@ extension ClusterNode {
             ClusterNode.memberViews(membership, replication.state, observer.voterObservations, parts, at: now)
             + ClusterNode.unheardMembers(
                 observer.memory.strangers, membership, observer.voterObservations, parts, at: now)
+        // Never iterated.
+        let awaited = Set(replication.absentMembers.awaited(in: replication.state))
         for index in members.indices {
+            members[index].areAttributesAwaited = awaited.contains(members[index].member.id)
             let (scheduling, remaining) = scheduling(of: members[index].member.name, at: now)
             members[index].scheduling = scheduling
             members[index].schedulingRemaining = remaining

@@ -19,13 +19,14 @@ struct Replication: ~Copyable {
     private let publishesAttributes: Bool
     /// Whether this node's own entries have been sent to any other member.
     private var isIntroduced = false
-    /// Packets that show a difference and follow faster than this count once.
-    private let comparisonSpacing: Nanoseconds
+    /// The protocol period.
+    private let period: Nanoseconds
     private var gossipInterval: Nanoseconds
     private var hosted: HostedReplicas
     private var updates = UpdateQueue()
     private var broadcast = Broadcast()
     private(set) var joiners = Joiners()
+    private(set) var absentMembers: AbsentMembers = AbsentMembers()
     private var republication = Republication()
     private(set) var state: ReplicatedState
     private(set) var comparison = Comparison()
@@ -33,7 +34,7 @@ struct Replication: ~Copyable {
     init(_ configuration: ClusterConfiguration, state: ReplicatedState) {
         local = state.local
         publishesAttributes = configuration.publishesAttributes
-        comparisonSpacing = configuration.membership.probeInterval / 4
+        period = configuration.membership.probeInterval
         gossipInterval = configuration.gossipInterval
         hosted = HostedReplicas(scale: configuration.scale)
         self.state = state
@@ -45,6 +46,7 @@ struct Replication: ~Copyable {
         earliest = Instant.earlier(earliest, comparison.deadline)
         earliest = Instant.earlier(earliest, broadcast.deadline)
         earliest = Instant.earlier(earliest, joiners.deadline)
+        earliest = Instant.earlier(earliest, absentMembers.deadline)
         return Instant.earlier(earliest, republication.deadline)
     }
 
@@ -64,6 +66,7 @@ struct Replication: ~Copyable {
         try parts.exchange(&updates)
         try parts.exchange(&broadcast)
         try parts.exchange(&joiners)
+        try parts.exchange(&absentMembers)
         try parts.exchange(&republication)
     }
 
@@ -86,14 +89,35 @@ struct Replication: ~Copyable {
     mutating func raiseGroupEpochLimit(to limit: UInt64) { state.raiseGroupEpochLimit(to: limit) }
 
     /// A member came, went, or was dropped from the list.
-    mutating func note(_ event: MembershipEvent, _ membership: borrowing Membership) {
+    mutating func note(_ event: MembershipEvent, _ membership: borrowing Membership, at now: Instant) {
         broadcast.listeners = max(0, membership.presentCount - 1)
         if let standing = membership.standing(of: event.member.id) {
             state.setPresence(of: event.member.id, standing.state.isPresent)
         } else if event.kind == .forgotten {
             state.forget(event.member.id)
         }
+        noteDeparture(event, membership, at: now)
     }
+
+    /// An absent member that was never present here was added to the list, or dropped from it.
+    mutating func note(ofStranger event: MembershipEvent, _ membership: borrowing Membership, at now: Instant) {
+        guard membership.slot(of: event.member.id) != nil else { return state.forget(event.member.id) }
+        noteDeparture(event, membership, at: now)
+    }
+
+    private mutating func noteDeparture(_ event: MembershipEvent, _ membership: borrowing Membership, at now: Instant) {
+        guard fetchesLabels else { return }
+        absentMembers.note(event, membership, state, period: period, at: now)
+    }
+
+    /// Notes whether this node has just returned from an absence, and returns that.
+    mutating func noteReturn(_ membership: borrowing Membership, at now: Instant) -> Bool {
+        guard fetchesLabels, membership.lastAbsence != absentMembers.absence else { return false }
+        absentMembers.noteReturn(membership, state, at: now)
+        return true
+    }
+
+    private var fetchesLabels: Bool { publishesAttributes && !StateMutant.forgetsLabels.isActive }
 
     /// Fetches the data that every call needs into the processor's cache.
     mutating func fetch() {
@@ -217,6 +241,12 @@ struct Replication: ~Copyable {
         }
         if let deadline = joiners.deadline, deadline <= now {
             askForJoiners(membership, at: now, into: &effects, counting: &statistics)
+        }
+        if let deadline = absentMembers.deadline, deadline <= now {
+            for (asked, members) in absentMembers.takeRound(membership, state, interval: gossipInterval, at: now) {
+                let references = members.map { StateEntry.Reference(owner: $0, key: StateKey(.attributes)) }
+                Replication.ask(asked, for: references, into: &effects, counting: &statistics)
+            }
         }
         if let deadline = comparison.deadline, deadline <= now {
             continueComparison(membership, at: now, into: &effects, counting: &statistics)
@@ -397,7 +427,8 @@ struct Replication: ~Copyable {
     ) -> Bool {
         let isEqual = digest == state.digest
         if !isEqual, joiners.isFlooded(at: now) { return false }
-        let begins = comparison.observe(isEqual: isEqual, spacing: isEqual ? 0 : comparisonSpacing, at: now)
+        // Packets that show a difference and follow each other closely count once.
+        let begins = comparison.observe(isEqual: isEqual, spacing: isEqual ? 0 : period / 4, at: now)
         guard begins, let member = membership.member(at: slot) else { return false }
         beginComparison(with: member, at: now, into: &effects, counting: &statistics)
         return true

@@ -98,6 +98,8 @@ public struct MemberView: Hashable, Sendable {
     package var isBrokerAbsent = false
     /// Whether its attributes are those of its last process, and not those of one before a restart.
     package var areAttributesCurrent = false
+    /// Whether it seems to be gone, and other members are just being asked for its last attributes.
+    package var areAttributesAwaited: Bool = false
     /// Whether it has left for good, or an operator has removed it.
     package var isGoneForGood = false
 

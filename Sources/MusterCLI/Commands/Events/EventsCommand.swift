@@ -31,9 +31,10 @@ struct EventsCommand: AsyncParsableCommand {
             second by default).
 
             --follow reconnects after an agent restart, and starts with a new snapshot once the agent has caught up. What has \
-            changed meanwhile precedes it as events. An agent that hangs is given up after 15 seconds. One that hears no other member for 5 seconds sends a snapshot that is marked as \
-            stale, and another one once it is current again; with several addresses, --follow moves to an agent that is ready. \
-            --skip-stale leaves out everything in between, and reports afterwards what has really changed.
+            changed meanwhile precedes it as events. An agent that hangs is given up after 15 seconds. One that no other member answers for \
+            5 seconds sends a snapshot that is marked as stale, and another one once it is current again; with several addresses, \
+            --follow moves to an agent that is ready. --skip-stale leaves out everything in between, and reports afterwards what has \
+            really changed.
 
             --exec runs a shell command for each event instead of printing it, one at a time and in order, and implies --follow. \
             The command gets the event's JSON on standard input, and the variables MUSTER_EVENT, MUSTER_REVISION, MUSTER_STALE, \

@@ -13,6 +13,8 @@ struct ToldMembers {
 
     /// The lines to tell for one of the agent's.
     mutating func lines(for record: UpdateRecord) -> [UpdateRecord] {
+        var record = record
+        (record.member, record.members) = (record.member.map(labelled), record.members?.map(labelled))
         guard record.isSnapshot else { return untold(record).map { [$0] } ?? [] }
         guard let (listed, former) = take(snapshot: record.members ?? [], isStale: record.stale != nil) else {
             return [record]
@@ -55,6 +57,14 @@ struct ToldMembers {
         var batch = ChangeRecord.change(removed: removed, added: added, revision: record.revision)
         batch.time = record.time
         return [batch, record]
+    }
+
+    /// An absent member keeps the labels that the reader was told, even if no agent has them after a restart.
+    private func labelled(_ member: EventRecord.Member) -> EventRecord.Member {
+        guard !member.isPresent, member.tags == nil, let told = members?[member.id] else { return member }
+        var member = member
+        (member.domain, member.tags) = (told.domain, told.tags)
+        return member
     }
 
     /// Returns the lists to compare; nil for the first snapshot, and for a stale one.
