@@ -161,7 +161,7 @@ extension Coordinator {
                 partition[$0]?.role == .voter && !partition.isInSync($0)
             }
             // While the leader changes, the newest report may be an old one.
-            let isSettled = situation.now - transfer.progressAt >= configuration.stabilize
+            let isSettled = situation.now - transfer.changedAt >= configuration.stabilize
             if goal.isOutdated, isBehind, isSettled, !goal.isGoingBack, !rules.isCopying,
                 !PlanningMutant.waitsForTheLost.isActive
             {

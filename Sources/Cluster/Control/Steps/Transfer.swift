@@ -18,6 +18,8 @@ struct Transfer: Codable {
     let startedAt: Instant?
     /// When there was progress last.
     var progressAt: Instant
+    /// When the group's members were last seen to change.
+    private(set) var changedAt: Instant
     /// When it last waited for something that may be working. The time until then is no reason to give it up.
     var waitedAt: Instant?
     /// The voters that are to go although nothing was wrong with them at the start.
@@ -42,6 +44,7 @@ struct Transfer: Codable {
         self.formerVoters = formerVoters
         self.startedAt = startedAt
         self.progressAt = progressAt
+        changedAt = progressAt
     }
 
     /// The signs of progress, apart from ``ReplicaProgress``.
@@ -73,7 +76,7 @@ struct Transfer: Codable {
     mutating func notice(_ now: Seen, at time: Instant) {
         if now.voters != seen.voters || now.learners != seen.learners {
             seen = now
-            progressAt = time
+            (progressAt, changedAt) = (time, time)
             return
         }
         let isProgress = now.caughtUp > seen.caughtUp || now.holders > seen.holders
