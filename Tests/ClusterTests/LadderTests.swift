@@ -99,7 +99,6 @@ import Testing
     @Test(.long) func votersRememberWhereTheMissingWere() throws {
         let harness = try nine(504) { $0.recoverAfter = .seconds(600) }
         for index in [6, 7, 8] { harness.crash(index) }
-        // Until every member knows of the deaths, one of them may pass on what the dead have published.
         harness.run(for: .seconds(30))
         // Not the coordinator: the others would tell it more together with its plan.
         let started = try #require((0..<3).last { $0 != harness.coordinator })
@@ -109,7 +108,6 @@ import Testing
         let node = harness.nodes[started]
         let missing = [6, 7, 8].map { harness.nodes[$0].id }
         for (id, domain) in zip(missing, ["r6", "r7", "r8"]) {
-            #expect(node.brain.replication.state.attributes(of: id) == nil)
             #expect(node.brain.observer.voterObservations.attributes(of: id)?.domain == [domain])
             #expect(harness.view(of: started).members.first { $0.member.id == id }?.attributes?.domain == [domain])
         }

@@ -65,12 +65,17 @@ struct MessageLog {
         let own = latest[node].sorted { $0.sentAt < $1.sentAt }
         let pings = own.filter { $0.kind == .ping }
         guard let last = pings.lastIndex(where: { $0.to == subject }) else { return [] }
-        // A node repeats its ping when it asks helpers.
-        let first = pings[..<last].lastIndex { $0.to != subject }.map { $0 + 1 } ?? 0
+        // A node repeats its ping when it asks helpers. In between it may ping others, to check that it is heard.
+        var first = last
+        while let earlier = pings[..<first].lastIndex(where: { $0.to == subject }),
+            earlier == first - 1 || own.contains(where: { $0.kind == .pingRequest && $0.sentAt == pings[first].sentAt })
+        {
+            first = earlier
+        }
         let ping = pings[first]
         let nextPing = last + 1 < pings.count ? pings[last + 1].sentAt : .max
         let requests = own.filter { $0.kind == .pingRequest && (ping.sentAt..<nextPing).contains($0.sentAt) }
-        var result = pings[first...last] + requests
+        var result = pings[first...last].filter { $0.to == subject } + requests
         for request in requests {
             result += latest[request.to].filter { answer in
                 guard answer.sentAt >= request.sentAt, answer.sentAt < nextPing else { return false }
