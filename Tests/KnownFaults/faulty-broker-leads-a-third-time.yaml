@@ -1,0 +1,26 @@
+# A broker with repeated faults can get leaders back before a third relapse. The cause is not known.
+format: 1
+name: faulty-broker-leads-a-third-time
+seeds: [9301949]
+run: {warmup: 20s, until: 1051s, ends: settled}
+nodes:
+  count: 5
+  racks: 3
+  config: {recover_after: 40s, flap_quiet: 40s, act: on-events, scale: 400}
+voters: [n1, n2, n3]
+topics: |
+  orders/0 10MB n1 n2 n3
+  logs/0 1MB n1 n2 n3
+  logs/1 1MB n2 n3 n4
+  logs/2 1MB n3 n4 n5
+  logs/3 1MB n4 n5 n1
+  logs/4 1MB n5 n1 n2
+brokers: {bandwidth: 10MB/s, like: rabbitmq}
+links: {default: {latency: {uniform: {min: 1ms, max: 10ms}}}}
+timeline:
+- {at: 47s, for: 64s, broker-fault: {nodes: n2, how: cut-off}}
+- {at: 320s, for: 64s, broker-fault: {nodes: n2, how: cut-off}}
+- {at: 555s, for: 64s, broker-fault: {nodes: n2, how: cut-off}}
+- {at: 841s, for: 64s, broker-fault: {nodes: n2, how: cut-off}}
+- {at: 1041s, for: 64s, broker-fault: {nodes: n2, how: cut-off}}
+expect: {always: [no-harm]}
