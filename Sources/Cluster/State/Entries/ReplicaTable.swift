@@ -9,10 +9,10 @@ struct ReplicaTable: Codable {
     struct Holder: Codable {
         /// The node that reports it.
         var owner: MemberID
+        var report: ReplicaReport
         /// The page that the report is in, and its version.
         var page: UInt16
         var version: UInt64
-        var report: ReplicaReport
     }
 
     /// One partition.
@@ -223,7 +223,7 @@ struct ReplicaTable: Codable {
         if rows[row].withdrawn?.index ?? .max <= report.group.index { rows[row].withdrawn = nil }
         guard let position = rows[row].place(of: id.owner) else {
             let holder = Holder(
-                owner: id.owner, page: id.page, version: version, report: rows[row].sharingMemory(report))
+                owner: id.owner, report: rows[row].sharingMemory(report), page: id.page, version: version)
             let count = rows[row].holders.count
             let position = (0..<count).first { id.owner < rows[row].holders[$0].owner } ?? count
             rows[row].holders.reserveCapacity(max(count + 1, min(report.group.voters.count, 5)))

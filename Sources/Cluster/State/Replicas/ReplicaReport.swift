@@ -3,47 +3,96 @@ public import SWIM
 
 /// A broker's report of one replica that it holds: the actual state.
 public struct ReplicaReport: Hashable, Codable, Sendable {
+    // Every agent keeps a report on every replica of the cluster, so this type's size sets its memory usage. Small
+    // fields fill the padding after larger ones, and what most reports lack is in `Details`.
+
     /// Which partition.
     public var partition: PartitionID
     /// The group's membership as this replica knows it.
     public var group: GroupConfiguration
+    /// Whether the replica holds everything that is committed, verified by checksum.
+    public var isCaughtUp: Bool
+    /// How the members decide.
+    public var voting = Voting.promoted
+    private var hasPeers: Bool = false
+    private var wanted: Int16?
     /// The bytes that are here.
     public var bytes: UInt64
     /// The bytes that the leader has, as far as this replica knows. Equal to `bytes` when caught up.
     public var totalBytes: UInt64
-    /// Whether the replica holds everything that is committed, verified by checksum.
-    public var isCaughtUp: Bool
-    /// How many replicas the partition should have, by its broker; nil: the topics decide.
-    public var wantedReplicas: Int?
-    /// How the members decide.
-    public var voting = Voting.promoted
     /// The member that the broker gives the lead back to by itself; nil if it prefers none.
     public var preferredLeader: MemberID?
+    private var needed: Int16?
+    /// True if ``inSync`` is empty although the broker can tell, as when a message has an empty list.
+    package var hasNoneInSync: Bool?
+    /// True if the group takes no writes while a further replica catches up.
+    package var copyStopsWrites: Bool?
     /// The voters once the broker has finished the change that it is making by itself; empty if it makes none.
     public var upcomingVoters: [MemberID] = []
     /// Members that hold everything and that the broker hears now, as far as it can tell. A leader names its
     /// followers, a follower its leader. While a member's agent is missing, this shows that its broker is healthy.
     /// Empty: the broker cannot tell. So a leader with no follower in sync names itself.
     public var inSync: [MemberID] = []
-    /// True if ``inSync`` is empty although the broker can tell, as when a message has an empty list.
-    package var hasNoneInSync: Bool?
+    /// Nil instead of empty, so that equal reports compare as equal.
+    @Indirect private var storedDetails: Details?
+    /// The average of ``written`` per second. The node publishes this in the place of the counter.
+    package var traffic: UInt64?
+
+    private struct Details: Hashable, Codable, Sendable {
+        var refusal: String?
+        var written: UInt64?
+        var peers: Peers = Peers()
+        var surplusVoters: [MemberID]?
+        var position: Position?
+    }
+
+    private var details: Details {
+        get { storedDetails ?? Details() }
+        set { storedDetails = newValue == Details() ? nil : newValue }
+    }
+
+    /// How many replicas the partition should have, by its broker, up to 32,767; nil: the topics decide.
+    public var wantedReplicas: Int? {
+        get { wanted.map { Int($0) } }
+        set { wanted = newValue.map { Int16(clamping: $0) } }
+    }
+
+    /// How many replicas must be in sync for writes; nil if ``voting`` alone decides.
+    package var minInSync: Int? {
+        get { needed.map { Int($0) } }
+        set { needed = newValue.map { Int16(clamping: $0) } }
+    }
+
     /// Why the broker refuses what is desired of the partition, for people; nil if it does not refuse.
-    public var refusal: String?
+    public var refusal: String? {
+        get { storedDetails?.refusal }
+        set { details.refusal = newValue }
+    }
+
     /// How many bytes have been written to the partition, counted from any start; nil if the broker does not tell, or
     /// while the replica is being copied. A counter that falls has begun again.
-    public var written: UInt64?
-    /// The average of that per second. The node publishes this in the place of the counter.
-    package var traffic: UInt64?
+    public var written: UInt64? {
+        get { storedDetails?.written }
+        set { details.written = newValue }
+    }
+
     /// What the group's leader says of the other voters; nil if this report does not tell.
-    package var peers: Peers?
-    /// How many replicas must be in sync for writes; nil if ``voting`` alone decides.
-    package var minInSync: Int?
-    /// True if the group takes no writes while a further replica catches up.
-    package var copyStopsWrites: Bool?
+    package var peers: Peers? {
+        get { hasPeers ? storedDetails?.peers ?? Peers() : nil }
+        set { (hasPeers, details.peers) = (newValue != nil, newValue ?? Peers()) }
+    }
+
     /// The voters that a move of Muster still has to remove; nil if there are none. See ``OpenMoves``.
-    var surplusVoters: [MemberID]?
+    var surplusVoters: [MemberID]? {
+        get { storedDetails?.surplusVoters }
+        set { details.surplusVoters = newValue }
+    }
+
     /// How much the replica has stored, by its own adapter; nil if it is in sync, or if the adapter cannot tell.
-    var position: Position?
+    var position: Position? {
+        get { storedDetails?.position }
+        set { details.position = newValue }
+    }
 
     /// A number that rises whenever a replica stores something. It compares only with the same replica's.
     struct Position: Hashable, Codable, Sendable {

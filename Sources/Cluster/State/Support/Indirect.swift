@@ -14,3 +14,6 @@ enum Indirect<Value: Codable & Sendable>: Codable, Sendable {
     /// Whether there is a value. This copies nothing.
     var projectedValue: Bool { if case .present = self { true } else { false } }
 }
+
+extension Indirect: Equatable where Value: Equatable {}
+extension Indirect: Hashable where Value: Hashable {}
