@@ -9,7 +9,8 @@ extension SystemTests {
     @Test(.long, .needs("`make setup BROKER=rabbitmq`", isMet: ForeignBroker.rabbitmq.isInstalled))
     func noMessageIsLostInRabbitMQ() async throws { try await demonstrate(.rabbitmq) }
 
-    @Test(.needs("`make setup BROKER=nats`", isMet: ForeignBroker.nats.isInstalled))
+    /// Earlier versions can lose messages, or leave a replica behind, with any tool that moves streams.
+    @Test(.needs("nats-server 2.11 or later in PATH", isMet: ForeignBroker.nats.isAtLeast([2, 11])))
     func noMessageIsLostInNATS() async throws { try await demonstrate(.nats) }
 
     private func demonstrate(_ broker: ForeignBroker) async throws {
@@ -47,12 +48,22 @@ private enum ForeignBroker: String {
     static let demo = Repository.path("Sources/Adapters/demo")
 
     /// Whether `make setup BROKER=…` has installed the broker, or it is in `PATH`.
-    var isInstalled: Bool {
+    var isInstalled: Bool { modules.allSatisfy(FileManager.default.fileExists) && path != nil }
+
+    /// Whether it is installed, and `--version` prints this version or a later one.
+    func isAtLeast(_ version: [Int]) -> Bool {
+        guard isInstalled, let path else { return false }
+        let (process, output) = (Process(), Pipe())
+        (process.executableURL, process.arguments) = (URL(fileURLWithPath: path), ["--version"])
+        process.standardOutput = output
+        guard (try? process.run()) != nil else { return false }
+        let text = String(decoding: output.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
+        return !text.split { !$0.isNumber }.compactMap { Int($0) }.lexicographicallyPrecedes(version)
+    }
+
+    private var path: String? {
         let folders = ProcessInfo.processInfo.environment["PATH"]?.split(separator: ":").map(String.init) ?? []
-        return modules.allSatisfy(FileManager.default.fileExists)
-            && (folders + ["/usr/sbin"]).contains {
-                FileManager.default.isExecutableFile(atPath: "\($0)/\(server)")
-            }
+        return (folders + ["/usr/sbin"]).map { "\($0)/\(server)" }.first(where: FileManager.default.isExecutableFile)
     }
 
     private var server: String {
