@@ -194,6 +194,18 @@ import Testing
         #expect(bench.left == 3_200)
     }
 
+    /// The node still looks well to this voter until the suspicion arrives.
+    @Test(arguments: [(0, 45), (4, 41), (10, 400)] as [(UInt64, UInt64)])
+    func aFailureThatOthersReportFirstCountsOnce(delay: UInt64, left: UInt64) {
+        var bench = Bench()
+        bench.fail()
+        bench.adopt(50)
+        bench.see()
+        bench.wait(delay)
+        bench.fail(for: 5)
+        #expect(bench.left == left)
+    }
+
     @Test func theShortestProbationProvesNoFailure() {
         var bench = Bench()
         bench.adopt(50)

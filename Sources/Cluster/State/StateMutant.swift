@@ -30,6 +30,8 @@ enum StateMutant: String, Mutant {
     case blamesAllForOneOutage = "blames-all-for-one-outage"
     /// A restarted voter takes a probation after planned stops for one after a relapse.
     case takesStopsForFailures = "takes-stops-for-failures"
+    /// A voter that adopts a probation before it has seen the failure counts that failure again.
+    case countsAdoptedFailures = "counts-adopted-failures"
     /// A planned restart counts as a failure.
     case countsPlannedStops = "counts-planned-stops"
     /// A new coordinator does not know which nodes have failed to copy.

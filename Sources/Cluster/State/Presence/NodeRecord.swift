@@ -104,6 +104,8 @@ struct NodeRecord: Codable {
     private var latest: Probation?
     /// When a probation was last withdrawn. Other voters may still report it.
     private var clearedAt: Instant?
+    /// When it adopted a failure that it had not seen yet. If an outage begins soon after, it is that failure.
+    private var adoptedAt: Instant?
 
     init(of member: MemberID) { self.member = member }
 
@@ -152,7 +154,8 @@ struct NodeRecord: Codable {
         // The two reports may arrive in either order.
         let wasDeposed: Bool = [missedAt, deposedAt].allSatisfy { $0.map { now - $0 <= limits.grace } ?? false }
         guard outage != nil || !sample.isWell || sample.isExcused || wasDeposed else { return }
-        var current: Outage = outage ?? Outage(verdict: .open, before: past)
+        let isCounted: Bool = adoptedAt.take().map { now - $0 < limits.patience } ?? false
+        var current: Outage = outage ?? Outage(verdict: isCounted ? .excused : .open, before: past)
         current.missedSince = sample.isMissed || isUnasked ? current.missedSince ?? now : nil
         let isGone: Bool = sample.standing.isBrokerGone || sample.hasStaleClaim && sample.standing.isPresent
         current.goneSince = isGone ? current.goneSince ?? now : nil
@@ -250,6 +253,9 @@ struct NodeRecord: Codable {
         if !other.isFlapping || reported > 1 || hasJustFailed(limits, at: now)
             || StateMutant.takesStopsForFailures.isActive
         {
+            if other.isFlapping, reported > level, outage == nil, !StateMutant.countsAdoptedFailures.isActive {
+                adoptedAt = now
+            }
             level = max(level, reported)
             if other.isFlapping { failedAt = failedAt ?? now }
         }
@@ -266,7 +272,7 @@ struct NodeRecord: Codable {
 
     /// An operator has vouched for the node.
     mutating func clear(at now: Instant) {
-        (departures, rememberedUntil, latest, clearedAt) = ([], nil, nil, now)
+        (departures, rememberedUntil, latest, adoptedAt, clearedAt) = ([], nil, nil, nil, now)
         outage?.verdict = .excused
         forgetIfClean(at: now)
     }
