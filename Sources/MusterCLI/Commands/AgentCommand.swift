@@ -205,9 +205,10 @@ struct AgentCommand: AsyncParsableCommand {
         let seat = try DevelopmentSeat(in: DevelopmentFolder(), wantsPlayground: playground)
         defer { seat.leave() }
         let configuration = try seat.configuration(settings: settings)
+        let command: String = seat.playground == nil ? "muster agent --dev" : Playground.agentCommand
         Terminal.say(
             "\(configuration.name) is running in development mode, listening at \(configuration.socketPath)\n"
-                + "in another terminal: 'muster agent --dev' adds a member, and 'muster members' lists them")
+                + "in another terminal: '\(command)' adds a member, and 'muster members' lists them")
         if let url = configuration.pageURL { Terminal.say("status page: \(url)") }
         Terminal.say(
             seat.playground == nil ? "for a broker and topics, use '\(Playground.command)'" : Playground.advice)
