@@ -75,11 +75,12 @@ extension Engine {
         let missing: [Int] = missingVoters(of: index)
         let leavers: [Int] = formerVoters(of: group).filter { !goal.voters.contains(hosts[$0].id) }
         // A copy that follows another one at once may be the rest of the same repair.
+        let repair: ProgressWatch.Reassignment? = former?.isRepair == true ? former : nil
         let lapsed: [Int] =
-            missing + (former.map { earlier in earlier.lapsed.filter { !earlier.healthyLeavers.contains($0) } } ?? [])
+            missing + (repair.map { earlier in earlier.lapsed.filter { !earlier.healthyLeavers.contains($0) } } ?? [])
         if former == nil { promises.progressWatch.reassigned.append(index) }
         promises.progressWatch.reassignments[index] = ProgressWatch.Reassignment(
-            beganAt: now, receivers: receivers,
+            beganAt: now, isRepair: !lapsed.isEmpty, receivers: receivers,
             healthyLeavers: leavers.filter { !lapsed.contains($0) && group.isServing($0) }, missing: missing,
             lapsed: lapsed)
         for node in leavers where missing.contains(node) && former == nil { watchDelay(of: node, for: index) }

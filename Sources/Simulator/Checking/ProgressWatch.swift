@@ -3,6 +3,8 @@ struct ProgressWatch {
     /// A change that Muster has asked for, from its first copy until no copy of the partition is left.
     struct Reassignment {
         let beganAt: UInt64
+        /// Whether a member was missing when it began, or when the one began that it continues.
+        let isRepair: Bool
         var receivers: [Int]
         /// The members that it was to replace although they were in sync.
         let healthyLeavers: [Int]
