@@ -81,7 +81,8 @@ extension Engine {
         if former == nil { promises.progressWatch.reassigned.append(index) }
         promises.progressWatch.reassignments[index] = ProgressWatch.Reassignment(
             beganAt: now, isRepair: !lapsed.isEmpty, receivers: receivers,
-            healthyLeavers: leavers.filter { !lapsed.contains($0) && group.isServing($0) }, missing: missing,
+            leavers: leavers, healthyLeavers: leavers.filter { !lapsed.contains($0) && group.isServing($0) },
+            missing: missing,
             lapsed: lapsed)
         for node in leavers where missing.contains(node) && former == nil { watchDelay(of: node, for: index) }
         // A command that only rebalances repairs nothing.
@@ -157,8 +158,9 @@ extension Engine {
         // A member that was lost meanwhile needs the copy, too. But NATS cannot give a running copy to another member.
         let lost: [Int] = missing.filter { brokers.processes[$0].wasGivenUp && brokers.model.kind != .nats }
         for voter in formerVoters(of: group)
-        where !(reassignment.missing.filter(missing.contains) + lost).contains(voter) && !isOrderedAway(voter) {
-            staying += 1
+        where !(reassignment.missing.filter(missing.contains) + lost).contains(voter) {
+            let mayUseCopy: Bool = brokers.model.kind != .nats || reassignment.leavers.contains(voter)
+            if !mayUseCopy || !isOrderedAway(voter) { staying += 1 }
         }
         // The replica that is needed belongs into a free rack, not beside one that stays.
         var covered: [String?] = []

@@ -6,7 +6,9 @@ struct ProgressWatch {
         /// Whether a member was missing when it began, or when the one began that it continues.
         let isRepair: Bool
         var receivers: [Int]
-        /// The members that it was to replace although they were in sync.
+        /// The members that it was to replace.
+        let leavers: [Int]
+        /// Those of them that were in sync.
         let healthyLeavers: [Int]
         /// The members that have been out of sync and without progress ever since it began.
         var missing: [Int]
