@@ -56,6 +56,8 @@ def summary(drains: dict[str, list[Drain]], most_ratio: float = MOST_RATIO) -> d
     targets = {
         f"more writes failed than with {TOOL}": sum(columns[MUSTER]["failed_writes"]) <= sum(columns[TOOL]["failed_writes"]),
         "there were false alarms": not any(columns[MUSTER]["false_alarms"]),
+        f"the slowest write took more than {MOST_RATIO} times as long as with {TOOL}":
+            medians[MUSTER]["slowest_write_seconds"] <= MOST_RATIO * medians[TOOL]["slowest_write_seconds"],
         f"the drain took more than {most_ratio} times as long as with {TOOL}": ratio <= most_ratio}
     return figures | {"ratio": round(ratio, 2), "missed": [text for text, is_met in targets.items() if not is_met]}
 
