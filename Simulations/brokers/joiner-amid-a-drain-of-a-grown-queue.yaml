@@ -4,7 +4,7 @@
 format: 1
 name: joiner-amid-a-drain-of-a-grown-queue
 about: A drain keeps the size to which a queue is growing.
-seeds: {count: 5, first: 1}
+seeds: [2008554561, 1, 2, 3, 4, 5]
 run: {warmup: 30s, until: 300s}
 nodes: {count: 5, config: {act: on-events, balance: load, recover_after: 15s}}
 voters: [n1, n2, n3]

@@ -157,7 +157,9 @@ extension Coordinator {
             let placed = verdicts.areAllDropped ? rules.members(after: verdicts) : partition.upcomingVoters
             if verdicts.areAllDropped { input.basis.unfinished.append(row.id) }
             append(row, placed: placed, partition, to: &input)
-            return keep(placed.count, replicasOf: partition, in: &input)
+            let size: Int =
+                PlanningMutant.shrinksWithADroppedCopy.isActive ? placed.count : partition.upcomingVoters.count
+            return keep(size, replicasOf: partition, in: &input)
         }
         let factor = input.factor(of: row)
         let isResized = input.resizes.record(for: row) != nil

@@ -166,6 +166,8 @@ enum PlanningMutant: String, Mutant {
     case countsInterimLeaders = "counts-interim-leaders"
     /// A drain, a repair or a move to a new node also removes the replicas that an operator has added.
     case plansShrink = "plans-shrink"
+    /// A group that an operator is growing keeps its former size if the new member's copy is dropped.
+    case shrinksWithADroppedCopy = "shrinks-with-a-dropped-copy"
     /// A refusal counts against its target before a pause of another member could have been noticed.
     case blamesTargetsForPauses = "blames-targets-for-pauses"
     /// Noise moves the leaders again soon after a plan with copies has rebalanced them.
