@@ -4,7 +4,7 @@
 format: 1
 name: replica-crashes-during-a-move-in-a-rack
 about: The crashed replica is rebuilt, and then the move ends.
-seeds: [102000733, 21]
+seeds: [102000733, 21, 165715522]
 nodes:
   count: 6
   racks: 3

@@ -44,4 +44,6 @@ enum CopyMutant: String, Mutant {
     case rebalancesLaggards = "rebalances-laggards"
     /// A copy takes the place of any member that leaves, even in a rack that is taken.
     case takesOverInAnyRack = "takes-over-in-any-rack"
+    /// The last replica of a rack is removed as surplus, because a copy that is being dropped is in that rack too.
+    case droppedCopiesCoverRacks = "dropped-copies-cover-racks"
 }

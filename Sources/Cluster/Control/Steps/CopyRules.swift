@@ -141,9 +141,10 @@ struct CopyRules {
     func members(after verdicts: [(joiner: MemberID, verdict: Verdict)]) -> [MemberID] {
         var members: [MemberID] = settled
         for case (let joiner, .keep(let leaver)) in verdicts { members = members.filter { $0 != leaver } + [joiner] }
-        while members.count > size,
-            let surplus = pairing.leaver(for: nil, among: members.filter { !target.contains($0) })
-        {
+        var pairing: Pairing = pairing
+        while members.count > size {
+            if !CopyMutant.droppedCopiesCoverRacks.isActive { pairing.remaining = members }
+            guard let surplus = pairing.leaver(for: nil, among: members.filter { !target.contains($0) }) else { break }
             members.removeAll { $0 == surplus }
         }
         return members

@@ -12,6 +12,8 @@ struct Pairing {
     let partition: Diagnosis
     var rack: (MemberID) -> [String] = { _ in [] }
     var isEmptied: (MemberID) -> Bool = { _ in false }
+    /// The members that cover failure domains, if those are not the present voters.
+    var remaining: [MemberID]?
 
     /// The swap to make first: the one that crowds least, and among equals the one that is most urgent.
     func firstSwap(joining: [MemberID], leaving: [MemberID]) -> Swap? {
@@ -41,7 +43,7 @@ struct Pairing {
     }
 
     private func members(with joiner: MemberID?) -> [MemberID] {
-        partition.group.voters.filter { $0 != joiner } + (joiner.map { [$0] } ?? [])
+        (remaining ?? partition.group.voters).filter { $0 != joiner } + (joiner.map { [$0] } ?? [])
     }
 
     /// After the crowding: a voter that is gone, one that shares its failure domain, and one that is drained.
