@@ -14,6 +14,7 @@ struct Release: Sendable, CustomTestStringConvertible {
         Release(commit: "v0.5.0", version: "0.5.0", protocolVersion: 7),
         Release(commit: "v0.6.0", version: "0.6.0", protocolVersion: 8),
         Release(commit: "v0.7.0", version: "0.7.0", protocolVersion: 9),
+        Release(commit: "v0.8.0", version: "0.8.0", protocolVersion: 10),
     ]
 
     static let clusterName = "recorded"
