@@ -28,7 +28,7 @@ def with_failing_brokers(browser: Browser, program: Path, folder: Path, children
     wait_for("the agent's start", children, lambda: get(agents.url("n1", "/livez")))
     browser.open(agents.url("n1", "/"))
     browser.see("disks", "/data1 69% full", "/data2 0% full, cordoned", "/data3 failed", "Between the disks of n1: 7 moves, 448 MiB")
-    browser.see("a cluster that tolerates a failure", "Nothing stops.")
+    browser.see("a cluster that tolerates a failure beside its failed disk", "Nothing more stops.")
     browser.picture("disks", 1440, 1300)
 
     (folder / "n5.down").touch()
