@@ -6,7 +6,7 @@ format: 1
 name: leader-looks-fail-amid-moves
 about: What other brokers say of a group outweighs the last report of a leader whose looks fail.
 seeds: {count: 10, first: 1}
-run: {until: 170s}
+run: {until: 110s}
 nodes:
   count: 5
   racks: 2
@@ -23,4 +23,4 @@ timeline:
 expect:
   always: [recovery-after-delay, replacement-first]
   eventually:
-    - {partitions: replicated, within: 120s, after: 50s}
+    - {partitions: replicated, within: 60s, after: 50s}

@@ -17,4 +17,4 @@ timeline:
 expect:
   always: [returned-replica-kept]
   eventually:
-    - {replicas: 0, at: n5, within: 45s, after: 90s}
+    - {replicas: 0, at: n5, within: 30s, after: 90s}
