@@ -17,7 +17,8 @@ extension Engine {
                 victims.append(node)
                 if !brokers.processes[node].hasShutDown { noteFailure(of: node) }
             } else if failures.nodes[node].hasFailed {
-                (failures.nodes[node].hasFailed, failures.nodes[node].returnedAt) = (false, now)
+                failures.nodes[node].hasFailed = false
+                if failures.nodes[node].hiddenUntil <= now { failures.nodes[node].returnedAt = now }
             }
         }
         for node in hosts.indices {
@@ -47,6 +48,11 @@ extension Engine {
 
     private mutating func noteFailure(of node: Int) {
         failures.nodes[node].hasFailed = true
+        // Until its report expires, only a lost leadership shows that a broker without an adapter has crashed.
+        let isHidden: Bool =
+            adapters.isEmpty && hosts[node].isUp && !hosts[node].isBrokerUp
+            && !brokers.groups.contains { $0.configuration.leader == hosts[node].id }
+        failures.nodes[node].hiddenUntil = isHidden ? now + Engine.reportExpiry : 0
         // The manual promises this memory.
         let memory: UInt64 = scenario.configuration.flapQuiet.multipliedSaturating(by: 8)
         guard let returnedAt = failures.nodes[node].returnedAt, now - returnedAt < memory,
