@@ -43,14 +43,21 @@ struct CapacitySearch: Codable {
     }
 
     /// Handles a measurement of all copies together.
-    mutating func note(_ achieved: UInt64, isReduced: Bool, at now: Instant) -> Outcome {
+    ///
+    /// - Parameter reduced: the rate to which a ``Backoff`` holds them; nil if it does not.
+    mutating func note(_ achieved: UInt64, reduced: UInt64?, at now: Instant) -> Outcome {
         capacity = max(capacity, min(achieved, SendingRate.most))
         switch state {
         case .settled(let missed, _) where capacity >= missed / 4 * 3:
             // The broker had not got that rate yet when the search ended.
-            if !isReduced, !StepMutant.trustsFirstMeasurements.isActive { probe(above: max(missed, capacity), at: now) }
+            guard reduced == nil, !StepMutant.trustsFirstMeasurements.isActive else { break }
+            probe(above: max(missed, capacity), at: now)
         case .probing(let rate, let until) where until <= now && capacity >= rate / 4 * 3:
             probe(above: max(rate, capacity), at: now)
+        case .probing(let rate, _)
+        where capacity >= (reduced ?? .max) / 4 * 3 && !StepMutant.takesBackoffForCapacity.isActive:
+            // The copies reach all that they may, so the link has not been tried.
+            state = .probing(rate, until: now + Self.stepInterval)
         case .probing(let rate, let until) where until <= now:
             pause = min(2 * pause, .seconds(600))
             // Links as slow as the margin are rarer than a broker that has stalled for a moment.

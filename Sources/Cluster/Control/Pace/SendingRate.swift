@@ -120,9 +120,8 @@ struct SendingRate: Codable {
             flooredAt = now
         }
         if !isReduced { search.restart(above: usual, at: now) }
-        guard let achieved = sample.achieved, search.note(achieved, isReduced: isReduced, at: now) == .ended else {
-            return
-        }
+        let reduced: UInt64? = isReduced ? usual : nil
+        guard let achieved = sample.achieved, search.note(achieved, reduced: reduced, at: now) == .ended else { return }
         // What has been charged before is part of this.
         budget = ByteBudget(rate: usual, at: now)
         budget.take(sample.lacking, lane: .other)

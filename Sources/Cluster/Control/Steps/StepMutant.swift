@@ -72,6 +72,8 @@ enum StepMutant: String, Mutant {
     case waitsOutDebts = "waits-out-debts"
     /// A search stays ended although the copies then reach the rate that it has tried.
     case trustsFirstMeasurements = "trusts-first-measurements"
+    /// A search ends at the rate to which the copies have yielded, although the link carries more.
+    case takesBackoffForCapacity = "takes-backoff-for-capacity"
     /// Copies start side by side although together they exceed a limit of the broker.
     case startsBeyondLimits = "starts-beyond-limits"
     /// A replica that has crashed on a running broker is waited for, and never removed and added again.
