@@ -5,7 +5,7 @@ format: 1
 name: backoff-is-no-capacity
 about: Copies that have yielded from their start speed up as soon as the followers have caught up.
 seeds: {count: 5, first: 1}
-run: {warmup: 140s, until: 225s}
+run: {warmup: 140s, until: 210s}
 nodes:
   count: 4
   config: {act: on-events}
@@ -17,9 +17,9 @@ brokers: {like: kafka}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:
-  - {at: 142s, for: 13s, broker-slow: {nodes: [n2], factor: 1000000x}}
-  - {at: 143s, append: {topic: logs, bytes: 1MB}}
   - {at: 150s, direct: {drain: n3}}
+  - {at: 151s, for: 6s, broker-slow: {nodes: [n2], factor: 1000000x}}
+  - {at: 151500ms, append: {topic: logs, bytes: 1MB}}
 expect:
   eventually:
-    - {replicas: "== 0", at: n3, within: 70s, after: 150s}
+    - {replicas: "== 0", at: n3, within: 52s, after: 150s}
