@@ -1,9 +1,9 @@
 # A node fails three times. During its probation its broker restarts within `expire_after`. Afterwards it fails again.
 #
-# Why this exists: such a broker has no adapter and leads nothing, so nothing shows the restart. It cannot prolong the probation.
+# Why this exists: such a broker has no adapter and leads nothing, so no voter hears of the restart. The probation is not prolonged.
 format: 1
 name: unnoticed-restart-is-no-relapse
-about: A restart that no agent can notice does not count against a node.
+about: A restart that no voter hears of does not count against a node.
 seeds: [321]
 run: {warmup: 20s, until: 715s}
 nodes: {count: 5, racks: 3, config: {recover_after: 900s, flap_quiet: 40s}}

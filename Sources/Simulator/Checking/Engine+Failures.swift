@@ -11,6 +11,7 @@ extension Engine {
         guard !brokers.groups.isEmpty, observer.isEnabled else { return }
         let out: [Bool] = brokersOut
         var victims: [Int] = touched
+        for node in hosts.indices where !hosts[node].isUp { failures.nodes[node].hiddenUntil = 0 }
         for node in hosts.indices where out[node] != failures.nodes[node].isOut {
             failures.nodes[node].isOut = out[node]
             if out[node] {
@@ -48,7 +49,7 @@ extension Engine {
 
     private mutating func noteFailure(of node: Int) {
         failures.nodes[node].hasFailed = true
-        // Until its report expires, only a lost leadership shows that a broker without an adapter has crashed.
+        // Until its report expires, only a lost leadership tells the voters that a broker without an adapter is down.
         let isHidden: Bool =
             adapters.isEmpty && hosts[node].isUp && !hosts[node].isBrokerUp
             && !brokers.groups.contains { $0.configuration.leader == hosts[node].id }

@@ -7,7 +7,7 @@ struct FailureWatch {
         var returnedAt: UInt64?
         /// Whether its current outage is a failure, rather than a planned stop.
         var hasFailed: Bool = false
-        /// If its current outage ends before this time, no agent can have noticed it.
+        /// If its current outage ends before this time, no voter hears of it.
         var hiddenUntil: UInt64 = 0
         /// How many of its recent relapses have hit partitions that Muster had made it lead.
         var costlyRelapses: Int = 0
