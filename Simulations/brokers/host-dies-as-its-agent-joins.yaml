@@ -16,7 +16,8 @@ links:
   default: {latency: 10ms}
 timeline:
   - {at: 30s, restart: n1}
-  - {at: 30005ms, crash: n1}
+  # With encryption, the request to join needs one round trip before it.
+  - {at: 30025ms, crash: n1}
 expect:
   always: [stops-unnoticed]
   eventually:
