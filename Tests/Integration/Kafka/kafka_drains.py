@@ -210,8 +210,13 @@ class StandaloneComparison(Comparison):
         return Run([self.options.muster, "drain", str(self.broker.numbers[name]), *self.address, *words], self.environment)
 
     def by_muster(self, who: str, program: Path, adapters: Path) -> tuple[Placement, Placement]:
-        start, runs = self.tools.placement(self.keys), []
-        self.measure(who, lambda: runs.append(self.drain(DRAINED)))
+        def begin() -> None:
+            runs.append(self.drain(DRAINED))
+            runs[0].read_until("plan")      # it does not fit into the pipe, so the command waits until it is read
+
+        runs: list[Run] = []
+        start = self.tools.placement(self.keys)
+        self.measure(who, begin)
         runs[0].expect(0)
         runs[0].undo_cordon()
         return start, self.tools.placement(self.keys)
