@@ -106,6 +106,8 @@ enum NodeMutant: String, Mutant {
     case countsReplacedLeavers = "counts-replaced-leavers"
     /// A new agent counts on a broker without a known agent just after a member has died.
     case trustsUnknownBrokers = "trusts-unknown-brokers"
+    /// The only controller can stop if its agent knows no other agent.
+    case countsOnlyAgents = "counts-only-agents"
     /// The last report of a broker counts until a poll that hangs has timed out.
     case trustsOverduePolls = "trusts-overdue-polls"
     /// The answer to an overdue poll counts as good news.

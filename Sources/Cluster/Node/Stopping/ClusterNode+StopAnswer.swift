@@ -225,6 +225,8 @@ extension PolledBroker {
         guard isAnswering, let look, let name = names.name(of: node), !NodeMutant.ignoresWatchedGroups.isActive else {
             return
         }
+        let hasOtherNodes: Bool =
+            names.known.count > 1 || look.hasNodes(besides: name) && !NodeMutant.countsOnlyAgents.isActive
         for group in look.watched where group.members.contains(where: { $0.name == name }) {
             // Some members have no agent, such as dedicated controllers.
             let standing = look.standing(of: group).limited {
@@ -232,8 +234,15 @@ extension PolledBroker {
             }
             let leads = group.leader == name && group.handsOver && !NodeMutant.keepsWatchedLeads.isActive
             answer.judge(
-                standing, of: group.id, stopping: name, isDown: isBrokerGone, hasOtherNodes: names.known.count > 1,
+                standing, of: group.id, stopping: name, isDown: isBrokerGone, hasOtherNodes: hasOtherNodes,
                 leads: leads)
         }
+    }
+}
+
+extension Look {
+    /// Whether the broker names another node, with or without an agent.
+    fileprivate func hasNodes(besides name: String) -> Bool {
+        rules.nodes.contains { $0 != name } || groups.contains { $0.members.contains { $0.name != name } }
     }
 }
