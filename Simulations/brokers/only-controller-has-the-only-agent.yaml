@@ -17,3 +17,5 @@ timeline:
   - {at: 45s, stop-when-safe: {nodes: n3}}
 expect:
   always: [stops-unnoticed]
+  never:
+    - {member: n3, is: left}

@@ -120,6 +120,20 @@ import Testing
         #expect(!answer.isYesIfStallsAreAccepted)
     }
 
+    @Test(arguments: ["nowhere", "nodes", "partition", "watched"])
+    func theOnlyAgentCountsTheNodesThatItsBrokerNames(place: String) {
+        var bench = LedgerBench()
+        bench.members = [bench.members[0]]
+        bench.rules.nodes = place == "nodes" ? ["r1", "r2"] : ["r1"]
+        bench.watched = [Self.watched("controllers", ["r1": 0], leader: "r1")]
+        bench.watched[0].id.kind = WatchedGroup.quorum
+        if place == "watched" { bench.watched.insert(Self.watched("billing", ["r2": 0]), at: 0) }
+        bench.look(place == "partition" ? [LedgerBench.group(["r2": 0], leader: "r2")] : [])
+        var answer = StopAnswer()
+        bench.ledger.judgeWatched(stopOf: .fixture(1), into: &answer) { _ in true }
+        #expect(answer.isYes == (place == "nowhere"))
+    }
+
     @Test func aConsumerThatNeedsAllItsMembersStopsOnlyIfForced() {
         var bench = LedgerBench()
         bench.watched = [Self.watched("billing", ["r1": 0, "r2": 0, "r3": 0])]

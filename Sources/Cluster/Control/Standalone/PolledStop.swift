@@ -10,8 +10,7 @@ package struct PolledStop {
 
     package init(_ poll: ClusterPoll) {
         (look, running) = (poll.look, poll.brokers.filter { $0.rules != nil }.map(\.name))
-        let members: [Look.Member] = look.groups.flatMap(\.members) + look.watched.flatMap(\.members)
-        nodes = Self.distinct(running + look.rules.nodes + members.map(\.name))
+        nodes = Self.distinct(running + look.namedNodes)
     }
 
     private static func distinct(_ names: [String]) -> [String] {

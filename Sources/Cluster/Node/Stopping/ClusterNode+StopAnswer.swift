@@ -226,7 +226,7 @@ extension PolledBroker {
             return
         }
         let hasOtherNodes: Bool =
-            names.known.count > 1 || look.hasNodes(besides: name) && !NodeMutant.countsOnlyAgents.isActive
+            names.known.count > 1 || look.namedNodes.contains { $0 != name } && !NodeMutant.countsOnlyAgents.isActive
         for group in look.watched where group.members.contains(where: { $0.name == name }) {
             // Some members have no agent, such as dedicated controllers.
             let standing = look.standing(of: group).limited {
@@ -237,12 +237,5 @@ extension PolledBroker {
                 standing, of: group.id, stopping: name, isDown: isBrokerGone, hasOtherNodes: hasOtherNodes,
                 leads: leads)
         }
-    }
-}
-
-extension Look {
-    /// Whether the broker names another node, with or without an agent.
-    fileprivate func hasNodes(besides name: String) -> Bool {
-        rules.nodes.contains { $0 != name } || groups.contains { $0.members.contains { $0.name != name } }
     }
 }

@@ -126,6 +126,11 @@ package struct Look: Hashable, Codable, Sendable {
         return look
     }
 
+    /// The nodes that the broker names anywhere, with or without agents. A name can occur several times. O(replicas).
+    var namedNodes: [String] {
+        rules.nodes + (groups.flatMap(\.members) + watched.flatMap(\.members)).map(\.name)
+    }
+
     /// The place of a partition's group. O(log *n*).
     func place(of partition: PartitionID) -> Int? {
         let place = groups.partitioningIndex { $0.partition >= partition }
