@@ -1,5 +1,5 @@
 /// The version of this release.
 public enum MusterVersion {
     /// The version of the program, as in `muster --version`. The network protocols have versions of their own.
-    public static let current = "0.8.0"
+    public static let current = "0.9.0"
 }

@@ -4,7 +4,7 @@
 #     docker load --input .build/dist/muster-*-image.tar    # or: kind load image-archive; ctr --namespace k8s.io image import
 #     install -d -o 7946 -g 7946 -m 750 /run/muster         # the agent's user in the image; keyring.json has to be its own, too
 #     docker run --network host --ulimit memlock=1048576 \
-#         --volume /etc/muster:/etc/muster:ro --volume /run/muster:/run/muster --volume muster:/var/lib/muster muster:0.8.0
+#         --volume /etc/muster:/etc/muster:ro --volume /run/muster:/run/muster --volume muster:/var/lib/muster muster:0.9.0
 #
 # `Sources/Packaging/image` writes `root.tar`: the program, the libraries that it needs, and busybox, all from the host that builds. No
 # registry is needed.

@@ -12,7 +12,7 @@ extension SystemTests {
         let directory = try LocalDirectory(prefix: "muster-system")
         let key = directory.path + "/keyring.json"
         #expect(try await Program.run("--help").status == 0)
-        #expect(try await Program.run("--version").output == "0.8.0\n")
+        #expect(try await Program.run("--version").output == "0.9.0\n")
         #expect(try await Program.run("version").output == MusterVersion.current + "\n")
         let generated = try await Program.run("keys", "generate", key)
         #expect(generated.status == 0)

@@ -12,7 +12,7 @@ configMapGenerator:
 images:
   # The image that `make image` builds. Add newName for your registry.
   - name: muster
-    newTag: 0.8.0
+    newTag: 0.9.0
   - name: broker
     newName: registry.example/broker
     newTag: "1"

@@ -42,7 +42,7 @@ patches:
             securityContext: {fsGroup: 1000, fsGroupChangePolicy: OnRootMismatch}
             initContainers:
               - name: muster-copy
-                image: muster:0.8.0
+                image: muster:0.9.0
                 args: [sidecar, copy, /opt/muster]
                 securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
                 volumeMounts:

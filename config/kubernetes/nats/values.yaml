@@ -27,7 +27,7 @@ podTemplate:
       initContainers:
         # It has no probe and no memory limit, because either could take the server out of its Service.
         - name: muster
-          image: muster:0.8.0
+          image: muster:0.9.0
           restartPolicy: Always
           args: [sidecar, run, --config, /etc/muster/muster.yaml, --guard-key, --copy-to, /opt/muster]
           env:

@@ -32,7 +32,7 @@ spec:
               # The operator's own. It is named so that it stays first: it copies Erlang's cookie.
               - name: setup-container
               - name: muster-copy
-                image: muster:0.8.0
+                image: muster:0.9.0
                 args: [sidecar, copy, /opt/muster]
                 securityContext: &restricted
                   allowPrivilegeEscalation: false
