@@ -64,8 +64,8 @@ extension ClusterNode {
         let needed =
             NodeMutant.keepsTopics.isActive ? NodeAttributes.firstProtocolVersion : orders.directives.firstVersion
         let versions = [
-            ProtocolVersion.disks, ProtocolVersion.reboot, ProtocolVersion.restart, ProtocolVersion.standing,
-            ProtocolVersion.evidence,
+            ProtocolVersion.acceptance, ProtocolVersion.disks, ProtocolVersion.reboot, ProtocolVersion.restart,
+            ProtocolVersion.standing, ProtocolVersion.evidence,
             ProtocolVersion.topic,
         ]
         let version = versions.first { $0 <= needed && everybodyReads(version: $0) }

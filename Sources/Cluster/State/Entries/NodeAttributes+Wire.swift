@@ -6,7 +6,7 @@ extension NodeAttributes {
     /// The protocol version of nodes that publish none.
     package static let firstProtocolVersion = 1
     /// The protocol version of this release. Formats that are new in it are sent once every present member reads them.
-    package static let currentProtocolVersion = 10
+    package static let currentProtocolVersion = 11
     /// A node publishes its protocol version as a label, because 0.1.0 (protocol 1) reads everything after the capacity
     /// as labels.
     private static let protocolVersionKey = "muster.protocol"

@@ -39,4 +39,7 @@ enum ProtocolVersion {
 
     /// The first protocol version in which members read the disks of a node, and the orders for single disks.
     static let disks = 10
+
+    /// The first protocol version in which members read which losses an operator has accepted, and the disk of each replica.
+    static let acceptance: Int = 11
 }
