@@ -394,6 +394,6 @@ import Testing
             cluster.nodes.map { "\($0.name) \($0.state)" } == ["4 up", "1 up", "2 up", "3 down"]
                 && cluster.unseen.isEmpty)
         let requests = try String(contentsOf: folder.appending(path: "requests"), encoding: .utf8)
-        #expect(requests == #"{"contract":9,"do":"look","overview":true}"# + "\n")
+        #expect(requests == #"{"contract":10,"do":"look","overview":true}"# + "\n")
     }
 }

@@ -56,7 +56,7 @@ import Testing
         let script = """
             read -r x; [ "$x" = '{"do":"describe"}' ] && [ -z "$SECRET" ] || exit 3
             echo '{"broker":"RabbitMQ 4.2","node":"r1","hosts":["h1","h2"],"rack":"a"}'
-            read -r x; [ "$x" = '{"contract":9,"do":"look"}' ] || exit 4
+            read -r x; [ "$x" = '{"contract":10,"do":"look"}' ] || exit 4
             echo '{"node":"r1","groups":\(Self.groups)}'
             """
         #expect(try await look(script) == "RabbitMQ 4.2 r1 1")
@@ -68,7 +68,7 @@ import Testing
     /// Custom adapters know only the request for the broker's state.
     @Test func othersAreOnlyAskedWhatTheyKnow() async throws {
         let script = """
-            read -r x; [ "$x" = '{"contract":9,"do":"look"}' ] || exit 4
+            read -r x; [ "$x" = '{"contract":10,"do":"look"}' ] || exit 4
             echo '{"node":"r1","groups":\(Self.groups)}'
             """
         #expect(try await look(script, kind: "adapter") == "? r1 1")
@@ -98,7 +98,7 @@ import Testing
     private func sight(_ keys: String, check: String) async throws -> BrokerInquiry.Sight {
         let script = """
             read -r x; echo '{"broker":"R","node":"r1","hosts":["a"]}'; read -r x; echo '{"node":"r1","groups":[]\(keys)}'
-            read -r x; [ "$x" = '{"contract":9,"do":"check"}' ] || exit 4
+            read -r x; [ "$x" = '{"contract":10,"do":"check"}' ] || exit 4
             \(check)
             """
         return try await ask(script, variables: "OPTS=-Dkey.password=hunter2") { await $0.look() }.get().sight

@@ -57,7 +57,7 @@ package enum AdapterRequest: Hashable, Encodable, Sendable {
     }
 
     /// The version of the adapters' contract that this agent reads. Agents refuse keys that they do not know.
-    package static let contract = 9
+    package static let contract = 10
 
     /// Encodes a request as one object, with its word under `do`.
     package func encode(to encoder: any Encoder) throws {

@@ -10,9 +10,11 @@ extension BrokerLook {
             package var free: UInt64
             package var isFailed: Bool
             package var isCordoned: Bool
+            /// `voter`, `copy` or `unknown`, if the disk holds the broker's metadata log or may hold it.
+            package var metadata: String?
 
             private enum CodingKeys: String, CodingKey, CaseIterable {
-                case path, capacity, free, failed, cordoned
+                case path, capacity, free, failed, cordoned, metadata
             }
 
             package init(from decoder: any Decoder) throws {
@@ -23,6 +25,7 @@ extension BrokerLook {
                 free = min(try container.decodeNumber(forKey: .free), capacity)
                 isFailed = try container.decodeIfPresent(Bool.self, forKey: .failed) ?? false
                 isCordoned = try container.decodeIfPresent(Bool.self, forKey: .cordoned) ?? false
+                metadata = try container.decodeIfPresent(String.self, forKey: .metadata)
             }
         }
 

@@ -1,4 +1,5 @@
 """Tests of check-kafka: contract 9, for brokers with several log directories."""
+import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -64,6 +65,49 @@ def reports_disks(folder: Path, cluster: Cluster) -> None:
             disks = adapter.rules(contract=9)["disks"]
             expect(f"without {denied}", (words in disks["unthrottled"], "unsafe" in disks), (True, denied != "AlterConfigs"))
             expect("a move", (request(adapter, "/a", rate=RATE), state(cluster)[:2]), ({}, ({}, ["/a"])))
+
+
+def metadata_marks(disks: Json) -> dict[str, str]:
+    return {disk["path"]: disk["metadata"] for disk in disks["list"] if "metadata" in disk}
+
+
+def finds_the_metadata_log(folder: Path, cluster: Cluster) -> None:
+    """a poll of contract 10 marks the disks that hold the metadata log, or may hold it"""
+    first, second = "/muster/b/kafka", "/muster/a/kafka"
+    facts: dict[str, object] = {"disks.1": f"{first}:open:9000:auto,{second}:open:9000:auto", "process.roles.1": "broker,controller"}
+    both, where = {first: "unknown", second: "unknown"}, "metadata.log.dir.1"
+    with started(folder, cluster) as adapter:
+        cluster.tell(facts | {"denied": "DescribeConfigs.cluster", "disks.1": f"{facts['disks.1']},/c:failed:-1:-1"})
+        expect("without the right", metadata_marks(adapter.rules(contract=10)["disks"]), both)
+        for more, wanted in [
+            ({}, {first: "voter"}), ({"process.roles.1": "broker"}, {first: "copy"}), ({"process.roles.1": ""}, {}),
+            ({"log.dirs.1": f"{second}/,{first}"}, {second: "voter"}), ({"log.dirs.1": "b/kafka,a/kafka/"}, {first: "voter"}),
+            ({where: f"{second}/"}, {second: "voter"}), ({where: f"{second}/meta"}, {second: "voter"}),
+            ({where: "./a/kafka", "log.dirs.1": f"b/kafka,{second}"}, {second: "voter"}), ({where: "a/kafka"}, both),
+            ({where: "/muster/a/meta"}, {second: "unknown"}), ({where: "/muster/meta"}, {}), ({"log.dirs.1": f"/c,{first},{second}"}, both),
+        ]:
+            cluster.tell(facts | more)
+            expect(f"the marks with {more}", metadata_marks(adapter.rules(contract=10)["disks"]), wanted)
+        cluster.tell(facts)
+        expect("the marks with contract 9", metadata_marks(adapter.rules(contract=9)["disks"]), {})
+        for name in ("poll", "poll", "probe"):
+            answer = adapter.ask({"do": "standalone", "contract": 10, "step": name, "nodes": []})
+            expect(f"the marks in a command's {name}", metadata_marks(answer["overview"]["nodes"]["1"]["disks"]), {first: "voter"})
+
+
+def follows_the_metadata_log_to_its_file_system(folder: Path, cluster: Cluster) -> None:
+    """on the broker's host, a metadata directory outside the log directories marks the disk that it is on"""
+    for name in ("data", "meta"):
+        (folder / name).mkdir()
+    (folder / "meta/meta.properties").write_text("node.id=1\n")
+    disks = f"/proc:open:0:0,{folder}/data:open:{shutil.disk_usage(folder).total}:auto"
+    with started(folder, cluster) as adapter:
+        cluster.tell({
+            f"{key}.{broker}": value for broker in (1, 2)
+            for key, value in [("disks", disks), ("metadata.log.dir", folder / "meta"), ("process.roles", "broker,controller")]})
+        nodes = adapter.ask({"do": "standalone", "contract": 10, "step": "poll"})["overview"]["nodes"]
+        expect("the marks of the local broker, and of another one", [metadata_marks(nodes[name]["disks"]) for name in "12"], [
+            {f"{folder}/data": "voter"}, {f"{folder}/data": "unknown"}])
 
 
 def follows_moves(folder: Path, cluster: Cluster) -> None:
@@ -218,4 +262,5 @@ def removes_leftovers(folder: Path, cluster: Cluster) -> None:
 
 
 TESTS = [
-    reports_disks, follows_moves, spares_other_tools, cordons_disks, refuses_moves, places_new_replicas, serves_commands, removes_leftovers]
+    reports_disks, finds_the_metadata_log, follows_the_metadata_log_to_its_file_system, follows_moves, spares_other_tools, cordons_disks,
+    refuses_moves, places_new_replicas, serves_commands, removes_leftovers]

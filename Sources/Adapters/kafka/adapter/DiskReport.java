@@ -21,6 +21,7 @@ final class DiskReport {
     private final ThrottleRights rights = new ThrottleRights();
     /** The configs that each broker has last reported. */
     private final Map<Integer, Config> configs = new HashMap<>();
+    private final Map<Integer, MetadataLog> metadataLogs = new HashMap<>();
 
     /** Call it after the directories were read. */
     void read(Admin admin, Map<Integer, Volumes> brokers) throws InterruptedException {
@@ -41,14 +42,16 @@ final class DiskReport {
     }
 
     /** Adds the key to a poll, or to a node of an overview. */
-    void add(Map<String, Object> node, int broker, Volumes volumes) {
+    void add(Map<String, Object> node, int broker, Volumes volumes, long contract) {
         Layout layout = volumes.layout();
         if (!layout.isReported) return;
-        List<Object> list = layout.paths.stream().map(path -> disk(path, volumes)).collect(Collectors.toList()), moves = new ArrayList<>();
+        Config settings = configs.get(broker);
+        Map<String, String> marks = contract < 10 ? Map.of() : metadataLogs.computeIfAbsent(broker, MetadataLog::new).marks(layout, settings);
+        List<Object> list = layout.paths.stream().map(path -> disk(path, volumes, marks.get(path))).collect(Collectors.toList());
+        List<Object> moves = new ArrayList<>();
         layout.future.forEach((partition, index) -> moves.add(Json.object(
             "key", List.of(partition.topic()), "partition", partition.partition(), "to", index,
             "bytes", layout.directories.get(layout.paths.get(index)).replicaInfos().get(partition).size())));
-        Config settings = configs.get(broker);
         String obstacle = DiskThrottle.obstacle(broker, settings);
         Map<String, Object> disks = Json.object(
             "list", list, "moves", moves.isEmpty() ? null : moves, "deletesAfter", deleteDelay(settings),
@@ -58,7 +61,7 @@ final class DiskReport {
         node.put("disks", disks);
     }
 
-    private static Object disk(String path, Volumes volumes) {
+    private static Object disk(String path, Volumes volumes, String metadata) {
         LogDirDescription directory = volumes.layout().directories.get(path);
         boolean hasFailed = directory.error() != null;
         Map<String, Object> disk = Json.object(
@@ -66,6 +69,7 @@ final class DiskReport {
             "free", hasFailed ? 0 : Math.min(LARGEST, directory.usableBytes().getAsLong()));
         if (hasFailed) disk.put("failed", true);
         if (volumes.isCordoned(path)) disk.put("cordoned", true);
+        if (metadata != null) disk.put("metadata", metadata);
         return disk;
     }
 

@@ -151,7 +151,7 @@ final class Looks {
         ownRun.ifPresent(text -> answer.put("run", text));
         answer.put("tool", Installation.topicsTool(node, connection.settings()));
         if (contract >= 7) answer.put("recovery", Recovery.procedures(node, connection.settings(), rules.controllers()));
-        if (contract >= 9) diskReport.add(answer, own, disks.volumes());
+        if (contract >= 9) diskReport.add(answer, own, disks.volumes(), contract);
         return answer;
     }
 

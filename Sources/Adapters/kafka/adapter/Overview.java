@@ -303,7 +303,7 @@ final class Overview {
             if (own.areCordoned()) node.put("drained", true);
             if (!own.failed().isEmpty()) node.put("failedDisks", own.failed());
             if (contract >= 5) node.put("host", broker.host());
-            if (contract >= 9) diskReport.add(node, broker.id(), own);
+            if (contract >= 9) diskReport.add(node, broker.id(), own, contract);
         }
         return nodes;
     }

@@ -100,7 +100,7 @@ final class Volumes {
     }
 
     /** In another container the same path may be another directory. Then its file system is unlikely to have the same size. */
-    private static Optional<Object> device(Path path, long capacity) {
+    static Optional<Object> device(Path path, long capacity) {
         try {
             return path.toFile().getTotalSpace() == capacity ? Optional.of(Files.getAttribute(path, "unix:dev")) : Optional.empty();
         } catch (IOException unreadable) {

@@ -74,7 +74,8 @@ import org.apache.kafka.common.security.JaasConfig;
  * `follower.BROKER` and `follower.TOPIC`, their throttles for followers; `diskSpeed`, the bytes per second at which a broker moves
  * replicas between its disks unless it is throttled; `deleteDelay`, its `log.segment.delete.delay.ms`; `torn.BROKER`, if every other
  * description of its disks by one client omits the future replicas; `tornCordon`, if a broker is still applying a
- * client's change of its cordon when that client next asks for its configs.
+ * client's change of its cordon when that client next asks for its configs; `log.dirs.BROKER`, `metadata.log.dir.BROKER` and
+ * `process.roles.BROKER`, as its server.properties spells them.
  */
 final class FileCluster implements Admin {
     /** Some settings, with the versions that introduced them. */
@@ -407,7 +408,7 @@ final class FileCluster implements Admin {
             entries.put(
                 "log.segment.delete.delay.ms", new ConfigEntry("" + deleteDelay(), ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG));
             String directories = disks(Integer.parseInt(broker)).stream().map(disk -> disk[0]).collect(Collectors.joining(","));
-            if (!isTopic) entries.put("log.dirs", new ConfigEntry(directories, ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG));
+            if (!isTopic) addStatic(entries, broker, directories);
             if (facts.containsKey("follower." + resource.name())) {
                 entries.put(FileThrottles.name(resource).replace("leader", "follower"), new ConfigEntry(
                     facts.getProperty("follower." + resource.name()),
@@ -415,6 +416,13 @@ final class FileCluster implements Admin {
             }
             return answer.then(new Config(entries), null);
         }));
+    }
+
+    private void addStatic(Map<String, ConfigEntry> entries, String broker, String directories) {
+        Map<String, String> values = new HashMap<>(Map.of("log.dirs", directories, "process.roles", "broker"));
+        values.put("metadata.log.dir", null);
+        values.forEach((name, value) -> entries.put(
+            name, new ConfigEntry(facts.getProperty(name + "." + broker, value), ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG)));
     }
 
     /** Kafka's ConfigHelper copies the values first. Then it waits for the lock of a running change, to read sources and synonyms. */

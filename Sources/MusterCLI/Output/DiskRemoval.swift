@@ -1,0 +1,74 @@
+import Cluster
+
+/// What an operator does with the disks of a Kafka broker once they have no replica.
+enum DiskRemoval {
+    /// A headline, and numbered steps. A step's command follows on an indented line.
+    ///
+    /// - Parameter metadata: the one of these disks that holds the metadata log, and `voter`, `copy` or `unknown`.
+    static func steps(for paths: [String], broker id: String, metadata: (path: String, kind: String)?) -> String {
+        let list = paths.joined(separator: ", ")
+        let (verb, pronoun) = paths.count == 1 ? ("has", "it") : ("have", "them")
+        var headline = "\(list) of broker \(id) \(verb) no replica"
+        var steps = [stop(mayVote: metadata?.kind != "copy"), cordonDeletion(broker: id), emptinessCheck(of: paths)]
+        var settings = "In server.properties, take \(list) out of log.dirs"
+        var start = "Start the broker."
+        if let (path, kind) = metadata {
+            let subject = paths.count == 1 ? "" : "\(path) "
+            if kind == "copy" {
+                settings += ", and delete metadata.log.dir if it is on \(path). The broker fetches that log again"
+            } else {
+                let isKnown = kind == "voter"
+                headline += ", but \(subject)\(isKnown ? "holds" : "may hold") a controller's metadata log"
+                steps.append(logCopy(from: path, isKnown: isKnown))
+                settings += ", and set metadata.log.dir to NEW_DIR\(isKnown ? "" : " if you have copied the log")"
+                start =
+                    "Start the broker. Keep the old disk until Kafka has its topics, and node \(id) its former role:"
+                    + command(#"kafka-metadata-quorum.sh --bootstrap-controller "$CONTROLLER" describe --replication"#)
+            }
+        }
+        steps += [settings + ".", replacement, start]
+        let numbered = steps.enumerated().map { "\($0.offset + 1). \($0.element)" }
+        return (["\(headline). To remove or replace \(pronoun), as Kafka's user on that host:"] + numbered)
+            .joined(separator: "\n")
+    }
+
+    private static func command(_ text: String) -> String { "\n     " + text }
+
+    /// A running agent would set the cordon again.
+    private static func stop(mayVote: Bool) -> String {
+        "Stop the broker, once 'muster ok-to-stop' allows it."
+            + (mayVote ? " If it is the only controller, first stop its agent and do step 2." : "")
+    }
+
+    /// A broker whose cordon names a path outside `log.dirs` starts without its dynamic configs.
+    private static func cordonDeletion(broker id: String) -> String {
+        "With Kafka 4.3 or later, delete its cordon. CONTROLLER is the HOST:PORT of a running controller:"
+            + command(
+                #"kafka-configs.sh --bootstrap-controller "$CONTROLLER" --alter --entity-type brokers "#
+                    + "--entity-name \(ShellWord.quoted(id)) --delete-config cordoned.log.dirs")
+    }
+
+    /// A partition may be created on a disk while it has no cordon.
+    private static func emptinessCheck(of paths: [String]) -> String {
+        let folders = paths.map { ShellWord.quoted($0 + "/") }.joined(separator: " ")
+        return "If this lists a replica on a disk that has not failed, start the broker and drain again:"
+            + command("find \(folders) -mindepth 1 -maxdepth 1 -name '*-*[0-9]' ! -name __cluster_metadata-0")
+    }
+
+    /// The vote belongs to the ID in the directory's `meta.properties`. So the whole directory is copied, and never
+    /// over another one that Kafka uses.
+    private static func logCopy(from path: String, isKnown: Bool) -> String {
+        let (log, all) = (ShellWord.quoted(path + "/__cluster_metadata-0"), ShellWord.quoted(path + "/."))
+        let condition = isKnown ? "Copy" : "If metadata.log.dir, or else the first of log.dirs, is on that disk, copy"
+        return "\(condition) the log to NEW_DIR, a new directory on the new disk or on one that stays. "
+            + "If metadata.log.dir is set, use it in place of \(path). Go on only if this succeeds:"
+            + command(#"ls -d \#(log) && test ! -e "$NEW_DIR/meta.properties" && cp -av \#(all) "$NEW_DIR""#)
+    }
+
+    /// The first of `log.dirs` may hold the metadata log, so a new directory comes last.
+    private static let replacement: String =
+        "For a new disk, append its directory to log.dirs, and format it. Any meta.properties has the cluster's ID:"
+        + command(
+            #"kafka-storage.sh format --ignore-formatted --no-initial-controllers --cluster-id="$CLUSTER_ID" "#
+                + #"--config "$SERVER_PROPERTIES""#)
+}
