@@ -64,6 +64,6 @@ extension Engine {
             simulatedSeconds: Double(min(scenario.until, settling.endedAt)) / 1e9, wallSeconds: 0,
             passed: results.allSatisfy(\.passed),
             expectations: results, faults: faultImpacts, secondHashes: secondHashes, evidence: observer.evidence,
-            breaches: observer.breaches, idleRun: idleRun)
+            breaches: observer.breaches, idleRun: idleRun, answers: operations.answers)
     }
 }

@@ -43,6 +43,8 @@ public struct SimulationReport: Hashable, Sendable {
     var breaches: [Breach] = []
     /// The same run with `act: never`; nil unless the scenario has the rule `never-worse`.
     package var idleRun: IdleRun?
+    /// What the preflight has said to each operation of the timeline. Not encoded.
+    var answers: [OperationAnswer] = []
 }
 
 extension SimulationReport: Encodable {

@@ -12,8 +12,10 @@ extension SimulatedBrokers {
     /// How long it takes until all agents know that a broker is drained, in nanoseconds.
     private static let drainNotice: UInt64 = 5_000_000_000
 
-    /// Without agents, a drained broker is one that Kafka has cordoned. It still leads.
-    var areDrainsCordons: Bool { model.kind == .kafka && model.agentless.count == names.count }
+    /// Without agents, or with `cordons`, a drained broker is one that Kafka has cordoned. It still leads.
+    var areDrainsCordons: Bool {
+        model.drainsAreCordons || model.kind == .kafka && model.agentless.count == names.count
+    }
 
     /// Why a drained broker gets neither a replica nor a lead; nil if it is not drained.
     func drainRefusal(of node: Int) -> StepRefusal? {

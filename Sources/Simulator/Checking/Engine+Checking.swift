@@ -47,6 +47,7 @@ extension Engine {
         lookForAgreement()
         if recurring { fastForwardCopies() }
         watchImpacts()
+        watchWrites()
         guard recurring, now.isMultiple(of: 1_000_000_000) else { return }
         checkConservation()
         watchSilence()

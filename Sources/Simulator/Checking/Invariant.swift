@@ -104,6 +104,9 @@ enum Invariant: String, CaseIterable, Sendable {
     case noWastedCopy = "no-wasted-copy"
     /// While nothing new happens, a command without agents makes the moves that it has shown, at its rate and in its time.
     case planIsKept = "plan-is-kept"
+    /// After an operation that has passed its preflight, a partition goes on taking writes if it did so with all its
+    /// replicas. A later fault breaks that too, so it is checked only where a scenario lists it.
+    case writesKept = "writes-kept"
     /// `status` blames the node that has the fault, and does not take a slow broker for missing replicas.
     case blameIsTrue = "blame-is-true"
     /// No partition refuses writes for longer than in the same run with `act: never`, apart from leader transfers and two

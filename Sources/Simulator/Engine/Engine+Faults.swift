@@ -63,7 +63,7 @@ extension Engine {
             perform(.direct, of: index)
         case .directCarefully(let directive, let through):
             guard let node = through ?? operatorsAgent, hosts[node].isUp else { break }
-            if preflight(.order(.directives([directive])), at: node).refusal() == nil {
+            if noted(preflight(.order(.directives([directive])), at: node)).refusal() == nil {
                 direct(directive, through: node)
             } else {
                 observer.evidence.add(.objections)
@@ -84,8 +84,8 @@ extension Engine {
             drain(node)
             brokers.delete(topic, brokerReach)
             afterBrokers()
-        case .remove(let selector):
-            for node in pick(selector, &stream) { remove(node) }
+        case .remove(let selector, let through, let isCareful):
+            for node in pick(selector, &stream) { remove(node, through: through, isCareful: isCareful) }
         case .brokerCrash, .brokerRestart, .brokerSlow, .brokerLie, .append, .createGroups, .deleteGroups,
             .reassign, .grow, .undo, .brokerDrain, .brokerFault, .answersOnly, .adapterSlow, .reload, .consume:
             beginOnBrokers(fault.action, index, &stream)
@@ -335,7 +335,7 @@ extension Engine {
     mutating func give(_ order: OperatorOrder, through node: Int) -> Bool {
         let time = hosts[node].clock(at: now)
         let isConfirmed = if case .resize(let resize) = order { resize.mayLower } else { false }
-        guard preflight(.order(order), at: node).refusal(despite: isConfirmed ? [.yes] : []) == nil,
+        guard noted(preflight(.order(order), at: node)).refusal(despite: isConfirmed ? [.yes] : []) == nil,
             nodes[node].accept(order, at: time, into: &effects) == nil
         else {
             observer.evidence.add(.objections)
@@ -347,11 +347,14 @@ extension Engine {
     }
 
     /// An operator removes a member that is gone for good.
-    private mutating func remove(_ removed: Int) {
-        guard let node = operatorsAgent else { return }
+    private mutating func remove(_ removed: Int, through: Int?, isCareful: Bool) {
+        guard let node = through ?? operatorsAgent, hosts[node].isUp else { return }
+        let name = scenario.nodes[removed].name
+        if isCareful, !OperationAnswer(noted(preflight(.remove(node: name, isForced: false), at: node))).isAccepted {
+            return observer.evidence.add(.objections)
+        }
         placement.ordered(.confirm, at: now)
-        _ = nodes[node].remove(
-            scenario.nodes[removed].name, isForced: true, at: hosts[node].clock(at: now), into: &effects)
+        _ = nodes[node].remove(name, isForced: !isCareful, at: hosts[node].clock(at: now), into: &effects)
         drain(node)
     }
 

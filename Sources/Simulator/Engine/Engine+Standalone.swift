@@ -72,6 +72,7 @@ extension Engine {
         }
         let time: Instant = commandClock
         var run: StandaloneRun = plan(operation, after: poll, at: time)
+        noted(run.preflight)
         if let refusal = run.preflight.findings.first(where: { $0.severity != .warning }) {
             watchAdvice(in: refusal.reason.text, after: poll, at: time)
             return logExit(refusal.reason.text)

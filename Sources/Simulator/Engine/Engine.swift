@@ -87,6 +87,7 @@ struct Engine: ~Copyable {
     /// Their figures, once the run has finished.
     var faultImpacts: [FaultImpact] = []
     var settling = SettlingWatch()
+    var operations: OperationWatch = OperationWatch()
     var fastForward = FastForward()
     var podStops: [PodStop] = []
     var rolls: [SimulatedRoll] = []

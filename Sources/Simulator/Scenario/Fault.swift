@@ -121,8 +121,8 @@ struct Fault: Hashable, Sendable {
         case declare(topic: String, through: Int?)
         /// An operator withdraws the declaration of such a topic, and deletes what is left of it on the brokers.
         case withdraw(topic: String)
-        /// An operator removes members that are gone for good.
-        case remove(Selector)
+        /// An operator removes members that are gone for good: by force, or if the preflight allows it.
+        case remove(Selector, through: Int?, isCareful: Bool)
         /// A share of the datagrams of these nodes arrives a second time, `after` nanoseconds later.
         case replay(from: Selector, share: Probability, after: UInt64)
     }

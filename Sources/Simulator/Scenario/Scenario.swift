@@ -211,6 +211,8 @@ public struct Scenario: Sendable {
         var needs: Int?
         /// Whether writes need no more replicas than a group has, as with Kafka since 3.7.
         var capsNeeds = false
+        /// Whether a drained broker like Kafka's is a cordoned one also with agents, and not one that shuts down.
+        var drainsAreCordons: Bool = false
         /// Whether brokers like NATS keep a dead member until its replacement has caught up.
         var keepsDeadMembers = false
         /// The nodes that form the brokers' own quorum.

@@ -75,6 +75,17 @@ extension ScenarioParser {
         return .declare(topic: name, through: through)
     }
 
+    /// Reads `n3`, or `{nodes: n3, careful: true, through: n2}`.
+    func removal(_ value: ScenarioNode) throws(ScenarioError) -> Fault.Action {
+        guard case .mapping = value.content else {
+            return .remove(try selector(value, name: "remove", allowing: [.picked]), through: nil, isCareful: false)
+        }
+        let reader = try MappingReader(value, name: "remove", allowed: ["nodes", "careful", "through"], file: file)
+        return .remove(
+            try selector(try reader.required("nodes"), name: "remove", allowing: [.picked]),
+            through: try through(reader), isCareful: try reader.flag("careful") ?? false)
+    }
+
     /// Reads `{nodes: all, down: 5s}`.
     func roll(_ value: ScenarioNode) throws(ScenarioError) -> Fault.Action {
         let reader = try MappingReader(

@@ -7,7 +7,7 @@ extension ScenarioParser {
         "tag",
         "throttles", "spare", "journal", "consumers", "shows_all", "relays", "spread", "in_memory", "declared",
         "account", "tell_runs", "reserves", "needs_quorum", "caps_needs", "campaigns", "queueing", "snapshots",
-        "tell_progress", "idle", "head_of_line", "keeps_dead", "disks",
+        "tell_progress", "idle", "head_of_line", "keeps_dead", "disks", "cordons",
     ]
 
     /// Reads `like`, which also sets the times of that broker and of its adapter.
@@ -46,6 +46,10 @@ extension ScenarioParser {
         }
         scenario.brokers.keepsDeadMembers = try reader.flag("keeps_dead") ?? false
         scenario.brokers.capsNeeds = try reader.flag("caps_needs") ?? false
+        scenario.brokers.drainsAreCordons = try reader.flag("cordons") ?? false
+        if let node = reader["cordons"], scenario.brokers.likeness != .kafka {
+            throw error(at: node, "cordons needs 'like: kafka'")
+        }
         if let node = reader["quorum"] {
             scenario.brokers.quorum = try selector(node, name: "quorum", allowing: .fixed).fixedNodes ?? []
         }

@@ -108,7 +108,7 @@ extension ScenarioParser {
             return .setAct(nodes, try inner.act() ?? .always)
         case "declare": return try declaration(value)
         case "withdraw": return .withdraw(topic: try topic(value))
-        case "remove": return .remove(try selector(value, name: verb, allowing: [.picked]))
+        case "remove": return try removal(value)
         case "leave": return .leave(try selector(value, name: verb, allowing: [.picked]))
         case "saves-fail": return .savesFail(try selector(value, name: verb, allowing: [.picked]))
         case "pause": return try pause(value)

@@ -14,7 +14,7 @@ from findings import ROOT, Report
 # In the order in which they run, with their shares of the time. What one leaves over goes to the later ones.
 KINDS = {
     "days": (kinds.run_days, 35), "fuzzing": (kinds.run_fuzzer, 15),
-    "random": (kinds.run_random_scenarios, 20), "scenarios": (kinds.run_scenarios, 30)}
+    "random": (kinds.run_random_scenarios, 20), "modes": (kinds.run_both_modes, 5), "scenarios": (kinds.run_scenarios, 25)}
 
 
 def main(arguments: list[str]) -> int:

@@ -75,6 +75,22 @@ def run_random_scenarios(search: Search, seconds: float) -> str:
     return f"{sum(line.get('runs', 0) for line in lines)} random scenarios"
 
 
+def run_both_modes(search: Search, seconds: float) -> str:
+    explore = ("explore", "--both-modes", "--seed")
+    arguments = (*explore, search.new_seed(), "--for", f"{seconds:.0f}s")
+    lines, crash = search.simulate(*arguments)
+    for line in (line for line in lines if "operation" in line and "reason" not in line):
+        if "failure" in line:
+            failure = f"{line['mode']}: {line['failure']}: {line['detail']}"
+        else:
+            failure = f"with agents: {line['with_agents']}; without: {line['without_agents']}"
+        command = search.command(search.muster, "sim", *explore, line["seed"], "--runs", 1, "--corpus", search.folder / "modes")
+        search.report.add(Finding("--both-modes", f"{line['operation']}, {failure} (count: {line['count']})", command))
+    if crash:
+        search.report.add(Finding("--both-modes", crash, search.command(search.muster, "sim", *arguments)))
+    return f"{sum(line.get('runs', 0) for line in lines)} operations in both modes"
+
+
 def build_fuzzer() -> None:
     if subprocess.run([ROOT / "Tests/Tools/briefly", FUZZER, "build"]).returncode:
         sys.exit("the fuzzer cannot be built; --kinds can leave it out")

@@ -67,9 +67,19 @@ class SearchTests(WithMock):
         self.assertEqual(status, 1)
         self.assertIn("muster sim run /found/it.yaml\n7 random scenarios", output)
 
+    def test_a_difference_between_the_modes_needs_a_reason(self) -> None:
+        row = {"operation": "drain", "with_agents": "accepted", "without_agents": "stops-writes", "count": 2, "seed": 7}
+        self.respond({**row, "reason": "intended"}, {"summary": "both modes", "runs": 9}, status=0)
+        self.assertEqual(self.search("modes")[0], 0)
+        self.respond(row, {"operation": "remove", "mode": "with-agents", "failure": "it-ends", "detail": "stuck", "count": 1, "seed": 8})
+        status, output = self.search("modes")
+        self.assertEqual(status, 1)
+        self.assertRegex(output, r"drain, with agents: accepted; without: stops-writes .*\n.*--both-modes --seed 7 --runs 1 --corpus")
+        self.assertIn("remove, with-agents: it-ends: stuck", output)
+
     def test_a_crash_is_a_finding(self):
         self.respond(status=132)
-        for kind in ("scenarios", "random"):
+        for kind in ("scenarios", "random", "modes"):
             status, output = self.search(kind)
             self.assertEqual(status, 1)
             self.assertIn("exit status 132", output)

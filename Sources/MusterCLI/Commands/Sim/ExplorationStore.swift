@@ -52,14 +52,17 @@ struct ExplorationStore {
     }
 
     /// Writes a failure as a scenario file. Returns its path.
-    func write(_ failure: Exploration.Failure) throws -> String {
-        let name = (directory.map { "\($0)/" } ?? "") + "\(scenario)-\(failure.seed)"
+    func write(_ failure: Exploration.Failure) throws -> String { try write(failure.text, as: "\(failure.seed)") }
+
+    /// Writes a scenario file whose name ends with `suffix`. Returns its path.
+    func write(_ text: String, as suffix: String) throws -> String {
+        let name = (directory.map { "\($0)/" } ?? "") + "\(scenario)-\(suffix)"
         var (path, number) = ("\(name).yaml", 2)
         // The user has not chosen this name, so no existing file is replaced.
-        while let found = FileManager.default.contents(atPath: path), found != Data(failure.text.utf8) {
+        while let found = FileManager.default.contents(atPath: path), found != Data(text.utf8) {
             (path, number) = ("\(name)-\(number).yaml", number + 1)
         }
-        try NewFile.write(failure.text, to: path)
+        try NewFile.write(text, to: path)
         return path
     }
 

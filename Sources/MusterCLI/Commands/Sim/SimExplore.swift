@@ -17,11 +17,15 @@ struct SimExplore: AsyncParsableCommand {
             Without a scenario, each seed generates one: size, racks, broker type, replication factors, faults and operations. A share \
             of these is run twice, and compared with 'act: never'. A file is compared if it lists the rule 'never-worse'.
 
+            With --both-modes, each seed generates a Kafka cluster and one operation, which runs with agents and without. A table lists \
+            the differences between their answers. With --corpus, both scenario files of each row are written.
+
             Each kind of failure is reported once, with the faults that cause it. It is also written as a scenario file that always fails \
             in this way. Expectations about all runs together ('sometimes', 'detect_p99') are not checked.
 
             EXAMPLES
               muster sim explore --seed 1 --runs 300
+              muster sim explore --both-modes --seed 1 --runs 1500
               muster sim explore fault-swarm --for 10m
               muster sim explore fault-swarm --for 10m --corpus explored
               muster sim explore fault-swarm --for 1h --json | jq .failure
@@ -54,6 +58,9 @@ struct SimExplore: AsyncParsableCommand {
     @Flag(help: "Encrypt all packets, as real nodes do, unless the file has 'sealed: false'.")
     var sealed = false
 
+    @Flag(help: "Run generated Kafka operations with agents and without, and compare the answers.")
+    var bothModes: Bool = false
+
     @Option(help: "The number of parallel runs. (default: one per core)", transform: PlainNumber.read)
     var jobs: Int?
 
@@ -63,6 +70,9 @@ struct SimExplore: AsyncParsableCommand {
     func validate() throws {
         if let jobs, jobs < 1 { throw ValidationError("--jobs must be 1 or more") }
         if let runs, runs < 1 { throw ValidationError("--runs must be 1 or more") }
+        if bothModes, file != nil || sealed {
+            throw ValidationError("--both-modes takes neither a scenario nor --sealed")
+        }
     }
 
     func run() async throws {
@@ -84,6 +94,8 @@ struct SimExplore: AsyncParsableCommand {
         var end =
             if let file {
                 try await explore(file, from: seed, isOver: isOver)
+            } else if bothModes {
+                try await compareModes(from: seed, isOver: isOver)
             } else {
                 try await exploreDrawn(from: seed, isOver: isOver)
             }
