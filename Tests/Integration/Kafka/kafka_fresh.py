@@ -55,6 +55,31 @@ def sees_the_isr_shrink(cluster: Cluster, adapter: Adapter) -> None:
         expect("whether the dropped follower counts", found.result() == {"1": 0, "2": 0, "3": 0}, False)
 
 
+# Broker 3 has stopped fetching the metadata log as an observer or as a voter, or is behind.
+CUT_OFF: list[dict[str, object]] = [
+    {"voters": "9:5:9000:9000", "observers": "3:2:10:10"}, {"voters": "9:5:9000:9000,3:2:10:10,1:5:9000:9000"},
+    {"voters": "9:5:9000:9000", "observers": "3:2:9000:10"}]
+STALE = ["the current ISRs, because broker 3 is not following the controller"]
+
+
+def distrusts_stale_brokers(cluster: Cluster, adapter: Adapter) -> None:
+    """a fresh poll vouches for nothing while the client may ask a broker that is cut off from the controller"""
+    def poll(fresh: bool = True) -> object:
+        look = adapter.rules(fresh=fresh)
+        return look["groups"]["orders"]["members"]["3"], look.get("unseen")
+
+    for facts in CUT_OFF:
+        cluster.tell(facts)
+        expect(f"a regular poll and a fresh one with {facts}", [poll(fresh=False), poll()], [(0, None), (None, STALE)])
+    cluster.tell({"voters": "-"})
+    expect("without the quorum", poll(), (0, ["the controller quorum, whose leader is not responding"]))
+    cluster.kill(3)
+    cluster.tell(CUT_OFF[0] | {"advertised": "1,2,3"})
+    expect("a fenced broker that the client still knows", poll(), (None, STALE))
+    cluster.tell(CUT_OFF[0] | {"advertised": "1,2"})
+    expect("one that it has forgotten", poll(), (None, None))
+
+
 def uses_no_cached_sizes(cluster: Cluster, adapter: Adapter) -> None:
     """a fresh poll has the current sizes, or none"""
     adapter.rules()
@@ -83,4 +108,5 @@ def uses_no_cached_answers(cluster: Cluster, adapter: Adapter) -> None:
         None, ["the running reassignments, which Kafka did not report in time"]])
 
 
-TESTS = [finds_hung_brokers, finds_stalled_followers, sees_the_isr_shrink, uses_no_cached_sizes, uses_no_cached_answers]
+TESTS = [
+    finds_hung_brokers, finds_stalled_followers, sees_the_isr_shrink, distrusts_stale_brokers, uses_no_cached_sizes, uses_no_cached_answers]

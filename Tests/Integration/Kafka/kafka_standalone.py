@@ -1,6 +1,7 @@
 """Tests of check-kafka: the adapter's part in a command that runs without agents."""
 from pathlib import Path
 
+from kafka_fresh import CUT_OFF, STALE
 from kafka_leftovers import overview
 from kafka_stand_in import ORDERS, Adapter, Cluster, Json, Partition, expect, move
 
@@ -203,6 +204,23 @@ def probes(folder: Path, cluster: Cluster) -> None:
     command.adapter.end()
 
 
+def probes_the_whole_cluster(folder: Path, cluster: Cluster) -> None:
+    """each probe of a command has all partitions, the present min ISR and quorum, and trusts no broker with stale metadata"""
+    command = Command(folder)
+
+    def probe() -> object:
+        poll = command.ask("probe", nodes=["2"])
+        groups = {group["key"][0]: (group["needs"], group["members"].get("3", "-")) for group in poll["groups"]}
+        return groups, poll["watched"][0]["members"], poll.get("unseen"), "since" in poll
+
+    expect("two probes of an idle cluster", [probe(), probe()], 2 * [({"carts": (1, "-"), "orders": (1, 0)}, {"9": 0}, None, False)])
+    cluster.tell({"minimum.orders": 3, "minimum.5": 2, "voters": "9:5:9000:9000,8:2:10:10"})
+    expect("after changes", probe(), ({"carts": (2, "-"), "orders": (3, 0)}, {"9": 0, "8": None}, None, False))
+    cluster.tell(CUT_OFF[0])
+    expect("with a broker that is cut off", probe(), ({"carts": (1, "-"), "orders": (1, None)}, {"9": 0}, STALE, False))
+    command.adapter.end()
+
+
 TESTS = [
     polls_all_brokers, knows_racks_of_stopped_brokers, leaves_no_setting, takes_turns, stays_displaced, keeps_cordons_of_disks,
-    refuses_early, cordons, uncordons_despite_torn_answers, probes]
+    refuses_early, cordons, uncordons_despite_torn_answers, probes, probes_the_whole_cluster]

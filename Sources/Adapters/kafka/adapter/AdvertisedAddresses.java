@@ -35,7 +35,8 @@ final class AdvertisedAddresses {
         return brokers;
     }
 
-    private static List<Node> known(Admin admin) {
+    /** The brokers that the client may ask now. */
+    static List<Node> known(Admin admin) {
         try {
             List<Node> brokers = new ArrayList<>(((Cluster) field(field(admin, "metadataManager"), "cluster")).nodes());
             // Bootstrap servers have negative IDs.

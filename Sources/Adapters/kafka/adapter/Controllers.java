@@ -17,6 +17,7 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** The quorum of KRaft's controllers, as its leader sees it. */
 final class Controllers {
+    static final String SILENT = "the controller quorum, whose leader is not responding";
     /** A voter fetches twice a second, and is lost after this long: Kafka's default `controller.quorum.fetch.timeout.ms`. */
     private static final long SILENCE_MILLISECONDS = 2000;
 
@@ -26,6 +27,8 @@ final class Controllers {
     private final Map<Integer, String> directories = new TreeMap<>();
     /** The nodes that are fetching without a vote. */
     private final Set<Integer> observers = new TreeSet<>();
+    /** The voters and observers that have recently had all of the metadata log. */
+    private final Set<Integer> current = new TreeSet<>();
     /** How many voters the quorum should have. */
     private int wants;
     private Integer leader;
@@ -72,6 +75,12 @@ final class Controllers {
         for (QuorumInfo.ReplicaState observer : quorum.observers()) {
             if (now - observer.lastFetchTimestamp().orElse(0) <= SILENCE_MILLISECONDS) observers.add(observer.replicaId());
         }
+        current.clear();
+        for (List<QuorumInfo.ReplicaState> nodes : List.of(quorum.voters(), quorum.observers())) {
+            for (QuorumInfo.ReplicaState node : nodes) {
+                if (now - node.lastCaughtUpTimestamp().orElse(0) <= SILENCE_MILLISECONDS) current.add(node.replicaId());
+            }
+        }
         // Kafka stores no target size. A replacement is half done if two voters are left, or an odd number has just lost one.
         int size = lags.size();
         wants = isDynamic() && (size == 2 || size % 2 == 0 && wants == size + 1) ? size + 1 : size;
@@ -90,6 +99,12 @@ final class Controllers {
 
     /** Whether the leader has answered the last read. */
     boolean hasLeader() { return leader != null; }
+
+    /** Whether the leader reports that a node has stopped fetching the metadata log, or is behind. */
+    boolean isStale(int node) { return hasLeader() && !current.contains(node); }
+
+    /** Whether the quorum was described before, and not by the last read. */
+    boolean hasLostLeader() { return isDescribed && !isDenied && !lags.isEmpty() && !hasLeader(); }
 
     /** Whether voters can be added and removed. */
     boolean isDynamic() { return !directories.isEmpty(); }
@@ -117,6 +132,6 @@ final class Controllers {
 
     Optional<String> unseen() {
         if (isDenied) return Optional.of("the controller quorum, for lack of the Describe ACL on the cluster");
-        return isDescribed && lags.isEmpty() ? Optional.of("the controller quorum, whose leader is not responding") : Optional.empty();
+        return isDescribed && lags.isEmpty() ? Optional.of(SILENT) : Optional.empty();
     }
 }

@@ -128,6 +128,11 @@ final class Looks {
             Set<ConfigResource> known = throttles.read(admin, own, request.throttle, copies, topics, alive, request.isFresh);
             if (request.throttle != null || request.unthrottles) throttles.keep(admin, request.throttle, copies, known);
         }
+        Optional<String> doubt = Optional.empty();
+        if (contract >= 3 && request.isFresh) {
+            doubt = silentSince == null ? probe.excludeStale(admin, rules.controllers(), alive)
+                : Optional.of("the running reassignments, which Kafka did not report in time");
+        }
 
         Map<String, Object> answer = Json.object("node", Integer.toString(own), "batch", BATCH);
         addGroups(answer, own, contract, asked, isKnown);
@@ -138,8 +143,7 @@ final class Looks {
         // A topic may have been created since the list was read.
         if (asked == null) hiddenCount = hidden.count(admin, disks.held(), topics);
         if (hiddenCount > 0) answer.put("hidden", hiddenCount);
-        boolean lacksReassignments = request.isFresh && silentSince != null;
-        if (contract >= 3) rules.add(answer, contract, node, disks.volumes(), hidden.names(), lacksReassignments);
+        if (contract >= 3) rules.add(answer, contract, node, disks.volumes(), hidden.names(), doubt);
         if (contract >= 4) answer.put("throttles", throttles.arePossible());
         if (contract < 5) return answer;
         answer.put("showsAll", true);

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -152,6 +153,7 @@ final class Overview {
         readDiskSettings(admin, contract);
         readRules(admin);
         rules.controllers().read(admin, readReassignments(admin));
+        probe.excludeStale(admin, rules.controllers(), alive).ifPresent(unseen::add);
         return polled(contract, true);
     }
 
@@ -258,7 +260,7 @@ final class Overview {
     private Map<String, Object> answer(List<Object> groups, Map<String, Object> overview, long contract) {
         Map<String, Object> answer = Json.object(
             "node", brokers.get(0).idString(), "relays", true, "groups", groups, "overview", overview);
-        rules.add(answer, contract, brokers.get(0), new Volumes(), hidden.names(), false);
+        rules.add(answer, contract, brokers.get(0), new Volumes(), hidden.names(), Optional.empty());
         if (lack != null) unseen.add(lack);
         for (Object text : Json.asList(answer.getOrDefault("unseen", List.of()))) unseen.add(text.toString());
         if (!unseen.isEmpty()) answer.put("unseen", unseen.subList(0, Math.min(unseen.size(), Rules.MOST_UNSEEN)));

@@ -5,7 +5,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -24,6 +26,9 @@ import org.apache.kafka.common.TopicPartitionInfo;
  * `replica.lag.time.max.ms`. It shows clients no follower's offset. Log sizes prove nothing either: each replica deletes segments by
  * itself, and a follower may have received a record without acknowledging it. So while the leader has an uncommitted record, only the
  * followers whose logs grow count as in sync.
+ *
+ * <p>The ISR itself comes from any broker that the client knows. One that is cut off from the controller still responds, with the
+ * metadata that it last had.
  */
 final class ReplicaProbe {
     /** The result for a poll that trusts the ISR. */
@@ -37,6 +42,8 @@ final class ReplicaProbe {
     private static final long NO_OFFSET = -1;
 
     private final Set<Integer> unresponsive = new HashSet<>();
+    /** The brokers that may have described the partitions. */
+    private final Set<Integer> sources = new HashSet<>();
     /** The bytes that stalled followers lack, by partition and broker. */
     private final Map<TopicPartition, Map<Integer, Long>> lags = new HashMap<>();
     /** The logs of the brokers that have responded. */
@@ -45,7 +52,29 @@ final class ReplicaProbe {
     private ReplicaProbe() {}
 
     /** Asks all brokers for their logs. */
-    ReplicaProbe(Admin admin, Set<Integer> brokers) throws InterruptedException { logs = readLogs(admin, brokers); }
+    ReplicaProbe(Admin admin, Set<Integer> brokers) throws InterruptedException {
+        sources.addAll(brokers);
+        logs = readLogs(admin, brokers);
+        noteSources(admin);
+    }
+
+    /** The client keeps its own list, which may still have a broker that the others have dropped. */
+    private void noteSources(Admin admin) { sources.addAll(Looks.numbers(AdvertisedAddresses.known(admin))); }
+
+    /**
+     * Removes the brokers with stale metadata from `alive`. Call it after the partitions were read, and then the quorum.
+     *
+     * @return what is unseen, if such a broker may have described the partitions.
+     */
+    Optional<String> excludeStale(Admin admin, Controllers controllers, Set<Integer> alive) {
+        if (controllers.hasLostLeader()) return Optional.of(Controllers.SILENT);
+        sources.addAll(alive);
+        noteSources(admin);
+        Set<Integer> stale = new TreeSet<>(sources);
+        stale.removeIf(broker -> unresponsive.contains(broker) || !controllers.isStale(broker));
+        alive.removeAll(stale);
+        return stale.stream().findFirst().map(broker -> "the current ISRs, because broker " + broker + " is not following the controller");
+    }
 
     /** The brokers that Kafka lists as alive, and that have not responded. */
     Set<Integer> unresponsive() { return unresponsive; }
@@ -59,6 +88,7 @@ final class ReplicaProbe {
      * @param own the brokers whose stop is in question.
      */
     boolean findStalls(Admin admin, Set<Integer> own, Map<TopicPartition, TopicPartitionInfo> partitions) throws InterruptedException {
+        noteSources(admin);
         Set<TopicPartition> suspects = active(admin, own, partitions);
         if (suspects.isEmpty()) {
             logs = Map.of();

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -87,8 +88,8 @@ final class Rules {
         return commands;
     }
 
-    /** Adds the keys to a look. `hidden` are the topics on the own disks that ACLs hide. */
-    void add(Map<String, Object> look, long contract, Node own, Volumes volumes, Set<String> hidden, boolean lacksReassignments) {
+    /** Adds the keys to a look. `hidden` are the topics on the own disks that ACLs hide, and `doubt` is a further `unseen`. */
+    void add(Map<String, Object> look, long contract, Node own, Volumes volumes, Set<String> hidden, Optional<String> doubt) {
         look.put("checks", true);
         if (cluster.get() != null) look.put("cluster", cluster.value);
         if (!registered.hasExpired()) {
@@ -105,7 +106,7 @@ final class Rules {
         look.put("watched", controllers.watched(contract));
         List<String> unseen = new ArrayList<>();
         controllers.unseen().ifPresent(unseen::add);
-        if (lacksReassignments) unseen.add("the running reassignments, which Kafka did not report in time");
+        doubt.ifPresent(unseen::add);
         minimums.unseen().ifPresent(unseen::add);
         hidden.stream().limit(MOST_UNSEEN - unseen.size()).forEach(
             topic -> unseen.add("topic " + topic + ", for lack of the Describe ACL"));

@@ -61,7 +61,8 @@ import org.apache.kafka.common.security.JaasConfig;
  * "deleted" but still on disk. All topics allow unclean elections.
  *
  * <p>The facts, whose lists have commas: `registered` brokers; their `listeners`; the addresses of the `controllers`;
- * the client's `metric.NAME`; `voters` and `observers`, as {@link QuorumInfo} reads them; `minimum.TOPIC` and
+ * the client's `metric.NAME`; `voters` and `observers`, as {@link QuorumInfo} reads them, beside which all other
+ * running brokers fetch; `minimum.TOPIC` and
  * `minimum.BROKER`; `disks.BROKER`, each as PATH:STATE:TOTAL:USABLE, and then the topics that it holds, if it is not the first; the
  * rights that are `denied`; `version`, which is 3.1 for brokers that know no later request; `version.BROKER`, for the settings that
  * one broker knows; `offsets.TOPIC`, the first one and the end; a `policy` that refuses all changes of settings;
@@ -356,12 +357,20 @@ final class FileCluster implements Admin {
             needLaterVersion();
             if (facts.getProperty("voters", "").equals("-")) throw new TimeoutException("no answer");
             authorize("Describe");
-            return new QuorumInfo(replicaStates("voters", "9:1:1:1"), replicaStates("observers", "5:1:1:1"));
+            List<QuorumInfo.ReplicaState> voters = replicaStates("voters", "9:1:1:1"), observers = replicaStates("observers", "");
+            List<Integer> others = Partition.without(brokers, silent);
+            for (List<QuorumInfo.ReplicaState> named : List.of(voters, observers)) {
+                named.forEach(each -> others.remove(Integer.valueOf(each.replicaId())));
+            }
+            long now = voters.get(0).lastFetchTimestamp().orElse(-1);
+            others.forEach(broker -> observers.add(new QuorumInfo.ReplicaState(broker + ":1:" + now + ":" + now)));
+            return new QuorumInfo(voters, observers);
         }));
     }
 
     private List<QuorumInfo.ReplicaState> replicaStates(String name, String otherwise) {
-        return fact(name, otherwise).stream().map(QuorumInfo.ReplicaState::new).collect(Collectors.toList());
+        return fact(name, otherwise).stream().filter(text -> !text.isEmpty()).map(QuorumInfo.ReplicaState::new)
+            .collect(Collectors.toCollection(ArrayList::new));
     }
 
     @Override
