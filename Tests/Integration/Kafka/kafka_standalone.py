@@ -54,6 +54,29 @@ def polls_all_brokers(folder: Path, cluster: Cluster) -> None:
     command.adapter.end()
 
 
+def starts_as_a_move_ends(folder: Path, cluster: Cluster) -> None:
+    """a command's first poll and its probe do not count the replicas of a reassignment that has just ended"""
+    for what, step, replicas, stale in [
+        ("a move that ends during the poll", "poll", [1, 2, 4], "1,2,4,3:1,2,3:1"),
+        ("one that ends during a probe", "probe", [1, 2, 4], "1,2,4,3:1,2,3:2"),
+        ("a broker that hears of the end much later", "poll", [1, 2, 4], "1,2,4,3:1,2,3:14"),
+        ("a cancelled move to a dead broker", "poll", [1, 2, 3], "1,2,6,3:1,2,3:1"),
+    ]:
+        with cluster.change():
+            cluster.partitions[ORDERS], cluster.facts = Partition(replicas, replicas, 1), {"stale.orders": stale}
+        adapter = Adapter(folder, "--bootstrap", "127.0.0.1:29091")
+        poll = adapter.ask({"do": "standalone", "contract": 8, "step": step, "nodes": ["2"]})
+        group = next(group for group in poll["groups"] if group["key"] == ["orders"])
+        expect(what, (group["wants"], group["members"]), (3, {str(replica): 0 for replica in replicas}))
+        adapter.end()
+    with cluster.change():
+        cluster.partitions[ORDERS], cluster.facts = Partition([1, 2, 3, 4], [1, 2, 3], 1, copied=900), {}
+    command = Command(folder)
+    group = next(group for group in command.first_poll["groups"] if group["key"] == ["orders"])
+    expect("a fourth replica that is really behind", (group["wants"], group["members"]["4"]), (4, 100))
+    command.adapter.end()
+
+
 def knows_racks_of_stopped_brokers(folder: Path, cluster: Cluster) -> None:
     """a command's poll has the racks of the brokers that are down"""
     cluster.kill(5)
@@ -222,5 +245,5 @@ def probes_the_whole_cluster(folder: Path, cluster: Cluster) -> None:
 
 
 TESTS = [
-    polls_all_brokers, knows_racks_of_stopped_brokers, leaves_no_setting, takes_turns, stays_displaced, keeps_cordons_of_disks,
-    refuses_early, cordons, uncordons_despite_torn_answers, probes, probes_the_whole_cluster]
+    polls_all_brokers, starts_as_a_move_ends, knows_racks_of_stopped_brokers, leaves_no_setting, takes_turns, stays_displaced,
+    keeps_cordons_of_disks, refuses_early, cordons, uncordons_despite_torn_answers, probes, probes_the_whole_cluster]

@@ -15,7 +15,7 @@ final class Group {
      * How long a broker may take to hear of what the controller has decided. Amid thousands of reassignments that is far longer, and
      * the new replica then seems to be out of sync.
      */
-    private static final long METADATA_LAG = TimeUnit.SECONDS.toNanos(2), LONGEST_METADATA_LAG = TimeUnit.SECONDS.toNanos(30);
+    static final long METADATA_LAG = TimeUnit.SECONDS.toNanos(2), LONGEST_METADATA_LAG = TimeUnit.SECONDS.toNanos(30);
 
     final TopicPartition partition;
     private final TopicPartitionInfo info;

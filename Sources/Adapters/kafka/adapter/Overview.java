@@ -152,7 +152,7 @@ final class Overview {
         alive.removeAll(late);
         readDiskSettings(admin, contract);
         readRules(admin);
-        rules.controllers().read(admin, readReassignments(admin));
+        rules.controllers().read(admin, readFirstReassignments(admin));
         probe.excludeStale(admin, rules.controllers(), alive).ifPresent(unseen::add);
         return polled(contract, true);
     }
@@ -201,7 +201,7 @@ final class Overview {
         readRules(admin);
         traffic = samples.measure(admin);
         // The last questions: without a controller, its broker answers nothing else on this connection until they have timed out.
-        rules.controllers().read(admin, readReassignments(admin));
+        rules.controllers().read(admin, readFirstReassignments(admin));
     }
 
     private void readRules(Admin admin) throws Exception {
@@ -330,6 +330,18 @@ final class Overview {
             minimums.read(admin, topics, alive, false);
             if (minimums.unanswered() >= before) failures++;
         }
+    }
+
+    /** Like `readReassignments`, for partitions that were described only once. */
+    private boolean readFirstReassignments(Admin admin) throws Exception {
+        boolean hasResponded = readReassignments(admin);
+        if (lack != null) return hasResponded;
+        Set<Integer> responsive = new HashSet<>(alive);
+        responsive.removeAll(late);
+        Map<TopicPartition, PartitionReassignment> listed = new HashMap<>(moving);
+        EndedMoves.settle(admin, partitions, responsive, listed, () -> readReassignments(admin) && lack == null ? moving : null);
+        moving = listed;
+        return lack == null;
     }
 
     /** Returns whether the controller has responded, if only with a refusal. */

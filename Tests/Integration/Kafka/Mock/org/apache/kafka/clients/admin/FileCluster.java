@@ -76,7 +76,8 @@ import org.apache.kafka.common.security.JaasConfig;
  * replicas between its disks unless it is throttled; `deleteDelay`, its `log.segment.delete.delay.ms`; `torn.BROKER`, if every other
  * description of its disks by one client omits the future replicas; `tornCordon`, if a broker is still applying a
  * client's change of its cordon when that client next asks for its configs; `log.dirs.BROKER`, `metadata.log.dir.BROKER` and
- * `process.roles.BROKER`, as its server.properties spells them.
+ * `process.roles.BROKER`, as its server.properties spells them; `stale.TOPIC`, as REPLICAS:ISR:COUNT, which a client's first
+ * COUNT descriptions of topics show.
  */
 final class FileCluster implements Admin {
     /** Some settings, with the versions that introduced them. */
@@ -94,6 +95,8 @@ final class FileCluster implements Admin {
     /** The `delays` that were last used, and how many of them. */
     private String delays = "";
     private int delayed;
+    /** How often this client has described topics. */
+    private int descriptions;
     private boolean hadLateChange;
     private FileThrottles throttles;
     private final FileDisks layout = new FileDisks();
@@ -487,8 +490,8 @@ final class FileCluster implements Admin {
         Map<String, List<TopicPartitionInfo>> found = new HashMap<>();
         Set<String> denied = new HashSet<>();
         KafkaFuture<Void> answer = ask(false, () -> {
-            partitions.forEach((name, each) -> found.computeIfAbsent(name.topic(), topic -> new ArrayList<>()).add(new TopicPartitionInfo(
-                name.partition(), each.leader < 0 ? null : new Node(each.leader), nodes(each.replicas), nodes(each.isr))));
+            descriptions++;
+            partitions.forEach((name, each) -> found.computeIfAbsent(name.topic(), topic -> new ArrayList<>()).add(describe(name, each)));
             found.keySet().retainAll(topics("listed"));
             denied.addAll(topics("denied"));
             return null;
@@ -496,6 +499,14 @@ final class FileCluster implements Admin {
         return new DescribeTopicsResult(each(topics, topic -> ((Result<Void>) answer).then(
             found.containsKey(topic) ? new TopicDescription(found.get(topic), rights.apply(topic)) : null,
             denied.contains(topic) ? new TopicAuthorizationException(topic) : new UnknownTopicOrPartitionException(topic))));
+    }
+
+    private TopicPartitionInfo describe(TopicPartition name, Partition partition) {
+        String[] stale = facts.getProperty("stale." + name.topic(), "-:-:0").split(":");
+        boolean isStale = descriptions <= Integer.parseInt(stale[2]);
+        return new TopicPartitionInfo(
+            name.partition(), partition.leader < 0 ? null : new Node(partition.leader),
+            nodes(isStale ? numbers(stale[0]) : partition.replicas), nodes(isStale ? numbers(stale[1]) : partition.isr));
     }
 
     @Override
