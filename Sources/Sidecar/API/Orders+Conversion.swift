@@ -57,6 +57,7 @@ extension OperatorOrder {
         case .voters(let names, let isForced): "voters \(names.joined(separator: " "))" + (isForced ? ", forced" : "")
         case .resize(let resize): "\(resize.replicas) replicas for \(resize.pattern)"
         case .disk(let order): "\(order.isDrain ? "drain" : "uncordon") \(order.disk.path) on \(order.disk.node)"
+        case .acceptLoss(let nodes): "accept data loss on \(nodes.joined(separator: " "))"
         case .roll(let roll): roll.isRestarted ? "roll waits for \(roll.node)" : "roll restarts \(roll.node)"
         case .endRoll: "end of the roll"
         }

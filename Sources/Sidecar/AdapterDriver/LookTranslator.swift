@@ -136,7 +136,7 @@ extension BrokerChange {
         self.init(
             key: group.key, now: group.members.map(\.name), replicas: change.replicas, leader: change.replicas.first,
             next: next, replaces: change.replaces, replacedIsDead: change.replaces.map { _ in change.isReplacedDead })
-        partition = group.number
+        (partition, acceptsLoss) = (group.number, change.acceptsLoss)
         (becomes, wants, resizes) = (group.becomes, UInt64(group.wants), change.resizes)
         disks = change.disks.map { Dictionary($0.map { ($0.node, $0.path) }) { first, _ in first } }
     }

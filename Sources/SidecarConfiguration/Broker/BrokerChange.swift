@@ -216,6 +216,9 @@ package struct BrokerChange: Hashable, Encodable, Sendable {
     package var replacedIsDead: Bool?
     /// True if an operator has ordered that the group gets as many replicas as ``replicas`` has.
     package var resizes: Bool?
+    /// Nil unless an unreachable member is removed. True: an operator has accepted the loss of what only that one holds.
+    /// False: the last poll shows no such thing.
+    package var acceptsLoss: Bool?
     /// By new member: the path of the disk for its replica.
     package var disks: [String: String]?
 

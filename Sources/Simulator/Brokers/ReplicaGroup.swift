@@ -38,6 +38,13 @@ struct ReplicaGroup {
         var receiving: ClosedRange<UInt64>?
     }
 
+    /// A durable consumer with one replica.
+    struct LoneConsumer {
+        /// The node that had it first, and gives it its name.
+        let origin: Int
+        var holder: Int
+    }
+
     /// The partition.
     let partition: PartitionID
     /// How many replicas it should have.
@@ -108,6 +115,8 @@ struct ReplicaGroup {
     var availableAtJoin: [MemberID] = []
     /// Whether it should exist: Muster manages it, or an application has created it and not deleted it.
     var isWanted = true
+    /// One exists only while its holder is a voter.
+    var loneConsumers: [LoneConsumer] = []
     /// The replicas, ordered by node.
     var replicas: [Replica] = []
 

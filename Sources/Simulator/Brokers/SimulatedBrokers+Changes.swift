@@ -142,6 +142,8 @@ extension SimulatedBrokers {
             return
         }
         let now = change.group.members.map(\.name)
+        guard change.acceptsLoss == true || !strandsConsumer(of: index, keeping: members(named: change.replicas), reach)
+        else { throw Declined(.unreachable, "a consumer would lose its position") }
         guard change.next != .cancel else { return cancelChange(of: index, reach) }
         guard change.group.becomes?.allSatisfy(change.replicas.contains) ?? true else {
             // An adapter without `cancel` takes another list for one.
@@ -169,7 +171,10 @@ extension SimulatedBrokers {
         var next = groups[index].configuration
         next.voters = voters.filter { !leaving.contains($0) } + [ids[joiner]]
         let isBack = nodes(of: leaving).contains { reach(leader, $0) && groups[index].isServing($0) }
-        guard change.isReplacedDead, !isBack, !model.keepsDeadMembers else {
+        let hasLiveConsumer = groups[index].loneConsumers.contains {
+            names[$0.holder] == going && reach(leader, $0.holder)
+        }
+        guard change.isReplacedDead, !isBack, !model.keepsDeadMembers, !hasLiveConsumer else {
             return beginChange(of: index, to: next.voters, isMusters: true, reach)
         }
         next.index += 1

@@ -59,7 +59,10 @@ extension SimulatedBrokers {
         (account.limits, account.reserves) = (limitNames, model.reservations?.each)
         account.prefers = group.preferred.flatMap { indices[$0] }.map { names[$0] }
         account.order = group.replicaList.map { list in nodes(of: list).map { names[$0] } }
-        if !group.upcoming.isEmpty { account.becomes = nodes(of: group.upcoming).map { names[$0] } }
+        if !group.upcoming.isEmpty, !awaitsOnlyConsumer(index, reach) {
+            account.becomes = nodes(of: group.upcoming).map { names[$0] }
+        }
+        if !group.loneConsumers.isEmpty { account.key = [group.partition.description] }
         if let node { addProgress(of: index, at: node, to: &account, time: time) }
         return account
     }
@@ -143,6 +146,9 @@ extension SimulatedBrokers {
         if !model.consumers.isEmpty {
             look.heading.takesOver = true
             look.watched = consumers(from: node, at: time, reach)
+        }
+        if !model.loneConsumerTopics.isEmpty {
+            look.watched = (look.watched + loneConsumers(from: node, at: time, reach)).sorted { $0.id < $1.id }
         }
         if !model.quorum.isEmpty { look.watched.append(quorum(from: node, at: time, reach)) }
         if !model.journal.isEmpty { look.watched.append(journal(from: node, at: time, reach)) }

@@ -52,7 +52,7 @@ extension SimulatedBrokers {
         guard !group.upcoming.isEmpty, let leader = node(leading: index),
             nodes(of: group.joiners.filter(group.upcoming.contains)).allSatisfy({
                 reach(leader, $0) && group.isCaughtUp($0)
-            })
+            }), !strandsConsumer(of: index, keeping: group.upcoming, reach)
         else { return }
         endChange(of: index, with: group.upcoming, reach)
     }

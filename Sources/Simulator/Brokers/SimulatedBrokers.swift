@@ -53,6 +53,8 @@ struct SimulatedBrokers {
         var hasJoined = true
         /// Whether it has ever been away for so long that its replicas may be placed elsewhere.
         var wasGivenUp = false
+        /// ``starts`` when an operator last accepted the loss of what only it holds.
+        var forfeitedRun: UInt64?
         /// The groups that have removed its replica while it was away. RabbitMQ keeps such files.
         var leftovers: [Int] = []
         /// When it next goes through all groups, if they are many.
@@ -225,6 +227,9 @@ struct SimulatedBrokers {
         (group.isWanted, group.isHidden) = (isWanted, model.hiddenTopics.contains(partition.topic))
         group.minimum = model.needs
         group.capsMinimum = model.capsNeeds
+        if model.loneConsumerTopics.contains(partition.topic) {
+            group.loneConsumers = model.loneConsumerNodes.map { .init(origin: $0, holder: $0) }
+        }
         groupIndices[partition] = groups.count
         groups.append(group)
     }
@@ -362,6 +367,7 @@ struct SimulatedBrokers {
         let before = groups[index]
         groups[index].configuration = next
         noteDropped(from: before, index, reach)
+        moveLoneConsumers(from: before, index, leader: node, reach)
         reconfigurations?.append(
             Reconfiguration(partition: before.partition, step: step ?? basis?.step, node: node, configuration: next))
         if before.exists {

@@ -80,7 +80,8 @@ enum Invariant: String, CaseIterable, Sendable {
     case stopsUnnoticed = "stops-unnoticed"
     /// No node gets a replica that the topic's constraints forbid.
     case constraintsKept = "constraints-kept"
-    /// The last complete replica is never deleted or overwritten, and no partition is created a second time.
+    /// The last complete replica is never deleted or overwritten, and no partition is created a second time. No consumer
+    /// loses its position unless an operator has accepted that.
     case nothingLost = "nothing-lost"
     /// No node says "healthy" after the brokers have said otherwise for two looks.
     case greenIsTrue = "green-is-true"

@@ -342,6 +342,7 @@ extension Engine {
             return false
         }
         if case .resize(let resize) = order { brokers.permit(resize.replicas, of: resize.pattern) }
+        if case .acceptLoss(let names) = order { brokers.acceptLoss(on: names) }
         drain(node)
         return true
     }

@@ -76,6 +76,12 @@ extension Engine {
         switch action {
         case .manual: return nil
         case .confirm: operation = .order(.directives([.confirm]))
+        case .confirmDataLoss:
+            let acceptance = OperatorOrder.acceptLoss(nodes: nodes[node].unacceptedLoss.nodes)
+            guard give(acceptance, through: node) else {
+                return preflight(.order(acceptance), at: node).refusal()?.reason
+            }
+            return run(.confirm, at: node)
         case .resume: operation = .order(.directives([.resume]))
         case .uncordon(let name): operation = .order(.directives([.uncordon(node: name)]))
         case .remove(let name): operation = .remove(node: name, isForced: false)

@@ -42,6 +42,7 @@ extension NodeInput {
         case .order(.resize(let resize)): "topics set \(resize.pattern) --replicas \(resize.replicas)"
         case .order(.disk(let order)):
             "\(order.isDrain ? "drain" : "uncordon") \(order.disk.node) --disk \(order.disk.path)"
+        case .order(.acceptLoss(let nodes)): "--accept-data-loss for \(nodes.joined(separator: " "))"
         default: nil
         }
     }

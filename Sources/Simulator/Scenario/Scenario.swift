@@ -223,6 +223,9 @@ public struct Scenario: Sendable {
         var journal: [Int] = []
         /// The members of all consumers. Each leads one at first.
         var consumers: [Int] = []
+        /// Each of these nodes has a durable, unreplicated consumer of each of its groups in these topics.
+        var loneConsumerNodes: [Int] = []
+        var loneConsumerTopics: [String] = []
         /// Whether each adapter shows all groups, or only those of its own node.
         var showsAll = true
         /// Whether each adapter reports the run of its broker.

@@ -6,7 +6,7 @@ extension ScenarioParser {
         ("pause", .pause), ("resume", .resume), ("cancel", .cancel(partition: nil)), ("rollback", .rollback),
         ("confirm", .confirm),
     ]
-    private static let keys = ["drain", "cordon", "uncordon", "maintenance", "replace", "cancel"]
+    private static let keys = ["drain", "cordon", "uncordon", "maintenance", "replace", "cancel", "accept-loss"]
 
     /// Rejects a line of the timeline that has a directive in the place of a verb, as a command line has.
     func rejectBareDirective(in lines: [ScenarioNode.Entry]) throws(ScenarioError) {
@@ -37,6 +37,10 @@ extension ScenarioParser {
             throw error(at: value, "direct needs one of \((ScenarioParser.keys + words).joined(separator: ", "))")
         }
         let through = try self.through(reader)
+        if let node = reader["accept-loss"] {
+            return .order(
+                .acceptLoss(nodes: [scenario.nodes[try single(node, name: "accept-loss")].name]), through: through)
+        }
         if let disk = reader["disk"] {
             guard let node = reader["drain"] ?? reader["uncordon"] else {
                 throw error(at: disk, "'disk' belongs to 'drain' or 'uncordon'")

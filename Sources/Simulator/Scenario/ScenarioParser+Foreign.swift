@@ -7,7 +7,7 @@ extension ScenarioParser {
         "tag",
         "throttles", "spare", "journal", "consumers", "shows_all", "relays", "spread", "in_memory", "declared",
         "account", "tell_runs", "reserves", "needs_quorum", "caps_needs", "campaigns", "queueing", "snapshots",
-        "tell_progress", "idle", "head_of_line", "keeps_dead", "disks", "cordons",
+        "tell_progress", "idle", "head_of_line", "keeps_dead", "disks", "cordons", "lone_consumers",
     ]
 
     /// Reads `like`, which also sets the times of that broker and of its adapter.
@@ -22,6 +22,16 @@ extension ScenarioParser {
         guard kind == .kafka else { return }
         scenario.brokers.voting = .none
         (scenario.brokers.reportInterval, scenario.brokers.election) = (5_000_000_000, 9_000_000_000)
+    }
+
+    private mutating func readLoneConsumers(_ node: ScenarioNode) throws(ScenarioError) {
+        guard scenario.brokers.likeness == .nats else { throw error(at: node, "lone_consumers needs 'like: nats'") }
+        let reader = try MappingReader(node, name: "lone_consumers", allowed: ["nodes", "topics"], file: file)
+        let nodes = try selector(try reader.required("nodes"), name: "nodes", allowing: .fixed)
+        scenario.brokers.loneConsumerNodes = nodes.fixedNodes ?? []
+        for word in try words(try reader.required("topics"), name: "topics") {
+            scenario.brokers.loneConsumerTopics.append(try topic(word))
+        }
     }
 
     /// Reads what the adapters cannot do, and which brokers have none.
@@ -60,6 +70,7 @@ extension ScenarioParser {
         if let node = reader["consumers"] {
             scenario.brokers.consumers = try selector(node, name: "consumers", allowing: .fixed).fixedNodes ?? []
         }
+        if let node = reader["lone_consumers"] { try readLoneConsumers(node) }
         if let node = reader["journal"] {
             scenario.brokers.journal = try selector(node, name: "journal", allowing: .fixed).fixedNodes ?? []
         }

@@ -48,9 +48,15 @@ package struct Adapter {
         case "hand-over": answers(try HandOver(request, .away, servers: servers).begin())
         case "take-over": answers(try HandOver(request, .back, servers: servers).begin())
         case "describe": try Description(servers).value
-        case "check": ["problems": .texts(SetUpCheck(servers: servers).problems())]
+        case "check": check(contract: contract)
         default: throw Failure("the NATS adapter does not support this request")
         }
+    }
+
+    private func check(contract: UInt64) -> JSONValue {
+        let check = SetUpCheck(servers: servers)
+        let (problems, warnings) = (check.problems(), contract >= 7 ? check.warnings() : [])
+        return ["problems": .texts(problems), "warnings": JSONValue.texts(warnings).only(if: !warnings.isEmpty)]
     }
 
     private func answers(_ outcomes: [Outcome]) -> JSONValue { ["answers": .array(outcomes.map(\.value))] }

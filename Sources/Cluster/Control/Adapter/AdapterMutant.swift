@@ -74,4 +74,6 @@ enum AdapterMutant: String, Mutant {
     case mergesElections = "merges-elections"
     /// An agent that has just started takes its short member list for a cluster with too few nodes for all replicas.
     case countsNodesEarly = "counts-nodes-early"
+    /// A replica is replaced although its node has the only copy of a consumer's position.
+    case erasesSoleCopies = "erases-sole-copies"
 }

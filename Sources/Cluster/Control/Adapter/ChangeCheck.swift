@@ -22,6 +22,7 @@ struct ChangeCheck {
     let index: UInt64?
     let names: BrokerNames
     let cluster: PolledBroker.Surroundings
+    var parts: LeaderlessParts?
 
     /// The change that the step demands; nil if the group is already in that state.
     func change() throws(Objection) -> RequestedChange? {
@@ -34,7 +35,9 @@ struct ChangeCheck {
         try checkOrder(of: goal)
         if let becomes = group.becomes {
             // To remove a member that the broker is adding is the step that cancels its reassignment.
-            if case .drop(let name) = next, becomes.contains(name), heading.cancels { return try change(.cancel, goal) }
+            if case .drop(let name) = next, becomes.contains(name), heading.cancels {
+                return try checkingLoss(of: [name], in: try change(.cancel, goal))
+            }
             try checkOverriding(becomes, by: next)
         }
         try checkTimeliness()
@@ -50,7 +53,21 @@ struct ChangeCheck {
         case .lead(let name): try checkLeading(name)
         case .cancel: break
         }
-        return try change(next, goal)
+        let change = try change(next, goal)
+        return try checkingLoss(of: change.removedMembers, in: change)
+    }
+
+    /// The change, with an operator's acceptance of what it erases.
+    private func checkingLoss(of removed: [String], in change: RequestedChange) throws(Objection) -> RequestedChange {
+        let unaccepted = removed.filter { names[$0].map(cluster.directives.acceptsLoss) != true }
+        if let found = parts?.soleCopies(in: group), let holder = unaccepted.first(where: found.holders.contains) {
+            throw Objection(.dataLoss, "start \(holder), because its removal would erase \(NameList(found.names).text)")
+        }
+        var change = change
+        if removed.contains(where: isDead) {
+            change.acceptsLoss = unaccepted.isEmpty || AdapterMutant.erasesSoleCopies.isActive
+        }
+        return change
     }
 
     private func next() throws(Objection) -> RequestedChange.Next {
@@ -240,6 +257,15 @@ struct ChangeCheck {
         return members.max {
             domain(joiner).sharedDomains(with: domain($0)) < domain(joiner).sharedDomains(with: domain($1))
         }
+    }
+}
+
+extension RequestedChange {
+    /// The members that the broker may remove for this change. One without votes follows the whole list.
+    fileprivate var removedMembers: [String] {
+        if group.voting == .none { return group.members.map(\.name).filter { !replicas.contains($0) } }
+        if case .drop(let name) = next { return [name] }
+        return replaces.map { [$0] } ?? []
     }
 }
 

@@ -51,7 +51,7 @@ extension PolledBroker {
             }
             let check = ChangeCheck(
                 step: step, group: look.groups[place], heading: look.heading,
-                index: entries[place].configuration?.index, names: names, cluster: cluster)
+                index: entries[place].configuration?.index, names: names, cluster: cluster, parts: leaderlessParts)
             guard let change = try check.change() else {
                 entries[place].note(nil)
                 return .done

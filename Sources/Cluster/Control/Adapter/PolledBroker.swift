@@ -113,6 +113,7 @@ struct PolledBroker: Codable {
     var ownLeads: OwnLeads?
     /// The watched groups that applications are still creating, or that elect a leader, in order.
     private(set) var newcomers: [Newcomer]?
+    private(set) var leaderlessParts: LeaderlessParts?
 
     /// What was saved by an earlier run, until the first look.
     private var restored: SavedBrokerState
@@ -366,8 +367,20 @@ struct PolledBroker: Codable {
         if quotaUsages != nil || changes.groups.changed.contains(where: { $0.limits != nil }), !changes.groups.isEmpty {
             quotaUsages = look.groups.compactMap(Quotas.Usage.init)
         }
+        noteParts(of: look)
         self.look = look
         return look
+    }
+
+    /// Has the groups with an unreachable member reported again, if their sole copies may have changed.
+    private mutating func noteParts(of look: Look) {
+        let parts = LeaderlessParts(among: look.watched)
+        guard parts != leaderlessParts else { return }
+        leaderlessParts = parts
+        for place in look.groups.indices where look.groups[place].members.contains(where: { $0.lag == nil }) {
+            entries[place].isStale = true
+            unsettled.append(place)
+        }
     }
 
     /// Gives each of other groups its entry.
@@ -509,6 +522,9 @@ struct PolledBroker: Codable {
         let standing = group.standing(isTold: look.heading.relays)
         (report.voting, report.minInSync) = (group.voting, standing.minInSync)
         if group.copyStopsWrites == true { report.copyStopsWrites = true }
+        if let found = leaderlessParts?.soleCopies(in: group) {
+            report.soleCopies = SoleCopies(holders: found.holders.compactMap { names[$0] }, names: found.names)
+        }
         report.preferredLeader = group.prefers.flatMap { names[$0] }
         report.upcomingVoters = group.becomes?.compactMap { names[$0] } ?? []
         var peers = ReplicaReport.Peers()

@@ -33,6 +33,9 @@ package struct RequestedChange: Hashable, Codable, Sendable {
     package var isReplacedDead = false
     /// True if an operator has ordered that the group gets another number of replicas.
     package var resizes: Bool?
+    /// Nil unless an unreachable member is removed. True: an operator has accepted the loss of what only that one holds.
+    /// False: the last poll shows no such thing.
+    package var acceptsLoss: Bool?
     /// The disks for the new replicas; nil if their brokers have no choice.
     package var disks: [DiskName]?
 

@@ -14,6 +14,7 @@ enum StepObjectionCode: String, RuleCode {
     case leaderKeepsItsVote = "leader-keeps-its-vote"
     case notCaughtUp = "not-caught-up"
     case leaderPresent = "leader-present"
+    case dataLoss = "data-loss"
     case exists
     case noGroup = "no-group"
     case lowerEpoch = "lower-epoch"

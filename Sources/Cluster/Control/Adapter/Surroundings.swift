@@ -27,6 +27,7 @@ extension PolledBroker {
         var retention = Nanoseconds.max
         /// Whether a newly inferred rack has to wait, because the node cannot ask for its approval yet.
         var defersRack = false
+        var directives: DirectiveRegister = DirectiveRegister()
 
         /// Whether a member may get another replica.
         func acceptsReplicas(_ id: MemberID) -> Bool {

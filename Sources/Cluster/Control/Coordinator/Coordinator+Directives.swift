@@ -40,6 +40,7 @@ extension Coordinator {
             case .flow: followFlow(record, in: table)
             case .cancellation(let partition): followCancellation(record, of: partition)
             case .loss(let id): followConfirmation(record, of: id)
+            case .acceptedLoss(let id): followAcceptance(record, of: id)
             case .approval, .resize: endIfTakenBack(record)
             case .roll:
                 if record.isLapsed(at: situation.now) { end(record, .void, "its command is no longer running") }
@@ -172,6 +173,23 @@ extension Coordinator {
 
     /// How long a node may take to leave after it has announced it.
     private static let farewell: Nanoseconds = .seconds(30)
+
+    /// An acceptance is for one absence. The member may have other data when it fails again.
+    private mutating func followAcceptance(_ record: DirectiveEntry, of id: MemberID) {
+        guard let entry = situation.roster[id], situation.isNamed(id) else {
+            if isInformed { end(record, .nodeGone, "no partition needs it any more") }
+            return
+        }
+        if entry.isBrokerSeen || entry.state == .alive && !entry.standing.isBrokerGone {
+            return end(record, .nodeBack, "\(entry.name) is alive")
+        }
+        // It may have come and gone while there was no coordinator.
+        let goneAt = entry.brokerGoneFirstAt ?? entry.goneSince
+        let acceptedAt = situation.now.earlier(by: record.age(at: situation.now))
+        if entry.state == .dead, entry.isConfirmed, goneAt > acceptedAt + configuration.stabilize {
+            end(record, .nodeBack, "\(entry.name) has failed afterwards")
+        }
+    }
 
     private mutating func followConfirmation(_ record: DirectiveEntry, of id: MemberID) {
         // A confirmation ends a mass loss only once: it does not cover later losses.

@@ -41,6 +41,7 @@ struct Diagnoser: BrokerEvidence {
             partition.replicas[place].isPlaced = isPlaced(partition.replicas[place], in: partition)
         }
         partition.need = need(of: partition, row)
+        noteSoleCopies(in: &partition, row)
         partition.hasUnlistableVoter =
             partition.voting == .none && group.voters.contains { self[$0].isUnlistable }
             && !DiagnosisMutant.reordersCordonedLists.isActive
@@ -146,6 +147,16 @@ struct Diagnoser: BrokerEvidence {
     }
 
     // MARK: - Needs
+
+    private func noteSoleCopies(in partition: inout Diagnosis, _ row: ReplicaTable.Row) {
+        let voters = partition.group.voters
+        guard
+            let copies = row.soleCopies(by: self)?.without(holders: { self[$0].isLossAccepted || !voters.contains($0) })
+        else { return }
+        let isDue = copies.holders.contains { partition[$0]?.isLost == true || self[$0].isEmptied }
+        partition.soleCopies = copies
+        partition.awaitsHolder = isDue || partition.reportedLeavers.contains(where: copies.holders.contains)
+    }
 
     private func leaderChange(of partition: Diagnosis) -> Diagnosis.LeaderChange {
         guard let leader = partition.group.leader, self[leader].isRelieved else {

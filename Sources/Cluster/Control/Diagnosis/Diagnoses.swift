@@ -96,7 +96,7 @@ struct Diagnoses: Codable {
     {
         for row in rows {
             let diagnosis = diagnoser.diagnosis(of: table.rows[row], after: self[row])
-            let isLoss = diagnosis?.need == .repair && self[row]?.need != .repair
+            let isLoss = diagnosis?.isRepairable == true && self[row]?.isRepairable != true
             if isLoss, !diagnoser.changing.contains(table.rows[row].id) { losses += 1 }
             if let diagnosis, diagnosis.id != self[row]?.id {
                 for id in emptied where diagnosis[id] != nil { arrivals.note(diagnosis.id, on: id, at: diagnoser.now) }
@@ -112,7 +112,8 @@ struct Diagnoses: Codable {
         if let diagnosis { count(diagnosis, 1) }
         if let former { count(former, -1) }
         if diagnosis?.need != former?.need || diagnosis?.recheckAt != former?.recheckAt
-            || diagnosis?.givenUpCount != former?.givenUpCount
+            || diagnosis?.givenUpCount != former?.givenUpCount || diagnosis?.soleCopies != former?.soleCopies
+            || diagnosis?.awaitsHolder != former?.awaitsHolder
         {
             generation += 1
         }
@@ -150,5 +151,6 @@ struct Diagnoses: Codable {
 }
 
 extension Diagnosis {
-    fileprivate var isStranded: Bool { if case .stranded = need { replicationFactor > 0 } else { false } }
+    fileprivate var isStranded: Bool { if case .stranded = need { replicationFactor > 0 } else { awaitsHolder } }
+    fileprivate var isRepairable: Bool { need == .repair && !awaitsHolder }
 }

@@ -75,6 +75,11 @@ struct Diagnosis: Equatable, Codable {
     /// Whether the broker refuses any list of replicas that keeps all voters, even in another order.
     var hasUnlistableVoter: Bool = false
 
+    /// What only absent voters hold, unless its loss is accepted. No step removes those voters.
+    @Indirect var soleCopies: SoleCopies?
+    /// Whether one of them would be replaced otherwise.
+    var awaitsHolder: Bool = false
+
     var need = Need.none
     var leaderChange = LeaderChange.none
     /// How many followers are behind for another reason than a reassignment.
@@ -134,6 +139,9 @@ struct Diagnosis: Equatable, Codable {
     }
 
     var isLed: Bool { group.leader.map(isAnswering) ?? false }
+
+    /// Whether the broker would erase a sole copy if the group had only these members.
+    func losesData(keeping members: [MemberID]) -> Bool { soleCopies?.holders.allSatisfy(members.contains) == false }
 
     var lacksReplica: Bool { need == .repair || standing.isUnderReplicated }
 }

@@ -33,6 +33,8 @@ struct NodeDiagnosis: Equatable, Codable {
     var isEmptied = false
     var isStopping = false
     var isUnlistable: Bool = false
+    /// Whether what only it holds may be erased.
+    var isLossAccepted: Bool = false
 }
 
 extension Situation {
@@ -44,7 +46,7 @@ extension Situation {
             isAwaited: awaitedUntil(entry) != nil, isLostAsTarget: isLostAsTarget(entry), isGivenUp: isGivenUp(entry),
             isRelieved: isRelieved(entry),
             isEmptied: directives.emptying(of: entry.name) != nil, isStopping: entry.isSteppingAside,
-            isUnlistable: entry.isUnlistable)
+            isUnlistable: entry.isUnlistable, isLossAccepted: directives.acceptsLoss(of: entry.id))
     }
 
     private func presence(of entry: Roster.Entry) -> NodeDiagnosis.Presence {

@@ -58,7 +58,9 @@ private struct Advisor {
             }
         }
         let agentless = nodes(heldBy: .agentMissing)
-        let missing = health.missing.map(\.name) + nodes(heldBy: .recoverDelay) + nodes(heldBy: .brokerSilent)
+        let missing =
+            health.missing.map(\.name) + nodes(heldBy: .recoverDelay) + nodes(heldBy: .brokerSilent)
+            + view.unacceptedLoss.nodes
         self.view = view
         self.agentless = agentless
         voters = VoterStanding(view)
@@ -93,7 +95,7 @@ private struct Advisor {
         guard !DiagnosisMutant.recommendsRefusedCommands.isActive else { return true }
         switch action {
         case .manual: return true
-        case .confirm:
+        case .confirm, .confirmDataLoss:
             // It may give up this node's silent broker, too, so the condition has to name that.
             if let own = view.members.first, own.isBrokerAbsent, !missingBrokers.contains(own.member.name) {
                 return false
@@ -118,7 +120,7 @@ private struct Advisor {
             // No confirmation covers a broker that runs.
             return manual("start the agent on \(NameList(agentless).text)")
         case .massFailure, .unconfirmedDeath, .recoverDelay:
-            return [Remedy(hold.rule, .confirm, if: .lost(missingBrokers))]
+            return remedies(forLoss: hold.rule)
         case .noQuorum where isForming:
             return manual("start the other voters: \(NameList(voters.absent).text)")
         case .noQuorum:
@@ -182,8 +184,10 @@ private struct Advisor {
         case .unknownVoters where isForming: return []
         case .unknownVoters: return voters.change().map { [Remedy(rule, $0, if: .lost(voters.absent))] } ?? []
         case .cannotPlace:
-            return Set(view.plan?.refused.map(\.reason.rule) ?? []).sorted().map {
-                Remedy($0, .manual(advice(forUnplaced: RefusalCode(rawValue: $0))))
+            return Set(view.plan?.refused.map(\.reason.rule) ?? []).sorted().flatMap { rule -> [Remedy] in
+                let code = RefusalCode(rawValue: rule)
+                if code == .dataLoss, !view.unacceptedLoss.data.isEmpty { return remedies(forLoss: rule) }
+                return [Remedy(rule, .manual(advice(forUnplaced: code)))]
             }
         case .groups(.underReplicated, _, _, _) where view.act == .never:
             return [Remedy(rule, .manual("set placement.act to on-events on the voters, so that Muster repairs"))]
@@ -213,6 +217,18 @@ private struct Advisor {
         // These end by themselves.
         case .memberReturned, .catchingUp, .leaving: return []
         }
+    }
+
+    /// The confirmation of the missing brokers' loss. If that erases data, the remedy that keeps it comes first.
+    private func remedies(forLoss rule: String) -> [Remedy] {
+        let loss = view.unacceptedLoss
+        guard !loss.data.isEmpty else { return [Remedy(rule, .confirm, if: .lost(missingBrokers))] }
+        let data = NameList(loss.data).text
+        var confirmation = Remedy(rule, .confirmDataLoss, if: .lost(missingBrokers))
+        confirmation.risk = "this erases \(data)"
+        return [
+            Remedy(rule, .manual("start the broker on \(NameList(loss.nodes).text), to keep \(data)")), confirmation,
+        ]
     }
 
     var fullDisks: [Remedy] {
@@ -271,6 +287,7 @@ private struct Advisor {
             "start the nodes that hold the missing replicas"
                 + (view.recovery.contains { $0.problem != nil }
                     ? "" : "; if they are lost, try the broker's own recovery before you recreate the topic")
+        case .dataLoss: "start the brokers that are down"
         case .notCreated: "create the topic with the broker's tools, or withdraw its declaration"
         case .createdTwice: "delete one of the two sets of replicas with the broker's tools"
         case .unmanaged: "add the topic to placement.manage, or move it with the broker's tools"

@@ -6,6 +6,8 @@ import SWIM
 package struct Remedy: Hashable, Sendable {
     package enum Action: Hashable, Sendable {
         case confirm
+        /// A confirmation that also accepts the loss of what only the missing nodes hold.
+        case confirmDataLoss
         case resume
         case uncordon(String)
         case remove(String)
@@ -116,6 +118,7 @@ extension Remedy.Action {
     package var arguments: [String]? {
         switch self {
         case .confirm: ["plan", "confirm"]
+        case .confirmDataLoss: ["plan", "confirm", "--accept-data-loss"]
         case .resume: ["plan", "resume"]
         case .uncordon(let node): ["uncordon", node]
         case .remove(let node): ["remove", node]

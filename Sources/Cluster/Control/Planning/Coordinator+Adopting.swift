@@ -60,6 +60,11 @@ extension Coordinator {
                 if let rest = remainder(of: subject) { adopted.append(rest) }
             }
         }
+        let count = adopted.count
+        adopted.removeAll {
+            situation.diagnosis(of: $0.partition, in: table)?.losesData(keeping: $0.change.target) == true
+        }
+        if adopted.count < count { leavesOut = true }
         // A member that died a moment ago may be back soon and lead again, or be the first of many. Until it is given
         // up, leaders are not balanced. New refusals are no reason for a new target either: the hold already names the
         // member that these groups wait for.

@@ -37,7 +37,10 @@ extension Coordinator {
                 id, .createdTwice,
                 "\(id) exists twice, on \(sides[0]) and on \(sides[1]): delete one set with the broker's tools")
         case .followBroker, .repair, .none:
-            return nil
+            guard partition.awaitsHolder, let copies = partition.soleCopies else { return nil }
+            let holders = NameList(copies.holders.map(situation.roster.name)).text
+            let data = copies.descriptions(in: id).joined(separator: ", ")
+            return Refusal(id, .dataLoss, "waiting for \(holders), because its replacement would erase \(data)")
         }
     }
 

@@ -118,6 +118,12 @@ extension Coordinator {
         }
         if hasLoss, !PlanningMutant.repairsAfterThePlan.isActive { goal.isOutdated = true }
         goal.wait = nil
+        // A goal that waited for an operator would keep its share of the budgets from other partitions.
+        if partition.losesData(keeping: change.target) {
+            let text = "given up: it would erase data that only an absent member holds"
+            goal.move.reasons.insert(MoveReasonCode.dataLoss.reason(text), at: 0)
+            return .cancelled
+        }
         switch rules.next {
         case .done:
             // The intended leader is gone. When it is back the planner's input may be the same as now, and yet the lead

@@ -275,7 +275,8 @@ extension ClusterNode {
             evidence: nodeStandings.noting(state.partitions.contacts), table: state.partitions,
             nodeCount: nodeCount, relieved: relieved, closed: closed, expected: expected, givenUp: givenUp,
             recoverAfter: configuration.recoverAfter,
-            resizes: Resizes(orders.directives), retention: configuration.membership.retention)
+            resizes: Resizes(orders.directives), retention: configuration.membership.retention,
+            directives: orders.directives)
     }
 }
 

@@ -22,7 +22,8 @@ extension ClusterNode {
     /// The newest protocol version with other reports that every member reads.
     var reportVersion: Int {
         let versions = [
-            ProtocolVersion.progress, ProtocolVersion.restart, ProtocolVersion.standing, ProtocolVersion.evidence,
+            ProtocolVersion.acceptance, ProtocolVersion.progress, ProtocolVersion.restart, ProtocolVersion.standing,
+            ProtocolVersion.evidence,
             ProtocolVersion.voting, 2,
         ]
         return versions.first { everybodyReads(version: $0) } ?? 1

@@ -22,6 +22,8 @@ extension ClusterNode {
             orders.take(records(for: resize), isInformed: isInformed, at: now)
         case .disk(let disk):
             orders.take([.disk(disk)], isInformed: isInformed, at: now)
+        case .acceptLoss(let nodes):
+            orders.take(missingMembers(named: nodes).map { .acceptedLoss(of: $0) }, isInformed: isInformed, at: now)
         case .roll(let roll):
             orders.take([.roll(roll)], isInformed: isInformed, at: now)
         case .endRoll(let token, let isFinished):
@@ -52,6 +54,7 @@ extension ClusterNode {
         case .voters(let names, let isForced): return objection(toVoters: names, isForced: isForced, at: now)
         case .resize(let resize): return refusalToAct ?? objection(to: resize)
         case .disk(let disk): return refusalToAct ?? objection(to: disk)
+        case .acceptLoss(let nodes): return refusalToAct ?? objection(toAcceptingLossOf: nodes)
         case .roll(let roll): return refusalToAct ?? objection(to: roll, at: now)
         case .directives, .endRoll: return nil
         }

@@ -59,6 +59,12 @@ extension ClusterNode {
                 election.holds(of: view.coordination.coordinator, in: replication.state, membership, at: now)
                 ?? observedHolds(in: view, at: now)
         }
+        let awaitsNodes = view.coordination.holds.contains {
+            [.massFailure, .unconfirmedDeath, .recoverDelay].contains($0.code)
+        }
+        if polledBroker != nil, awaitsNodes || view.plan?.refused.contains(where: { $0.code == .dataLoss }) == true {
+            view.unacceptedLoss = unacceptedLoss
+        }
         // Only the coordinator knows when there is nothing left to undo.
         if view.coordination.holds.contains(where: { $0.code == .rolledBack }) {
             for index in view.directives.indices

@@ -14,11 +14,12 @@ import SWIM
 /// 8: the report says what the leader says of the other voters, and lists of those follow that are 1: behind; 2:
 /// unreached; 4: omitted; 16: the traffic follows; 32: the minimum in sync follows; 64: a copy stops writes; 128: the
 /// surplus voters follow. A 0 in place of these flags announces the replica's position: a byte with 1: it stands
-/// still; 2: it has risen lately; and its value. The flags come after that.
+/// still; 2: it has risen lately; and its value. With 4, the sole copies follow it; with 4 and 8, they come in its
+/// place. The flags come after that.
 ///
 /// Nodes with protocol 1 know only the first flag, those with protocol 2 or 3 the first four, and those with protocol 4
 /// all but the last. Those with protocol 5 do not know the minimum, and those with protocol 6 nothing after it.
-/// The position needs protocol 9.
+/// The position needs protocol 9, and the sole copies protocol 11.
 struct ReplicaPage: StatePage, Codable {
     private(set) var elements: [ReplicaReport] = []
     private(set) var size = 4
@@ -45,7 +46,9 @@ struct ReplicaPage: StatePage, Codable {
             } ?? 0) + (report.preferredLeader == nil ? 0 : 1)
             + (report.upcomingVoters.isEmpty ? 0 : 1 + report.upcomingVoters.count)
         let peers = report.peers?.filledLists.reduce(0) { $0 + 1 + $1.count } ?? 0
-        let position = report.position.map { 2 + ValueWriter.size(of: $0.value) } ?? 0
+        let position =
+            (report.hasPreamble ? 2 : 0) + (report.position.map { ValueWriter.size(of: $0.value) } ?? 0)
+            + (report.soleCopies.map { 1 + $0.holders.count + $0.namesSize } ?? 0)
         let rest = (report.hasMore ? 1 : 0) + position + peers + (report.traffic.map { ValueWriter.size(of: $0) } ?? 0)
         return joiners.count * 16 + (topics.last == topic || topics.contains(topic) ? 0 : ValueWriter.size(of: topic))
             + references + numbers
@@ -92,10 +95,14 @@ struct ReplicaPage: StatePage, Codable {
             if let leader = report.preferredLeader { writer.write(number: members.firstIndex(of: leader)!) }
             if !report.upcomingVoters.isEmpty { write(report.upcomingVoters, to: &writer) }
             guard report.hasMore else { continue }
-            if let position = report.position {
+            if report.hasPreamble {
                 writer.write(0 as UInt8)
-                writer.write((position.isStill ? 1 : 0) | (position.isRising ? 2 : 0) as UInt8)
-                writer.write(number: position.value)
+                writer.write(report.preambleFlags)
+            }
+            if let position = report.position { writer.write(number: position.value) }
+            if let copies = report.soleCopies {
+                write(copies.holders, to: &writer)
+                copies.writeNames(to: &writer)
             }
             writer.write(report.moreFlags)
             for list in report.peers?.filledLists ?? [] { write(list, to: &writer) }
@@ -144,9 +151,15 @@ struct ReplicaPage: StatePage, Codable {
             var more: UInt8 = flags & 128 == 0 ? 0 : try reader.read()
             if flags & 128 != 0, more == 0 {
                 let trend: UInt8 = try reader.read()
-                guard trend < 4 else { throw .badValue }
-                report.position = ReplicaReport.Position(
-                    value: try reader.readNumber(), isStill: trend & 1 != 0, isRising: trend & 2 != 0)
+                guard trend < 8 || trend == 12 else { throw .badValue }
+                if trend & 8 == 0 {
+                    report.position = ReplicaReport.Position(
+                        value: try reader.readNumber(), isStill: trend & 1 != 0, isRising: trend & 2 != 0)
+                }
+                if trend & 4 != 0 {
+                    let holders = try readReferences(to: members, from: &reader)
+                    report.soleCopies = try SoleCopies(holders: holders, from: &reader)
+                }
                 more = try reader.read()
             }
             if more & 8 != 0 { report.peers = try readPeers(more, among: members, from: &reader) }
@@ -195,7 +208,7 @@ extension ReplicaReport: PageElement {
         guard group == earlier.group, isCaughtUp == earlier.isCaughtUp, refusal == earlier.refusal,
             preferredLeader == earlier.preferredLeader, upcomingVoters == earlier.upcomingVoters,
             peers == earlier.peers, surplusVoters == earlier.surplusVoters,
-            minInSync == earlier.minInSync, copyStopsWrites == earlier.copyStopsWrites
+            minInSync == earlier.minInSync, copyStopsWrites == earlier.copyStopsWrites, soleCopies == earlier.soleCopies
         else { return .news }
         let isGrowth =
             isCaughtUp && wantedReplicas == earlier.wantedReplicas && (traffic == nil) == (earlier.traffic == nil)
@@ -203,7 +216,15 @@ extension ReplicaReport: PageElement {
         return isGrowth && !StateMutant.tellsEveryGrowth.isActive ? .growth : .progress
     }
 
-    fileprivate var hasMore: Bool { moreFlags != 0 || position != nil }
+    fileprivate var hasMore: Bool { moreFlags != 0 || hasPreamble }
+
+    fileprivate var hasPreamble: Bool { position != nil || soleCopies != nil }
+
+    fileprivate var preambleFlags: UInt8 {
+        let copies: UInt8 = soleCopies == nil ? 0 : 4
+        guard let position else { return copies | 8 }
+        return copies | (position.isStill ? 1 : 0) | (position.isRising ? 2 : 0)
+    }
 
     fileprivate var moreFlags: UInt8 {
         var flags: UInt8 = (traffic == nil ? 0 : 16) | (minInSync == nil ? 0 : 32)
@@ -234,6 +255,8 @@ extension ReplicaReport: PageElement {
             report.peers?.omitted = group.voters.filter { $0 != local && !inSync.contains($0) }
         }
         (report.inSync, report.hasNoneInSync) = ([], nil)
+        guard version < ProtocolVersion.acceptance else { return report }
+        report.soleCopies = nil
         guard version < ProtocolVersion.progress else { return report }
         report.position = nil
         guard version < ProtocolVersion.restart else { return report }
@@ -260,6 +283,9 @@ extension ReplicaReport: PageElement {
             !group.learners.contains(where: group.voters.contains)
         else { return false }
         if let surplusVoters, !surplusVoters.allSatisfy(group.voters.contains) { return false }
+        if let holders = soleCopies?.holders, holders.isEmpty || !holders.allSatisfy(group.voters.contains) {
+            return false
+        }
         if let peers, !peers.filledLists.allSatisfy({ $0.allSatisfy(group.voters.contains) }) { return false }
         return partition.isReplicable && upcomingVoters.count <= ReplicaPage.largestGroup
             && group.epoch <= EpochVoter.largestEpoch

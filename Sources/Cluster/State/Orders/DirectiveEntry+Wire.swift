@@ -35,6 +35,8 @@ extension DirectiveEntry {
         case reboot = 20
         /// Only for members that speak version 10.
         case disk = 21
+        /// Only for members that speak version 11.
+        case acceptedLoss = 22
     }
 
     /// The longest rule and text of an ending, in bytes.
@@ -56,7 +58,7 @@ extension DirectiveEntry {
         }
         switch content {
         case .directive(let directive): DirectiveEntry.write(directive, to: &writer)
-        case .loss(let member): writer.write(member)
+        case .loss(let member), .acceptedLoss(let member): writer.write(member)
         case .topic(let topic): topic.write(to: &writer)
         case .backfill(let backfill): backfill.write(to: &writer)
         case .approval(let approval): approval.write(to: &writer)
@@ -118,6 +120,7 @@ extension DirectiveEntry {
         case .rivalry, .newRack: .rivalry
         case .restart(let record): record.hostBoot == nil ? .restart : .reboot
         case .disk: .disk
+        case .acceptedLoss: .acceptedLoss
         }
     }
 
@@ -184,6 +187,8 @@ extension DirectiveEntry {
             return .restart(try RestartRecord(from: &reader, isOfReboot: kind == .reboot))
         case .disk:
             return .disk(try DiskOrder(from: &reader))
+        case .acceptedLoss:
+            return .acceptedLoss(of: try reader.readMemberID())
         }
     }
 

@@ -29,6 +29,8 @@ struct DirectiveEntry: Hashable, Codable {
         /// A node's last restart by a roll. That node makes such records. They order nothing, so they end at once.
         case restart(RestartRecord)
         case disk(DiskOrder)
+        /// An operator accepts the loss of an absent member's ``SoleCopies``.
+        case acceptedLoss(of: MemberID)
     }
 
     let content: Content
@@ -58,7 +60,9 @@ struct DirectiveEntry: Hashable, Codable {
         switch content {
         case .directive(let directive): directive
         case .loss: .confirm
-        case .topic, .backfill, .approval, .voters, .roll, .failback, .resize, .rivalry, .newRack, .restart, .disk: nil
+        case .topic, .backfill, .approval, .voters, .roll, .failback, .resize, .rivalry, .newRack, .restart, .disk,
+            .acceptedLoss:
+            nil
         }
     }
 
@@ -72,6 +76,7 @@ struct DirectiveEntry: Hashable, Codable {
         case .roll(let roll): roll.needsReboot ? ProtocolVersion.reboot : ProtocolVersion.standing
         case .restart(let record): record.hostBoot == nil ? ProtocolVersion.restart : ProtocolVersion.reboot
         case .disk: ProtocolVersion.disks
+        case .acceptedLoss: ProtocolVersion.acceptance
         }
     }
 
@@ -128,6 +133,7 @@ struct DirectiveEntry: Hashable, Codable {
         case .rivalry, .newRack: .rivalry
         case .restart(let record): .restart(record.node)
         case .disk(let order): .disk(order.disk.node, path: order.disk.path)
+        case .acceptedLoss(let member): .acceptedLoss(member)
         }
     }
 

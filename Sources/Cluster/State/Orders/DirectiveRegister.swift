@@ -81,6 +81,9 @@ struct DirectiveRegister: Codable {
     /// Whether a member's loss was confirmed.
     func isConfirmed(_ id: MemberID) -> Bool { !records.isEmpty && active(.loss(id)) != nil }
 
+    /// Whether the loss of a member's ``SoleCopies`` was accepted.
+    func acceptsLoss(of id: MemberID) -> Bool { !records.isEmpty && active(.acceptedLoss(id)) != nil }
+
     /// The first protocol version in which members read all records.
     var firstVersion: Int { records.lazy.map(\.firstVersion).max() ?? NodeAttributes.firstProtocolVersion }
 
@@ -98,7 +101,9 @@ struct DirectiveRegister: Codable {
     }
 
     /// The orders for single disks that have not ended.
-    var diskOrders: [DirectiveEntry] { records[position(of: .disk("", path: ""))...].filter(\.isActive) }
+    var diskOrders: [DirectiveEntry] {
+        records[position(of: .disk("", path: ""))...].filter { $0.isActive && $0.diskOrder != nil }
+    }
 
     /// Equal for registers with the same orders. Restarts are left out, because members of 0.4.0 do not get them.
     var digest: UInt64 {
@@ -166,7 +171,7 @@ struct DirectiveRegister: Codable {
         switch record.subject {
         case .node(let name), .window(let name): node = name
         case .flow, .cancellation, .loss, .topic, .backfill, .approval, .voters, .roll, .failback, .resize, .rivalry,
-            .restart, .disk:
+            .restart, .disk, .acceptedLoss:
             return
         }
         guard let order = self[.node(node)], let window = self[.window(node)], order.isNewer(than: window) else {

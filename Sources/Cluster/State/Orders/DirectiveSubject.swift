@@ -34,6 +34,8 @@ enum DirectiveSubject: Hashable {
     case restart(String)
     /// Whether one disk of a node is emptied.
     case disk(String, path: String)
+    /// Whether what only a member holds may be erased.
+    case acceptedLoss(MemberID)
 
     private var rank: Int {
         switch self {
@@ -52,6 +54,7 @@ enum DirectiveSubject: Hashable {
         case .rivalry: 12
         case .restart: 13
         case .disk: 14
+        case .acceptedLoss: 15
         }
     }
 }
@@ -70,7 +73,8 @@ extension DirectiveSubject: Comparable {
         case (.cancellation(let first), .cancellation(let second)):
             // All moves come before a partition's.
             second.map { second in first.map { $0 < second } ?? true } ?? false
-        case (.loss(let first), .loss(let second)): first < second
+        case (.loss(let first), .loss(let second)), (.acceptedLoss(let first), .acceptedLoss(let second)):
+            first < second
         default: lhs.rank < rhs.rank
         }
     }

@@ -48,7 +48,7 @@ struct Dormancy {
         case .node(let name), .window(let name), .backfill(let name), .failback(let name, _), .restart(let name),
             .disk(let name, _):
             !names.contains(name)
-        case .loss(let id): !ids.contains(id)
+        case .loss(let id), .acceptedLoss(let id): !ids.contains(id)
         case .flow, .cancellation, .topic, .approval, .voters, .roll, .resize, .rivalry: false
         }
     }

@@ -7,6 +7,8 @@ package enum OperatorOrder: Hashable, Codable, Sendable {
     /// Another number of replicas for some topics.
     case resize(Resize)
     case disk(DiskOrder)
+    /// Accepts the loss of what only these absent nodes hold. It ends when a node is back or gone.
+    case acceptLoss(nodes: [String])
     /// Begins or renews a node's turn in a rolling restart.
     case roll(Roll)
     /// Ends a rolling restart, finished or not.

@@ -13,6 +13,8 @@ enum MoveReasonCode: String, RuleCode {
     case resized
     /// The move was given up, although nothing has failed.
     case notNeeded = "not-needed"
+    /// The move was given up, because a member that it removes has gone down with a sole copy.
+    case dataLoss = "data-loss"
     /// One node takes over the replicas of another.
     case replacement
 }

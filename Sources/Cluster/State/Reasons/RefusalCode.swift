@@ -18,6 +18,8 @@ enum RefusalCode: String, RuleCode {
     case createdTwice = "created-twice"
     case groupWithoutMajority = "group-without-majority"
     case noCompleteReplica = "no-complete-replica"
+    /// To replace an absent member would erase what only that one holds.
+    case dataLoss = "data-loss"
     /// Its topic is neither declared nor in `placement.manage`.
     case unmanaged
     case drainBlocked = "drain-blocked"

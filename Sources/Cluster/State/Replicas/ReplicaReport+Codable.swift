@@ -23,6 +23,7 @@ extension ReplicaReport {
         var copyStopsWrites: Bool?
         var surplusVoters: [MemberID]?
         var position: Position?
+        var soleCopies: SoleCopies?
     }
 
     /// Decodes a report.
@@ -35,7 +36,7 @@ extension ReplicaReport {
         (upcomingVoters, inSync, hasNoneInSync) = (read.upcomingVoters, read.inSync, read.hasNoneInSync)
         (refusal, written, traffic, peers) = (read.refusal, read.written, read.traffic, read.peers)
         (minInSync, copyStopsWrites) = (read.minInSync, read.copyStopsWrites)
-        (surplusVoters, position) = (read.surplusVoters, read.position)
+        (surplusVoters, position, soleCopies) = (read.surplusVoters, read.position, read.soleCopies)
     }
 
     /// Encodes the report.
@@ -45,7 +46,7 @@ extension ReplicaReport {
             wantedReplicas: wantedReplicas, voting: voting, preferredLeader: preferredLeader,
             upcomingVoters: upcomingVoters, inSync: inSync, hasNoneInSync: hasNoneInSync, refusal: refusal,
             written: written, traffic: traffic, peers: peers, minInSync: minInSync, copyStopsWrites: copyStopsWrites,
-            surplusVoters: surplusVoters, position: position
+            surplusVoters: surplusVoters, position: position, soleCopies: soleCopies
         ).encode(to: encoder)
     }
 }

@@ -44,6 +44,7 @@ public struct ReplicaReport: Hashable, Codable, Sendable {
         var peers: Peers = Peers()
         var surplusVoters: [MemberID]?
         var position: Position?
+        var soleCopies: SoleCopies?
     }
 
     private var details: Details {
@@ -92,6 +93,12 @@ public struct ReplicaReport: Hashable, Codable, Sendable {
     var position: Position? {
         get { storedDetails?.position }
         set { details.position = newValue }
+    }
+
+    /// What only unreachable voters hold; nil if the broker knows of nothing.
+    var soleCopies: SoleCopies? {
+        get { storedDetails?.soleCopies }
+        set { details.soleCopies = newValue }
     }
 
     /// A number that rises whenever a replica stores something. It compares only with the same replica's.

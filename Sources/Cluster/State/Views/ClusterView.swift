@@ -63,6 +63,8 @@ public struct ClusterView: Sendable {
     var recovery: [RecoveryStep] = []
     /// The groups whose messages a restart can lose. Each stands for all that are like it.
     var volatileGroups: [VolatileGroup] = []
+    /// What a confirmation would erase. It is only worked out while something is blocked.
+    var unacceptedLoss: DataLoss = DataLoss()
     /// Where each partition stands in ``partitions``.
     var places = PartitionPlaces()
 

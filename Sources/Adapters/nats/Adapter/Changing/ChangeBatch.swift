@@ -25,8 +25,9 @@ final class ChangeBatch {
     private var totals: (census: Census, at: Duration)?
     private var streams: [String: (groups: [GroupKey: StreamGroup], at: Duration)] = [:]
     private var consumers: (census: Census, at: Duration)?
+    private var searches: AccountConnections
 
-    init(_ servers: Servers) { self.servers = servers }
+    init(_ servers: Servers) { (self.servers, searches) = (servers, AccountConnections(servers)) }
 
     /// Begins changes. Returns one outcome for each, in their order.
     func begin(_ requests: [JSON], contract: UInt64) -> [Outcome] {
@@ -116,12 +117,26 @@ final class ChangeBatch {
     ///
     /// - Parameter dead: a server that the agent has found dead.
     func reachedConsumers(of key: GroupKey, dead: String) throws(Failure) -> Int {
-        if consumers.map({ servers.host.now >= $0.at + Self.freshness }) ?? true {
-            let census = try Census(.consumers, through: try system(), agents: [], absent: [dead])
-            consumers = (census, servers.host.now)
-        }
-        return Set(consumers?.census.reports.values.flatMap { $0.streams[key]?.consumerNames ?? [] } ?? []).count
+        Set(try consumerCensus(dead: dead).copies(of: key).flatMap(\.consumerNames)).count
     }
+
+    /// The reports of all servers, with their consumers unless these are too many.
+    ///
+    /// - Parameter dead: a server that the agent has found dead.
+    func consumerCensus(dead: String) throws(Failure) -> Census {
+        if let consumers, servers.host.now < consumers.at + Self.freshness { return consumers.census }
+        let totals: Census = try census(dead: dead)
+        guard totals.consumerCount <= Lookout.mostConsumers else { return totals }
+        let census: Census = try Census(.consumers, through: try system(), agents: [], absent: [dead])
+        consumers = (census, servers.host.now)
+        return census
+    }
+
+    func findings(of search: ConsumerSearch) throws(Failure) -> [ConsumerSearch.Finding] {
+        try searches.findings(of: search, names: &names)
+    }
+
+    func name(of peer: RaftView.Peer) -> String { names.name(of: peer) }
 
     /// A stream as its servers list it; nil if none does.
     func stream(_ key: GroupKey) throws(Failure) -> StreamGroup? {

@@ -61,6 +61,11 @@ struct StreamChange {
         // NATS takes a target that has just died, and drops the old replica once a majority of the new set is current.
         guard let target = try batch.report(of: coming) else { return .over(silence(of: coming, system)) }
         if let refusal = refusal(of: target, system) { return .over(refusal) }
+        if request["replacedIsDead"].isTrue, let objection = try objection(toRemoving: going) {
+            // A server that runs hands its consumers over during a move.
+            guard try batch.census(dead: going).reports[going] != nil else { return .over(objection) }
+            return .over(try move(from: going, to: target, mayRemove: false))
+        }
         if try removal(of: going, for: target)?.begin(in: batch) == true { return .over(.begun) }
         guard !system.greeting.resetsLogsAfterMoves else { return try renewSnapshot(beforeMoveFrom: going, to: target) }
         guard let heir = try heir(of: going) else { return .over(try move(from: going, to: target)) }
@@ -71,6 +76,10 @@ struct StreamChange {
     /// Nil unless the replaced member is dead.
     private func removal(of going: String, for target: ServerReport) -> PeerRemoval? {
         request["replacedIsDead"].isTrue ? PeerRemoval(key: key, members: present, dead: going, target: target) : nil
+    }
+
+    private func objection(toRemoving going: String) throws(Failure) -> Outcome? {
+        try PositionGuard(key: key, going: going, acceptance: request["acceptsLoss"]).objection(in: batch)
     }
 
     /// Why a server that responds cannot be the target of a move; nil if it can.
@@ -106,7 +115,8 @@ struct StreamChange {
         return try move(from: going, to: latest)
     }
 
-    private func move(from going: String, to target: ServerReport) throws(Failure) -> Outcome {
+    /// - Parameter mayRemove: whether a dead member may go before the copy.
+    private func move(from going: String, to target: ServerReport, mayRemove: Bool = true) throws(Failure) -> Outcome {
         let order: JSONValue = ["server": .text(going), "tags": .texts([target.nodeTag])]
         var answer = try batch.system().ask(Subject.move(key), order)
         // In operator mode the server that decides loads an account only when one of its users asks something.
@@ -119,6 +129,7 @@ struct StreamChange {
         }
         guard answer["error"]["err_code"].number == Self.unknownServer else {
             switch Outcome(answer) {
+            case .begun where !mayRemove: return .begun
             case .begun: return try removal(of: going, for: target)?.follow(answer, in: batch) ?? .begun
             case .refused(let reason): return try zoneRefusal(of: target, replacing: going) ?? .refused(reason)
             case let other: return other
@@ -133,6 +144,7 @@ struct StreamChange {
         if let tag = target.unmetTag(among: try account.ask(Subject.info(key))["config"]["placement"]["tags"].texts) {
             return .refused("\(target.name) \(tag.hasPrefix("!") ? "has" : "lacks") the tag \(tag.trimmingPrefix("!"))")
         }
+        if let objection = try objection(toRemoving: going) { return objection }
         return Outcome(try account.ask(Subject.removePeer(key), ["peer": .text(going)]))
     }
 
@@ -188,6 +200,7 @@ struct StreamChange {
         guard let account = try batch.account(key.account) else {
             return servers.noUser(of: key.account, to: "remove \(going), which is not responding")
         }
+        if let objection = try objection(toRemoving: going) { return objection }
         let answer = try account.ask(Subject.removePeer(key), ["peer": .text(going)])
         // Up to 2.10 NATS removes the member, and then complains that it has found no further server.
         let code = answer["error"]["err_code"].number
@@ -211,6 +224,12 @@ struct StreamChange {
                 return .begun
             }
             return try remove(lost: lost)
+        }
+        // The receiver may have taken consumers over before it died.
+        let goal = request["replicas"].texts
+        for name in becomes where stream.group.leader != nil && stream.group.isLost(name) && !goal.contains(name) {
+            guard try batch.census(dead: name).reports[name] == nil else { continue }
+            if let objection = try objection(toRemoving: name) { return objection }
         }
         let answer = try system.ask(Subject.cancelMove(key))
         return answer["error"]["description"].text?.contains("not in progress") == true ? .begun : Outcome(answer)

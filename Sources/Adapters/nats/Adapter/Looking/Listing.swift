@@ -18,6 +18,8 @@ struct Listing {
     let limits: JSONValue
     /// ``GroupRecovery/procedures``
     var procedures: [JSONValue] = []
+    /// Further elements of `watched`, from ``OfflineConsumers``.
+    var offlineConsumers: [JSONValue] = []
 
     private let taken: Duration
     /// The bytes of the servers' answers.

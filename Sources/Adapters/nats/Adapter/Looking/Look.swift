@@ -63,7 +63,9 @@ struct Look {
     /// The keys of contract 3.
     private var rules: [(String, JSONValue)] {
         let nodes = meta.flatMap { $0.group.leader == nil ? nil : $0.group.members.keys.sorted() }
-        let watched = (meta.map { [$0.value] } ?? []) + (listing.consumers ?? []) + offline.map(\.value)
+        let watched =
+            (meta.map { [$0.value] } ?? []) + (listing.consumers ?? []) + listing.offlineConsumers
+            + offline.map(\.value)
         let unseen = unseen
         return [
             ("checks", true),

@@ -30,6 +30,7 @@ struct Lookout {
     private var quorums = Quorums()
     private var limits = Limits()
     private var offline = OfflineStreams()
+    private var offlineConsumers: OfflineConsumers = OfflineConsumers()
     private var metaMembers: [String] = []
     private var consumerCount: UInt64?
     private var restsUntil = Duration.zero
@@ -111,7 +112,11 @@ struct Lookout {
             quorums.update(by: census, through: connection, isFresh: isFresh, at: taken)
             for key in streams.keys where quorums[key] != nil { streams[key]?.needs = quorums[key] }
         }
-        let consumers = sample.consumers?.map { consumer in
+        let stranded =
+            contract >= 3
+            ? offlineConsumers.groups(of: streams, in: census, own: own, servers: servers, names: &names) : []
+        let replaced = Set(stranded.map(\.consumer))
+        let consumers = sample.consumers?.filter { !replaced.contains($0.consumer) }.map { consumer in
             var consumer = consumer
             consumer.needs = consumer.consumer.flatMap { quorums[$0] } ?? consumer.needs
             return consumer
@@ -126,6 +131,7 @@ struct Lookout {
         listing.procedures =
             GroupRecovery(census: census, streams: streams, strays: quorums.strays, greeting: connection.greeting)
             .procedures
+        listing.offlineConsumers = stranded.map(\.value)
         self.listing = listing
         return (census, sample.meta, listing)
     }

@@ -111,6 +111,8 @@ struct ServerReport {
     var streams: [GroupKey: Stream] = [:]
     /// Without ephemeral consumers of one replica: their clients create them again on another server.
     var consumers: [GroupKey: RaftView] = [:]
+    /// Those that ``consumers`` leaves out.
+    var ephemeral: Set<GroupKey> = []
 
     /// Returns nil for an error, or an answer of no server.
     init?(_ answer: JSON) {
@@ -149,10 +151,13 @@ struct ServerReport {
                 raft.position = consumer["delivered"]["consumer_seq"].number ?? 0
                 raft.position &+= consumer["ack_floor"]["consumer_seq"].number ?? 0
                 raft.wants = [consumer, stream].lazy.compactMap { $0["config"]["num_replicas"].number }.first { $0 > 0 }
-                guard let label = consumer["name"].text,
-                    consumer["config"]["durable_name"].exists || !raft.peers.isEmpty
-                else { continue }
-                consumers[GroupKey(account: id, stream: title, consumer: label)] = raft
+                guard let label = consumer["name"].text else { continue }
+                let key = GroupKey(account: id, stream: title, consumer: label)
+                if consumer["config"]["durable_name"].exists || !raft.peers.isEmpty {
+                    consumers[key] = raft
+                } else {
+                    ephemeral.insert(key)
+                }
             }
         }
     }

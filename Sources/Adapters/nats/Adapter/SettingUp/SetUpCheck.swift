@@ -22,6 +22,16 @@ struct SetUpCheck {
         return problems.prefix(Self.mostProblems).map(\.asOneLine) + (omitted > 0 ? ["and \(omitted) more"] : [])
     }
 
+    /// One sentence for each account whose user may not list consumers. Repairs still work, but more of them wait.
+    func warnings() -> [String] {
+        let subjects = [Subject.consumerNames(probe), Subject.consumerList(probe)]
+        let warnings = servers.users.accounts.sorted { $0.key < $1.key }.flatMap {
+            rightProblems(of: $0.value, subjects)
+        }
+        return warnings.filter { $0.contains("may not publish") }.prefix(Self.mostProblems)
+            .map { ($0 + ", or ephemeral consumers on a dead server block its repair").asOneLine }
+    }
+
     /// A stream that does not exist. A request about it shows whether the user may send such requests.
     private var probe: GroupKey {
         let name = Self.probePrefix + servers.host.uniqueWord()
@@ -94,7 +104,7 @@ struct SetUpCheck {
                 _ = try connection?.request(subject)
                 try connection?.flush()
             } catch {
-                guard error.description.contains("Violation for Publish") else { return ["\(entry.place): \(error)"] }
+                guard error.isForbidden else { return ["\(entry.place): \(error)"] }
                 let pattern = subject.split(separator: ".").map { $0.hasPrefix(Self.probePrefix) ? "*" : $0 }
                 forbidden.append(pattern.joined(separator: "."))
                 connection = nil

@@ -15,6 +15,8 @@ enum Subject {
     static let accountInfo = "$JS.API.INFO"
     static let streamNames = "$JS.API.STREAM.NAMES"
     static func info(_ key: GroupKey) -> String { "$JS.API.STREAM.INFO.\(key.stream)" }
+    static func consumerNames(_ key: GroupKey) -> String { "$JS.API.CONSUMER.NAMES.\(key.stream)" }
+    static func consumerList(_ key: GroupKey) -> String { "$JS.API.CONSUMER.LIST.\(key.stream)" }
     static func removePeer(_ key: GroupKey) -> String { "$JS.API.STREAM.PEER.REMOVE.\(key.stream)" }
     static func stepDown(_ key: GroupKey) -> String {
         key.consumer.map { "$JS.API.CONSUMER.LEADER.STEPDOWN.\(key.stream).\($0)" }
