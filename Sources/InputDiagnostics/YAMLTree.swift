@@ -32,14 +32,19 @@ package struct YAMLTree {
     ///
     /// - Parameters:
     ///   - limit: the most values that all aliases together may stand for.
+    ///   - mostValues: the most values in the text itself.
     ///   - keys: the known outermost keys. Another one is left out if it only holds templates: it begins with `x-`, or
     ///     aliases name its anchors and it is no misspelt known key.
     /// - Throws: ``YAMLFault`` for a wrong alias or merge, and `YamlError` if the text is not YAML.
-    package static func root(of text: String, resolver: Resolver, limit: Int, keys: [String]) throws -> Node? {
+    package static func root(
+        of text: String, resolver: Resolver, limit: Int, mostValues: Int = .max, keys: [String]
+    ) throws -> Node? {
+        let plain = replacing("*", with: standIn, in: text)
+        try YAMLSize.check(plain, limit: mostValues)
         if let offset = text.firstIndex(where: { !$0.isASCII && $0.unicodeScalars.contains(standIn) }) {
             throw YAMLFault("U+10FFFD is not allowed", offset: text[..<offset].count, in: text)
         }
-        let parser = try Parser(yaml: replacing("*", with: standIn, in: text), resolver: resolver, encoding: .utf8)
+        let parser = try Parser(yaml: plain, resolver: resolver, encoding: .utf8)
         // Only the parser keeps the nodes' anchors alive.
         defer { withExtendedLifetime(parser) {} }
         let parsed: Node?

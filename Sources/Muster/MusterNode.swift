@@ -320,10 +320,14 @@ public final class MusterNode: Service {
     /// - Throws: ``NodeError`` if the configuration is wrong. Nothing has changed then.
     package func reconfigure(_ wanted: NodeConfiguration, keyring: Keyring?) async throws -> Bool {
         let seeds = try wanted.validated()
-        return await gateway.ask(or: false) { engine in
+        let outcome: Result<Bool, NodeError> = await gateway.ask(or: .success(false)) { engine in
+            if let objection = engine.node.objection(toFiling: wanted.cluster.topics) {
+                return .failure(.contradiction(objection.text))
+            }
             engine.reconfigure(wanted, seeds: seeds, keyring: keyring)
-            return true
+            return .success(true)
         }
+        return try outcome.get()
     }
 
     /// The progress of a rotation of the cluster's key.

@@ -13,6 +13,7 @@ extension NodeConfiguration {
         guard membership.probeTimeout > 0, membership.probeTimeout < membership.probeInterval else {
             throw .contradiction("the probe timeout must be above 0 and shorter than the probe interval")
         }
+        if let excess = TopicTotal(cluster.topics).excess() { throw .contradiction("the topics have \(excess)") }
         if let advertise {
             guard Endpoint(high: advertise.high, low: advertise.low, port: 1).isRoutable,
                 advertise.ipv4 != nil || !advertise.isLinkLocal

@@ -22,9 +22,12 @@ extension AgentSettings {
         try self.init(settings, base: AgentSettings.directory(of: file), reading: read)
     }
 
-    /// Reads a file whose only key is `topics`.
+    /// The most values in a request for topics: about sixty for each of the topics that members can agree on.
+    private static let mostRequestValues: Int = 250_000
+
+    /// Reads a request whose only key is `topics`.
     package static func topics(parsing text: String, file: String) throws(ConfigurationError) -> [TopicDeclaration] {
-        try ConfigurationDocument.topics(parsing: text, file: file)
+        try ConfigurationDocument.topics(parsing: text, file: file, mostValues: mostRequestValues)
     }
 
     /// The warning about a number in quotes in such a file; nil if it has none.

@@ -4,13 +4,15 @@ import Yams
 extension ConfigurationDocument {
     /// The most values that aliases may stand for: enough for a hundred thousand topics that share their constraints.
     private static let aliasLimit = 2_000_000
+    /// The most values that a file may have in its text.
+    static let valueLimit: Int = 2_000_000
 
     /// Parses YAML into its nodes.
     ///
     /// - Parameter keys: the known outermost keys.
-    static func compose(_ text: String, file: String, keys: [String], expected: String) throws(ConfigurationError)
-        -> Yams.Node
-    {
+    static func compose(
+        _ text: String, file: String, keys: [String], expected: String, mostValues: Int = valueLimit
+    ) throws(ConfigurationError) -> Yams.Node {
         let beginning = ConfigurationOrigin.file(file, line: 1, column: 1)
         if let space = YAMLSpace(in: text) {
             throw ConfigurationError(
@@ -19,7 +21,9 @@ extension ConfigurationDocument {
                 expected: "an ordinary space")
         }
         do {
-            guard let node = try YAMLTree.root(of: text, resolver: .default, limit: aliasLimit, keys: keys) else {
+            let root = try YAMLTree.root(
+                of: text, resolver: .default, limit: aliasLimit, mostValues: mostValues, keys: keys)
+            guard let node = root else {
                 throw ConfigurationError(beginning, "the file is empty", expected: expected)
             }
             return node

@@ -9,8 +9,11 @@ extension ConfigurationDocument {
     static let largestReplicationFactor = 32
 
     /// Reads a file whose only key is `topics`, or that is only the list.
-    static func topics(parsing text: String, file: String) throws(ConfigurationError) -> [TopicDeclaration] {
-        let root = try compose(text, file: file, keys: ["topics"], expected: "the key topics with a list")
+    static func topics(
+        parsing text: String, file: String, mostValues: Int = valueLimit
+    ) throws(ConfigurationError) -> [TopicDeclaration] {
+        let root = try compose(
+            text, file: file, keys: ["topics"], expected: "the key topics with a list", mostValues: mostValues)
         if case .sequence = root { return try topics(root, file: file) }
         let mapping = try mapping(root, "the document", keys: ["topics"], file: file)
         guard let list = mapping["topics"] else {
@@ -49,6 +52,9 @@ extension ConfigurationDocument {
                     origin(element, file), "the topic \"\(topic.name)\" is declared twice", expected: "each topic once")
             }
             topics.append(topic)
+        }
+        if let excess = TopicTotal(topics).excess() {
+            throw ConfigurationError(origin(node, file), "the topics have \(excess)")
         }
         return topics
     }

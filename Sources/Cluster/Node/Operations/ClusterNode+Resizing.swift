@@ -32,6 +32,10 @@ extension ClusterNode {
         guard orders.directives.hasRoom(for: declared.count) else {
             return ObjectionCode.tooManyTopics.reason("too many topics for one operation")
         }
+        let resized = declared.map {
+            TopicDeclaration(name: $0.name, partitions: $0.partitions, replicationFactor: resize.replicas)
+        }
+        if let objection = objection(toTotalWith: resized) { return objection }
         let nodes = membership.members.count { $0.state.isPresent && orders.directives.emptying(of: $0.name) == nil }
         return resize.objection(toChanging: rows, among: nodes, nodeStandings)
     }

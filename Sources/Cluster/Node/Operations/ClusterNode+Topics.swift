@@ -21,7 +21,7 @@ extension ClusterNode {
     /// Ends the agreement on a topic, so that the files' declarations apply again. If no file declares it, its replicas
     /// stay, and Muster neither moves nor repairs them.
     ///
-    /// - Returns: the reason if there is no agreement to end.
+    /// - Returns: the reason if there is no agreement to end, or the file's declaration is too large beside the others.
     package mutating func withdraw(
         topic name: String, at now: Instant, into effects: inout ClusterEffects
     ) -> Reason? {
@@ -34,6 +34,8 @@ extension ClusterNode {
                 )
                 : ObjectionCode.unknownTopic.reason("topic '\(name)' was not declared with 'muster topics set'")
         }
+        let filed = orders.topics(agreeingOn: orders.directives.topics.filter { $0.name != name })
+        if let objection = objection(toTotalOf: filed) { return objection }
         let topic = TopicDeclaration(name: name, partitions: 0, replicationFactor: 0)
         change(
             [topic], ending: EndingCode.done.reason("the declarations in files apply again"), at: now,
@@ -78,7 +80,26 @@ extension ClusterNode {
                 "too many topics: the cluster stores at most \(DirectiveRegister.largestCount) topics and operations; declare the rest in files"
             )
         }
-        return nil
+        return objection(toTotalWith: topics)
+    }
+
+    /// Why these topics are too large, together with the others that apply; nil if they are not.
+    func objection(toTotalWith topics: [TopicDeclaration]) -> Reason? {
+        let names = Set(topics.map(\.name))
+        return objection(toTotalOf: orders.topics.filter { !names.contains($0.name) } + topics)
+    }
+
+    /// Why this node's file cannot declare these topics beside the agreed ones; nil if it can.
+    package func objection(toFiling topics: [TopicDeclaration]) -> Reason? {
+        let agreed = orders.directives.topics
+        let names = Set(agreed.map(\.name))
+        return objection(toTotalOf: topics.filter { !names.contains($0.name) } + agreed)
+    }
+
+    private func objection(toTotalOf topics: [TopicDeclaration]) -> Reason? {
+        TopicTotal(topics).excess(after: TopicTotal(orders.topics)).map {
+            ObjectionCode.tooManyPartitions.reason("the declared topics would have \($0)")
+        }
     }
 
     /// How long an encoded topic may be: the rest of the entry is for stamp, author and age.

@@ -39,6 +39,7 @@ package enum ObjectionCode: String, RuleCode {
     case badName = "bad-name"
     case tooLong = "too-long"
     case tooManyTopics = "too-many-topics"
+    case tooManyPartitions = "too-many-partitions"
     case unknownTopic = "unknown-topic"
     case declaredInFile = "declared-in-file"
     case badTopics = "bad-topics"
