@@ -80,8 +80,15 @@ public struct Scenario: Sendable {
         timeline.compactMap { if case .createGroups(let topic) = $0.action { topic } else { nil } }
     }
 
-    /// The least memory that a run needs, in bytes: one word for what each node knows of each other one.
-    package var leastMemory: UInt64 { UInt64(nodes.count) * UInt64(nodes.count) * 4 }
+    /// The partitions of all topics.
+    package var partitionTotal: Int { configuration.topics.reduce(0) { $0 + $1.partitions } }
+
+    /// The least memory that a run needs, in bytes: one word for what each node knows of each other one, and each agent's row
+    /// for each partition.
+    package var leastMemory: UInt64 {
+        let (members, rows) = (nodes.count * nodes.count, nodes.count(where: \.isInitial) * partitionTotal)
+        return UInt64(members) * 4 + UInt64(rows) * 256
+    }
 
     /// A node of the scenario.
     package struct NodeDeclaration: Hashable, Sendable {

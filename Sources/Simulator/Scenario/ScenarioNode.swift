@@ -56,7 +56,8 @@ struct ScenarioNode {
         let root: Yams.Node?
         do {
             root = try YAMLTree.root(
-                of: text, resolver: .basic, limit: ScenarioNode.largestCount, keys: ScenarioParser.topKeys)
+                of: text, resolver: .basic, limit: ScenarioNode.largestCount, mostValues: ScenarioNode.largestCount,
+                keys: ScenarioParser.topKeys)
         } catch let fault as YAMLFault {
             throw ScenarioError(file: file, line: fault.line, column: fault.column, message: fault.problem)
         } catch let error as YamlError {

@@ -4,7 +4,9 @@ import SWIM
 
 extension ScenarioParser {
     /// Reads `nodes`, and reserves nodes for those that the timeline adds.
-    mutating func readNodes(_ node: ScenarioNode, timeline: [ScenarioNode]) throws(ScenarioError) {
+    ///
+    /// - Parameter values: how many values the whole file has.
+    mutating func readNodes(_ node: ScenarioNode, timeline: [ScenarioNode], values: Int) throws(ScenarioError) {
         let reader = try MappingReader(
             node, name: "nodes",
             allowed: [
@@ -32,6 +34,7 @@ extension ScenarioParser {
         }
         nextSpare = total
         total += timeline.count { ScenarioParser.needsSpare($0) }
+        try checkTotal(nodes: total, values: values - (reader["list"]?.valueCount ?? 0), at: node)
         scenario.nodes = (0..<total).map {
             Scenario.NodeDeclaration(
                 name: "n\($0 + 1)", rack: racks > 0 ? "r\($0 % racks + 1)" : nil, isInitial: $0 < count)

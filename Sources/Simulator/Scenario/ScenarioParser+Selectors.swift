@@ -101,9 +101,8 @@ extension ScenarioParser {
             return error(at: node, "no rack '\(rack)': " + (racks.isEmpty ? "no node has one" : "there are \(listed)"))
         }
         var known = scenario.nodes.count <= 1_000 ? scenario.nodes.map(\.name) : []
-        known += scenario.nodes.flatMap { [$0.zone, $0.rack].compactMap { $0 } }.reduce(into: []) {
-            if !$0.contains($1) { $0.append($1) }
-        }
+        var seen: Set<String> = []
+        known += scenario.nodes.flatMap { [$0.zone, $0.rack].compactMap { $0 } }.filter { seen.insert($0).inserted }
         let names = scenario.hasListedNodes ? "those of nodes.list" : "n1 to n\(scenario.nodes.count)"
         return error(
             at: node,

@@ -8,18 +8,30 @@ extension ScenarioParser {
 
     private static let tableKeys = ["wants", "needs", "prefers", "within", "behind"]
     private static let replicaCounts = 1...64
+    /// In bytes. Only `within` makes a line long.
+    private static let longestLine: Int = 1 << 20
 
     /// Reads lines like `orders/3 64MB n2 n5 n1 needs=2`.
     mutating func readTable(_ text: String, at node: ScenarioNode) throws(ScenarioError) {
         var (known, topics, sets) = (Set<PartitionID>(), [String: Int](), [[Int]: Int]())
-        let lines = text.utf8.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
-        for (number, line) in lines.enumerated() {
-            let words = line.split { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: "\t") }
-                .prefix { $0.first != UInt8(ascii: "#") }.map { String(decoding: $0, as: UTF8.self) }
-            guard !words.isEmpty else { continue }
+        try checkTotal(ofTable: text, at: node)
+        // One line at a time, because empty lines and comments have no limit.
+        let lines = sequence(state: text.utf8[...]) { rest -> Substring.UTF8View? in
+            guard !rest.isEmpty else { return nil }
+            let line = rest.prefix { $0 != UInt8(ascii: "\n") }
+            rest = rest[line.endIndex...].dropFirst()
+            return line
+        }
+        for (number, line) in lines.enumerated() where !line.isEmpty {
             // The text begins below its key.
             let place = ScenarioNode(
                 content: .scalar(""), position: .init(line: node.position.line + 1 + number, column: 1))
+            guard line.count <= Self.longestLine else {
+                throw error(at: place, "the line has \(line.count) bytes, but the limit is \(Self.longestLine)")
+            }
+            let words = line.split { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: "\t") }
+                .prefix { $0.first != UInt8(ascii: "#") }.map { String(decoding: $0, as: UTF8.self) }
+            guard !words.isEmpty else { continue }
             var (placed, within) = try partition(words, at: place)
             guard known.insert(placed.id).inserted else { throw error(at: place, "\(placed.id) appears twice") }
             if let within {

@@ -271,9 +271,11 @@ extension ScenarioParser {
 
     /// Throws if a node is restarted that cannot be down at that time.
     func checkRestarts(_ nodes: [ScenarioNode]) throws(ScenarioError) {
+        guard !scenario.generators.contains(where: { $0.kinds.contains(.crash) }) else { return }
+        let (stops, agentless) = (firstStops, Set(scenario.brokers.agentless))
         for (index, fault) in scenario.timeline.enumerated() {
             guard case .restart(let selector, _) = fault.action, let restarted = selector.fixedNodes else { continue }
-            for member in restarted where !mayBeDown(member, at: fault.at) {
+            for member in restarted where stops[member] >= fault.at && !agentless.contains(member) {
                 // Generators are not in `timeline`, so they are left out of the count.
                 let lines = nodes.filter { node in
                     if case .mapping(let keys) = node.content { !keys.contains { $0.key == "pick" } } else { true }
@@ -285,23 +287,23 @@ extension ScenarioParser {
         }
     }
 
-    private func mayBeDown(_ member: Int, at time: UInt64) -> Bool {
-        if scenario.brokers.agentless.contains(member) { return true }
-        if scenario.generators.contains(where: { $0.kinds.contains(.crash) }) { return true }
-        return scenario.timeline.contains { fault in
-            guard fault.at < time else { return false }
-            switch fault.action {
-            case .crash(let selector), .agentCrash(let selector), .agentStop(let selector), .leave(let selector),
-                .agentLeave(let selector),
-                .rollingRestart(let selector, _, _), .stopWhenSafe(let selector, _, _),
-                .flap(let selector, _, _):
-                return selector.fixedNodes?.contains(member) ?? true
-            case .substitute(_, let replaced):
-                return replaced == member
-            default:
-                return false
-            }
+    /// For each node, the time of the first line that may stop it.
+    private var firstStops: [UInt64] {
+        var stops = [UInt64](repeating: .max, count: scenario.nodes.count)
+        for fault in scenario.timeline {
+            let nodes: [Int] =
+                switch fault.action {
+                case .crash(let selector), .agentCrash(let selector), .agentStop(let selector), .leave(let selector),
+                    .agentLeave(let selector),
+                    .rollingRestart(let selector, _, _), .stopWhenSafe(let selector, _, _),
+                    .flap(let selector, _, _):
+                    selector.fixedNodes ?? Array(stops.indices)
+                case .substitute(_, let replaced?): [replaced]
+                default: []
+                }
+            for node in nodes { stops[node] = min(stops[node], fault.at) }
         }
+        return stops
     }
 
     /// A value of the file on one line, independent of its layout.

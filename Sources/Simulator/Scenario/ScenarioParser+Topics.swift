@@ -67,6 +67,7 @@ extension ScenarioParser {
     private func places(_ node: ScenarioNode, name: String) throws(ScenarioError) -> [PlacementRule.Selector] {
         let words: [ScenarioNode] = if case .list(let elements) = node.content { elements } else { [node] }
         var places: [PlacementRule.Selector] = []
+        var known: Set<PlacementRule.Selector> = []
         for word in words {
             let nodes = try selector(word, name: name, allowing: .fixed).fixedNodes ?? []
             for declaration in nodes.map({ scenario.nodes[$0] }) {
@@ -75,7 +76,7 @@ extension ScenarioParser {
                         [text, ScenarioParser.rack(in: text)].contains(declaration.rack ?? "")
                     } else { false }
                 let place: PlacementRule.Selector = isRack ? .domain(declaration.domain) : .node(declaration.name)
-                if !places.contains(place) { places.append(place) }
+                if known.insert(place).inserted { places.append(place) }
             }
         }
         return places

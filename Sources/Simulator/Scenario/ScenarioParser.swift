@@ -60,14 +60,16 @@ struct ScenarioParser {
         }
         if let seeds = top["seeds"] { parser.scenario.seeds = try parser.seeds(seeds) }
         let timeline = try parser.entries(top["timeline"], name: "timeline")
-        try parser.readNodes(try top.required("nodes"), timeline: timeline)
+        try parser.readNodes(try top.required("nodes"), timeline: timeline, values: document.valueCount)
         try parser.readTopics(top["topics"])
+        if let topics = top["topics"] { try parser.checkTotal(ofTopics: topics) }
         try parser.readVoters(top["voters"])
         try parser.readBrokers(top["brokers"])
         parser.chooseMissingVoters()
         try parser.checkTable()
         try parser.readLinks(top["links"])
         for entry in timeline { try parser.readFault(entry) }
+        if let lines = top["timeline"] { try parser.checkTotal(ofTimeline: lines) }
         try parser.checkRestarts(timeline)
         try parser.readExpectations(try top.required("expect"))
         return parser.scenario

@@ -19,8 +19,11 @@ enum ScenarioFile {
         let scenario = try parse(text, path)
         let (needed, memory) = (scenario.leastMemory, ProcessInfo.processInfo.physicalMemory)
         guard needed <= memory else {
+            let count = scenario.partitionTotal
+            let cause =
+                count == 0 ? "too many nodes" : "\(scenario.nodes.count) nodes with \(count) partitions are too many"
             throw CommandFailure(
-                "\(path): too many nodes: the run needs \(Units.bytes(needed)) of memory, but this machine has "
+                "\(path): \(cause): the run needs \(Units.bytes(needed)) of memory, but this machine has "
                     + Units.bytes(memory), status: Exit.usage)
         }
         return scenario
