@@ -12,6 +12,7 @@ enum ClusterCheck {
         guard cluster.nodes.count <= ClusterFile.nodeLimit else {
             throw fail("nodes", "has \(cluster.nodes.count) nodes; expected \(ClusterFile.nodeLimit) or fewer")
         }
+        if let excess = ReplicaTotal.excess(of: cluster) { throw fail("partitions", "has \(excess)") }
         let isLong = { (name: String) in name.utf8.count > ClusterFile.nameLimit }
         for (index, node) in cluster.nodes.enumerated() {
             if isLong(node.id) || node.domain.contains(where: isLong) { throw fail("nodes[\(index)]", tooLong) }
@@ -69,7 +70,7 @@ enum ClusterCheck {
     /// Equal names in different places are different domains ("r1" in two zones), so only a cycle is an error. Whole
     /// numbers may be nested in any order: rack 2 of zone 1 and rack 1 of zone 2 have nothing in common.
     static func cycle(in nodes: [Node]) -> (node: Int, message: String)? {
-        var inside: [String: [String]] = [:]
+        var inside: [String: Set<String>] = [:]
         var known: Set<[String]> = []
         for (index, node) in nodes.enumerated() where known.insert(node.domain).inserted {
             let names = node.domain.filter { Int($0) == nil }
@@ -77,6 +78,7 @@ enum ClusterCheck {
                 if outer == inner {
                     return (index, "'\(outer)' is inside itself; remove or rename one")
                 }
+                guard inside[outer]?.contains(inner) != true else { continue }
                 if isReachable(outer, from: inner, inside) {
                     return (
                         index,
@@ -84,13 +86,13 @@ enum ClusterCheck {
                             + "put the outermost domain first everywhere, or give different domains different names"
                     )
                 }
-                if !(inside[outer]?.contains(inner) ?? false) { inside[outer, default: []].append(inner) }
+                inside[outer, default: []].insert(inner)
             }
         }
         return nil
     }
 
-    private static func isReachable(_ target: String, from start: String, _ inside: [String: [String]]) -> Bool {
+    private static func isReachable(_ target: String, from start: String, _ inside: [String: Set<String>]) -> Bool {
         var stack = [start]
         var seen: Set<String> = [start]
         while let name = stack.popLast() {

@@ -34,6 +34,8 @@ package struct ReassignmentFile: Hashable, Sendable {
     private static let anyDirectory: String = "any"
     /// The most replicas of one partition.
     private static let mostReplicas: Int = 64
+    /// The most JSON objects in a file. The output of `--generate` has two for each partition.
+    private static let mostObjects: Int = 1_000_000
     /// The lines that `--generate` prints before its two objects.
     private static let headings: (current: Data, proposed: Data) = (
         Data("Current partition replica assignment".utf8), Data("Proposed partition reassignment configuration".utf8)
@@ -123,6 +125,12 @@ extension ReassignmentFile {
 
     /// Reads the JSON, or all that `--generate` prints. Its current assignment has the former replicas of its proposal.
     package init(_ input: InputFile) throws(ClusterFileError) {
+        let objects: Int = input.data.count(where: { $0 == UInt8(ascii: "{") })
+        guard objects <= Self.mostObjects else {
+            throw ClusterFileError(
+                file: input.name,
+                message: "has \(objects) JSON objects, but the limit is \(Self.mostObjects); split the plan")
+        }
         let data: Data = Data(ConsoleText.plain(try input.text()).utf8)
         guard let proposed = data.range(of: Self.headings.proposed) else {
             if data.range(of: Self.headings.current) != nil {

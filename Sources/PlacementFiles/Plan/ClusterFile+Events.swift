@@ -41,6 +41,9 @@ extension ClusterFile {
             for index in partitions.indices where partitions[index].id.topic == topic {
                 partitions[index].replicationFactor = factor
             }
+            if let excess = ReplicaTotal.excess(of: self) {
+                throw ClusterEventError(description: "the cluster would have \(excess)")
+            }
         }
     }
 
