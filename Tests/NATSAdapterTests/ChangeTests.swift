@@ -96,7 +96,9 @@ import Testing
             "$JS.API.STREAM.INFO.s": [["cluster": raft("n1", [peer("n2"), peer("n3")])]], Self.move: [[:]],
         ]
         #expect(
-            change(["add": "n4"], now: ["n1", "n2", "n3"], to: ["n1", "n2", "n4"], ["replacedIsDead": true]) == "{}")
+            change(
+                ["add": "n4"], now: ["n1", "n2", "n3"], to: ["n1", "n2", "n4"],
+                ["replacedIsDead": true, "acceptsLoss": true]) == "{}")
         #expect(host.orders.filter { !$0.contains("INFO") }.map { $0.hasPrefix(Self.move) } == [true])
     }
 
@@ -133,7 +135,7 @@ import Testing
         host.reports = [report("n2", tags: ["node:n2", "ssd"])]
         host.answers = [
             Self.move: [["error": ["err_code": 10044]]], Self.remove: [[:]],
-            "$JS.API.STREAM.INFO.s": [["config": ["placement": ["tags": [tag]]]]],
+            "$JS.API.STREAM.INFO.s": [["config": ["placement": ["tags": [tag]]], "state": ["consumer_count": 0]]],
         ]
         #expect(add().contains(answer))
         #expect(host.orders.contains(Self.remove + #" {"peer":"n1"}"#) == (answer == "{}"))
@@ -159,7 +161,9 @@ import Testing
             ]
     }
 
-    private func drop() -> String { change(["drop": "n4"], now: ["n1", "n2", "n3", "n4"], to: ["n1", "n2", "n3"]) }
+    private func drop() -> String {
+        change(["drop": "n4"], now: ["n1", "n2", "n3", "n4"], to: ["n1", "n2", "n3"], ["acceptsLoss": true])
+    }
 
     @Test(arguments: [true, false]) func aMoveThatWaitsForADeadServerIsEnded(isAnnounced: Bool) {
         moving(isAnnounced: isAnnounced)

@@ -30,8 +30,12 @@ final class FakeHost: NATSAdapter.Host {
     var sockets: [FakeSocket] = []
     private lazy var adapter = try! Adapter(users: "users", host: self)
 
-    /// The requests that are no questions to servers.
-    var orders: [String] { requests.filter { !$0.subject.hasPrefix("$SYS") }.map { "\($0.subject) \($0.body)" } }
+    /// The requests that are no questions to servers, or about the names of consumers.
+    var orders: [String] {
+        requests.filter { !$0.subject.hasPrefix("$SYS") && !$0.subject.contains("CONSUMER.NAMES") }.map {
+            "\($0.subject) \($0.body)"
+        }
+    }
 
     /// How often all servers were asked for their streams.
     var listings: Int { requests.count { $0.subject == Subject.everyServer("JSZ") && $0.body.contains("streams") } }

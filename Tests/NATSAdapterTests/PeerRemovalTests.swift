@@ -28,7 +28,7 @@ import Testing
     private func repair(isDead: Bool = true) -> [String] {
         let answer = host.ask([
             "do": "change", "key": ["APP", "s"], "next": ["add": "n4"], "now": ["n1", "n2", "n3"],
-            "replicas": ["n1", "n2", "n4"], "replacedIsDead": isDead,
+            "replicas": ["n1", "n2", "n4"], "replacedIsDead": isDead, "acceptsLoss": isDead,
         ])
         #expect(answer.isEmpty)
         return host.requests.map(\.subject).filter([Self.move, Self.remove].contains)
@@ -118,6 +118,7 @@ import Testing
             + (isTargetLost ? [] : [report("n4")])
         let answer = host.ask([
             "do": "change", "key": ["APP", "s"], "next": ["cancel": true], "now": members, "becomes": members,
+            "acceptsLoss": true,
         ])
         #expect(answer.isEmpty && host.orders == (isTargetLost ? [Self.remove + #" {"peer":"n4"}"#] : []))
     }

@@ -70,6 +70,7 @@ import Testing
     @Test func aServerThatDiesDuringAPollIsUnreachedInIt() {
         set([.settled, .leaderless])
         let began = host.now
+        host.answers["$JS.API.CONSUMER.NAMES.s0"] = [["total": 0]]
         host.onRequest = { _ in if host.now > began { set([.settled], on: ["n1", "n2"]) } }
         #expect(members(in: host.look(fresh: false)) == [Self.short, Self.short])
     }

@@ -25,6 +25,8 @@ final class ChangeBatch {
     private var totals: (census: Census, at: Duration)?
     private var streams: [String: (groups: [GroupKey: StreamGroup], at: Duration)] = [:]
     private var consumers: (census: Census, at: Duration)?
+    /// By server and account.
+    private var details: [[String]: (report: ServerReport?, at: Duration)] = [:]
     private var searches: AccountConnections
 
     init(_ servers: Servers) { (self.servers, searches) = (servers, AccountConnections(servers)) }
@@ -91,15 +93,29 @@ final class ChangeBatch {
     /// Another server's report; nil if that server does not answer.
     func report(of name: String) throws(Failure) -> ServerReport? {
         if let known = reports[name], servers.host.now < known.at + Self.freshness { return known.report }
+        let found = try ask(name, for: [])
+        reports[name] = (found, servers.host.now)
+        return found
+    }
+
+    /// The same with the streams and consumers of an account.
+    func consumers(on name: String, of account: String) throws(Failure) -> ServerReport? {
+        if let known = details[[name, account]], servers.host.now < known.at + Self.freshness { return known.report }
+        let found = try ask(name, for: Census.Detail.consumers.fields + [("account", .text(account))])
+        details[[name, account]] = (found, servers.host.now)
+        return found
+    }
+
+    private func ask(_ name: String, for fields: [(String, JSONValue)]) throws(Failure) -> ServerReport? {
         let system = try system()
         // Every server answers whose name contains this one.
         let request = try system.request(
-            Subject.everyServer("JSZ"), ["server_name": .text(name), "domain": JSONValue(system.greeting.domain)])
+            Subject.everyServer("JSZ"),
+            .object([("server_name", .text(name)), ("domain", JSONValue(system.greeting.domain))] + fields))
         var found: ServerReport?
         while found == nil, let answer = try system.answer(to: request, within: .seconds(2)) {
             found = ServerReport(answer).flatMap { $0.name == name ? $0 : nil }
         }
-        reports[name] = (found, servers.host.now)
         return found
     }
 

@@ -1,5 +1,5 @@
-/// The last check before a server leaves a stream without handing its consumers over. NATS would create a durable consumer
-/// that only this server has again, without its position.
+/// The last check before a server leaves a stream. Unless it hands its consumers over, NATS creates a durable one that only
+/// this server has again, without its position.
 struct PositionGuard {
     let key: GroupKey
     let going: String
@@ -7,7 +7,9 @@ struct PositionGuard {
     let acceptance: JSON
 
     /// Why the server must not be removed; nil if it may be.
-    func objection(in batch: ChangeBatch) throws(Failure) -> Outcome? {
+    ///
+    /// - Parameter removesPeer: ``ConsumerSearch/removesPeer``
+    func objection(removesPeer: Bool, in batch: ChangeBatch) throws(Failure) -> Outcome? {
         guard !acceptance.isTrue else { return nil }
         guard let account = try batch.account(key.account) else {
             return batch.servers.noUser(of: key.account, to: "tell whether \(going) has a consumer's only replica")
@@ -19,22 +21,36 @@ struct PositionGuard {
         let others = RaftView(info["cluster"], of: "").peers.map { batch.name(of: $0) }.filter {
             census.reports[$0] == nil
         }
-        let search = ConsumerSearch(key: key, absent: Set(others + [going]).sorted(), census: census)
+        let search = ConsumerSearch(
+            key: key, absent: Set(others + [going]).sorted(), census: census, removesPeer: removesPeer)
         let unreached = try batch.findings(of: search).filter {
             $0.holders.contains(going) && !isCleared($0, by: census)
         }
-        let names: [String] = runningConsumers(in: census) + unreached.map { $0.name ?? "one that cannot be listed" }
+        // The server may run although its replica of the stream has stopped.
+        let own: [String] = census.reports[going]?.unreplicatedConsumers(of: key).compactMap { $0["name"].text } ?? []
+        let names: [String] = own + unreached.map { $0.name ?? "one that cannot be listed" }
         guard let first = names.first else { return nil }
         let advice = census.reports[going] == nil ? "start \(going)" : Advice.restart(going)
         return .refused("removing \(going) would erase the position of a consumer (\(first)): \(advice)")
     }
 
-    /// The durable consumers that only this server has, if it runs although its replica of the stream has stopped.
-    private func runningConsumers(in census: Census) -> [String] {
-        let own = census.reports[going]?.consumers.filter {
-            $0.key.account == key.account && $0.key.stream == key.stream
+    /// Why a running server cannot hand its consumers over in a move; nil if it can.
+    ///
+    /// An old server begins its new replica of a consumer where the deliver policy points now, and may keep that position.
+    /// From 2.11 to 2.12 it does so only if the consumer has delivered nothing yet.
+    func objection(toMoveTo target: ServerReport, in batch: ChangeBatch) throws(Failure) -> Outcome? {
+        guard Greeting.isOlder(target.version, than: [2, 14]) else { return nil }
+        let skipsAlways: Bool = Greeting.isOlder(target.version, than: [2, 11])
+        let consumers: [JSON] = try batch.consumers(on: going, of: key.account)?.unreplicatedConsumers(of: key) ?? []
+        let endangered: JSON? = consumers.first { consumer in
+            consumer["config"]["deliver_policy"].text ?? "all" != "all"
+                && (skipsAlways || consumer["delivered"]["consumer_seq"].number ?? 0 == 0)
         }
-        return (own ?? [:]).filter { $0.value.peers.isEmpty || $0.value.wants == 1 }.compactMap(\.key.consumer).sorted()
+        return endangered?["name"].text.map {
+            .refused(
+                "the unreplicated consumer \($0) could skip messages: upgrade NATS to 2.14, or recreate it with replicas"
+            )
+        }
     }
 
     /// Whether a consumer is ephemeral by the agent's last poll. Only the instance that polls has seen it before the crash.

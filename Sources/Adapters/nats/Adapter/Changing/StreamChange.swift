@@ -61,9 +61,16 @@ struct StreamChange {
         // NATS takes a target that has just died, and drops the old replica once a majority of the new set is current.
         guard let target = try batch.report(of: coming) else { return .over(silence(of: coming, system)) }
         if let refusal = refusal(of: target, system) { return .over(refusal) }
-        if request["replacedIsDead"].isTrue, let objection = try objection(toRemoving: going) {
+        let isDead: Bool = request["replacedIsDead"].isTrue
+        if !isDead, let objection = try positions(on: going).objection(toMoveTo: target, in: batch) {
+            return .over(objection)
+        }
+        if isDead, let objection = try objection(toRemoving: going, removesPeer: false) {
             // A server that runs hands its consumers over during a move.
             guard try batch.census(dead: going).reports[going] != nil else { return .over(objection) }
+            if let objection = try positions(on: going).objection(toMoveTo: target, in: batch) {
+                return .over(objection)
+            }
             return .over(try move(from: going, to: target, mayRemove: false))
         }
         if try removal(of: going, for: target)?.begin(in: batch) == true { return .over(.begun) }
@@ -78,8 +85,12 @@ struct StreamChange {
         request["replacedIsDead"].isTrue ? PeerRemoval(key: key, members: present, dead: going, target: target) : nil
     }
 
-    private func objection(toRemoving going: String) throws(Failure) -> Outcome? {
-        try PositionGuard(key: key, going: going, acceptance: request["acceptsLoss"]).objection(in: batch)
+    private func positions(on going: String) -> PositionGuard {
+        PositionGuard(key: key, going: going, acceptance: request["acceptsLoss"])
+    }
+
+    private func objection(toRemoving going: String, removesPeer: Bool = true) throws(Failure) -> Outcome? {
+        try positions(on: going).objection(removesPeer: removesPeer, in: batch)
     }
 
     /// Why a server that responds cannot be the target of a move; nil if it can.
@@ -229,7 +240,7 @@ struct StreamChange {
         let goal = request["replicas"].texts
         for name in becomes where stream.group.leader != nil && stream.group.isLost(name) && !goal.contains(name) {
             guard try batch.census(dead: name).reports[name] == nil else { continue }
-            if let objection = try objection(toRemoving: name) { return objection }
+            if let objection = try objection(toRemoving: name, removesPeer: false) { return objection }
         }
         let answer = try system.ask(Subject.cancelMove(key))
         return answer["error"]["description"].text?.contains("not in progress") == true ? .begun : Outcome(answer)

@@ -10,6 +10,8 @@ struct ConsumerSearch {
         var holders: [String]
         /// False until NATS shows its configuration, about three minutes after a crash.
         var isKnownDurable: Bool = false
+        /// Whether a running server has it, and only the removal of the holders would reset it.
+        var isBystander: Bool = false
     }
 
     private static let patience: Duration = .seconds(1)
@@ -21,6 +23,8 @@ struct ConsumerSearch {
     let absent: [String]
     /// A listing of the consumers, if they are few enough.
     let census: Census
+    /// Whether `peer-remove` follows in any case. Otherwise it does only if a move cannot end.
+    var removesPeer: Bool = false
 
     /// The finding for a stream whose consumers are unknown.
     var unknown: Finding { Finding(holders: absent) }
@@ -31,15 +35,25 @@ struct ConsumerSearch {
         let leaderless = leaderless(among: listed, names: &names)
         guard mayList else {
             let count = try ask(Subject.info(key), [:], through: account)["state"]["consumer_count"].number
-            return leaderless + (count ?? .max > listed.count ? [unknown] : [])
+            return leaderless + (count ?? .max > listed.count ? [unknown] : bystanders(isMoveBlocked: false))
         }
         let all = try pages(of: Subject.consumerNames(key), through: account).flatMap { $0["consumers"].texts }
         let unlisted = Set(all).subtracting(listed).sorted()
-        guard !unlisted.isEmpty else { return leaderless }
+        let seen = leaderless + bystanders(isMoveBlocked: !unlisted.isEmpty)
+        guard !unlisted.isEmpty else { return seen }
         guard let durable = offlineDurables(through: account, names: &names) else {
-            return leaderless + unlisted.map { Finding(name: $0, holders: absent) }
+            return seen + unlisted.map { Finding(name: $0, holders: absent) }
         }
-        return leaderless + durable.filter { $0.name.map(listed.contains) == false }
+        return seen + durable.filter { $0.name.map(listed.contains) == false }
+    }
+
+    /// Before 2.15, `peer-remove` gives every durable consumer other servers, and an unreplicated one can lose its position
+    /// on the way. A repair needs it if any consumer blocks the move, or if NATS has forgotten the server's name.
+    private func bystanders(isMoveBlocked: Bool) -> [Finding] {
+        let isForgotten = absent.contains { name in census.metaPeer(name).map { $0.name != name } ?? false }
+        guard census.metaLeader?.plansMembership != true, removesPeer || isMoveBlocked || isForgotten else { return [] }
+        let names = census.reports.values.flatMap { $0.unreplicatedConsumers(of: key) }.compactMap { $0["name"].text }
+        return Set(names).sorted().map { Finding(name: $0, holders: absent, isKnownDurable: true, isBystander: true) }
     }
 
     /// The durable consumers that a running server lists, although a majority of their replicas is absent. One that is being
@@ -99,10 +113,12 @@ struct ConsumerSearch {
 }
 
 extension Census {
+    var metaLeader: ServerReport? { reports.values.first { $0.meta?.leader == $0.name } }
+
     /// A server as the leader of the meta group sees it.
     func metaPeer(_ name: String) -> RaftView.Peer? {
         let id = ServerNames.id(of: name)
-        return reports.values.first { $0.meta?.leader == $0.name }?.meta?.peers.first { $0.id == id || $0.name == name }
+        return metaLeader?.meta?.peers.first { $0.id == id || $0.name == name }
     }
 }
 

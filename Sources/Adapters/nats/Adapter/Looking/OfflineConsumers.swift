@@ -3,6 +3,8 @@
 struct OfflineConsumers {
     /// Stands for the consumers of a stream while they are unknown.
     static let unknownKind: String = "unseen consumer"
+    /// For ``ConsumerSearch/Finding/isBystander``. Its own server lists it, too.
+    static let bystanderKind: String = "unreplicated consumer"
     /// How long a result stands: while it names a consumer, and while it names none.
     private static let lifetime: (some: Duration, none: Duration) = (.seconds(5), .seconds(60))
     /// After this time a poll leaves the other streams to the next one.
@@ -72,6 +74,11 @@ struct OfflineConsumers {
     private func group(for finding: ConsumerSearch.Finding, of key: GroupKey, in census: Census) -> WatchedGroup? {
         // No consumer has an asterisk in its name.
         let consumer = GroupKey(account: key.account, stream: key.stream, consumer: finding.name ?? "*")
+        guard !finding.isBystander else {
+            return WatchedGroup(
+                kind: Self.bystanderKind, key: consumer.parts, group: Group(unreached: finding.holders),
+                handsOver: false)
+        }
         let isShown = census.reports.values.contains { report in
             report.consumers[consumer].map {
                 $0.leader == report.name || 2 * finding.holders.count > $0.peers.count + 1

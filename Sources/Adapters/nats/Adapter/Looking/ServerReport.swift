@@ -87,6 +87,7 @@ struct ServerReport {
     /// Whether, as the meta leader, it records the desired members of a stream. It then refuses a `peer-remove` if no
     /// server can take the replica. Before 2.15 it shrinks the stream.
     var plansMembership: Bool
+    var version: String
     /// The server's clock, in seconds since 1970.
     var time: UInt64?
     var budgets: [Limits.Storage: Budget] = [:]
@@ -119,7 +120,8 @@ struct ServerReport {
         let (server, data) = (answer["server"], answer["data"])
         guard let name = server["name"].text, data.exists else { return nil }
         self.name = name
-        plansMembership = !Greeting.isOlder(server["ver"].text ?? "", than: [2, 15])
+        version = server["ver"].text ?? ""
+        plansMembership = !Greeting.isOlder(version, than: [2, 15])
         cluster = server["cluster"].text
         domain = server["domain"].text
         tags = server["tags"].texts.map { $0.lowercased() }
@@ -173,6 +175,15 @@ struct ServerReport {
         guard let name = key.consumer else { return streams[key]?.configuration }
         let consumers = streams[GroupKey(account: key.account, stream: key.stream)]?.consumers.elements
         return consumers?.first { $0["name"].text?.utf8.elementsEqual(name.utf8) == true }?["config"]
+    }
+
+    /// The durable consumers of a stream that have one replica, on this server.
+    func unreplicatedConsumers(of key: GroupKey) -> [JSON] {
+        (streams[key].map { Array($0.consumers.elements) } ?? []).filter { consumer in
+            let own = GroupKey(account: key.account, stream: key.stream, consumer: consumer["name"].text)
+            return consumer["config"]["durable_name"].exists
+                && consumers[own].map { $0.peers.isEmpty || $0.wants == 1 } == true
+        }
     }
 
     /// The tag by which a move names this server. Its bare name will do, because NATS expands no variable in a text.
