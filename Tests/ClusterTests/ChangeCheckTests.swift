@@ -138,7 +138,7 @@ import Testing
         step.goal = step.goal(by: move(removing: "n4"), roster)
         bench.look([group])
         var expected = RequestedChange(group, next: .add("r3"), replicas: ["r2", "r3", "r1"])
-        (expected.replaces, expected.isReplacedDead) = ("r4", true)
+        (expected.replaces, expected.isReplacedDead, expected.acceptsLoss) = ("r4", true, false)
         #expect(bench.turns([step]).map(\.outcome) == [.change(expected)])
     }
 

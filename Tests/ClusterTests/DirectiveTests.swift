@@ -202,7 +202,7 @@ import Testing
             }
         }
         var unknown = DirectiveEntry.fixture(.pause).encoded(at: nil)
-        unknown[0] = 22
+        unknown[0] = 99
         #expect(throws: WireError.badValue) { _ = try StatePayload(.directivePages, from: unknown) }
         let highest = DirectiveEntry.fixture(.pause, stamp: DirectiveRegister.largestStamp + 1).encoded(at: nil)
         #expect(throws: WireError.badValue) { _ = try StatePayload(.directivePages, from: highest) }

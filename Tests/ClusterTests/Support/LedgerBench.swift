@@ -16,6 +16,7 @@ struct LedgerBench {
     var absent: [Int] = []
     var expected: [MemberID] = []
     var givenUp: [MemberID] = []
+    var directives: DirectiveRegister = DirectiveRegister()
     var table = ReplicaTable(topics: [TopicDeclaration(name: "orders", partitions: 1, replicationFactor: 3)])
     var heading: Look.Heading
     var rules = BrokerRules()
@@ -35,7 +36,8 @@ struct LedgerBench {
         }
         return PolledBroker.Surroundings(
             members: members, agentless: agentless, evidence: NodeStandings(signs), table: table, nodeCount: 4,
-            expected: expected, givenUp: givenUp, recoverAfter: .seconds(900), retention: .seconds(24 * 3_600))
+            expected: expected, givenUp: givenUp, recoverAfter: .seconds(900), retention: .seconds(24 * 3_600),
+            directives: directives)
     }
 
     static func group(_ lags: [String: UInt64?], leader: String? = "r1", topic: String = "orders") -> Look.Group {

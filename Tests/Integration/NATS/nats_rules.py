@@ -110,6 +110,10 @@ class RulesCheck(Check):
         staying = [name for name in self.observer.groups[KEY].members if name != dead]
         goal = [*staying, *({"n1", "n2", "n3", "n4"} - {*staying, dead})]
         self.broker.children.pop(dead).kill()
+        self.wait("the consumer as offline", lambda: self.watched(staying[0], "lonely").get("members") == {dead: None})
+        repair = {"do": "change", "key": KEY, "now": [*staying, dead], "replicas": goal, "next": {"add": goal[2]}, "replacedIsDead": True}
+        self.wait("the refusal of the repair", lambda: "(lonely)" in self.ask(staying[0], repair).get("refused", ""))
+        print("a consumer on a dead server is listed, and its repair is refused", flush=True)
         deadline, requests = time.monotonic() + 90, []
         with self.program(staying[0]) as ask:
             while (group := ask({"do": "look", "contract": 2})["groups"][0])["members"] != dict.fromkeys(goal, 0):
@@ -118,11 +122,11 @@ class RulesCheck(Check):
                 if group["leader"] and "becomes" not in group and dead in group["members"]:
                     step = {"drop": dead} if goal[2] in group["members"] else {"add": goal[2]}
                     change = {"do": "change", "key": KEY, "now": list(group["members"]), "replicas": goal, "next": step}
-                    requests.append((step, self.ask(staying[0], change)))
+                    requests.append((step, self.ask(staying[0], change | {"acceptsLoss": True})))
                 time.sleep(1)
         expect("the last request", requests[-1], ({"drop": dead}, {}))
         expect("the dead server in the meta group", self.watched(staying[0], "meta group")["members"][dead], None)
-        print("a repair ends although a consumer's only replica was on the dead server", flush=True)
+        print("the repair ends once the loss of that consumer is accepted", flush=True)
         self.come_back(dead, goal)
 
     def come_back(self, name: str, members: list[str]) -> None:

@@ -86,6 +86,24 @@ def lose_member(queue: Key, trial: Trial) -> None:
     trial.lose(trial.victim)
 
 
+def lose_consumer(trial: Trial) -> None:
+    """A host is lost with the only replica of a durable consumer. Its stream waits for the operator."""
+    broker = servers(trial)
+    wish = {"stream_name": ORDERS[1], "config": {"durable_name": "lone", "ack_policy": "explicit", "num_replicas": 1}}
+    with broker.connect(ORDERS[0]) as server:
+        while (node := server.ask(f"$JS.API.CONSUMER.CREATE.{ORDERS[1]}.lone", wish, 20)["cluster"]["leader"]) == "n1":
+            server.ask(f"$JS.API.CONSUMER.DELETE.{ORDERS[1]}.lone", {}, 20)
+    trial.victim = node
+    trial.lose(node)
+
+    def is_named() -> bool:
+        return any("orders/lone" in each["reason"]["text"] for each in trial.agents.status("n1")["refused"])
+
+    wait_until("`status` to name the consumer", is_named, 120)
+    if node not in trial.groups()[ORDERS].members:
+        raise Failure(f"{node} has left the stream of its consumer")
+
+
 def stop_replica(trial: Trial) -> None:
     view = trial.groups()[ORDERS]
     trial.victim = max(node for node in view.members if node != view.leader)
@@ -172,6 +190,7 @@ MANUAL: dict[str, Callable[..., object]] = {
 row = partial(Row, prepare=prepare, manual=MANUAL, verify=verify)
 ROWS = [
     row("lost-host", Small, partial(lose_member, ORDERS)),
+    row("lost-consumer", Small, lose_consumer),
     row("lost-majority", WithPair, partial(lose_member, PAIR)),
     row("lost-meta-majority", Small, lambda trial: trial.lose("n3", "n4")),
     row("dead-replica", Small, stop_replica, manual={}),
