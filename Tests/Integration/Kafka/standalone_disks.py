@@ -44,6 +44,17 @@ def balances_and_drains_disks(mock: "Mock") -> None:
     expect("the disks and the settings after the rollback", (places(mock), mock.state()[1]), (before, {}))
 
 
+def keeps_the_metadata_log(mock: "Mock") -> None:
+    """the drain of a disk that holds a controller's metadata log moves all replicas, and fails with the steps that keep the log"""
+    prepare(mock)
+    with mock.lock, mock.cluster.change():
+        mock.cluster.facts["process.roles.1"] = "broker,controller"
+    for _ in ("with replicas", "without"):
+        lines = mock.run("drain", "1", "--disk", "/a", FAST).expect(7, "holds the metadata log")
+        expect_disks(mock, {"/b": 3, "/c": 3}, {"cordon.1": "/a"})
+        expect("the advice", any("cp -av /a/." in line.get("text", "") for line in lines), True)
+
+
 def uncordons_one_disk(mock: "Mock") -> None:
     """uncordon --disk leaves the cordons of other disks"""
     prepare(mock)
@@ -60,4 +71,4 @@ def spares_an_unsafe_version(mock: "Mock") -> None:
     expect_disks(mock, {"/a": 6}, {})
 
 
-TESTS = [balances_and_drains_disks, uncordons_one_disk, spares_an_unsafe_version]
+TESTS = [balances_and_drains_disks, keeps_the_metadata_log, uncordons_one_disk, spares_an_unsafe_version]

@@ -190,6 +190,13 @@ CHECKS = [
         "kafka", "without-agents", scripts("Kafka/check-standalone", "Kafka/standalone_*"),
         f"Tests/Integration/Kafka/check-standalone {MUSTER} --real"),
     with_broker(
+        "kafka", "stops", scripts("Kafka/check-standalone", "Kafka/standalone_stops.py"),
+        f"Tests/Integration/Kafka/check-standalone {MUSTER} --stops"),
+    with_broker(
+        "kafka", "metadata-disk",
+        scripts("Kafka/check-disks", "Kafka/disks_*", "Torture/isolation.py", "Torture/network.py", "Torture/log_dirs.py"),
+        f"Tests/Integration/Kafka/check-disks {MUSTER} --part metadata"),
+    with_broker(
         "kafka", "walkthrough",
         scripts("Kafka/*walkthrough*", "Kafka/Mock", "Torture/isolation.py", "Torture/network.py") + " config/manual/walkthrough.md",
         f'Tests/Integration/Kafka/check-walkthrough {MUSTER} --output "$OUT"'),
