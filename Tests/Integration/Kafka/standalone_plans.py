@@ -102,7 +102,10 @@ def lifts_a_cordon(mock: "Mock") -> None:
 
 
 def checks_stops(mock: "Mock") -> None:
-    """ok-to-stop judges brokers together, waits for one that has just died, and changes nothing"""
+    """ok-to-stop judges brokers together by min ISR, waits for one that has just died, and changes nothing"""
+    expect_answer(ask(mock, "ok-to-stop", "2", "3"), 0, "broker 3 can stop")
+    with mock.lock, mock.cluster.change():
+        mock.cluster.facts["minimum.orders"] = 2
     expect_answer(ask(mock, "ok-to-stop", "2", "5"), 0, "broker 5 can stop")
     expect_answer(ask(mock, "ok-to-stop", "2", "3"), 5, "because broker 3 is also stopping")
     expect_answer(ask(mock, "ok-to-stop", "99"), 3, "there is no broker 99")
@@ -115,6 +118,19 @@ def checks_stops(mock: "Mock") -> None:
         mock.cluster.silent = []
         expect("the changes", mock.cluster.changes, [])
     expect_answer(waiting, 0, "broker 2 can stop")
+
+
+def refuses_outages(mock: "Mock") -> None:
+    """only --accept-stalls allows a stop or a drain that stops writes"""
+    with mock.lock, mock.cluster.change():
+        mock.cluster.facts["minimum.single"] = 2
+        mock.cluster.partitions["single", 0] = Partition([5], [5], 5, bytes=10**8)
+    expect_answer(ask(mock, "ok-to-stop", "5"), 5, "--accept-stalls")
+    expect_answer(ask(mock, "ok-to-stop", "5", "--accept-stalls"), 0, "broker 5 can stop")
+    mock.copies.set()
+    mock.run("drain", "5", "--force").expect(7, "--accept-stalls")
+    mock.run("drain", "5", "--accept-stalls").expect(0)
+    mock.expect_result(5, {"cordon.5": "*"})
 
 
 def ignores_bursts(mock: "Mock") -> None:
@@ -134,4 +150,4 @@ def ignores_bursts(mock: "Mock") -> None:
 
 TESTS = [
     applies_and_rolls_back, keeps_the_cordon_of_a_disk, applies_other_files, ends_cleanly_at_a_hang_up, lifts_a_cordon, checks_stops,
-    ignores_bursts]
+    refuses_outages, ignores_bursts]
