@@ -121,8 +121,7 @@ import Testing
         run.start(resuming: nil, at: Self.start)
         _ = run.next(at: Self.start)
         run.interrupt(at: Self.start)
-        run.pollEnded(
-            ClusterPoll(run.look, after: run.look, brokers: first.brokers), beganAt: Self.start, at: Self.start)
+        run.pollEnded(first.changes(since: run.look), beganAt: Self.start, at: Self.start)
         #expect(run.progress.total == 3 && run.progress.left == 3)
     }
 

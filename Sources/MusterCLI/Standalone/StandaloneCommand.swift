@@ -55,7 +55,7 @@ struct StandaloneCommand {
         _ makeOperation: ([ClusterPoll.Broker]) throws -> StandaloneOperation, _ defaults: ClusterConfiguration,
         _ driver: StandaloneDriver, _ report: StandaloneReport
     ) throws -> StandaloneRun {
-        let first: ClusterPoll = try driver.poll(after: nil)
+        let first: ClusterPoll = try driver.poll()
         let (operation, traffic): (StandaloneOperation, [PartitionID: UInt64]) = (
             try makeOperation(first.brokers), driver.traffic
         )
@@ -111,7 +111,7 @@ struct StandaloneCommand {
         var poll: ClusterPoll = first
         repeat {
             sleep(1)
-            poll = try driver.poll(after: poll.look).whole(after: poll)
+            poll = poll.applying(try driver.changes(since: poll.look))
         } while Instant.now() < deadline && StandaloneRun.settlingTime(of: operation, after: poll) != nil
         return poll
     }

@@ -36,9 +36,17 @@ package final class StandaloneDriver {
     /// Ends the adapter. This has to be the last call.
     package func stop() { program.stop() }
 
+    /// The first poll. Only ``changes(since:)`` can follow it.
+    package func poll() throws(Failure) -> ClusterPoll {
+        try whole(try response(to: StandaloneRequest(step: .poll).line))
+    }
+
     /// - Parameter former: what the earlier polls add up to.
-    package func poll(after former: Look?) throws(Failure) -> ClusterPoll {
-        try read(try response(to: StandaloneRequest(step: .poll).line), after: former)
+    package func changes(since former: Look) throws(Failure) -> ClusterPoll.Changes {
+        switch try read(try response(to: StandaloneRequest(step: .poll).line)) {
+        case .whole(let look): ClusterPoll(look, brokers: brokers).changes(since: former)
+        case .changes(let changes): ClusterPoll.Changes(changes, brokers: brokers)
+        }
     }
 
     /// A poll in which a replica is in sync only if its broker has just shown that.
@@ -57,7 +65,7 @@ package final class StandaloneDriver {
         {
             throw .refused(refusals.map(inquiry.shown))
         }
-        return try read(text, after: nil)
+        return try whole(text)
     }
 
     /// Lets Kafka place partitions on some brokers again.
@@ -88,7 +96,16 @@ package final class StandaloneDriver {
         GroupName.partition(of: [topic], number: UInt64(number))
     }
 
-    private func read(_ text: [UInt8], after former: Look?) throws(Failure) -> ClusterPoll {
+    private func whole(_ text: [UInt8]) throws(Failure) -> ClusterPoll {
+        // A reader that remembers a response returns only what differs from it.
+        reader = LookReader()
+        guard case .whole(let look) = try read(text) else {
+            throw .failed("the adapter has not reported the whole cluster")
+        }
+        return ClusterPoll(look, brokers: brokers)
+    }
+
+    private func read(_ text: [UInt8]) throws(Failure) -> LookReader.Reading {
         let result: Result<LookReader.Reading, LookReader.Failure>
         do throws(ContractViolation) {
             result = try reader.read(text)
@@ -96,20 +113,18 @@ package final class StandaloneDriver {
         } catch {
             throw .failed(inquiry.shown("cannot parse the adapter's response: \(error)"))
         }
-        let brokers: [ClusterPoll.Broker] =
-            (reader.overview?.nodes ?? [:])
-            .sorted { ($0.key.count, $0.key) < ($1.key.count, $1.key) }
-            .map {
-                ClusterPoll.Broker(
-                    name: $0.key, rules: $0.value.rules.with($0.value.disks), isDrained: $0.value.isDrained)
-            }
-            + (reader.overview?.stopped ?? [:]).sorted { $0.key < $1.key }
-            .map { ClusterPoll.Broker(name: $0.key, rules: nil, isDrained: false, lastRack: $0.value.rules.rack) }
-        switch result {
-        case .success(.whole(let look)): return ClusterPoll(look, after: former, brokers: brokers)
-        case .success(.changes(let changes)): return ClusterPoll(changes, brokers: brokers)
-        case .failure(let failure): throw .failed(inquiry.shown(failure.text))
+        return try result.mapError { Failure.failed(inquiry.shown($0.text)) }.get()
+    }
+
+    /// Those of the last response.
+    private var brokers: [ClusterPoll.Broker] {
+        let running = (reader.overview?.nodes ?? [:]).sorted { ($0.key.count, $0.key) < ($1.key.count, $1.key) }.map {
+            ClusterPoll.Broker(name: $0.key, rules: $0.value.rules.with($0.value.disks), isDrained: $0.value.isDrained)
         }
+        let stopped = (reader.overview?.stopped ?? [:]).sorted { $0.key < $1.key }.map {
+            ClusterPoll.Broker(name: $0.key, rules: nil, isDrained: false, lastRack: $0.value.rules.rack)
+        }
+        return running + stopped
     }
 
     /// Tries the rights, and looks for agents. It changes nothing.
@@ -164,8 +179,8 @@ package final class StandaloneDriver {
                 let pause: Nanoseconds = min(Self.slice, run.deadline.map { $0 - .now() } ?? .max)
                 usleep(UInt32(pause / 1_000))
             case .poll(let poll):
-                let result: Result<ClusterPoll, Failure> = try attempt(under: run.limits) { () throws(Failure) in
-                    try self.poll(after: run.look)
+                let result: Result<ClusterPoll.Changes, Failure> = try attempt(under: run.limits) {
+                    () throws(Failure) in try changes(since: run.look)
                 }
                 switch result {
                 case .success(let polled): run.pollEnded(polled, beganAt: poll.beganAt, at: .now())

@@ -52,7 +52,7 @@ extension Engine {
     }
 
     private mutating func save(_ operation: StandaloneOperation) {
-        guard let poll = clusterPoll(after: nil) else { return logExit("Kafka is not responding") }
+        guard let poll = clusterPoll() else { return logExit("Kafka is not responding") }
         let run: StandaloneRun = plan(operation, after: poll, at: commandClock)
         let refusal: Preflight.Finding? = run.preflight.findings.first { $0.severity != .warning }
         if refusal == nil { savedPlan = run.savedPlan(cordons: run.newCordons(in: poll)) }
@@ -62,7 +62,7 @@ extension Engine {
     private mutating func start(_ operation: StandaloneOperation) {
         // The adapter refuses a second run.
         guard standalone == nil else { return logExit("another command is running") }
-        guard let poll = clusterPoll(after: nil) else {
+        guard let poll = clusterPoll() else {
             waitingCommand = nil
             return logExit("Kafka is not responding")
         }
@@ -157,7 +157,7 @@ extension Engine {
         switch action {
         case .poll(let poll):
             let request: SimulatedCommand.Request = .poll(
-                clusterPoll(after: command.run.look), poll, unmet: unmetResult(of: command))
+                clusterPoll()?.changes(since: command.run.look), poll, unmet: unmetResult(of: command))
             command.request = (request, now + adapterDelay(of: 0) + delays.poll)
         case .change(let turns, let timeout):
             for turn in turns { watch(turn, of: &command) }
@@ -239,7 +239,7 @@ extension Engine {
         }
     }
 
-    private func clusterPoll(after former: Look?) -> ClusterPoll? {
+    private func clusterPoll() -> ClusterPoll? {
         let reach: SimulatedBrokers.Reach = brokerReach
         guard let server = bootstrapServer, var look = brokers.look(from: server, at: now, reach) else { return nil }
         for place in look.groups.indices {
@@ -256,6 +256,6 @@ extension Engine {
                 name: hosts[node].name, rules: listed.contains(node) ? rules : nil,
                 isDrained: brokers.processes[node].drainedSince != nil, lastRack: brokers.racks[node])
         }
-        return ClusterPoll(look, after: former, brokers: polled)
+        return ClusterPoll(look, brokers: polled)
     }
 }

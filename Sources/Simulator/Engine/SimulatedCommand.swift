@@ -18,7 +18,7 @@ struct SimulatedCommand {
     /// What the adapter is doing.
     enum Request {
         /// The poll is nil if it fails. It shows the cluster as it was at its start, and so does what is `unmet`.
-        case poll(ClusterPoll?, Poll, unmet: String?)
+        case poll(ClusterPoll.Changes?, Poll, unmet: String?)
         case change([Turn])
     }
 

@@ -22,7 +22,8 @@ package struct PlanPreview {
         let start = Instant(nanoseconds: 0)
         var coordinator = Coordinator(epoch: 1, configuration: configuration, at: start)
         var cluster = PolledCluster(configuration, changeTimeout: 0)
-        _ = cluster.take(ClusterPoll(look, brokers: brokers), traffic: traffic, beganAt: start, at: start)
+        let poll = ClusterPoll(look, brokers: brokers)
+        _ = cluster.take(poll.changes(since: nil), traffic: traffic, beganAt: start, at: start)
         let table = cluster.table
         coordinator.situation.update(to: Roster(cluster.members), in: table)
         coordinator.situation.requirements = look.groups.compactMap(TagRequirement.init)

@@ -16,24 +16,30 @@ package struct ClusterPoll: Sendable {
         }
     }
 
-    /// The difference from the previous poll.
-    let changes: LookChanges
-    /// A broker that is not listed is down.
-    package internal(set) var brokers: [Broker]
+    /// What differs from the polls before. It omits idle partitions, so it is never judged by itself.
+    package struct Changes: Sendable {
+        let look: LookChanges
+        /// All of them, as in a whole poll.
+        var brokers: [Broker]
 
-    package init(_ changes: LookChanges, brokers: [Broker]) { (self.changes, self.brokers) = (changes, brokers) }
-
-    /// What a first poll shows.
-    package var look: Look { changes.applied(to: nil) }
-
-    /// - Parameter former: what the earlier polls add up to.
-    package init(_ look: Look, after former: Look? = nil, brokers: [Broker]) {
-        self.init(LookChanges(from: former, to: look), brokers: brokers)
+        package init(_ look: LookChanges, brokers: [Broker]) { (self.look, self.brokers) = (look, brokers) }
     }
 
-    /// The same as a first poll.
-    package func whole(after former: ClusterPoll) -> ClusterPoll {
-        ClusterPoll(changes.applied(to: former.look), brokers: brokers)
+    /// It has every partition.
+    package let look: Look
+    /// A broker that is not listed is down.
+    package let brokers: [Broker]
+
+    package init(_ look: Look, brokers: [Broker]) { (self.look, self.brokers) = (look, brokers) }
+
+    /// - Parameter former: what the earlier polls add up to; nil if there were none.
+    package func changes(since former: Look?) -> Changes {
+        Changes(LookChanges(from: former, to: look), brokers: brokers)
+    }
+
+    /// The later poll.
+    package func applying(_ changes: Changes) -> ClusterPoll {
+        ClusterPoll(changes.look.applied(to: look), brokers: changes.brokers)
     }
 }
 

@@ -70,12 +70,12 @@ struct PolledCluster {
     /// - Parameter traffic: the bytes that are written to a partition per second.
     /// - Complexity: O(changes), and a glance at each partition for each broker
     mutating func take(
-        _ poll: ClusterPoll, traffic: (PartitionID) -> UInt64?, beganAt: Instant, at now: Instant
+        _ poll: ClusterPoll.Changes, traffic: (PartitionID) -> UInt64?, beganAt: Instant, at now: Instant
     ) -> StateChanges {
         let former: [Roster.Entry] = members
         let known: Int = nodes.count
         for broker in poll.brokers { add(broker.name) }
-        for group in poll.changes.groups.changed {
+        for group in poll.look.groups.changed {
             for member in group.members { add(member.name) }
             for name in group.becomes ?? [] { add(name) }
         }
@@ -87,8 +87,8 @@ struct PolledCluster {
             (nodes[place].entry.since, nodes[place].entry.hasReported) = (now, true)
         }
 
-        let shares: [LookChanges] = shares(of: poll.changes)
-        look = poll.changes.applied(to: look)
+        let shares: [LookChanges] = shares(of: poll.look)
+        look = poll.look.applied(to: look)
         do {
             let cluster: PolledBroker.Surroundings = surroundings(DirectiveRegister())
             let clock: UInt64 = 2 + now.nanoseconds / .milliseconds(1)

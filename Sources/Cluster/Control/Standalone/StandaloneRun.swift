@@ -113,7 +113,7 @@ package struct StandaloneRun {
         coordinator.writes = writes
         (cluster.draining, cluster.opening) = (operation.drainedDisks, operation.plan)
         for content in operation.records { record(content, at: now) }
-        take(poll, beganAt: now, at: now)
+        take(poll.changes(since: nil), beganAt: now, at: now)
         prepare(maximumBytes: maximumBytes ?? .max, at: now)
     }
 
@@ -216,7 +216,7 @@ package struct StandaloneRun {
 
     // MARK: - Inputs
 
-    package mutating func pollEnded(_ poll: ClusterPoll, beganAt: Instant, at now: Instant) {
+    package mutating func pollEnded(_ poll: ClusterPoll.Changes, beganAt: Instant, at now: Instant) {
         pollFailure = nil
         take(poll, beganAt: beganAt, at: now)
         followDisks(at: now)
@@ -263,8 +263,8 @@ package struct StandaloneRun {
         coordinator.note(.directives, at: now)
     }
 
-    private mutating func take(_ poll: ClusterPoll, beganAt: Instant, at now: Instant) {
-        var poll: ClusterPoll = poll
+    private mutating func take(_ poll: ClusterPoll.Changes, beganAt: Instant, at now: Instant) {
+        var poll = poll
         polledBrokers = poll.brokers
         // A dead broker without replicas must not count towards a mass failure.
         poll.brokers.removeAll { $0.rules == nil }

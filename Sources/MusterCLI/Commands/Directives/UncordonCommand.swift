@@ -74,7 +74,7 @@ struct UncordonCommand: AsyncParsableCommand {
         try report.endingAtFailure {
             let (driver, _): (StandaloneDriver, ClusterConfiguration) = try kafka.connect(note: report.note)
             defer { driver.stop() }
-            let running: [ClusterPoll.Broker] = try driver.poll(after: nil).brokers.filter { $0.rules != nil }
+            let running: [ClusterPoll.Broker] = try driver.poll().brokers.filter { $0.rules != nil }
             let names: [String] = try choice.names(among: running)
             // Kafka changes the configs of a broker only through that broker.
             if let absent = names.first(where: { name in !running.contains { $0.name == name } }) {
