@@ -10,8 +10,14 @@ public struct DisksRecord: Hashable, Codable, Sendable {
         public var used: UInt64
         /// `open`, `cordoned`, `draining` or `failed`; `shared` for a further directory on the file system of an open one.
         public var state: String
-        /// Whether it has no replica. A failed disk is empty once its replicas are rebuilt elsewhere.
+        /// Whether it has no replica, and no controller's metadata log. A failed disk's replicas count until they are
+        /// rebuilt elsewhere.
         public var empty: Bool
+        /// `voter` if it holds a controller's metadata log, `copy` if it holds that of a broker, and `unknown` if it may
+        /// hold either. Nil if it does not.
+        public var metadata: String?
+        /// True if only the metadata log keeps it from being empty.
+        public var onlyMetadata: Bool?
 
         /// Creates a record.
         public init(path: String, capacity: UInt64, used: UInt64, state: String, empty: Bool) {

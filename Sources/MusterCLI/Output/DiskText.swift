@@ -42,7 +42,8 @@ enum DiskText {
         guard disk.state != "failed" else { return "\(disk.path) failed" }
         let percent: String = Units.decimal(
             100 * Double(min(disk.used, disk.capacity)) / Double(max(1, disk.capacity)), 0)
-        let state: String = disk.state == "draining" && disk.empty ? "drained" : disk.state
+        let drained = disk.empty ? "drained" : disk.onlyMetadata == true ? "metadata only" : disk.state
+        let state = disk.state == "draining" ? drained : disk.state
         return "\(disk.path) \(percent) % of \(Units.bytes(disk.capacity))" + (state == "open" ? "" : " (\(state))")
     }
 

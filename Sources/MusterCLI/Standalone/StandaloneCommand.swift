@@ -42,9 +42,11 @@ struct StandaloneCommand {
                 throw refusal
             }
             guard !isDryRun else { return }
-            let outcome: StandaloneRun.Outcome = try carryOut(&run, driver, report)
-            if outcome == .done, case .drainDisks(let name, let paths) = run.operation {
-                report.note(DiskOption.removal(of: paths, from: "broker \(name)", id: name))
+            var outcome = try carryOut(&run, driver, report)
+            for (broker, disks) in outcome == .done ? run.drainedDisks : [] {
+                let (steps, failure) = DiskOption.result(of: disks.map(DisksRecord.Disk.init), broker: broker)
+                report.note(steps)
+                if let failure { outcome = .failed(failure) }
             }
             try finish(outcome, report)
         }

@@ -24,10 +24,17 @@ extension ResizeRecord {
 
 extension DisksRecord {
     init(_ facts: DiskFacts) {
-        let list: [Disk] = facts.list.map {
-            Disk(path: $0.path, capacity: $0.capacity, used: $0.used, state: $0.state.rawValue, empty: $0.isEmpty)
-        }
-        self.init(list: list, work: facts.work.rawValue, moves: facts.moves, bytes: facts.bytes)
+        self.init(list: facts.list.map(Disk.init), work: facts.work.rawValue, moves: facts.moves, bytes: facts.bytes)
+    }
+}
+
+extension DisksRecord.Disk {
+    package init(_ disk: DiskUse) {
+        self.init(
+            path: disk.path, capacity: disk.capacity, used: disk.used, state: disk.state.rawValue,
+            empty: disk.isDisposable)
+        metadata = disk.metadata?.rawValue
+        if disk.isEmpty, !empty { onlyMetadata = true }
     }
 }
 

@@ -19,6 +19,7 @@ extension BrokerDisks {
             disks.list.map { answered in
                 var disk: Disk = Disk(path: answered.path, capacity: answered.capacity, free: answered.free)
                 (disk.isFailed, disk.isCordoned) = (answered.isFailed, answered.isCordoned)
+                disk.metadata = answered.metadata.map { DiskUse.Metadata(rawValue: $0) ?? .unknown }
                 return disk
             })
         copies = disks.moves.map {

@@ -80,7 +80,7 @@ struct DiskLayout {
                     : disk.isCordoned && !isOpened(DiskName(node: node, path: disk.path)) ? .cordoned : .open
             return DiskUse(
                 path: disk.path, capacity: disk.capacity, used: disk.capacity - disk.free, state: state,
-                isEmpty: !disk.isFailed || lost.isEmpty)
+                isEmpty: !disk.isFailed || lost.isEmpty, metadata: disk.metadata)
         }
         var (held, coming): ([UInt64], [UInt64]) = (disks.map { _ in 0 }, disks.map { _ in 0 })
         func count(_ present: UInt64, _ missing: UInt64, on disk: Int) {

@@ -112,6 +112,14 @@ extension StandaloneRun {
         return work
     }
 
+    /// The disks that the operation empties, by the last poll.
+    package var drainedDisks: [(broker: String, disks: [DiskUse])] {
+        cluster.layouts.map { layout in
+            let paths = operation.drainedDisks.filter { $0.node == layout.node }.map(\.path)
+            return (layout.node, layout.disks.filter { paths.contains($0.path) })
+        }.filter { !$0.disks.isEmpty }
+    }
+
     /// Whether the broker does not report yet that the drained disks are empty, or a plan's disks have not been checked.
     var lacksDiskResult: Bool {
         phase == .running

@@ -11,6 +11,7 @@ package struct BrokerDisks: Hashable, Codable, Sendable {
         package var isFailed: Bool = false
         /// Whether the broker puts no new replica on it.
         package var isCordoned: Bool = false
+        package var metadata: DiskUse.Metadata?
 
         package init(path: String, capacity: UInt64, free: UInt64) {
             (self.path, self.capacity, self.free) = (path, capacity, free)

@@ -52,7 +52,7 @@ package struct BrokerFacts: Hashable, Codable, Sendable {
 
     /// Reads a label. Returns whether it is one of these facts.
     mutating func read(_ label: NodeAttributes.Tag) -> Bool {
-        guard let key = Key(rawValue: label.key) else { return DiskFacts.read(label, into: &disks) }
+        guard let key = Key(rawValue: label.key) else { return false }
         switch key {
         case .room: room = UInt64(label.value)
         case .rack: rack = label.value

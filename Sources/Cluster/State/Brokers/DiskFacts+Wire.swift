@@ -2,6 +2,9 @@ import Placement
 
 /// The facts as labels, which have to fit into a node's attributes. Numbers are hexadecimal, and end with a comma.
 ///
+/// The summary has: the work · the moves · their bytes in KiB · for each disk, the first letter of its metadata log, or a
+/// dash. Where that is missing, any disk may hold the log.
+///
 /// A label of the list has the index of its first disk, and for each disk: its state · its capacity in KiB, unless that
 /// is the same as before · its use in 65,536ths · how many scalars its path shares with the one before · how many
 /// follow · these.
@@ -28,6 +31,8 @@ extension DiskFacts {
 
     /// The others follow as these leave.
     private static let mostEvicted: Int = 8
+    /// More do not fit into a node's attributes.
+    private static let mostListed: Int = 128
     private static let longestProblem: Int = 160
     private static let steps: UInt64 = 1 << 16
 
@@ -37,7 +42,10 @@ extension DiskFacts {
 
     /// The most important first.
     var labels: [NodeAttributes.Tag] {
-        var values: [(key: Key, text: String)] = [(.summary, "\(work.rawValue)," + Self.text([moves, bytes >> 10]))]
+        let logs = list.prefix(Self.mostListed).map { $0.metadata?.rawValue.prefix(1) ?? "-" }.joined()
+        var values: [(key: Key, text: String)] = [
+            (.summary, "\(work.rawValue)," + Self.text([moves, bytes >> 10]) + "\(logs),")
+        ]
         values += evicted.prefix(1).map { (.evicted, $0.description) }
         for index in list.indices {
             let entry: String = entry(index)
@@ -62,25 +70,33 @@ extension DiskFacts {
         return Self.text([UInt64(state), capacity, use, UInt64(shared), UInt64(own.count)]) + Substring(own)
     }
 
-    /// Reads a label. Returns whether it is one of these.
-    static func read(_ label: NodeAttributes.Tag, into facts: inout DiskFacts?) -> Bool {
-        guard let key = Key(rawValue: label.key) else { return false }
-        var reader: Reader = Reader(rest: label.value.unicodeScalars[...])
-        switch key {
-        case .summary:
-            facts = DiskFacts(
-                work: Work(rawValue: reader.word()) ?? .idle, moves: reader.number() ?? 0,
-                bytes: (reader.number() ?? 0) << 10)
-        case .problem: facts?.problem = label.value
-        case .evicted: if let partition = PartitionID(label.value) { facts?.evicted.append(partition) }
-        case .list:
-            // A label that did not fit ends the list.
-            guard reader.number().map({ Int($0) }) == facts?.list.count else { break }
-            while !reader.rest.isEmpty, let disk = disk(from: &reader, after: facts?.list.last) {
-                facts?.list.append(disk)
+    static func isLabel(_ label: NodeAttributes.Tag) -> Bool { Key(rawValue: label.key) != nil }
+
+    /// Reads ``labels``. Nil without a summary.
+    init?(labels: [NodeAttributes.Tag]) {
+        guard let summary = labels.first(where: { $0.key == Key.summary.rawValue }) else { return nil }
+        var reader = Reader(rest: summary.value.unicodeScalars[...])
+        self.init(
+            work: Work(rawValue: reader.word()) ?? .idle, moves: reader.number() ?? 0,
+            bytes: (reader.number() ?? 0) << 10)
+        var logs = reader.word()[...]
+        for label in labels {
+            reader = Reader(rest: label.value.unicodeScalars[...])
+            switch Key(rawValue: label.key) {
+            case .summary, nil: break
+            case .problem: problem = label.value
+            case .evicted: if let partition = PartitionID(label.value) { evicted.append(partition) }
+            case .list:
+                // A label that did not fit ends the list.
+                guard reader.number().map({ Int($0) }) == list.count else { break }
+                while !reader.rest.isEmpty, var disk = Self.disk(from: &reader, after: list.last) {
+                    let letter = logs.popFirst()
+                    let known = DiskUse.Metadata.allCases.first { $0.rawValue.first == letter }
+                    disk.metadata = letter == "-" ? nil : known ?? .unknown
+                    list.append(disk)
+                }
             }
         }
-        return true
     }
 
     private static func disk(from reader: inout Reader, after former: DiskUse?) -> DiskUse? {

@@ -10,6 +10,16 @@ package struct DiskUse: Hashable, Codable, Sendable {
         case failed
     }
 
+    /// What the broker's metadata log on a disk is.
+    package enum Metadata: String, Codable, Sendable, CaseIterable {
+        /// That of a controller.
+        case voter
+        /// The broker can fetch it again.
+        case copy
+        /// The disk may hold either, or none.
+        case unknown
+    }
+
     /// No move fills a disk above this percentage.
     static let fullestPercent: UInt64 = 85
     /// One percent as a ``share(of:)``.
@@ -22,6 +32,11 @@ package struct DiskUse: Hashable, Codable, Sendable {
     package var state: State
     /// Whether it neither has nor is getting a replica. A failed disk is empty once its replicas are rebuilt.
     package var isEmpty: Bool = true
+    /// Nil if the metadata log is elsewhere. No move takes it away.
+    package var metadata: Metadata?
+
+    /// Whether nothing is lost with it.
+    package var isDisposable: Bool { isEmpty && (metadata ?? .copy) == .copy }
 
     /// The most that moves may fill.
     var ceiling: UInt64 { capacity * DiskUse.fullestPercent / 100 }

@@ -31,6 +31,8 @@ extension NodeAttributes {
         try self.init(placementFrom: &reader)
         var statement: [Tag] = []
         defer { if !statement.isEmpty { shared.statement = VoterStatement(voters: shared.voters, labels: statement) } }
+        var disks: [Tag] = []
+        defer { facts.disks = DiskFacts(labels: disks) }
         while reader.remaining > 0 {
             let tag = Tag(key: try reader.readText(), value: try reader.readText())
             if tag.key == NodeAttributes.protocolVersionKey, let version = Int(tag.value), version > 0 {
@@ -60,6 +62,8 @@ extension NodeAttributes {
                 shared.voters = SharedSettings.voters(in: tag.value)
             } else if VoterStatement.isLabel(tag) {
                 statement.append(tag)
+            } else if DiskFacts.isLabel(tag) {
+                disks.append(tag)
             } else if tag.key == RollProgress.key {
                 rolling = RollProgress(tag.value)
             } else if tag.key == NodeAttributes.topicsKey {

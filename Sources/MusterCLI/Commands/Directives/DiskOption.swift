@@ -23,13 +23,16 @@ struct DiskOption: ParsableArguments {
         if written.contains("") { throw ValidationError("--disk needs a path") }
     }
 
-    /// What an operator does with disks that are empty.
-    static func removal(of paths: [String], from broker: String, id: String) -> String {
-        let (list, pronoun): (String, String) = (paths.joined(separator: ", "), paths.count == 1 ? "it" : "them")
-        return
-            "\(list) of \(broker) \(paths.count == 1 ? "has" : "have") no replica. To remove \(pronoun), stop the broker, "
-            + "delete its cordon with 'kafka-configs.sh --bootstrap-controller … --alter --entity-type brokers "
-            + "--entity-name \(ShellWord.quoted(id)) --delete-config cordoned.log.dirs', take \(pronoun) out of log.dirs, and start the broker"
+    /// The end of a drain that has left no replica on some disks.
+    ///
+    /// - Returns: what the operator does with them, and why they are not empty; nil if they are.
+    static func result(of disks: [DisksRecord.Disk], broker id: String) -> (steps: String, failure: String?) {
+        let holder = disks.first { !$0.empty } ?? disks.first { $0.metadata != nil }
+        let steps = DiskRemoval.steps(
+            for: disks.map(\.path), broker: id, metadata: holder.map { ($0.path, $0.metadata ?? "unknown") })
+        guard let holder, !holder.empty else { return (steps, nil) }
+        let verb = holder.metadata == "voter" ? "holds" : "may hold"
+        return (steps, "\(holder.path) is not empty: it \(verb) the metadata log, so remove it only by the steps above")
     }
 
     // MARK: - With agents
@@ -51,15 +54,20 @@ struct DiskOption: ParsableArguments {
         async throws
     {
         try await order(.drain, on: name, client, isDryRun: isDryRun)
-        if waiting.wait, !isDryRun { try await waitUntilEmpty(name, client, limit: waiting.limit) }
+        if waiting.wait, !isDryRun {
+            let disks = try await waitUntilDrained(name, client, limit: waiting.limit)
+            let id = try await client.members().first { $0.name == name && $0.state == .alive }?.broker
+            let (steps, failure) = Self.result(of: disks, broker: id ?? "ID")
+            if isJSON { Terminal.print(try OutputFormat.json(disks, isPretty: false)) }
+            Terminal.say(steps)
+            if let failure { throw CommandFailure(failure, status: Exit.refused) }
+            return
+        }
         let disks: [DisksRecord.Disk] = try await disks(of: name, client)
         guard !isJSON else { return Terminal.print(try OutputFormat.json(disks, isPretty: false)) }
         if isDryRun {
             let used: UInt64 = disks.reduce(0) { $0.addingSaturating($1.used) }
             Terminal.print("up to \(Units.bytes(used)) would move to the other disks of \(name), or to other nodes")
-        } else if waiting.wait {
-            let id: String? = try await client.members().first { $0.name == name && $0.state == .alive }?.broker
-            Terminal.say(Self.removal(of: paths, from: name, id: id ?? "ID"))
         } else {
             Terminal.say(
                 "the drain of \(paths.joined(separator: ", ")) on \(name) has begun; 'muster status' shows progress")
@@ -71,18 +79,21 @@ struct DiskOption: ParsableArguments {
         return member?.disks?.list.filter { paths.contains($0.path) } ?? []
     }
 
-    private func waitUntilEmpty(_ name: String, _ client: MusterClient, limit: Span?) async throws {
+    /// Returns the disks once they have no replica.
+    private func waitUntilDrained(_ name: String, _ client: MusterClient, limit: Span?) async throws
+        -> [DisksRecord.Disk]
+    {
         var hasBegun: Bool = false
-        try await TopicWait(client: client, limit: limit).until { _ -> Void? in
+        return try await TopicWait(client: client, limit: limit).until { _ -> [DisksRecord.Disk]? in
             let disks: [DisksRecord.Disk] = try await disks(of: name, client)
             // An agent that has just started reports no disks.
-            guard !disks.isEmpty else { return nil }
+            guard disks.count == paths.count else { return nil }
             let areDraining: Bool = disks.allSatisfy { $0.state == "draining" || $0.state == "failed" }
             if hasBegun, !areDraining {
                 throw CommandFailure("another command has ended the drain", status: Exit.refused)
             }
             hasBegun = hasBegun || areDraining
-            return areDraining && disks.allSatisfy(\.empty) ? () : nil
+            return areDraining && disks.allSatisfy { $0.empty || $0.onlyMetadata == true } ? disks : nil
         }
     }
 
