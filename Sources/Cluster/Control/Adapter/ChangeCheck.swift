@@ -237,7 +237,7 @@ struct ChangeCheck {
         let leader = if case .lead(let name) = next { name } else { planned }
         let replicas = group.list(of: goals, ledBy: leader, for: next)
         var change = RequestedChange(group, next: next, replicas: replicas)
-        if replicas.count == orderedReplicas { change.resizes = true }
+        if replicas.count == orderedReplicas, group.voting == .none { change.resizes = true }
         let (leaving, coming) = (now.filter { !replicas.contains($0) }, replicas.first { !now.contains($0) })
         switch (next, coming) {
         case (.add(let name), .some):

@@ -3,14 +3,18 @@ import SWIM
 
 /// Which part of the planner's wishes is carried out, by `placement.act` and `placement.balance`.
 extension Coordinator {
-    /// Whether every plan is carried out as it is.
+    /// Whether every move needs no approval, unless it deletes a replica that an operator has added.
     var balancesFreely: Bool { situation.act == .always && configuration.balance == .counts }
     /// Whether nothing may begin. Groups that are on their way still reach their goals.
     var isOnlyWatching: Bool { situation.act == .never && !PlanningMutant.actsWhenForbidden.isActive }
 
     /// ``MovePermissions/isCalm``; always false if nothing is ever proposed.
-    var isCalm: Bool {
-        !balancesFreely && target.isReached && !isMissingReplicas && situation.dueFailbacks.isEmpty
+    var isCalm: Bool { isCalm(on: basis) }
+
+    private func mayPropose(on basis: PlanBasis) -> Bool { !balancesFreely || !basis.grown.isEmpty }
+
+    private func isCalm(on basis: PlanBasis) -> Bool {
+        mayPropose(on: basis) && target.isReached && !isMissingReplicas && situation.dueFailbacks.isEmpty
             && situation.roster.entries.allSatisfy { entry in
                 !situation.isNamed(entry.id) || entry.standing.isSpeaking && !entry.isSteppingAside
             }
@@ -18,7 +22,8 @@ extension Coordinator {
 
     mutating func permissions(for basis: PlanBasis) -> MovePermissions {
         let returnedNodes = returnedNodes()
-        var permissions = MovePermissions(act: situation.act, balancing: configuration.balancing, isCalm: isCalm)
+        var permissions = MovePermissions(act: situation.act, balancing: configuration.balancing)
+        permissions.isCalm = isCalm(on: basis)
         (permissions.failbacks, permissions.returnedNodes) = (situation.dueFailbacks.count, returnedNodes)
         permissions.approval = situation.directives.active(.approval)?.approval
         permissions.backfills = dueBackfills()
@@ -78,11 +83,13 @@ extension Coordinator {
     ///
     /// - Throws: `PlacementError` if the input contradicts itself.
     mutating func permittedPlan() throws(PlacementError) -> Plan {
-        // While a node is being replaced nothing is balanced: its successor may end up with more than its share, and
-        // everything would be balanced again.
-        guard !balancesFreely else {
+        guard mayPropose(on: basis) else {
+            // The moves of the last proposal may have just removed the last replica that needed one.
+            if approvals.begun != nil, let record = situation.directives.active(.approval) {
+                end(record, .done, "its moves need no further approval")
+            }
             withdrawApproval(because: "all plans run automatically")
-            return try plan(basis, for: isReplacing ? [.recover, .spread, .drain] : Set(Move.Class.allCases))
+            return try automaticPlan()
         }
         guard !isOnlyWatching else { return try watchedPlan() }
         var plan = try automaticPlan()
@@ -114,7 +121,10 @@ extension Coordinator {
     private func automaticPlan() throws(PlacementError) -> Plan {
         var permissions = basis.permissions
         let duties: Set<Move.Class> = permissions.act == .always ? [.recover, .spread, .drain] : [.recover, .drain]
+        // While a node is being replaced nothing is balanced: its successor may end up with more than its share, and
+        // everything would be balanced again.
         guard !isReplacing else { return try plan(basis, for: duties) }
+        guard !balancesFreely else { return try plan(basis) }
         let isDue = permissions.act == .always && (permissions.due >= .copies || basis.hasSurplus)
         if isDue || !permissions.joiners.isEmpty || PlanningMutant.balancesUnasked.isActive {
             var input = permissions.act == .always && permissions.due == .relief ? basis.relievingFullDisks : basis

@@ -202,7 +202,9 @@ extension Coordinator {
             if !names.contains(name) { names.append(name) }
         }
         guard !names.isEmpty else { return nil }
-        if let ordered = subject.ordered, placed.count == ordered, ordered < partition.replicationFactor {
+        if let ordered = subject.ordered, placed.count == ordered,
+            ordered < (partition.voting == .none ? partition.replicationFactor : group.voters.count)
+        {
             let leader = situation.leader(of: partition).flatMap { placed.contains($0) ? $0 : nil }
             return difference(
                 of: partition, to: GroupChange(target: placed, leader: leader), .balance, for: .surplus,

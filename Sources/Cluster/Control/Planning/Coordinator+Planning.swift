@@ -203,9 +203,7 @@ extension Coordinator {
 
     /// Makes the partition that was added last keep the size to which an operator has grown it. Only a proposal lowers it.
     private func keep(_ size: Int, replicasOf partition: Diagnosis, in input: inout Input) {
-        guard partition.voting == .atOnce, situation.act != .always, !PlanningMutant.plansShrink.isActive else {
-            return
-        }
+        guard partition.voting == .atOnce, !PlanningMutant.plansShrink.isActive else { return }
         let last = input.basis.partitions.count - 1
         let (factor, kept) = (input.basis.partitions[last].replicationFactor, min(size, input.nodeCount))
         guard kept > factor else { return }

@@ -9,14 +9,21 @@ extension ClusterNode {
         return configuration.topics.filter { !$0.isPattern && resize.covers($0.name) }
     }
 
-    /// What an order is kept as. Declared topics are declared again.
+    /// What an order is kept as. Declared topics are declared again, which deletes no replica that an operator has added.
     func records(for resize: Resize) -> [DirectiveEntry.Content] {
         let declared = declarations(for: resize).map { topic in
             var changed = topic
             changed.replicationFactor = resize.replicas
             return DirectiveEntry.Content.topic(changed)
         }
-        return declared.isEmpty ? [.resize(resize)] : declared
+        let mayDelete = resize.mayLower && replication.state.partitions.voting == .atOnce
+        return declared + (declared.isEmpty || mayDelete ? [.resize(resize)] : [])
+    }
+
+    /// The same for declarations whose surplus replicas an operator lets Muster delete.
+    func records(lowering topics: [TopicDeclaration]) -> [DirectiveEntry.Content] {
+        let mayDelete = replication.state.partitions.voting == .atOnce && configuration.brokerTopics?.ownsReplicas != true
+        return topics.map { .topic($0) } + topics.filter { mayDelete && !$0.isPattern }.map { .resize(Resize(lowering: $0)) }
     }
 
     /// Why an order is refused; nil if it is not. ``OperationTrial`` tells whether there is room.
@@ -29,7 +36,7 @@ extension ClusterNode {
             let command = polledBroker?.look?.rules.resize ?? configuration.brokerTopics?.resize
             return refusal("this broker's replication factor cannot be changed this way", command, for: wish)
         }
-        guard orders.directives.hasRoom(for: declared.count) else {
+        guard orders.directives.hasRoom(for: declared.count + 1) else {
             return ObjectionCode.tooManyTopics.reason("too many topics for one operation")
         }
         let resized = declared.map {

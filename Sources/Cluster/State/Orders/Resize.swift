@@ -14,6 +14,11 @@ package struct Resize: Hashable, Codable, Sendable {
         (self.pattern, self.replicas, self.mayLower) = (pattern, replicas, mayLower)
     }
 
+    /// The order that deletes the replicas beyond a declared number.
+    package init(lowering topic: TopicDeclaration) {
+        self.init(pattern: topic.name, replicas: topic.replicationFactor, mayLower: true)
+    }
+
     func covers(_ topic: String) -> Bool { pattern.matches(topic) }
 
     /// Whether only a wildcard selects one of the broker's internal topics, such as Kafka's `__consumer_offsets`.
@@ -51,10 +56,16 @@ struct Resizes {
 
     init(_ directives: DirectiveRegister) { records = directives.resizes }
 
-    /// The newest one for a partition that Muster manages. Only brokers without votes take whole lists of replicas.
+    /// The newest one for a partition that Muster manages.
+    ///
+    /// Only brokers without votes take whole lists of replicas. For the others a declaration sets the number, and the
+    /// order only confirms that the replicas beyond it are deleted.
     func record(for row: ReplicaTable.Row) -> DirectiveEntry? {
-        guard !records.isEmpty, row.replicationFactor > 0, row.voting == .none else { return nil }
+        guard !records.isEmpty, row.replicationFactor > 0, row.voting != .promoted else { return nil }
         guard let record = records.first(where: { $0.resize?.covers(row.id.topic) == true }) else { return nil }
+        if row.voting == .atOnce {
+            return record.resize?.mayLower == true && record.resize?.replicas == row.replicationFactor ? record : nil
+        }
         let minimum = row.holders.lazy.compactMap(\.report.minInSync).max()
         return record.resize?.mayChange(row.id.topic, factor: row.replicationFactor, minInSync: minimum) == true
             ? record : nil
