@@ -1,6 +1,7 @@
 # An operator has given each queue a fourth member, and later approves the proposal that removes it.
 #
-# Why this exists: with `act: always` there is usually no proposal, but these deletions need one.
+# Why this exists: with `act: always` there is usually no proposal, but these deletions need one. That includes the
+# members that a move has just removed, and that the operator adds again.
 format: 1
 name: grown-queue-shrinks-when-approved
 about: Deleting replicas that an operator has added is a proposal in every mode.

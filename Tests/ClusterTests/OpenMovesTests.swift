@@ -26,7 +26,7 @@ import Testing
 
     private func surplus(among voters: [UInt64], after seconds: UInt64, in moves: inout OpenMoves) -> [MemberID]? {
         _ = moves.update([], own: { _ in report(voters) }, patience: .seconds(10), at: start + .seconds(seconds))
-        return moves.labelled([report(voters)])[0].surplusVoters
+        return moves.labelled([report(voters)], at: start + .seconds(seconds))[0].surplusVoters
     }
 
     @Test func aMoveSurvivesARestart() {
@@ -42,6 +42,22 @@ import Testing
         add(4, to: [1, 2, 3], goal: [1, 4, 5], in: &moves)
         add(5, to: [1, 2, 3, 4], goal: [1, 4, 5], in: &moves)
         #expect(surplus(among: [1, 2, 3, 4], after: 60, in: &moves) == [.fixture(2)])
+    }
+
+    @Test func aMemberThatJoinsMuchLaterIsTheOperatorsWish() {
+        var moves = OpenMoves()
+        add(4, to: [1, 2, 3], goal: [1, 2, 4], in: &moves)
+        #expect(moves.labelled([report([1, 2, 3, 4])], at: start + .seconds(60))[0].surplusVoters == nil)
+        #expect(surplus(among: [1, 2, 3, 4], after: 60, in: &moves) == nil)
+    }
+
+    @Test func aMoveEndsWithTheLocalReplica() {
+        var moves = OpenMoves()
+        add(4, to: [1, 2, 3], goal: [2, 3, 4], in: &moves)
+        #expect(surplus(among: [1, 2, 3, 4], after: 1, in: &moves) == [.fixture(1)])
+        let mustSave = moves.update([], own: { _ in nil }, patience: .seconds(10), at: start + .seconds(2))
+        #expect(mustSave)
+        #expect(surplus(among: [1, 2, 3, 4], after: 3, in: &moves) == nil)
     }
 
     @Test(arguments: [[UInt64(1), 2, 3], [1, 2, 4]])

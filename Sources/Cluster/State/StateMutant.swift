@@ -132,6 +132,8 @@ enum StateMutant: String, Mutant {
     case lowersInternalTopics = "lowers-internal-topics"
     /// A move that was given up is forgotten before an adapter has added its new member.
     case forgetsLateJoiners = "forgets-late-joiners"
+    /// A move that has removed the local replica stays open, so it removes that replica again if an operator adds it.
+    case remembersEndedMoves = "remembers-ended-moves"
     /// A follower's report changes the replication factor before the leader's has the members for it.
     case takesAnyFactor = "takes-any-factor"
     /// An order for more replicas also deletes those that others have added since.

@@ -6,7 +6,7 @@ extension ClusterNode {
     mutating func takeReport(_ reports: [ReplicaReport], at now: Instant) {
         observer.noteSightings(in: reports.lazy.map(\.seenBrokers), at: now)
         let reports = trafficMeter.measure(reports, in: replication.state.partitions, at: now)
-        replication.report(readable(openMoves.labelled(reports)), at: now)
+        replication.report(readable(openMoves.labelled(reports, at: now)), at: now)
         statistics.rejectedReports = replication.rejectedReports
         publishAgentless(at: now)
         noteBroker(isPresent: true, at: now)
@@ -15,7 +15,7 @@ extension ClusterNode {
     /// Handles what has changed since the last report of the local broker.
     mutating func takeReport(changed: [ReplicaReport], removed: [PartitionID], at now: Instant) {
         let reports = changed.map { trafficMeter.labelled($0, in: replication.state.partitions) }
-        replication.report(changed: readable(openMoves.labelled(reports)), removed: removed, at: now)
+        replication.report(changed: readable(openMoves.labelled(reports, at: now)), removed: removed, at: now)
         statistics.rejectedReports = replication.rejectedReports
     }
 

@@ -14,6 +14,13 @@ struct OpenMoves: Codable {
         /// Until when a new member may still join, because the broker may have the step already. Nil while the
         /// step is still wanted, and after a restart.
         var until: Instant?
+        /// Whether the local replica is one that the move removes. Not saved.
+        var removesLocal: Bool = false
+        /// Whether the last report has one of the joiners. Not saved.
+        var hasJoined: Bool = false
+
+        /// A member that joins later than this has been added by an operator.
+        func isExpired(at now: Instant) -> Bool { !hasJoined && until.map { $0 <= now } == true }
     }
 
     /// In the order of their partitions, one for each.
@@ -32,10 +39,14 @@ struct OpenMoves: Codable {
             let isWaiting = isWanted(entries[index].partition) && !StateMutant.forgetsWaitingMoves.isActive
             entries[index].until = isWaiting ? nil : entries[index].until ?? now + patience
         }
-        entries.removeAll { entry in
+        entries = entries.compactMap { former in
+            var entry = former
             let voters = report(entry.partition)?.group.voters ?? []
-            guard !voters.contains(where: entry.joiners.contains) else { return voters.count <= entry.goal.count }
-            return entry.until.map { $0 <= now } ?? false || StateMutant.forgetsLateJoiners.isActive
+            entry.hasJoined = !former.isExpired(at: now) && voters.contains(where: entry.joiners.contains)
+            if entry.hasJoined { return voters.count <= entry.goal.count ? nil : entry }
+            // A broker does not report the replica that it has given up.
+            let hasLeft = former.hasJoined && former.removesLocal && !StateMutant.remembersEndedMoves.isActive
+            return hasLeft || entry.isExpired(at: now) || StateMutant.forgetsLateJoiners.isActive ? nil : entry
         }
         var hasChanged = entries.count != count
         for step in steps where !StateMutant.leavesHalfMoves.isActive {
@@ -46,22 +57,25 @@ struct OpenMoves: Codable {
             let isOpen = place < entries.count && entries[place].partition == step.partition
             // A move of two replicas stays open even if its second new member never joins.
             let joined = isOpen ? entries.remove(at: place).joiners.filter(step.expectedVoters.contains) : []
-            entries.insert(
-                Entry(partition: step.partition, joiners: joined + [joiner], goal: goal, until: now + patience),
-                at: place)
+            let entry = Entry(
+                partition: step.partition, joiners: joined + [joiner], goal: goal, until: now + patience,
+                removesLocal: !goal.contains(step.leader), hasJoined: !joined.isEmpty)
+            entries.insert(entry, at: place)
             hasChanged = true
         }
         return hasChanged
     }
 
     /// Adds ``ReplicaReport/surplusVoters`` to the local broker's reports.
-    func labelled(_ reports: [ReplicaReport]) -> [ReplicaReport] {
+    func labelled(_ reports: [ReplicaReport], at now: Instant) -> [ReplicaReport] {
         guard !entries.isEmpty else { return reports }
         return reports.map { report in
             let place = entries.partitioningIndex { $0.partition >= report.partition }
             guard place < entries.count, entries[place].partition == report.partition else { return report }
             let (voters, goal) = (report.group.voters, entries[place].goal)
-            guard voters.count > goal.count, voters.contains(where: entries[place].joiners.contains) else {
+            guard voters.count > goal.count, voters.contains(where: entries[place].joiners.contains),
+                !entries[place].isExpired(at: now)
+            else {
                 return report
             }
             var labelled = report
