@@ -17,7 +17,7 @@ brokers:
   disks: {sizes: [1GB, 1GB]}
 timeline:
   - {at: 40s, for: 150s, broker-fault: {nodes: n2, how: disk-fills}}
-  - {at: 50s, direct: {drain: n2, disk: /d1}}
+  - {at: 50s, direct: {drain: n2, disk: /d1, force: true}}
 expect:
   measure:
     disk_moves: "== 1"

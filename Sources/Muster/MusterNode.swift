@@ -253,8 +253,10 @@ public final class MusterNode: Service {
     ///   - others: members that would be down at the same time as `id`.
     ///   - askedAt: when the question came.
     /// - Returns: nil if the node is not running, or leaves.
-    package func stopAnswer(for id: MemberID?, with others: [MemberID], askedAt: Instant) async -> StopAnswer? {
-        await ask { $0.stopAnswer(for: id, with: others, askedAt: askedAt) } ?? nil
+    package func stopAnswer(for id: MemberID?, with others: [MemberID], terms: StopTerms, askedAt: Instant) async
+        -> StopAnswer?
+    {
+        await ask { $0.stopAnswer(for: id, with: others, terms: terms, askedAt: askedAt) } ?? nil
     }
 
     /// Announces that this node stops now, although it was told not to.

@@ -57,6 +57,8 @@ public struct MemberRecord: Hashable, Codable, Sendable {
     public var disks: DisksRecord?
     /// The groups on it that Muster does not move, as text: `classic queue postbox and 4 more`. Nil if there are none.
     public var unmoved: String?
+    /// Those of them that have no other replica, and that a drain leaves on the member. Nil if there are none.
+    public var onlyCopies: String?
     /// What its broker has that Muster cannot see or cannot report, as text: `3 groups`. Nil if there is nothing.
     public var unseen: String?
     /// The bytes of its replicas; nil from older agents.

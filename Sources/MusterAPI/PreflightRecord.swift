@@ -49,6 +49,8 @@ public struct PreflightRecord: Hashable, Codable, Sendable {
     public var moveCount: Int
     /// The bytes that all moves would copy.
     public var bytes: UInt64
+    /// The nodes that the operation would give up as lost; nil if there are none.
+    public var lostNodes: [String]?
 
     /// Creates a record.
     public init(findings: [Finding], moves: [Move], moveCount: Int, bytes: UInt64) {

@@ -1,6 +1,6 @@
 /// An operation to check without starting it. Exactly one of the fields before `flags` is given.
 public struct PreflightRequest: Hashable, Codable, Sendable {
-    /// Drains or a replacement.
+    /// Drains, a replacement, a confirmation or a rollback.
     public var directives: [DirectiveRequest]?
     /// A new replication factor.
     public var resize: ResizeRecord?
@@ -12,7 +12,9 @@ public struct PreflightRequest: Hashable, Codable, Sendable {
     public var remove: String?
     /// How the agent's own node would leave.
     public var leave: Leave?
-    /// The flags of the command that accept risks: `force`, `yes`, `now`.
+    /// The drains of some disks of one node.
+    public var disks: [DiskRequest]?
+    /// The flags of the command that accept risks: `accept-stalls`, `accept-data-loss`, `accept-unseen`, `force`, `yes`, `now`.
     public var flags: [String]?
 
     /// How a node leaves.

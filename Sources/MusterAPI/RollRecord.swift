@@ -6,8 +6,12 @@ public struct RollRecord: Hashable, Codable, Sendable {
     public var list: String
     /// The name of the node whose turn it is.
     public var node: String
-    /// Whether the node may stop even if partitions become unavailable or lose messages.
+    /// Whether the node may stop even if partitions become unavailable.
     public var acceptsStalls: Bool
+    /// True if the node may stop even if messages are lost.
+    public var acceptsDataLoss: Bool?
+    /// True if the node may stop even if Muster cannot see all of its partitions.
+    public var acceptsUnseen: Bool?
     /// Whether the node's restart command has ended.
     public var restarted: Bool
     /// In answers: `handing-over`, `may-restart`, `awaiting-restart`, `recovering`, `returning` or `done`. Once the roll has ended:

@@ -8,13 +8,15 @@ public struct StopRecord: Hashable, Codable, Sendable {
     public var leaders: Int
     /// How many partitions would lose quorum or fall under min ISR without the member.
     public var endangered: Int
-    /// How many partitions have their only replica on the member. They do not keep it from stopping.
+    /// How many partitions have their only replica on the member.
     public var unprotected: Int
     /// Why the member cannot stop yet, or which partitions are not available while it is stopped.
     public var reason: String?
-    /// True if the member could stop, but for groups that need all their members for writes, or that are only in its memory.
-    /// Waiting does not help then.
+    /// True if only the ``flags`` keep the member from stopping. Waiting does not help then.
     public var onlyStalls: Bool?
+    /// The flags that the stop needs, and that the request lacks: `accept-stalls`, `accept-data-loss`, `accept-unseen`.
+    /// Nil if there are none.
+    public var flags: [String]?
     /// True if the agent knows that a group would stop working without the member. Nil if it only cannot rule that out.
     public var hurts: Bool?
     /// True if the member still leads groups, and their leaders can be moved now.

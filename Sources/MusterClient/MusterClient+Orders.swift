@@ -9,7 +9,7 @@ extension MusterClient {
 
     /// Sends drains, cordons, maintenance or their ends that take effect together, so that no replica is copied twice.
     public func direct(together requests: [DirectiveRequest]) async throws(MusterClientError) {
-        try await post(requests, to: APIPath.directives, waiting: Self.trialTime)
+        try await direct(requests, flags: [])
     }
 
     /// The members that elect the coordinator.
@@ -33,12 +33,12 @@ extension MusterClient {
 
     /// Drains or uncordons one disk of a node. Returns once the agent has accepted that.
     public func directDisk(_ request: DiskRequest) async throws(MusterClientError) {
-        _ = try await send(APIPath.disks, method: .POST, body: try Self.encode(request), accepting: [200, 202])
+        try await directDisk(request, flags: [])
     }
 
     /// Gives topics another number of replicas. Returns once the agent has accepted that.
     public func resize(_ order: ResizeRecord) async throws(MusterClientError) {
-        try await post(order, to: APIPath.resizes, waiting: Self.trialTime)
+        try await resize(order, flags: [])
     }
 
     /// The last rolling restart; nil if there was none.

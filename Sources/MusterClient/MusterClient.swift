@@ -195,19 +195,29 @@ public final class MusterClient: Sendable {
     }
 
     /// The same while other members are stopped, too. Agents before 0.5.0 ignore them, and leave out `StopRecord.with`.
-    package func stopRecord(of name: String, with others: [String]) async throws(MusterClientError) -> StopRecord {
-        var path = "\(APIPath.members)/\(MusterClient.escape(name))/\(APIPath.memberStop)"
-        if !others.isEmpty { path += "?with=" + others.map { MusterClient.escape($0) }.joined(separator: ",") }
+    package func stopRecord(of name: String, with others: [String], flags: [String] = [])
+        async throws(MusterClientError) -> StopRecord
+    {
+        var path = "\(APIPath.members)/\(MusterClient.escape(name))/\(APIPath.memberStop)" + Self.query(flags)
+        if !others.isEmpty {
+            path +=
+                (flags.isEmpty ? "?with=" : "&with=") + others.map { MusterClient.escape($0) }.joined(separator: ",")
+        }
         let (status, body) = try await send(path, method: .GET, accepting: [200], waiting: MusterClient.lookTime)
         return try MusterClient.decode(body, status: status)
     }
 
     /// Announces that the agent's node is about to stop, so that its leaders move off. Returns whether the node can stop now; repeat the
     /// call until it can. The announcement expires after 15 minutes, or once the broker has restarted.
-    public func prepareStop() async throws(MusterClientError) -> StopRecord {
+    public func prepareStop() async throws(MusterClientError) -> StopRecord { try await prepareStop(flags: []) }
+
+    /// The same as ``prepareStop()``, but with risks accepted.
+    ///
+    /// - Parameter flags: those of `StopRecord.flags`.
+    public func prepareStop(flags: [String]) async throws(MusterClientError) -> StopRecord {
         try requireOneAgent()
         let (status, body) = try await send(
-            APIPath.stop, method: .POST, accepting: [200], waiting: MusterClient.lookTime)
+            APIPath.stop + Self.query(flags), method: .POST, accepting: [200], waiting: MusterClient.lookTime)
         return try MusterClient.decode(body, status: status)
     }
 
@@ -245,8 +255,7 @@ public final class MusterClient: Sendable {
     ///
     /// - Throws: ``MusterClientError/refused(_:)`` with the rule that forbids it as the problem's type.
     public func direct(_ request: DirectiveRequest) async throws(MusterClientError) {
-        let movesReplicas = request.action == .drain || request.action == .replace
-        try await post(request, to: APIPath.directives, waiting: movesReplicas ? Self.trialTime : .zero)
+        try await direct([request], flags: [])
     }
 
     /// Lets the coordinator make the moves of its proposal. Returns once the agent has accepted that. ``status()``
@@ -307,8 +316,7 @@ public final class MusterClient: Sendable {
     ///   - force: whether to remove a live member, too. Such a member joins again by itself.
     /// - Throws: ``MusterClientError/refused(_:)`` with the rule that forbids it as the problem's type.
     public func remove(_ name: String, force: Bool = false) async throws(MusterClientError) {
-        let path = APIPath.members + "/" + MusterClient.escape(name) + (force ? "?force" : "")
-        _ = try await send(path, method: .DELETE, accepting: [200], waiting: Self.trialTime)
+        try await remove(name, flags: force ? ["force"] : [])
     }
 
     /// Tests how the agent reaches the other members. Takes about a second.

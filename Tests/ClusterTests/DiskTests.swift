@@ -76,14 +76,16 @@ import Testing
 
     @Test func thirtyDisksSurviveTheWire() throws {
         var attributes = NodeAttributes(domain: ["eu-west-1", "eu-west-1a"], tags: [.init(key: "tier", value: "hot")])
-        let list = (1...30).map { number in
+        var list = (1...30).map { number in
             DiskUse(
                 path: "/var/lib/kafka/dätä,\(number)", capacity: 8 << 40, used: UInt64(number) << 38,
                 state: DiskUse.State.allCases[number % 5], isEmpty: number == 3)
         }
+        (list[0].metadata, list[29].metadata) = (.voter, .copy)
         attributes.facts.disks = DiskFacts(
             list: list, work: .urgent, moves: 7, bytes: 1 << 30, problem: "a, b",
             evicted: [PartitionID(topic: "orders", index: 3)])
+        attributes.facts.disks?.isUnsafe = true
         guard case .attributes(let read) = try StatePayload(.attributes, from: attributes.encoded()) else {
             throw WireError.badValue
         }
@@ -91,10 +93,15 @@ import Testing
         #expect(read.tags == attributes.tags)
     }
 
+    @Test func anyDiskOfAnAgentThatDoesNotSaySoMayHoldTheMetadataLog() {
+        let labels = [("muster.disks", "idle,0,0,"), ("muster.disk-list", "0,1,400,0,0,2,/a")]
+        let facts = DiskFacts(labels: labels.map { .init(key: $0, value: $1) })
+        #expect(facts?.list.map(\.metadata) == [.unknown])
+    }
+
     @Test(arguments: ["", ",,,,,", "0," + String(repeating: "ffffffffffffffff,", count: 5) + "x", "1,0,1,1,0,1,x"])
     func anInvalidLabelDoesNotTrap(value: String) {
-        var facts: DiskFacts? = DiskFacts()
-        #expect(DiskFacts.read(.init(key: "muster.disk-list", value: value), into: &facts))
+        let facts = DiskFacts(labels: ["muster.disks", "muster.disk-list"].map { .init(key: $0, value: value) })
         var list = facts?.list ?? []
         #expect(list.take(1 << 53) == nil)
         #expect(list.room.spare == 0)

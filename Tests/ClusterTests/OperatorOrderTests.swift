@@ -97,7 +97,7 @@ import Testing
     @Test func aRollIsRefusedBesideAnotherOneAndDuringAPause() throws {
         let harness = try ReplacementTests.settled(seed: 305)
         func turn(_ token: UInt64) -> OperatorOrder {
-            .roll(Roll(token: token, list: 0, node: "e", acceptsStalls: false))
+            .roll(Roll(token: token, list: 0, node: "e", accepted: []))
         }
         #expect(give(turn(1), harness) == nil)
         #expect(give(turn(2), harness) == "roll-under-way")
@@ -110,7 +110,8 @@ import Testing
 
     @Test(arguments: [
         DirectiveEntry.Content.voters(["a", "b", "c"]),
-        .roll(Roll(token: .max, list: 7, node: "a", acceptsStalls: true)),
+        .roll(Roll(token: .max, list: 7, node: "a", accepted: [.acceptStalls])),
+        .roll(Roll(token: 3, list: 7, node: "a", accepted: [.acceptStalls, .acceptDataLoss, .acceptUnseen])),
         .failback(Failback(node: "a", page: 2, marks: [0, 9, .max])), .resize(Resize(pattern: "o*", replicas: 3)),
         .rivalry(PartitionID(topic: "o", index: 4)),
     ])

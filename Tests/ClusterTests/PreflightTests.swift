@@ -57,12 +57,12 @@ import Testing
         harness.crash(1)
         harness.run(for: .seconds(12))
         let replace = ClusterOperation.order(.directives([.replace(node: "a", successor: "e")]))
-        for operation in [replace, .leave(drainsFirst: false), .remove(node: "a", isForced: false)] {
+        for operation in [replace, .leave(drainsFirst: false), .remove(["a"])] {
             let result = preflight(operation, at: 0)
             #expect(result.refusal()?.reason.rule == "voter-needed")
             #expect(result.refusal(despite: [.force]) == nil)
         }
-        let removal = preflight(.remove(node: "b", isForced: false))
+        let removal = preflight(.remove(["b"]))
         #expect(removal.refusal() == nil)
         #expect(removal.reassignments.map(\.partition) == partitions(on: 1))
     }
@@ -74,19 +74,30 @@ import Testing
         harness.crash(other)
         harness.crash(4)
         harness.run(for: .seconds(20))
-        let result = preflight(.remove(node: "e", isForced: false))
+        let result = preflight(.remove(["e"]))
         let warning = try #require(result.findings.first { $0.reason.rule == "under-replicated" })
         #expect(warning.reason.text.hasSuffix("without a quorum, the group cannot change"))
         #expect(!result.reassignments.contains { stranded.contains($0.partition) })
     }
 
-    @Test func aDeclarationThatDeletesReplicasIsWarnedOf() {
+    @Test func aConfirmationShowsTheRepairsOfAllMissingNodes() {
+        let held = partitions(on: 4)
+        harness.crash(4)
+        harness.run(for: .seconds(12))
+        let result = preflight(.order(.directives([.confirm])))
+        #expect(result.lostNodes == ["e"])
+        #expect(result.reassignments.map(\.partition) == held)
+        #expect(result.refusal() == nil)
+    }
+
+    @Test func aDeclarationThatDeletesReplicasNeedsAYes() {
         var topic = ReplacementTests.topics[0]
         topic.replicationFactor -= 1
         let result = preflight(.declare([topic]))
-        #expect(result.findings.map(\.reason.rule) == ["fewer-replicas", "no-spare-replica"])
+        #expect(result.findings.map(\.reason.rule) == ["lowers-replicas", "no-spare-replica"])
         #expect(result.reassignments.count == topic.partitions)
-        #expect(result.refusal() == nil)
+        #expect(result.refusal(despite: [.force, .acceptStalls]) != nil)
+        #expect(result.refusal(despite: [.yes]) == nil)
     }
 
     @Test func fewerVotersAreWarnedOf() {

@@ -9,7 +9,7 @@ import Testing
     private func conductor(resuming former: Roll? = nil) throws -> RollConductor {
         try #require(
             RollConductor(
-                nodes: ["a", "b", "c"], token: 1, acceptsStalls: false, timeout: .seconds(100), resuming: former))
+                nodes: ["a", "b", "c"], token: 1, accepted: [], timeout: .seconds(100), resuming: former))
     }
 
     @Test func aConductorRestartsEachNodeOnceAndResumes() throws {
@@ -45,7 +45,7 @@ import Testing
         var former = try conductor()
         former.noteCommandEnded(at: 0)
         let resumed = RollConductor(
-            nodes: ["a", "b", "c"], token: 2, acceptsStalls: false, needsReboot: true, timeout: .seconds(100),
+            nodes: ["a", "b", "c"], token: 2, accepted: [], needsReboot: true, timeout: .seconds(100),
             resuming: former.turn)
         #expect(resumed?.turn.node == "a" && resumed?.turn.isRestarted == false)
     }
@@ -93,7 +93,7 @@ import Testing
         let order = Roll.order(["a", "b", "c", "d"], last: "b")
         #expect(order == ["a", "c", "d", "b"])
         for node in order {
-            let turn = Roll(token: 1, list: Roll.list(of: order), node: node, acceptsStalls: false)
+            let turn = Roll(token: 1, list: Roll.list(of: order), node: node, accepted: [])
             #expect(turn.completing(order.sorted()) == order)
             #expect(turn.completing(order.sorted().filter { $0 != node }) == order)
         }
@@ -101,7 +101,7 @@ import Testing
 
     @Test func rebootRecordsComeAfterAllThatTheLastReleaseReads() {
         let now = Instant(nanoseconds: 0)
-        var roll = Roll(token: 1, list: 2, node: "a", acceptsStalls: false)
+        var roll = Roll(token: 1, list: 2, node: "a", accepted: [])
         roll.needsReboot = true
         let contents: [DirectiveEntry.Content] = [
             .roll(roll), .restart(RestartRecord(node: "a", token: 1, bootEpoch: 7, evidence: .newBoot, hostBoot: 5)),

@@ -115,9 +115,9 @@ import Testing
         bench.look([])
         var answer = StopAnswer()
         bench.ledger.judgeWatched(stopOf: .fixture(1), into: &answer) { _ in true }
-        #expect(!answer.isYes && answer.isYesIfStallsAreAccepted)
+        #expect(!answer.isYes && answer.isFinal)
         answer.unseen = "account B"
-        #expect(!answer.isYesIfStallsAreAccepted)
+        #expect(!answer.isFinal)
     }
 
     @Test(arguments: ["nowhere", "nodes", "partition", "watched"])
@@ -141,15 +141,29 @@ import Testing
         bench.look([])
         var answer = StopAnswer()
         bench.ledger.judgeWatched(stopOf: .fixture(1), into: &answer) { _ in true }
-        #expect(!answer.isYes && answer.isYesIfStallsAreAccepted)
+        #expect(!answer.isYes && answer.isFinal)
     }
 
     @Test func aStallMustBeAccepted() {
         var answer = StopAnswer()
         answer.stalled = [LedgerBench.orders]
-        #expect(!answer.isYes && answer.isYesIfStallsAreAccepted)
+        #expect(!answer.isYes && answer.isFinal)
         answer.endangered = [LedgerBench.orders]
-        #expect(!answer.isYesIfStallsAreAccepted)
+        #expect(!answer.isFinal)
+    }
+
+    @Test func eachRiskHasItsOwnFlag() {
+        var answer = StopAnswer()
+        (answer.unprotected, answer.lost, answer.unseen) = ([LedgerBench.orders], [LedgerBench.orders], "account B")
+        let flags: [Preflight.Override] = [.acceptStalls, .acceptDataLoss, .acceptUnseen]
+        for flag in flags {
+            answer.accepted = flags.filter { $0 != flag } + [.force, .yes]
+            #expect(!answer.isYes && answer.missingFlags == [flag])
+        }
+        answer.accepted = flags
+        #expect(answer.isYes)
+        answer.endangered = [LedgerBench.orders]
+        #expect(!answer.isYes)
     }
 
     @Test func complaintsReachOtherMembers() throws {

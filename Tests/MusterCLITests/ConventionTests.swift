@@ -116,11 +116,16 @@ import Testing
         #expect(try read("topics set t --replicas 2 \(form)", as: TopicsCommand.Set.self).limit == limit)
     }
 
-    @Test func forceAcceptsAnOutageInEveryCommand() throws {
-        #expect(try read("roll --exec {node} --force", as: RollCommand.self).acceptStalls)
-        #expect(try read("ok-to-stop n1 --force", as: OkToStopCommand.self).acceptStalls)
-        #expect(try read("topics set t --replicas 2 --force", as: TopicsCommand.Set.self).yes)
-        #expect(try read("maintenance n1 --for 1h --wait --force", as: MaintenanceCommand.self).force)
+    @Test(arguments: [
+        "roll --exec {node}", "ok-to-stop n1", "maintenance n1 --for 1h --wait", "leave", "drain n1", "replace n1 n2",
+        "remove n1", "topics set t --replicas 2", "plan confirm", "apply plan.json --bootstrap-server k1:9092",
+    ])
+    func eachRiskHasTheSameFlagInEveryCommand(line: String) throws {
+        for flag in ["accept-stalls", "accept-data-loss", "accept-unseen"] {
+            let groups = Mirror(reflecting: try read("\(line) --\(flag)")).children
+            let risks = groups.compactMap { $0.value as? OptionGroup<RiskOptions> }
+            #expect(risks.map { $0.wrappedValue.flags() } == [[flag]])
+        }
     }
 
     @Test func aRepeatedFilterDoesNotReplaceTheFirst() throws {

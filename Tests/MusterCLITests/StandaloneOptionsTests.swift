@@ -25,12 +25,6 @@ import Testing
         #expect(MusterCommand.message(for: error).contains(message))
     }
 
-    @Test(arguments: [("3 cannot be drained", "broker 3 cannot be drained"), ("3 partitions", "3 partitions")])
-    func onlyABrokerIDIsCalledABroker(text: String, shown: String) {
-        let finding = PreflightRecord.Finding(rule: "nowhere-to-go", text: text, refuses: true)
-        #expect(StandaloneCommand.naming(brokers: ["3"], in: finding).text == shown)
-    }
-
     @Test func aCommandWithoutAnAgentNamesWhatWorks() {
         #expect(BootstrapAdvice.withoutAgent(["drain", "3"]).contains("add --bootstrap-server"))
         #expect(BootstrapAdvice.withoutAgent(["topics", "set", "orders"]).contains("add --bootstrap-server"))

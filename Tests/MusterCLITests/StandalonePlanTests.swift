@@ -46,7 +46,7 @@ import Testing
         return ClusterPoll(look, brokers: brokers)
     }
 
-    private func run(_ operation: StandaloneOperation, _ poll: ClusterPoll) -> StandaloneRun {
+    private func run(_ operation: ClusterOperation, _ poll: ClusterPoll) -> StandaloneRun {
         var configuration: ClusterConfiguration = ClusterConfiguration()
         configuration.managedPatterns = ["*"]
         return StandaloneRun(operation, after: poll, configuration: configuration, at: Self.start)
@@ -59,7 +59,7 @@ import Testing
     }
 
     private func refusal(of plan: SavedPlan, _ poll: ClusterPoll) -> String {
-        run(.apply(plan), poll).preflight.findings.first { $0.severity != .warning }?.reason.text ?? ""
+        run(.apply(plan), poll).preflight.objectionToCommand?.reason.text ?? ""
     }
 
     // MARK: - Saved plans
@@ -86,6 +86,84 @@ import Testing
         let later: StandaloneRun = run(.apply(plan), poll([group(0, on: [1, 3]), group(1, on: [3, 2])]))
         #expect(later.operation.cordoned.isEmpty)
         #expect(later.preflight.findings.contains { $0.reason.text.hasPrefix("broker 3 keeps replicas") })
+    }
+
+    /// The outcome of a run whose moves Kafka has made by the second poll.
+    private func outcome(of operation: ClusterOperation, _ first: ClusterPoll, then second: ClusterPoll)
+        -> StandaloneRun.Outcome?
+    {
+        var run = run(operation, first)
+        #expect(run.preflight.objectionToCommand == nil)
+        run.start(resuming: nil, at: Self.start)
+        for second in (1...5).map({ (poll: second, at: Self.start + .seconds($0)) }) {
+            while let action = run.next(at: second.at) {
+                if case .exit(let outcome, _) = action { return outcome }
+                guard case .poll = action else { continue }
+                run.pollEnded(second.poll.changes(since: run.look), beganAt: second.at, at: second.at)
+            }
+        }
+        return nil
+    }
+
+    @Test func aSavedDrainFailsIfItsBrokerIsNotEmpty() {
+        let plan = SavedPlan(entries: [entry(0, from: [1, 3], to: [1, 4])], cordons: ["3"])
+        let (before, after, newer) = (group(0, on: [1, 3]), group(0, on: [1, 4]), group(1, on: [3, 2]))
+        #expect(outcome(of: .apply(plan), poll([before]), then: poll([after])) == .done)
+        #expect(
+            outcome(of: .apply(plan), poll([before, newer]), then: poll([after, newer]))
+                == .failed("broker 3 is not empty: it still has orders/1; run 'muster drain 3'"))
+    }
+
+    @Test func aDeletedTopicIsNamedAndSkipped() {
+        let plan = SavedPlan(entries: [entry(0, from: [1, 3], to: [1, 4]), entry(1, from: [2, 3], to: [2, 4])])
+        let first = poll([group(0, on: [1, 3])])
+        #expect(
+            run(.apply(plan), first).preflight.findings.contains { $0.reason.text.hasPrefix("orders/1 was deleted") })
+        #expect(outcome(of: .apply(plan), first, then: poll([group(0, on: [1, 4])])) == .done)
+    }
+
+    @Test func aPlanSkipsALostPartitionAndAnUnknownTopicAndFails() {
+        var lost = group(1, on: [3])
+        lost.leader = nil
+        let entries = [
+            entry(0, from: [1, 2], to: [1, 4]), entry(1, from: [3], to: [4]), entry(2, from: nil, to: [4]),
+        ]
+        let result = outcome(
+            of: .apply(SavedPlan(entries: entries)), poll([group(0, on: [1, 2]), lost], down: "3"),
+            then: poll([group(0, on: [1, 4]), lost], down: "3"))
+        #expect(result == .failed("the plan is incomplete:\n  orders/1 has no leader\n  orders/2 does not exist"))
+    }
+
+    @Test func aPartialRollbackDoesWhatItCanAndFails() throws {
+        let plan = SavedPlan(entries: [entry(0, from: [1, 3], to: [1, 4]), entry(1, from: [2, 3], to: [2, 4])])
+        let moved = group(1, on: [2, 5])
+        let result = outcome(
+            of: .apply(try #require(plan.rollback)), poll([group(0, on: [1, 4]), moved]),
+            then: poll([group(0, on: [1, 3]), moved]))
+        #expect(
+            result
+                == .failed("the rollback is incomplete:\n  orders/1 is on 2,5, but the plan moves it from 2,4 to 2,3"))
+    }
+
+    @Test func aLostPartitionDoesNotBlockTheOthers() {
+        var lost = group(1, on: [3])
+        lost.leader = nil
+        let first = poll([group(0, on: [1, 2, 3]), lost], down: "3")
+        let removal = run(.remove(["3"]), first)
+        #expect(removal.preflight.skipped == [lost.partition])
+        #expect(removal.moves.map(\.partition.index) == [0])
+        let target = Int(removal.moves.first?.add.first ?? "") ?? 0
+        #expect(
+            outcome(of: .remove(["3"]), first, then: poll([group(0, on: [1, 2, target]), lost], down: "3"))
+                == .failed("broker 3 is not empty: it still has orders/1, which cannot be rebuilt"))
+    }
+
+    @Test func onlyOneFlagAcceptsStoppedWrites() {
+        var tight = group(0, on: [1, 3])
+        tight.copyStopsWrites = true
+        let preflight = run(.drain(["3"]), poll([tight])).preflight
+        #expect(preflight.refusal(despite: [.yes, .force, .acceptDataLoss])?.reason.rule == "stops-writes")
+        #expect(preflight.refusal(despite: [.acceptStalls]) == nil)
     }
 
     @Test func aRollbackLiftsOnlyTheCordonOfItsDrain() {
@@ -141,8 +219,34 @@ import Testing
 
     // MARK: - Stops
 
-    private func stop(_ names: String..., in poll: ClusterPoll) -> StopRecord {
-        StopRecord(PolledStop(poll), of: names[0], with: Array(names.dropFirst()))
+    private func stop(_ names: String..., in poll: ClusterPoll, terms: StopTerms = StopTerms()) -> StopRecord {
+        StopRecord(PolledStop(poll), of: names[0], with: Array(names.dropFirst()), terms: terms)
+    }
+
+    @Test func aSecondPollWithoutChangesGivesTheSameAnswer() {
+        let first = poll([group(0, on: [1, 2, 3])], down: "3")
+        #expect(!stop("1", in: first.applying(first.changes(since: first.look))).safe)
+    }
+
+    @Test func theOnlyReplicaStopsOnlyIfThatIsAccepted() {
+        let lone = poll([group(0, on: [1])])
+        #expect(stop("1", in: lone).isFinalNo && stop("1", in: lone).flags == ["accept-stalls"])
+        #expect(stop("1", in: lone, terms: StopTerms(accepted: [.acceptStalls])).safe)
+    }
+
+    @Test func aRackWithHalfOfTheReplicasCanStop() {
+        let stretched = poll([group(0, on: [1, 2, 3, 4])])
+        #expect(stop("1", "2", in: stretched).safe)
+        #expect(stop("1", "2", "3", in: stretched).isFinalNo)
+    }
+
+    @Test func aRackMayHoldAControllerWhoseRackIsUnknown() {
+        let dedicated = poll([group(0, on: [1, 2, 3])], controllers: ["7": 0, "8": 0, "9": 0])
+        let rack = StopTerms(isRack: true)
+        #expect(stop("1", in: dedicated, terms: rack).flags == ["accept-unseen"])
+        #expect(stop("1", in: dedicated, terms: rack).isFinalNo)
+        #expect(stop("1", "7", in: dedicated, terms: rack).safe)
+        #expect(!stop("1", "7", "8", in: dedicated, terms: rack).safe)
     }
 
     @Test func brokersAreJudgedTogetherByTheirReplicas() {

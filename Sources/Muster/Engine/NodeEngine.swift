@@ -371,11 +371,11 @@ final class NodeEngine {
     }
 
     /// Asks the logic whether a node can stop. Nil stands for this node, which is about to stop.
-    func stopAnswer(for id: MemberID?, with others: [MemberID], askedAt: Instant) -> StopAnswer? {
+    func stopAnswer(for id: MemberID?, with others: [MemberID], terms: StopTerms, askedAt: Instant) -> StopAnswer? {
         let now = Instant.now()
-        if let id { return node.stopAnswer(for: id, with: others, askedAt: askedAt, at: now) }
+        if let id { return node.stopAnswer(for: id, with: others, terms: terms, askedAt: askedAt, at: now) }
         guard !isFinished, !isLeaving else { return nil }
-        let answer = node.prepareStop(askedAt: askedAt, at: now, into: &effects)
+        let answer = node.prepareStop(terms: terms, askedAt: askedAt, at: now, into: &effects)
         perform(at: now)
         publishView(at: now)
         completeRound()

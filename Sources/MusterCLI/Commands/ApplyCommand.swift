@@ -10,7 +10,8 @@ struct ApplyCommand: ParsableCommand {
         discussion: """
             The file comes from --save, or is the reassignment JSON of another tool. Exactly its moves are made, with the \
             checks and the throttle of 'muster drain --bootstrap-server'. The command is refused if a partition has neither \
-            its former nor its planned replicas. It can be interrupted at any time, and continues when it is run again.
+            its former nor its planned replicas; a rollback skips that partition. Deleted topics are skipped. The command can be \
+            interrupted at any time, and continues when it is run again.
 
             EXAMPLES
               muster drain 4 --bootstrap-server k1:9092 --dry-run --save plan.json
@@ -19,10 +20,10 @@ struct ApplyCommand: ParsableCommand {
               muster apply other.json --bootstrap-server k1:9092 --save plan.json
 
             EXIT STATUS
-              0 done
+              0 done; the broker or disk of a saved drain is empty
               2 the file is invalid
               3 there is no such broker
-              7 refused, or impossible
+              7 refused, or incomplete: the message lists the rest
             """)
 
     @Argument(help: "The plan; '-' for standard input.", completion: .file())
@@ -31,8 +32,11 @@ struct ApplyCommand: ParsableCommand {
     @Flag(help: "Restore the former replicas, and lift the cordon that the plan has set.")
     var rollback: Bool = false
 
-    @Flag(help: "Override the preflight check, even if writes stop.")
+    @Flag(help: "Start even if some moves have to wait, or Kafka's version is not safe for moves between disks.")
     var force: Bool = false
+
+    @OptionGroup
+    var risks: RiskOptions
 
     @OptionGroup
     var preflight: PreflightOptions
@@ -57,7 +61,7 @@ struct ApplyCommand: ParsableCommand {
         let plan: SavedPlan = try plan()
         try StandaloneCommand(
             kafka: kafka, options: limits, isDryRun: preflight.dryRun, isJSON: output.isJSON, hasConsent: consent.yes,
-            overrides: force ? [.force] : []
+            overrides: risks.overrides(force: force)
         ).run { _ in .apply(plan) }
     }
 

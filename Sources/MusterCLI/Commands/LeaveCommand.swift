@@ -10,10 +10,10 @@ struct LeaveCommand: AsyncParsableCommand, WaitingCommand {
         abstract: "Decommission the local node.",
         discussion: """
             The node's replicas and leaders move to other nodes first, however long that takes. Then the agent leaves the cluster and \
-            stops. If some replicas cannot be placed elsewhere, nothing moves and the node stays. The command lists data that \
-            Muster does not move, such as classic queues.
+            stops. If some replicas cannot be placed elsewhere, nothing moves and the node stays. The same holds if the node \
+            has the only copy of data that Muster does not move, such as classic queues, unless you add --accept-data-loss.
 
-            To leave although some replicas cannot be moved, use --now. --force does not allow that.
+            --now skips the drain. If partitions would then be unavailable or lost, it also needs --accept-stalls or --accept-data-loss.
 
             To stop an agent temporarily, stop its process instead. The node then keeps its replicas.
 
@@ -25,7 +25,7 @@ struct LeaveCommand: AsyncParsableCommand, WaitingCommand {
             EXIT STATUS
               0 the node has left
               4 the agent is still running: the node has an only copy, or data that Muster cannot see
-              7 refused: replicas cannot be placed elsewhere, or the voters need the node
+              7 refused: replicas cannot be placed elsewhere, writes would stop, or the voters need the node
             """)
 
     @OptionGroup
@@ -41,11 +41,14 @@ struct LeaveCommand: AsyncParsableCommand, WaitingCommand {
     @OptionGroup
     var preflight: PreflightOptions
 
-    @Flag(help: "Leave immediately, without moving the replicas first, even if the node has a partition's only copy.")
+    @Flag(help: "Leave immediately, without moving the replicas first.")
     var now = false
 
-    @Flag(help: "Leave even if Muster's voters would lose quorum, or the drain would stop writes.")
+    @Flag(help: "Leave even if Muster's voters would lose quorum.")
     var force = false
+
+    @OptionGroup
+    var risks: RiskOptions
 
     @Option(
         help: ArgumentHelp(
@@ -66,20 +69,18 @@ struct LeaveCommand: AsyncParsableCommand, WaitingCommand {
         try await agent.withClient { client in
             try client.requireOneAgent()
             let status = try await client.status()
-            let flags = (force ? ["force"] : []) + (now ? ["now"] : [])
-            let findings = try await preflight.check(
+            let flags = risks.flags(force: force, now: now)
+            try await preflight.check(
                 PreflightRequest(leave: now ? .immediately : .drained, flags: flags), client, isJSON: output.isJSON
             ) {
                 Self.failure(of: status.name, $0)
             }
             let aftermath = await Aftermath(of: status.name, client, namesArrivals: !now)
-            let stopsWrites = findings.contains { $0.rule == "stops-writes" }
-            let load: Load = now ? .remaining : try await empty(status, client, isForced: stopsWrites)
+            let load: Load = now ? .remaining : try await empty(status, client)
             do {
-                // The drain may be unfinished, and another voter may have gone meanwhile.
-                let last = try await client.preflight(
-                    PreflightRequest(leave: .immediately, flags: flags), acceptingEarlierAgents: true)
-                if let refusal = last.findings.first(where: \.refuses) { throw Self.failure(of: status.name, refusal) }
+                if let refusal = try await lastRefusal(client, flags: flags, mayPass: load == .drained) {
+                    throw Self.failure(of: status.name, refusal)
+                }
                 await aftermath?.tell(client)
                 // The drain ends only with the leave, because replicas would move back. The node gets some if it joins again.
                 try await MusterClient.ordering {
@@ -107,6 +108,22 @@ struct LeaveCommand: AsyncParsableCommand, WaitingCommand {
         }
     }
 
+    /// The drain may be unfinished, and another voter may have gone meanwhile.
+    ///
+    /// - Parameter mayPass: whether to ask again for a while, because one late poll must not undo a whole drain.
+    private func lastRefusal(_ client: MusterClient, flags: [String], mayPass: Bool) async throws -> PreflightRecord
+        .Finding?
+    {
+        let deadline = ContinuousClock.now + (mayPass ? min(wait.duration, .seconds(15)) : .zero)
+        while true {
+            let request = PreflightRequest(leave: .immediately, flags: flags)
+            let refusal = try await client.preflight(request, acceptingEarlierAgents: true).findings.first(
+                where: \.refuses)
+            guard refusal != nil, .now < deadline else { return refusal }
+            try await Task.sleep(for: StopQuestion.interval)
+        }
+    }
+
     /// What to do with a broker that goes on running.
     static func advice(isEmpty: Bool) -> String {
         isEmpty
@@ -122,12 +139,11 @@ struct LeaveCommand: AsyncParsableCommand, WaitingCommand {
     }
 
     /// Moves the node's replicas to other nodes.
-    private func empty(_ status: Status, _ client: MusterClient, isForced: Bool) async throws -> Load {
+    private func empty(_ status: Status, _ client: MusterClient) async throws -> Load {
         let own = try await client.member(status.name)
         // A broker that has not reported yet may hold anything.
         guard own.replicas > 0 || status.broker?.state == .waiting else { return .neverHeld }
-        let drain = Directing(
-            client: client, request: DirectiveRequest(.drain, node: own.name, force: isForced ? true : nil))
+        let drain = Directing(client: client, request: DirectiveRequest(.drain, node: own.name), flags: risks.flags())
         let limit = [within, wait.span].compactMap(\.self).min { $0.duration < $1.duration }
         let leavesAtLimit = within != nil && limit == within
         let (failure, isTaken) = try await drain.carryOut(within: limit)
@@ -144,13 +160,14 @@ struct LeaveCommand: AsyncParsableCommand, WaitingCommand {
     }
 
     private static func failure(of node: String, _ refusal: PreflightRecord.Finding) -> CommandFailure {
-        guard refusal.flag == "now" else { return CommandFailure(refusal) }
-        let mayPass = ["only-copy", "not-seen"].contains(refusal.rule)
-        return stay(
-            of: node, because: refusal.text.noting(refusal.rule), status: mayPass ? Exit.timedOut : Exit.refused)
+        if refusal.flag == "now" {
+            return stay(of: node, because: refusal.text.noting(refusal.rule), status: Exit.refused)
+        }
+        guard ["only-copy", "not-seen"].contains(refusal.rule) else { return CommandFailure(refusal) }
+        return CommandFailure("\(node) stays: \(PreflightText.line(refusal))", status: Exit.timedOut)
     }
 
     private static func stay(of node: String, because reason: String, status: Int32 = Exit.timedOut) -> CommandFailure {
-        CommandFailure("\(node) stays: \(reason); to leave anyway, run 'muster leave --now'", status: status)
+        CommandFailure("\(node) stays: \(reason); to leave without a drain, run 'muster leave --now'", status: status)
     }
 }

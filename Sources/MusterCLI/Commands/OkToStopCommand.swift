@@ -10,14 +10,14 @@ struct OkToStopCommand: AsyncParsableCommand, WaitingCommand {
         abstract: "Check whether a node can stop without making any partition unavailable.",
         discussion: """
             A node can stop once it leads no partitions, and each of its partitions keeps its quorum or min ISR without it. \
-            Partitions with a single replica on disk are listed, but do not block the stop. Partitions that need all their \
-            replicas, or exist only in this node's memory, require --accept-stalls. That flag also accepts losing the messages \
-            in memory.
+            Partitions that have a single replica, or need all their replicas, require --accept-stalls. Those that exist only in \
+            this node's memory require --accept-data-loss. No flag skips the wait for replicas that are out of sync.
 
             Several nodes are checked together: each gets a line, which assumes that the others are stopped.
 
             With an adapter, a yes is based on a fresh poll of the broker. The answer is no while the node has partitions that \
-            Muster cannot see, or while no agent can reach a broker. The broker's metadata quorum is checked too.
+            Muster cannot see, or while no agent can reach a broker, unless you add --accept-unseen. The broker's metadata quorum \
+            is checked too. With --rack, Muster has to know the rack of each of its members.
 
             --hand-over transfers the local node's leadership before a stop. The node gets no new leaders until its broker has \
             restarted, or for 15 minutes. If several nodes are about to stop, they take turns.
@@ -50,10 +50,8 @@ struct OkToStopCommand: AsyncParsableCommand, WaitingCommand {
     @Flag(help: "Restore the node's leaders after a restart or a cancelled stop. Requires --self.")
     var cancel = false
 
-    @Flag(
-        name: [.long, .customLong("force")],
-        help: "Allow the stop even if partitions become unavailable or lose in-memory messages.")
-    var acceptStalls = false
+    @OptionGroup
+    var risks: RiskOptions
 
     @Option(
         help: ArgumentHelp("Wait until the node can stop, optionally with a time limit.", valueName: "time"),
@@ -102,13 +100,14 @@ struct OkToStopCommand: AsyncParsableCommand, WaitingCommand {
 
     private func ask() async throws -> [StopRecord] {
         if kafka.isGiven {
-            return try await StandaloneStop(choice, in: kafka)
-                .ask(wait: wait?.duration, isTold: !quiet, acceptsStalls: acceptStalls)
+            return try await StandaloneStop(choice, accepting: risks.overrides(), in: kafka)
+                .ask(wait: wait?.duration, isTold: !quiet)
         }
         return try await agent.withClient { client in
             let nodes = handOver ? nil : try await choice.names(client, includingStopped: true)
             return try await StopQuestion(
-                client: client, nodes: nodes, wait: wait?.duration, isTold: !quiet, acceptsStalls: acceptStalls
+                client: client, nodes: nodes, wait: wait?.duration, isTold: !quiet,
+                flags: risks.flags() + choice.stopFlags
             ).ask()
         }
     }

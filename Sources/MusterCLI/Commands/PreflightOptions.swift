@@ -1,4 +1,6 @@
 import ArgumentParser
+import Cluster
+import Glibc
 import MusterAPI
 import MusterClient
 
@@ -15,26 +17,35 @@ struct PreflightOptions: ParsableArguments {
     /// Prints a dry run. Returns whether the operation would be accepted.
     func show(_ request: PreflightRequest, _ client: MusterClient, isJSON: Bool) async throws -> Bool {
         let record = try await client.preflight(request, acceptingEarlierAgents: false)
+        if request.directives?.first?.action == .confirm, let names = record.lostNodes, !isJSON {
+            Terminal.print("\(names.joined(separator: ", ")) would be confirmed lost")
+        }
         Terminal.print(isJSON ? try OutputFormat.json(record, isPretty: false) : PreflightText.render(record))
         return !record.findings.contains(where: \.refuses)
     }
 
-    /// Returns the findings if the command goes on to the operation. A dry run ends the command.
+    /// Returns if the command goes on to the operation. A dry run ends the command. In a terminal, it asks before
+    /// replicas are deleted.
     ///
     /// - Parameter failure: the error for a risk that a flag would accept.
+    /// - Returns: the findings, and the flags for the operation.
     @discardableResult
     func check(
         _ request: PreflightRequest, _ client: MusterClient, isJSON: Bool = false,
         failure: (PreflightRecord.Finding) -> CommandFailure = { CommandFailure($0) }
-    ) async throws -> [PreflightRecord.Finding] {
+    ) async throws -> (findings: [PreflightRecord.Finding], flags: [String]) {
         if dryRun { throw ExitCode(try await show(request, client, isJSON: isJSON) ? 0 : Exit.refused) }
         let record = try await client.preflight(request, acceptingEarlierAgents: true)
-        guard let refusal = record.findings.first(where: \.refuses) else {
+        let (flags, yes) = (request.flags ?? [], Preflight.Override.yes.rawValue)
+        let mayAsk = Terminal.isTerminal(STDIN_FILENO)
+        guard let refusal = record.findings.first(where: { $0.refuses && !(mayAsk && $0.flag == yes) }) else {
             for finding in record.findings { Terminal.say("warning: \(finding.text)") }
-            return record.findings
+            guard record.findings.contains(where: \.refuses) else { return (record.findings, flags) }
+            try Consent.ask()
+            return (record.findings, flags + [yes])
         }
         // The operation's own route rejects an invalid request, with suggestions and its exit status.
-        guard refusal.flag != nil else { return record.findings }
+        guard refusal.flag != nil else { return (record.findings, flags) }
         // One flag may accept several risks, so the operator has to see them all.
         for other in record.findings where other.refuses && other != refusal {
             Terminal.say("refused: \(PreflightText.line(other))")

@@ -36,6 +36,9 @@ struct RemoveCommand: AsyncParsableCommand {
     var force = false
 
     @OptionGroup
+    var risks: RiskOptions
+
+    @OptionGroup
     var preflight: PreflightOptions
 
     @OptionGroup
@@ -61,19 +64,20 @@ struct RemoveCommand: AsyncParsableCommand {
         if standalone.isGiven {
             return try StandaloneCommand(
                 options: standalone, isDryRun: preflight.dryRun, isJSON: output.isJSON,
-                hasConsent: consent.yes, overrides: force ? [.force] : []
+                hasConsent: consent.yes, overrides: risks.overrides(force: force)
             ).run { .remove(try choice.names(among: $0)) }
         }
         try await agent.withClient { client in
             let names = try await choice.names(client, includingStopped: true)
             if preflight.dryRun { return try await showPreflights(of: names, client) }
             var invalid: [String] = []
-            for name in names where try await preflight.check(request(name), client).contains(where: \.refuses) {
+            for name in names where try await preflight.check(request(name), client).findings.contains(where: \.refuses)
+            {
                 invalid.append(name)
             }
             // The agent rejects an invalid name with its exit status, before any other node is removed.
             for name in invalid + names.filter({ !invalid.contains($0) }) {
-                try await MusterClient.ordering { try await client.remove(name, force: force) }
+                try await MusterClient.ordering { try await client.remove(name, flags: risks.flags(force: force)) }
                 Terminal.say("\(name) was removed")
             }
             Terminal.say(RepairText.outlook(try? await client.status()))
@@ -81,7 +85,7 @@ struct RemoveCommand: AsyncParsableCommand {
     }
 
     private func request(_ name: String) -> PreflightRequest {
-        PreflightRequest(remove: name, flags: force ? ["force"] : [])
+        PreflightRequest(remove: name, flags: risks.flags(force: force))
     }
 
     private func showPreflights(of names: [String], _ client: MusterClient) async throws {

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Cluster
 import LocalCluster
 import MusterAPI
 import MusterClient
@@ -11,11 +12,11 @@ struct StopQuestion: Sendable {
     /// The nodes; nil for the agent's own node, which is about to stop and hands its leaders over.
     let nodes: [String]?
     /// How long to wait; nil to ask only once.
-    let wait: Duration?
+    var wait: Duration?
     /// Whether to print on standard error what the node waits for, whenever that changes.
     let isTold: Bool
-    /// Whether the node may stop although partitions that need all their replicas then refuse writes.
-    var acceptsStalls = false
+    /// The risks that the operator accepts, and whether a whole rack stops.
+    var flags: [String] = []
 
     /// Returns the last answers. On Ctrl-C, and if no waiting can help, the agent is told that the node does not stop after all.
     func ask() async throws -> [StopRecord] {
@@ -31,7 +32,7 @@ struct StopQuestion: Sendable {
 
     private func follow() async throws -> [StopRecord] {
         // The agent may be starting or restarting.
-        try await Self.follow(wait: wait, acceptsStalls: acceptsStalls, isTold: isTold, line: StopText.line) { isLast in
+        try await Self.follow(wait: wait, isTold: isTold, line: StopText.line) { isLast in
             isLast ? try await answers() : try await MusterClient.unlessAway(answers)
         }
     }
@@ -42,17 +43,14 @@ struct StopQuestion: Sendable {
     ///   - line: the text for a node that waits.
     ///   - answers: gets whether it is the last attempt. Only an earlier one may return nil.
     static func follow(
-        wait: Duration?, acceptsStalls: Bool, isTold: Bool, line: (StopRecord) -> String,
+        wait: Duration?, isTold: Bool, line: (StopRecord) -> String,
         answers: (_ isLast: Bool) async throws -> [StopRecord]?
     ) async throws -> [StopRecord] {
         let deadline = ContinuousClock.now + (wait ?? .zero)
         var told: [String] = []
         while true {
             let isLate = wait == nil || .now >= deadline
-            if var records = try await answers(isLate) {
-                for place in records.indices where acceptsStalls && records[place].onlyStalls == true {
-                    records[place].safe = true
-                }
+            if let records = try await answers(isLate) {
                 if records.allSatisfy(\.safe) || records.contains(where: \.isFinalNo) || isLate { return records }
                 let lines = records.filter { !$0.safe }.map(line)
                 for line in lines where isTold && !told.contains(line) { Terminal.say(line) }
@@ -62,12 +60,12 @@ struct StopQuestion: Sendable {
         }
     }
 
-    private func answers() async throws -> [StopRecord] {
-        guard let nodes else { return [try await client.prepareStop()] }
+    func answers() async throws -> [StopRecord] {
+        guard let nodes else { return [try await client.prepareStop(flags: flags)] }
         var records: [StopRecord] = []
         for node in nodes {
             let others = nodes.filter { $0 != node }
-            let record = try await client.stopRecord(of: node, with: others)
+            let record = try await client.stopRecord(of: node, with: others, flags: flags)
             guard record.with ?? [] == others else {
                 throw CommandFailure(
                     "this agent runs a release before 0.5.0, which checks only one node: upgrade it first",
@@ -82,4 +80,7 @@ struct StopQuestion: Sendable {
 extension StopRecord {
     /// Whether the node cannot stop, however long it waits.
     var isFinalNo: Bool { !safe && onlyStalls == true }
+
+    /// The missing flags for stopped writes and lost data. What Muster cannot see may pass.
+    var outageFlags: [String] { flags?.filter { $0 != Preflight.Override.acceptUnseen.rawValue } ?? [] }
 }

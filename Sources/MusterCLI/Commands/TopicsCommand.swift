@@ -91,8 +91,11 @@ struct TopicsCommand: AsyncParsableCommand {
         var file: String?
 
         @Flag(
-            name: [.long, .customLong("force")], help: "Confirm deleting replicas, or stopping writes during the copy.")
+            name: [.long, .customLong("force")], help: "Do not ask before replicas are deleted.")
         var yes = false
+
+        @OptionGroup
+        var risks: RiskOptions
 
         @OptionGroup
         var waiting: WaitFlag
@@ -128,14 +131,15 @@ struct TopicsCommand: AsyncParsableCommand {
                 // The plan warns of the replicas that it deletes, and the operator confirms it.
                 return try StandaloneCommand(
                     options: standalone, isDryRun: preflight.dryRun, isJSON: output.isJSON, hasConsent: yes,
-                    overrides: yes ? [.yes] : []
-                ).run { _ in .resize(Resize(pattern: name, replicas: replicas, mayLower: true)) }
+                    overrides: risks.overrides()
+                ).run { _ in .order(.resize(Resize(pattern: name, replicas: replicas, mayLower: true))) }
             }
             if let name, let replicas, partitions == nil {
                 let order = ResizeRecord(topics: name, replicas: replicas, lower: yes ? true : nil)
                 return try await agent.withClient {
-                    try await preflight.check(PreflightRequest(resize: order), $0, isJSON: output.isJSON)
-                    try await Resizing(client: $0, order: order, limit: limit).run(
+                    let request = PreflightRequest(resize: order, flags: risks.flags(yes: yes))
+                    let (_, flags) = try await preflight.check(request, $0, isJSON: output.isJSON)
+                    try await Resizing(client: $0, order: order, limit: limit, flags: flags).run(
                         waits: waiting.wait, isJSON: output.isJSON)
                 }
             }
@@ -145,9 +149,9 @@ struct TopicsCommand: AsyncParsableCommand {
             if let note = AgentSettings.quotedNumber(inTopics: text, file: file ?? "topics") {
                 Terminal.say("warning: \(note)")
             }
-            let flags = yes ? ["yes"] : []
+            let request = PreflightRequest(topics: text, flags: risks.flags(yes: yes))
             try await agent.withClient { client in
-                try await preflight.check(PreflightRequest(topics: text, flags: flags), client, isJSON: output.isJSON)
+                let (_, flags) = try await preflight.check(request, client, isJSON: output.isJSON)
                 try await MusterClient.ordering { try await client.declareTopics(text, flags: flags) }
                 if !output.isJSON { Terminal.say("declared \(name ?? Units.count(names.count, "topic"))") }
                 guard waiting.wait || output.isJSON else { return }

@@ -4,8 +4,24 @@ import MusterAPI
 enum StopText {
     /// `n3 cannot stop yet: it leads orders/0 and 4 other partitions`
     static func line(_ record: StopRecord) -> String {
-        "\(record.node) \(record.safe ? "can stop" : "cannot stop yet")" + (record.reason.map { ": \($0)" } ?? "")
-            + (!record.safe && record.onlyStalls == true ? "; --accept-stalls allows that" : "")
+        let verdict = record.safe ? "can stop" : record.isFinalNo ? "cannot stop" : "cannot stop yet"
+        return "\(record.node) \(verdict)" + (record.reason.map { ": \($0)" } ?? "") + flags(record)
+    }
+
+    /// `; --accept-stalls allows that`
+    static func flags(_ record: StopRecord) -> String {
+        guard let flags = record.flags?.map({ "--" + $0 }).joined(separator: " ") else { return "" }
+        return record.isFinalNo ? "; \(flags) allows that" : "; as it is now, the stop needs \(flags)"
+    }
+
+    /// The line before any leader has moved, with only what no waiting changes.
+    static func outage(_ record: StopRecord) -> String {
+        let harms = [
+            record.unavailable.map { "\($0) would be unavailable" },
+            record.loses.map { "\($0) would lose its messages" },
+        ]
+        return "\(record.node) cannot stop: \(harms.compactMap(\.self).joined(separator: "; ")); "
+            + "\(record.outageFlags.map { "--" + $0 }.joined(separator: " ")) allows that"
     }
 
     /// The line for a node whose leaders nobody has asked to transfer, with the next step.

@@ -21,6 +21,7 @@ extension SavedPlan {
             cluster: file.clusterID)
         cordonedDirectories = file.cordonedDirectories
         (diskCordons, diskUncordons) = ([DiskName](file.directoryCordons), [DiskName](file.directoryUncordons))
+        (drains, diskDrains) = (file.drains.map(String.init), [DiskName](file.directoryDrains))
     }
 
     /// Returns a note for the operator.
@@ -51,6 +52,7 @@ extension SavedPlan {
             partitions: partitions, clusterID: cluster, cordons: numbers(cordons), uncordons: numbers(uncordons))
         file.cordonedDirectories = cordonedDirectories
         (file.directoryCordons, file.directoryUncordons) = (diskCordons.pathsByBroker, diskUncordons.pathsByBroker)
+        (file.drains, file.directoryDrains) = (numbers(drains), diskDrains.pathsByBroker)
         try NewFile.write(file.text, to: path)
         return "the plan is saved in \(path)"
     }

@@ -27,7 +27,7 @@ struct StandaloneCommand {
     var balance: ClusterConfiguration.Balance?
 
     /// - Parameter operation: makes the operation, given the brokers that run.
-    func run(_ operation: ([ClusterPoll.Broker]) throws -> StandaloneOperation) throws {
+    func run(_ operation: ([ClusterPoll.Broker]) throws -> ClusterOperation) throws {
         // Each plan has arrays with an element for every partition.
         Heap.returnLargeBlocks()
         let report: StandaloneReport = StandaloneReport(isJSON: isJSON)
@@ -54,11 +54,11 @@ struct StandaloneCommand {
 
     /// Shows the plan, and throws unless it may start.
     private func plan(
-        _ makeOperation: ([ClusterPoll.Broker]) throws -> StandaloneOperation, _ defaults: ClusterConfiguration,
+        _ makeOperation: ([ClusterPoll.Broker]) throws -> ClusterOperation, _ defaults: ClusterConfiguration,
         _ driver: StandaloneDriver, _ report: StandaloneReport
     ) throws -> StandaloneRun {
         let first: ClusterPoll = try driver.poll()
-        let (operation, traffic): (StandaloneOperation, [PartitionID: UInt64]) = (
+        let (operation, traffic): (ClusterOperation, [PartitionID: UInt64]) = (
             try makeOperation(first.brokers), driver.traffic
         )
         let poll: ClusterPoll = try settled(first, for: operation, driver, report)
@@ -74,8 +74,8 @@ struct StandaloneCommand {
         let run: StandaloneRun = StandaloneRun(
             operation, after: poll, writes: traffic, configuration: configuration,
             maximumBytes: options.maxBytes, isForced: overrides.contains(.force), at: .now())
-        var record: PreflightRecord = PreflightRecord(run.preflight, despite: overrides, mostMoves: .max)
-        record.findings = record.findings.map { Self.naming(brokers: operation.emptied, in: $0) }
+        // The question follows the plan.
+        let record = PreflightRecord(run.preflight, despite: overrides + [.yes], mostMoves: .max)
         let open: [String] = run.newCordons(in: poll)
         let lifted: [String] = poll.brokers.filter(\.isDrained).map(\.name).filter(operation.uncordoned.contains)
         try report.show(StandalonePlan(run, record, traffic: traffic, cordons: open, uncordons: lifted))
@@ -103,7 +103,7 @@ struct StandaloneCommand {
 
     /// A poll by which the use of the disks can be trusted.
     private func settled(
-        _ first: ClusterPoll, for operation: StandaloneOperation, _ driver: StandaloneDriver, _ report: StandaloneReport
+        _ first: ClusterPoll, for operation: ClusterOperation, _ driver: StandaloneDriver, _ report: StandaloneReport
     ) throws -> ClusterPoll {
         guard let time = StandaloneRun.settlingTime(of: operation, after: first) else { return first }
         report.note(
@@ -116,14 +116,6 @@ struct StandaloneCommand {
             poll = poll.applying(try driver.changes(since: poll.look))
         } while Instant.now() < deadline && StandaloneRun.settlingTime(of: operation, after: poll) != nil
         return poll
-    }
-
-    /// Without agents a node's name is a bare broker ID, which reads like a count at the start of a sentence.
-    static func naming(brokers: [String], in finding: PreflightRecord.Finding) -> PreflightRecord.Finding {
-        guard brokers.contains(where: { finding.text.hasPrefix("\($0) cannot be drained") }) else { return finding }
-        var named: PreflightRecord.Finding = finding
-        named.text = "broker " + finding.text
-        return named
     }
 
     private func carryOut(

@@ -5,11 +5,13 @@ import Sidecar
 /// Asks a Kafka cluster without agents whether some brokers can stop together. It changes nothing.
 final class StandaloneStop {
     private let choice: NodeChoice
+    private let terms: StopTerms
     private let driver: StandaloneDriver
     /// The brokers of the last answer. Only Kafka knows those of a rack.
     private var names: [String] = []
 
-    init(_ choice: NodeChoice, in kafka: BootstrapOptions) throws {
+    init(_ choice: NodeChoice, accepting risks: [Preflight.Override], in kafka: BootstrapOptions) throws {
+        terms = StopTerms(accepted: risks, isRack: !choice.rack.isEmpty)
         (self.choice, driver) = (choice, try kafka.connect(note: Terminal.say).0)
         names = choice.node.filter { Int32($0) != nil }
     }
@@ -20,12 +22,10 @@ final class StandaloneStop {
     /// Returns the last answers, and ends the adapter.
     ///
     /// - Parameter wait: how long to wait for a yes; nil to ask only once.
-    func ask(wait: Duration?, isTold: Bool, acceptsStalls: Bool) async throws -> [StopRecord] {
+    func ask(wait: Duration?, isTold: Bool) async throws -> [StopRecord] {
         defer { driver.stop() }
         var told: String?
-        return try await StopQuestion.follow(wait: wait, acceptsStalls: acceptsStalls, isTold: isTold, line: Self.line)
-        {
-            isLast in
+        return try await StopQuestion.follow(wait: wait, isTold: isTold, line: Self.line) { isLast in
             do {
                 return try answers()
             } catch StandaloneDriver.Failure.failed(let reason) where !isLast {
@@ -51,6 +51,6 @@ final class StandaloneStop {
             names += chosen
             return try answers()
         }
-        return chosen.map { name in StopRecord(stop, of: name, with: chosen.filter { $0 != name }) }
+        return chosen.map { name in StopRecord(stop, of: name, with: chosen.filter { $0 != name }, terms: terms) }
     }
 }

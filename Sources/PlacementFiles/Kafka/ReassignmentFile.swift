@@ -29,6 +29,9 @@ package struct ReassignmentFile: Hashable, Sendable {
     /// The single directories that are cordoned first, and those that are opened, by broker.
     package var directoryCordons: [String: [String]] = [:]
     package var directoryUncordons: [String: [String]] = [:]
+    /// The brokers and directories that have to be empty in the end, besides those that the plan cordons.
+    package var drains: [Int] = []
+    package var directoryDrains: [String: [String]] = [:]
 
     /// Kafka's word for a replica whose broker chooses its directory.
     private static let anyDirectory: String = "any"
@@ -72,6 +75,7 @@ package struct ReassignmentFile: Hashable, Sendable {
             uncordons.isEmpty ? nil : "\"uncordons\": \(list(uncordons))",
             field("former_cordoned_log_dirs", cordonedDirectories), field("cordon_log_dirs", directoryCordons),
             field("uncordon_log_dirs", directoryUncordons),
+            drains.isEmpty ? nil : "\"drains\": \(list(drains))", field("drain_log_dirs", directoryDrains),
             "\"partitions\": [\(entries.joined(separator: ","))\n  ]",
         ]
         return "{\n  " + fields.compactMap(\.self).joined(separator: ",\n  ") + "\n}\n"
@@ -89,9 +93,12 @@ extension ReassignmentFile {
         var cordonedDirectories: [String: [String]]?
         var directoryCordons: [String: [String]]?
         var directoryUncordons: [String: [String]]?
+        var drains: [Int]?
+        var directoryDrains: [String: [String]]?
 
         enum CodingKeys: String, CodingKey {
-            case version, partitions, cordons, uncordons
+            case version, partitions, cordons, uncordons, drains
+            case directoryDrains = "drain_log_dirs"
             case clusterID = "cluster_id"
             case cordonedDirectories = "former_cordoned_log_dirs"
             case directoryCordons = "cordon_log_dirs"
@@ -175,6 +182,7 @@ extension ReassignmentFile {
             uncordons: document.uncordons ?? [])
         cordonedDirectories = document.cordonedDirectories ?? [:]
         (directoryCordons, directoryUncordons) = (document.directoryCordons ?? [:], document.directoryUncordons ?? [:])
+        (drains, directoryDrains) = (document.drains ?? [], document.directoryDrains ?? [:])
         var seen: Set<Name> = []
         for (index, row) in document.partitions.enumerated() {
             var entry: Entry = Entry(

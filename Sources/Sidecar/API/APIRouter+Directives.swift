@@ -17,12 +17,14 @@ extension APIRouter {
                 guard !all.isEmpty else { throw Problem.badDirective("the list is empty") }
                 try await give(
                     .directives(try all.map(Directive.init)),
-                    despite: all.allSatisfy { $0.force == true } ? [.force] : [])
+                    despite: Self.overrides(in: request) + (all.allSatisfy { $0.force == true } ? [.force] : []))
                 return try Self.answer(all, status: .accepted)
             }
             let wanted = try Self.directiveRequest(Data(body.readableBytesView))
             let directive = try Directive(wanted)
-            try await check(.order(.directives([directive])), despite: wanted.force == true ? [.force] : [])
+            try await check(
+                .order(.directives([directive])),
+                despite: Self.overrides(in: request) + (wanted.force == true ? [.force] : []))
             if let objection = await queries.source.direct(directive) {
                 logger.notice(
                     "operation refused",

@@ -17,7 +17,7 @@ extension APIRouter {
             let name = Self.parameter("name", context)
             let overrides = Self.overrides(in: request)
             let isForced = overrides.contains(.force)
-            try await check(.remove(node: name, isForced: isForced), despite: overrides)
+            try await check(.remove([name], isForced: isForced), despite: overrides)
             if let objection = await queries.source.remove(name, isForced: isForced) {
                 guard ObjectionCode(of: objection) == .unknownNode else {
                     throw Problem(type: objection.rule, title: "not removed", status: 409, detail: objection.text)
@@ -31,11 +31,13 @@ extension APIRouter {
         }
         router.get(route(APIPath.members + "/:name/" + APIPath.memberStop)) { request, context in
             let others = request.uri.queryParameters["with"]?.split(separator: ",").map(String.init) ?? []
-            return try Self.answer(await queries.stop(Self.parameter("name", context), with: others))
+            let terms = StopTerms(
+                accepted: Self.overrides(in: request), isRack: Self.words(in: request).contains("rack"))
+            return try Self.answer(await queries.stop(Self.parameter("name", context), with: others, terms: terms))
         }
         router.post(route(APIPath.stop)) { request, _ in
             if request.uri.query == "anyway" { await queries.source.stopAnyway() }
-            return try Self.answer(await queries.stop(nil))
+            return try Self.answer(await queries.stop(nil, terms: StopTerms(accepted: Self.overrides(in: request))))
         }
         router.delete(route(APIPath.stop)) { _, _ in
             await queries.source.cancelStop()

@@ -18,21 +18,24 @@ extension APIRouter {
         router.get(route(APIPath.resizes)) { _, _ in try Self.answer(source.view.resizes.map(ResizeRecord.init)) }
         router.post(route(APIPath.resizes)) { request, _ in
             let wish: ResizeRecord = try await Self.body(of: request, like: #"{"topics":"orders","replicas":3}"#)
+            let overrides = Self.overrides(in: request) + (wish.lower == true ? [.yes] : [])
             try await give(
-                .resize(Resize(pattern: wish.topics, replicas: wish.replicas, mayLower: wish.lower ?? false)),
-                despite: wish.lower == true ? [.yes] : [])
+                .resize(Resize(pattern: wish.topics, replicas: wish.replicas, mayLower: overrides.contains(.yes))),
+                despite: overrides)
             return try Self.answer(wish, status: .accepted)
         }
         router.post(route(APIPath.disks)) { request, _ in
             let wish: DiskRequest = try await Self.body(
                 of: request, like: #"{"action":"drain","node":"n3","disk":"/data2"}"#)
             let order = OperatorOrder.disk(
-                DiskOrder(DiskName(node: wish.node, path: wish.disk), isDrain: wish.action == .drain))
+                DiskOrder(
+                    DiskName(node: wish.node, path: wish.disk), isDrain: wish.action == .drain,
+                    acceptsStalls: Self.overrides(in: request).contains(.acceptStalls)))
             guard wish.dryRun == true else {
-                try await give(order)
+                try await give(order, despite: Self.overrides(in: request))
                 return try Self.answer(wish, status: .accepted)
             }
-            try await check(.order(order), despite: [])
+            try await check(.order(order), despite: Self.overrides(in: request))
             return try Self.answer(wish)
         }
         router.get(route(APIPath.roll)) { _, _ in

@@ -20,18 +20,26 @@ extension APIRouter {
         }
     }
 
-    /// Runs the preflight of an operation that is about to start. Logs its warnings, and throws its refusal.
-    func check(_ operation: ClusterOperation, despite overrides: [Preflight.Override]) async throws(Problem) {
+    /// Runs the preflight of an operation that is about to start. Logs its warnings, and throws its refusal. Tells
+    /// the coordinator which losses the operator accepts.
+    @discardableResult
+    func check(_ operation: ClusterOperation, despite overrides: [Preflight.Override]) async throws(Problem)
+        -> Preflight
+    {
         let preflight = await queries.preflight(operation)
         if let refusal = preflight.refusal(despite: overrides) {
             var reason = refusal.reason
-            if case .leave = operation, case .refusal(let flag?) = refusal.severity {
+            if case .refusal(let flag?) = refusal.severity {
                 reason.text += "; ?\(flag.rawValue) proceeds anyway"
             }
             logger.notice(
                 "operation refused",
                 metadata: ["event": "directive-refused", "directive": "\(operation.summary)", "rule": "\(reason.rule)"])
             throw Problem(type: reason.rule, title: "refused", status: 409, detail: reason.text)
+        }
+        let isValid = !preflight.findings.contains { $0.severity == .invalid }
+        if overrides.contains(.acceptDataLoss), isValid, !preflight.soleHolders.isEmpty {
+            try await give(.acceptLoss(nodes: preflight.soleHolders))
         }
         for finding in preflight.findings where finding.severity != .invalid {
             logger.notice(
@@ -40,11 +48,16 @@ extension APIRouter {
                     "event": "preflight-warning", "directive": "\(operation.summary)", "rule": "\(finding.reason.rule)",
                 ])
         }
+        return preflight
     }
 
     /// The flags in a request's query: `?force&now`.
     static func overrides(in request: Request) -> [Preflight.Override] {
-        (request.uri.query ?? "").split(separator: "&").compactMap { Preflight.Override(rawValue: String($0)) }
+        words(in: request).compactMap(Preflight.Override.init)
+    }
+
+    static func words(in request: Request) -> [String] {
+        (request.uri.query ?? "").split(separator: "&").map(String.init)
     }
 
     private static func operation(_ request: PreflightRequest, _ overrides: [Preflight.Override]) throws
@@ -61,7 +74,13 @@ extension APIRouter {
         }
         if let text = request.topics { all.append(.declare(try topics(in: text))) }
         if let names = request.voters { all.append(.order(.voters(names, isForced: isForced))) }
-        if let node = request.remove { all.append(.remove(node: node, isForced: isForced)) }
+        if let node = request.remove { all.append(.remove([node], isForced: isForced)) }
+        if let disks = request.disks, let first = disks.first {
+            guard disks.allSatisfy({ $0.action == .drain && $0.node == first.node }) else {
+                throw malformed(expecting: #"{"disks":[{"action":"drain","node":"n3","disk":"/data2"}]}"#)
+            }
+            all.append(.drainDisks(first.node, paths: disks.map(\.disk)))
+        }
         if let way = request.leave { all.append(.leave(drainsFirst: way == .drained)) }
         guard all.count == 1 else { throw malformed(expecting: preflightExample) }
         return all[0]
@@ -70,11 +89,17 @@ extension APIRouter {
 
 extension AgentQueries {
     /// An operator may have changed `min.insync.replicas` a moment ago, and only a fresh poll reads that setting again.
+    /// A node that leaves needs one, like any other stop. An agent that has just started first hears from its peers.
     fileprivate func preflight(_ operation: ClusterOperation) async -> Preflight {
-        let first = await source.preflight(operation)
+        var first = await source.preflight(operation)
+        let deadline = ContinuousClock.now + .seconds(15)
+        while first.isEarly, .now < deadline, (try? await Task.sleep(for: .milliseconds(200))) != nil {
+            first = await source.preflight(operation)
+        }
+        let copies =
+            first.reassignments.contains { !$0.add.isEmpty } && source.view.partitions.contains { $0.minInSync != nil }
         guard let broker, broker.record(isDetailed: false).state == .reporting,
-            first.reassignments.contains(where: { !$0.add.isEmpty }),
-            source.view.partitions.contains(where: { $0.minInSync != nil })
+            copies || operation == .leave(drainsFirst: false)
         else { return first }
         await broker.freshLooks.wait()
         return await source.preflight(operation)
@@ -88,7 +113,10 @@ extension ClusterOperation {
         case .order(let order): order.summary
         case .declare: "declare topics"
         case .leave: "leave"
-        case .remove(let node, _): "remove \(node)"
+        case .remove(let nodes, _): "remove \(nodes.joined(separator: " "))"
+        case .drainDisks(let node, let paths): "drain \(paths.joined(separator: " ")) on \(node)"
+        case .rebalance: "rebalance"
+        case .apply: "apply a saved plan"
         }
     }
 }

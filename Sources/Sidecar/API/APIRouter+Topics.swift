@@ -18,8 +18,14 @@ extension APIRouter {
         router.post(route(APIPath.topics)) { request, _ in
             let text = String(buffer: try await request.body.collect(upTo: Self.topicsLimit))
             let topics = try Self.topics(in: text)
-            try await check(.declare(topics), despite: Self.overrides(in: request))
+            let preflight = try await check(.declare(topics), despite: Self.overrides(in: request))
             if let objection = await queries.source.declare(topics) { throw Self.problem(objection) }
+            // A declaration alone deletes no replica that an operator has added.
+            let shrunk = Set(preflight.reassignments.filter { $0.remove.count > $0.add.count }.map(\.partition.topic))
+            for topic in topics where Self.overrides(in: request).contains(.yes) && shrunk.contains(topic.name) {
+                let order = OperatorOrder.resize(Resize(lowering: topic))
+                if let objection = await queries.source.accept(order) { throw Self.problem(objection) }
+            }
             let names = topics.map(\.name)
             logger.notice("topics declared", metadata: ["event": "topics-declared", "topics": "\(names)"])
             return try Self.answer(["declared": names])

@@ -10,14 +10,16 @@ extension AgentQueries {
     /// - Parameters:
     ///   - name: the member; nil: the agent's own node, which is about to stop and hands its leaders over.
     ///   - names: members that would be down at the same time.
-    func stop(_ name: String?, with names: [String] = []) async throws(Problem) -> StopRecord {
+    func stop(_ name: String?, with names: [String] = [], terms: StopTerms = StopTerms()) async throws(Problem)
+        -> StopRecord
+    {
         let others = try names.map { name throws(Problem) in try memberView(name).member.id }
         let member = try name.map { name throws(Problem) in try memberView(name).member }
         let askedAt = Instant.now()
-        var answer = await source.stopAnswer(for: member?.id, with: others, askedAt: askedAt)
+        var answer = await source.stopAnswer(for: member?.id, with: others, terms: terms, askedAt: askedAt)
         if answer?.needsLook == true {
             await broker?.freshLooks.wait()
-            answer = await source.stopAnswer(for: member?.id, with: others, askedAt: askedAt)
+            answer = await source.stopAnswer(for: member?.id, with: others, terms: terms, askedAt: askedAt)
         }
         guard let answer else {
             throw Problem(type: "not-serving", title: "the node is not running", status: 503)

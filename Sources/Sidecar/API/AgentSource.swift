@@ -38,7 +38,7 @@ protocol AgentSource: Sendable {
     func remove(_ name: String, isForced: Bool) async -> Reason?
     /// Whether a member can stop. Without an identity: whether this node can stop, which is about to. Nil if the node
     /// is not running.
-    func stopAnswer(for id: MemberID?, with others: [MemberID], askedAt: Instant) async -> StopAnswer?
+    func stopAnswer(for id: MemberID?, with others: [MemberID], terms: StopTerms, askedAt: Instant) async -> StopAnswer?
     /// Lets the others count this node as gone, if it has announced its stop.
     func stopAnyway() async
     /// Cancels the announced stop of this node.
@@ -78,7 +78,8 @@ extension AgentSource {
     func preflight(_ operation: ClusterOperation) async -> Preflight { Preflight() }
     func accept(_ order: OperatorOrder) async -> Reason? { nil }
     func remove(_ name: String, isForced: Bool) async -> Reason? { nil }
-    func stopAnswer(for id: MemberID?, with others: [MemberID], askedAt: Instant) async -> StopAnswer? { nil }
+    func stopAnswer(for id: MemberID?, with others: [MemberID], terms: StopTerms, askedAt: Instant) async -> StopAnswer?
+    { nil }
     func stopAnyway() async {}
     func cancelStop() async {}
     func approve(_ proposal: UInt32) async -> Reason? { nil }

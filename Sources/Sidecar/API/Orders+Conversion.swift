@@ -42,8 +42,10 @@ extension RollRecord {
     package init(_ roll: Roll, stage: RollView.Stage? = nil) {
         self.init(
             token: String(roll.token, radix: 16), list: String(roll.list, radix: 16), node: roll.node,
-            acceptsStalls: roll.acceptsStalls, restarted: roll.isRestarted, stage: stage?.rawValue)
+            acceptsStalls: roll.accepted.contains(.acceptStalls), restarted: roll.isRestarted, stage: stage?.rawValue)
         if roll.needsReboot { reboot = true }
+        if roll.accepted.contains(.acceptDataLoss) { acceptsDataLoss = true }
+        if roll.accepted.contains(.acceptUnseen) { acceptsUnseen = true }
     }
 }
 
@@ -51,7 +53,11 @@ extension Roll {
     /// Nil if a number in the record is none.
     package init?(_ record: RollRecord) {
         guard let token = UInt64(record.token, radix: 16), let list = UInt64(record.list, radix: 16) else { return nil }
-        self.init(token: token, list: list, node: record.node, acceptsStalls: record.acceptsStalls)
+        let flags: [(Preflight.Override, Bool?)] = [
+            (.acceptStalls, record.acceptsStalls), (.acceptDataLoss, record.acceptsDataLoss),
+            (.acceptUnseen, record.acceptsUnseen),
+        ]
+        self.init(token: token, list: list, node: record.node, accepted: flags.filter { $1 == true }.map(\.0))
         (isRestarted, needsReboot) = (record.restarted, record.reboot ?? false)
     }
 }

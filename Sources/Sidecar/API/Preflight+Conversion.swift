@@ -18,6 +18,7 @@ extension PreflightRecord {
             Move(partition: $0.partition.description, add: $0.add, remove: $0.remove, bytes: $0.bytes)
         }
         self.init(findings: findings, moves: moves, moveCount: preflight.reassignments.count, bytes: preflight.bytes)
+        if !preflight.lostNodes.isEmpty { lostNodes = preflight.lostNodes }
     }
 }
 

@@ -22,6 +22,7 @@ extension MemberRecord {
         broker = view.attributes?.brokerName
         version = view.attributes?.release
         (room, unmoved) = (view.attributes?.facts.room, view.attributes?.facts.unmoved)
+        onlyCopies = view.attributes?.facts.onlyCopies
         disks = view.attributes?.facts.disks.map(DisksRecord.init)
         unseen = view.attributes?.troubles.unseen
         if let keys = view.attributes?.keys, !keys.isEmpty { self.keys = keys }

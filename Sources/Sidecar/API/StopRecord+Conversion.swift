@@ -19,13 +19,16 @@ extension StopRecord {
         unavailable = text.list(answer.unprotected + answer.stalled, answer.unprotectedWatched + answer.stalledWatched)
         loses = text.list(answer.lost)
         alsoStopping = answer.first.map(names)
+        if !answer.missingFlags.isEmpty { flags = answer.missingFlags.map(\.rawValue) }
         switch answer.outlook {
         case .mayStop: if !answer.isYes { onlyStalls = true }
         case .hurts: (hurts, handsOver) = (true, answer.isMovingLeaders ? true : nil)
         case .handsOver: handsOver = true
         case .unknown: break
         }
-        let reasons = answer.outlook == .mayStop ? text.remarks : text.objections(names: names, hasAgents: hasAgents)
+        let reasons =
+            answer.outlook == .mayStop
+            ? text.remarks(names: names) : text.objections(names: names, hasAgents: hasAgents)
         if !reasons.isEmpty { reason = reasons.joined(separator: "; ") }
     }
 }
@@ -48,26 +51,18 @@ private struct StopWords {
     let words: BrokerWords
 
     /// What will suffer from a stop that no waiting makes safer.
-    var remarks: [String] {
-        var remarks: [String?] = []
-        if !answer.isYes {
-            remarks += [stalls, losses]
-            if answer.isLeading {
-                remarks.append(
-                    "it leads \(list(answer.led) ?? "partitions"), and placement.act is never, so writes wait until "
-                        + "the broker elects new leaders")
-            }
+    func remarks(names: (MemberID) -> String) -> [String] {
+        guard !answer.isShutdown else { return ["the whole cluster is being stopped"] + [losses].compactMap(\.self) }
+        var remarks = outages(names: names) + blindSpots(names: names)
+        if answer.isLeading {
+            remarks.append(
+                "it leads \(list(answer.led) ?? "partitions"), and placement.act is never, so writes wait until "
+                    + "the broker elects new leaders")
         }
-        remarks.append(
-            list(answer.unprotected, answer.unprotectedWatched).map {
-                "\($0) will be unavailable without it, because there are too few replicas"
-            })
-        remarks.append(list([], answer.ledWatched).map { "it still leads \($0)" })
-        return remarks.compactMap(\.self)
+        return remarks + (list([], answer.ledWatched).map { ["it still leads \($0)"] } ?? [])
     }
 
-    /// Why the node cannot stop yet.
-    func objections(names: (MemberID) -> String, hasAgents: Bool) -> [String] {
+    private func blindSpots(names: (MemberID) -> String) -> [String] {
         var reasons: [String?] = []
         if answer.unreported > 0 {
             reasons.append(
@@ -77,7 +72,7 @@ private struct StopWords {
         if answer.unshown > 0 {
             reasons.append("this agent's broker cannot see all partitions of that node (run this there)")
         }
-        reasons.append(answer.unseen.map { "Muster cannot see \($0)" })
+        reasons += [answer.unseen, answer.unplaced].map { $0.map { "Muster cannot see \($0)" } }
         if !answer.slow.isEmpty {
             reasons.append(
                 "the broker on \(answer.slow.map(names).joined(separator: ", ")) is slow, so its state is unknown")
@@ -85,6 +80,12 @@ private struct StopWords {
         if answer.isBlind || answer.needsLook {
             reasons.append("this agent cannot query its own broker about that node ('muster status' says why)")
         }
+        return reasons.compactMap(\.self)
+    }
+
+    /// Why the node cannot stop yet.
+    func objections(names: (MemberID) -> String, hasAgents: Bool) -> [String] {
+        var reasons: [String?] = blindSpots(names: names)
         reasons.append(
             list(answer.led).map {
                 "it leads \($0)" + (answer.isCoordinated ? "" : ", and there is no coordinator to transfer leadership")
@@ -101,13 +102,19 @@ private struct StopWords {
         if answer.isHandingOver { reasons.append(list([], answer.ledWatched).map { "it leads \($0)" }) }
         if reasons.allSatisfy({ $0 == nil }) { reasons.append("the other members must be notified first") }
         // Waiting does not end this, so the operator learns it before any leader has moved.
-        return (reasons + [stalls, losses]).compactMap(\.self)
+        return reasons.compactMap(\.self) + outages(names: names)
     }
 
-    private var stalls: String? {
-        list(answer.stalled, answer.stalledWatched).map {
-            "\($0) will be unavailable for writes without it, because the broker needs all replicas in sync"
+    private func outages(names: (MemberID) -> String) -> [String] {
+        let others = answer.stalling.map(names).joined(separator: ", ")
+        let cause = others.isEmpty ? "the broker needs all replicas in sync" : "\(others) is also stopping"
+        let stalls = list(answer.stalled, answer.stalledWatched).map {
+            "\($0) will be unavailable for writes without it, because \(cause)"
         }
+        let interruptions = list(answer.unprotected, answer.unprotectedWatched).map {
+            "\($0) will be unavailable without it, because there are too few replicas"
+        }
+        return [stalls, interruptions, losses].compactMap(\.self)
     }
 
     private var losses: String? {

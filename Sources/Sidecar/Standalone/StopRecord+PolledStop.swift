@@ -7,8 +7,8 @@ extension StopRecord {
     /// Whether a broker of a Kafka without agents can stop.
     ///
     /// - Parameter others: the brokers that stop at the same time.
-    package init(_ stop: PolledStop, of name: String, with others: [String]) {
-        let answer: StopAnswer = stop.answer(for: name, with: others)
+    package init(_ stop: PolledStop, of name: String, with others: [String], terms: StopTerms = StopTerms()) {
+        let answer: StopAnswer = stop.answer(for: name, with: others, terms: terms)
         func title(_ id: MemberID) -> String { "broker " + (others.first { PolledStop.member($0) == id } ?? "") }
         self.init(answer, of: name, names: title, words: BrokerKind.kafka.words, hasAgents: false)
         (leaders, with) = (stop.leaderCount(of: name), others.isEmpty ? nil : others)

@@ -53,7 +53,9 @@ extension Engine {
     private func breach(of promise: CommandPromise, by command: SimulatedCommand, _ outcome: StandaloneRun.Outcome)
         -> String?
     {
-        if case .failed(let cause) = outcome { return "the command fails: \(cause)" }
+        let isPartial = command.run.preflight.findings.contains { $0.reason.rule == "partial-plan" }
+        let isFailureShown = !command.run.preflight.skipped.isEmpty || command.operation.plan != nil && isPartial
+        if case .failed(let cause) = outcome, !isFailureShown { return "the command fails: \(cause)" }
         for (group, planned) in zip(brokers.groups, promise.members) where group.exists && group.upcoming.isEmpty {
             let members: [String] = brokers.nodes(of: group.configuration.voters).map { hosts[$0].name }.sorted()
             if members != planned { return "\(group.partition) is on \(members), and not on \(planned)" }
@@ -75,16 +77,16 @@ extension Engine {
     /// Tries the commands that a refusal names, as a dry run.
     mutating func watchAdvice(in refusal: String, after poll: ClusterPoll, at time: Instant) {
         for text in refusal.split(separator: "'") where text.hasPrefix("muster ") {
-            guard let operation = StandaloneOperation(advice: text.split(separator: " ").dropFirst().map(String.init))
+            guard let operation = ClusterOperation(advice: text.split(separator: " ").dropFirst().map(String.init))
             else { continue }
             let run: StandaloneRun = plan(operation, after: poll, at: time)
-            guard let finding = run.preflight.findings.first(where: { $0.severity != .warning }) else { continue }
+            guard let finding = run.preflight.objectionToCommand else { continue }
             observer.violate(.remediesWork, "a refusal names '\(text)', but: \(finding.reason.text)", at: now)
         }
     }
 }
 
-extension StandaloneOperation {
+extension ClusterOperation {
     /// Nil if the words are no command that moves replicas.
     fileprivate init?(advice words: [String]) {
         switch words.first {
@@ -92,7 +94,8 @@ extension StandaloneOperation {
         case "drain"?: self = .drain(Array(words.dropFirst()))
         case "remove"?: self = .remove(Array(words.dropFirst()))
         case "topics"? where words.count >= 5:
-            self = .resize(Resize(pattern: words[2], replicas: Int(words[4]) ?? 0, mayLower: words.contains("--yes")))
+            let resize = Resize(pattern: words[2], replicas: Int(words[4]) ?? 0, mayLower: words.contains("--yes"))
+            self = .order(.resize(resize))
         default: return nil
         }
     }

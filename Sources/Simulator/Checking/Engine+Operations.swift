@@ -12,8 +12,8 @@ struct OperationWatch {
 extension Engine {
     /// Records the answer to an operation that an operator wants to start, and returns it.
     @discardableResult
-    mutating func noted(_ preflight: Preflight) -> Preflight {
-        let answer = OperationAnswer(preflight)
+    mutating func noted(_ preflight: Preflight, isConfirmed: Bool = false) -> Preflight {
+        let answer = OperationAnswer(preflight, isConfirmed: isConfirmed)
         operations.answers.append(answer)
         guard answer.isAccepted, scenario.lists(.writesKept) else { return preflight }
         let reach = brokerReach

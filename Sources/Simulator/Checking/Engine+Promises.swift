@@ -238,7 +238,7 @@ extension Engine {
         for group in look.groups where group.members.contains(where: { $0.name == name }) {
             // A replica that its leader does not reach contributes nothing.
             if group.leader != nil, group.members.contains(where: { $0.name == name && $0.lag == nil }) { continue }
-            if group.members.count == 1, group.isVolatile == true { return "only it holds \(group.partition)" }
+            if group.members.count == 1 { return "only it holds \(group.partition)" }
             let count = min(group.members.count, group.wants)
             guard let needed = scenario.brokers.inSyncBesideStop(among: count, needs: group.needs) else { continue }
             let staying = group.members.count { $0.name != name && $0.lag == 0 && !dead.contains($0.name) }

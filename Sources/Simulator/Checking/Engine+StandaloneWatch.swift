@@ -35,13 +35,13 @@ extension Engine {
         observer.violate(.progressKept, "\(label): it cancels a copy that makes progress", at: now)
     }
 
-    private func isSubject(_ group: Look.Group, of operation: StandaloneOperation) -> Bool {
+    private func isSubject(_ group: Look.Group, of operation: ClusterOperation) -> Bool {
         switch operation {
         case .rebalance: true
         case .drainDisks(let name, _): group.members.contains { $0.name == name }
         case .apply(let plan): plan[group.partition] != nil
-        case .resize(let resize): resize.pattern.matches(group.partition.topic)
-        case .drain, .replace, .remove: group.members.contains { operation.emptied.contains($0.name) }
+        case .order(.resize(let resize)): resize.pattern.matches(group.partition.topic)
+        default: group.members.contains { operation.emptied.contains($0.name) }
         }
     }
 
@@ -60,11 +60,11 @@ extension Engine {
     func unmetResult(of command: SimulatedCommand) -> String? {
         let reach: SimulatedBrokers.Reach = brokerReach
         for (index, group) in brokers.groups.enumerated() where group.exists {
-            if let name = brokers.members(of: group).first(where: command.operation.emptied.contains) {
+            if let name = brokers.members(of: group).first(where: command.operation.purpose.nodes.contains) {
                 return "\(name) has \(group.partition)"
             }
             if let unmet = unmetDisk(of: group, by: command.operation) { return unmet }
-            if case .resize(let resize) = command.operation, resize.pattern.matches(group.partition.topic),
+            if let resize = command.operation.resize, resize.pattern.matches(group.partition.topic),
                 group.configuration.voters.count != resize.replicas
             {
                 return "\(group.partition) has \(group.configuration.voters.count) replicas"
@@ -87,11 +87,11 @@ extension Engine {
         return nil
     }
 
-    private func unmetDisk(of group: ReplicaGroup, by operation: StandaloneOperation) -> String? {
+    private func unmetDisk(of group: ReplicaGroup, by operation: ClusterOperation) -> String? {
         let places: [DiskName] = group.replicas.compactMap { replica in
             replica.disk.map { DiskName(node: hosts[replica.node].name, path: Scenario.BrokerModel.Disks.path(of: $0)) }
         }
-        if let place = places.first(where: operation.drainedDisks.contains) {
+        if let place = places.first(where: operation.purpose.disks.contains) {
             return "\(place.path) of \(place.node) has \(group.partition)"
         }
         guard case .apply(let plan) = operation, brokers.model.disks?.isUnsafe == false else { return nil }

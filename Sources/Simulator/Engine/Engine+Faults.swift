@@ -68,8 +68,8 @@ extension Engine {
             } else {
                 observer.evidence.add(.objections)
             }
-        case .order(let order, let through):
-            if let node = through ?? operatorsAgent, hosts[node].isUp { give(order, through: node) }
+        case .order(let order, let through, let isForced):
+            if let node = through ?? operatorsAgent, hosts[node].isUp { give(order, through: node, isForced: isForced) }
         case .roll(let selector, let options):
             beginRoll(of: touch(selector, &stream), options, fault: index)
         case .declare(let name, let through):
@@ -119,7 +119,7 @@ extension Engine {
                 act(.step(fault: index, .crash(node: node)), at: now + UInt64(place) * every)
                 act(.step(fault: index, .restart(node: node)), at: now + UInt64(place) * every + down)
             }
-        case .stopWhenSafe(let selector, _, let isPod):
+        case .stopWhenSafe(let selector, _, let isPod, _):
             for node in touch(selector, &stream) {
                 if isPod { podStops.append(PodStop(node: node, since: now)) }
                 askToStop(node, of: index)
@@ -332,10 +332,11 @@ extension Engine {
 
     /// An operator gives an order to a node, unless its preflight refuses it. Returns whether the node has taken it.
     @discardableResult
-    mutating func give(_ order: OperatorOrder, through node: Int) -> Bool {
+    mutating func give(_ order: OperatorOrder, through node: Int, isForced: Bool = false) -> Bool {
         let time = hosts[node].clock(at: now)
         let isConfirmed = if case .resize(let resize) = order { resize.mayLower } else { false }
-        guard noted(preflight(.order(order), at: node)).refusal(despite: isConfirmed ? [.yes] : []) == nil,
+        let answer = noted(preflight(.order(order), at: node), isConfirmed: isConfirmed)
+        guard answer.refusal(despite: (isConfirmed ? [.yes] : []) + (isForced ? [.force] : [])) == nil,
             nodes[node].accept(order, at: time, into: &effects) == nil
         else {
             observer.evidence.add(.objections)
@@ -351,7 +352,7 @@ extension Engine {
     private mutating func remove(_ removed: Int, through: Int?, isCareful: Bool) {
         guard let node = through ?? operatorsAgent, hosts[node].isUp else { return }
         let name = scenario.nodes[removed].name
-        if isCareful, !OperationAnswer(noted(preflight(.remove(node: name, isForced: false), at: node))).isAccepted {
+        if isCareful, noted(preflight(.remove([name]), at: node)).objectionToCommand != nil {
             return observer.evidence.add(.objections)
         }
         placement.ordered(.confirm, at: now)

@@ -84,19 +84,17 @@ extension Engine {
             return run(.confirm, at: node)
         case .resume: operation = .order(.directives([.resume]))
         case .uncordon(let name): operation = .order(.directives([.uncordon(node: name)]))
-        case .remove(let name): operation = .remove(node: name, isForced: false)
+        case .remove(let name): operation = .remove([name])
         case .setVoters(let names, let isForced): operation = .order(.voters(names, isForced: isForced))
         }
-        if let refusal = preflight(operation, at: node).findings.first(where: { $0.severity != .warning }) {
-            return refusal.reason
-        }
+        if let refusal = preflight(operation, at: node).objectionToCommand { return refusal.reason }
         switch operation {
         case .order(.directives(let directives)): direct(directives[0], through: node)
         case .order(let order): give(order, through: node)
-        case .remove(let name, let isForced):
+        case .remove(let names, let isForced):
             defer { drain(node) }
-            return nodes[node].remove(name, isForced: isForced, at: hosts[node].clock(at: now), into: &effects)
-        case .declare, .leave: preconditionFailure("no remedy is such an operation")
+            return nodes[node].remove(names[0], isForced: isForced, at: hosts[node].clock(at: now), into: &effects)
+        case .declare, .drainDisks, .leave, .rebalance, .apply: preconditionFailure("no remedy is such an operation")
         }
         return nil
     }

@@ -26,7 +26,8 @@ extension Engine {
     mutating func beginRoll(of members: [Int], _ options: RollOptions, fault: Int) {
         let former = options.resumes ? agent(for: options).flatMap { shownTurn(at: $0) }?.turn : nil
         let conductor = RollConductor(
-            nodes: members.map { hosts[$0].name }, token: faultKey(fault), acceptsStalls: options.acceptsStalls,
+            nodes: members.map { hosts[$0].name }, token: faultKey(fault),
+            accepted: options.acceptsStalls ? [.acceptStalls, .acceptDataLoss] : [],
             needsReboot: options.needsReboot, timeout: options.timeout, resuming: former)
         guard let conductor else { return }
         for node in members where options.needsReboot {

@@ -17,7 +17,7 @@ extension Engine {
     func isPassedOverByCommand(_ node: Int) -> Bool {
         guard let operation = lastOperation else { return false }
         if case .apply = operation { return true }
-        if case .replace(_, let successor) = operation, hosts[node].name != successor { return true }
+        if let successor = operation.replacement?.successor, hosts[node].name != successor { return true }
         return operation.emptied.contains(hosts[node].name) || !brokers.processes[node].faults.isEmpty
             || brokers.processes[node].delays.poll > Engine.brokerPatience
     }
@@ -43,7 +43,7 @@ extension Engine {
     }
 
     /// A dry run.
-    func plan(_ operation: StandaloneOperation, after poll: ClusterPoll, at time: Instant) -> StandaloneRun {
+    func plan(_ operation: ClusterOperation, after poll: ClusterPoll, at time: Instant) -> StandaloneRun {
         let writes: [(PartitionID, UInt64)] = brokers.flows.map { (brokers.groups[$0.group].partition, $0.rate) }
         return StandaloneRun(
             operation, after: poll, writes: Dictionary(uniqueKeysWithValues: writes),
@@ -51,15 +51,15 @@ extension Engine {
             at: time)
     }
 
-    private mutating func save(_ operation: StandaloneOperation) {
+    private mutating func save(_ operation: ClusterOperation) {
         guard let poll = clusterPoll() else { return logExit("Kafka is not responding") }
         let run: StandaloneRun = plan(operation, after: poll, at: commandClock)
-        let refusal: Preflight.Finding? = run.preflight.findings.first { $0.severity != .warning }
+        let refusal = run.preflight.objectionToCommand
         if refusal == nil { savedPlan = run.savedPlan(cordons: run.newCordons(in: poll)) }
         logExit(refusal?.reason.text)
     }
 
-    private mutating func start(_ operation: StandaloneOperation) {
+    private mutating func start(_ operation: ClusterOperation) {
         // The adapter refuses a second run.
         guard standalone == nil else { return logExit("another command is running") }
         guard let poll = clusterPoll() else {
@@ -72,12 +72,12 @@ extension Engine {
         }
         let time: Instant = commandClock
         var run: StandaloneRun = plan(operation, after: poll, at: time)
-        noted(run.preflight)
-        if let refusal = run.preflight.findings.first(where: { $0.severity != .warning }) {
+        noted(run.preflight, isConfirmed: true)
+        if let refusal = run.preflight.objectionToCommand {
             watchAdvice(in: refusal.reason.text, after: poll, at: time)
             return logExit(refusal.reason.text)
         }
-        if case .resize(let resize) = operation { brokers.permit(resize.replicas, of: resize.pattern) }
+        if let resize = operation.resize { brokers.permit(resize.replicas, of: resize.pattern) }
         if case .apply(let plan) = operation {
             for entry in plan.entries where entry.replicas.count != entry.former?.count {
                 brokers.permit(entry.replicas.count, of: entry.partition.topic)

@@ -27,8 +27,10 @@ extension Engine {
     ///
     /// - Parameter objection: why the node could not stop at the time of the question, as far as foreign brokers knew.
     mutating func answerStop(_ node: Int, of fault: Int, askedAt: UInt64, objection: String?) {
+        guard case .stopWhenSafe(_, _, _, let acceptsStalls) = scenario.timeline[fault].action else { return }
         let answer = nodes[node].prepareStop(
-            askedAt: hosts[node].clock(at: askedAt), at: hosts[node].clock(at: now), into: &effects)
+            terms: StopTerms(accepted: acceptsStalls ? [.acceptStalls] : []), askedAt: hosts[node].clock(at: askedAt),
+            at: hosts[node].clock(at: now), into: &effects)
         drain(node)
         if answer?.needsLook == true {
             adapters[node].question = (fault, askedAt, objection)
@@ -39,7 +41,7 @@ extension Engine {
         }
         guard let answer, answer.isYes else {
             // As with `ok-to-stop --wait`: no waiting makes such a stop safe.
-            guard answer?.isYesIfStallsAreAccepted != true else {
+            guard answer?.isFinal != true else {
                 nodes[node].cancelStop(at: hosts[node].clock(at: now), into: &effects)
                 return drain(node)
             }
@@ -49,7 +51,7 @@ extension Engine {
         settleBrokers()
         // No program can know more than the brokers knew when the question came.
         let isKnown = !scenario.brokers.areForeign || objection != nil
-        if !answer.isShutdown, isKnown, let loss = loss(without: node) {
+        if !answer.isShutdown, !acceptsStalls, isKnown, let loss = loss(without: node) {
             observer.violate(.stopsUnnoticed, "\(hosts[node].name) stops, and \(loss)", at: now)
         }
         // A broker that is down leads nothing, although the others have not noticed yet.
@@ -85,7 +87,7 @@ extension Engine {
 
     /// The broker stops, and then the agent leaves the cluster.
     private mutating func stop(_ node: Int, of fault: Int) {
-        guard case .stopWhenSafe(_, let down, _) = scenario.timeline[fault].action else { return }
+        guard case .stopWhenSafe(_, let down, _, _) = scenario.timeline[fault].action else { return }
         podStops.removeAll { $0.node == node }
         stopBroker(node, isControlled: true)
         if hosts[node].isUp {
@@ -111,6 +113,7 @@ extension Engine {
             if voters == [node], scenario.brokers.volatileTopics.contains(group.partition.topic) {
                 return "\(group.partition) loses its messages"
             }
+            if voters == [node], hosts.count > 1 { return "\(group.partition) loses its only replica" }
             guard voters.contains(node),
                 let needed = scenario.brokers.inSyncBesideStop(among: voters.count, needs: group.needs)
                     ?? (group.isHidden ? 1 : nil)

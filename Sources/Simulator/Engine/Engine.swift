@@ -96,11 +96,11 @@ struct Engine: ~Copyable {
     /// The partitions whose throttles a killed command has left; nil if none was killed.
     var commandLeftovers: [PartitionID]?
     /// That of the last command. Its copies may outlast it.
-    var lastOperation: StandaloneOperation?
+    var lastOperation: ClusterOperation?
     /// The brokers that were down when it started, and from which its plan has shown that it removes replicas.
     var lastRemovals: [String] = []
     /// A command that waits for the brokers to delete old copies before it plans.
-    var waitingCommand: (operation: StandaloneOperation, since: UInt64)?
+    var waitingCommand: (operation: ClusterOperation, since: UInt64)?
     /// The plan that a command has saved last.
     var savedPlan: SavedPlan?
     /// When each deaf node last sent to each other one, as `from * count + to`. Empty while no node has been deaf.

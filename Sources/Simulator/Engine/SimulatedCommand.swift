@@ -5,9 +5,9 @@ import Placement
 struct SimulatedCommand {
     /// What an operator does.
     enum Action: Hashable, Sendable {
-        case run(StandaloneOperation)
+        case run(ClusterOperation)
         /// A dry run with `--save`.
-        case save(StandaloneOperation)
+        case save(ClusterOperation)
         /// Of the plan that was saved last.
         case apply(isRollback: Bool)
         /// Ctrl-C.
@@ -22,7 +22,7 @@ struct SimulatedCommand {
         case change([Turn])
     }
 
-    let operation: StandaloneOperation
+    let operation: ClusterOperation
     let isResumed: Bool
     let startedAt: UInt64
     var run: StandaloneRun

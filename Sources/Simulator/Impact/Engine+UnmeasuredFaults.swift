@@ -91,7 +91,7 @@ extension Fault {
     fileprivate var directives: [Directive] {
         switch action {
         case .direct(let directive, _), .directCarefully(let directive, _): [directive]
-        case .order(.directives(let directives), _): directives
+        case .order(.directives(let directives), _, _): directives
         default: []
         }
     }

@@ -43,7 +43,7 @@ struct Fault: Hashable, Sendable {
         /// One node after the other is restarted.
         case rollingRestart(Selector, every: UInt64, down: UInt64)
         /// Each node asks whether it can stop, stops once it can, and starts again after `down`; nil: never.
-        case stopWhenSafe(Selector, down: UInt64?, isPod: Bool = false)
+        case stopWhenSafe(Selector, down: UInt64?, isPod: Bool = false, acceptsStalls: Bool = false)
         /// Nodes crash and restart repeatedly.
         case flap(Selector, down: UInt64, up: UInt64)
         /// The node with this index starts in place of another, which ends if `replaces` names it.
@@ -111,7 +111,7 @@ struct Fault: Hashable, Sendable {
         /// The same, but the operator does not drain a node if some of its replicas have no other place.
         case directCarefully(Directive, through: Int?)
         /// An operator gives an order with the command for it, which first tries it out.
-        case order(OperatorOrder, through: Int?)
+        case order(OperatorOrder, through: Int?, isForced: Bool = false)
         /// An operator runs, interrupts or kills a command that needs no agents.
         case command(SimulatedCommand.Action)
         /// An operator runs `muster roll`. If the line has a duration, the command is killed after that.

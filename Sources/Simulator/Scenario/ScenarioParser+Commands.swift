@@ -55,8 +55,8 @@ extension ScenarioParser {
         case ["by", "replace"], ["replace"]: return .run(.replace(try name("replace"), by: try name("by")))
         case ["replicas", "topic"]:
             let replicas: Int = try reader.integer("replicas", in: 1...99) ?? 1
-            return .run(
-                .resize(Resize(pattern: try topic(try reader.required("topic")), replicas: replicas, mayLower: true)))
+            let resize = Resize(pattern: try topic(try reader.required("topic")), replicas: replicas, mayLower: true)
+            return .run(.order(.resize(resize)))
         default: throw error(at: value, usage)
         }
     }

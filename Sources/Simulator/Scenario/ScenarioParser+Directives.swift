@@ -30,7 +30,7 @@ extension ScenarioParser {
         let words = ScenarioParser.words.map(\.name).filter { $0 != "cancel" }
         let reader = try MappingReader(
             value, name: "direct",
-            allowed: ScenarioParser.keys + words + ["within", "lasts", "by", "through", "careful", "disk"],
+            allowed: ScenarioParser.keys + words + ["within", "lasts", "by", "through", "careful", "disk", "force"],
             file: file)
         let named = reader.keys.filter { (ScenarioParser.keys + words).contains($0) }
         guard named.count == 1 else {
@@ -46,8 +46,11 @@ extension ScenarioParser {
                 throw error(at: disk, "'disk' belongs to 'drain' or 'uncordon'")
             }
             let name = DiskName(node: scenario.nodes[try single(node, name: named[0])].name, path: try diskPath(disk))
-            return .order(.disk(DiskOrder(name, isDrain: named[0] == "drain")), through: through)
+            return .order(
+                .disk(DiskOrder(name, isDrain: named[0] == "drain")), through: through,
+                isForced: try reader.flag("force") ?? false)
         }
+        if let force = reader["force"] { throw error(at: force, "'force' belongs to 'disk'") }
         if let node = reader["drain"], namesSeveral(node) {
             let names = try selector(node, name: "drain", allowing: .fixed).fixedNodes?.map { scenario.nodes[$0].name }
             let within = try reader.duration("within")

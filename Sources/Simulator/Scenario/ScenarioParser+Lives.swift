@@ -15,9 +15,12 @@ extension ScenarioParser {
             guard case .mapping = value.content else {
                 return .stopWhenSafe(try selector(value, name: verb, allowing: [.picked]), down: nil)
             }
-            let inner = try MappingReader(value, name: verb, allowed: ["nodes", "down", "pod"], file: file)
+            let inner = try MappingReader(
+                value, name: verb, allowed: ["nodes", "down", "pod", "accept_stalls"], file: file)
             let nodes = try selector(try inner.required("nodes"), name: verb, allowing: [.picked])
-            return .stopWhenSafe(nodes, down: try inner.duration("down"), isPod: try inner.flag("pod") ?? false)
+            return .stopWhenSafe(
+                nodes, down: try inner.duration("down"), isPod: try inner.flag("pod") ?? false,
+                acceptsStalls: try inner.flag("accept_stalls") ?? false)
         case "flap":
             let inner = try MappingReader(value, name: verb, allowed: ["nodes", "down", "up"], file: file)
             let nodes = try selector(try inner.required("nodes"), name: verb, allowing: [.picked])

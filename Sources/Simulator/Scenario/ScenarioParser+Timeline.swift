@@ -295,7 +295,7 @@ extension ScenarioParser {
                 switch fault.action {
                 case .crash(let selector), .agentCrash(let selector), .agentStop(let selector), .leave(let selector),
                     .agentLeave(let selector),
-                    .rollingRestart(let selector, _, _), .stopWhenSafe(let selector, _, _),
+                    .rollingRestart(let selector, _, _), .stopWhenSafe(let selector, _, _, _),
                     .flap(let selector, _, _):
                     selector.fixedNodes ?? Array(stops.indices)
                 case .substitute(_, let replaced?): [replaced]

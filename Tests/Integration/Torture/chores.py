@@ -1,6 +1,7 @@
 """The operator of an ordinary day, who types the recipes of tasks.md, trusts status 0, and sometimes presses Ctrl-C."""
 import os
 import random
+import re
 import signal
 import subprocess
 import tempfile
@@ -51,8 +52,8 @@ class Routine:
             elif answer.status == 4 and recipe == "roll" and self.restarts.excuses:
                 self.restarts.excuses -= 1
                 command += " --resume"
-            elif "--accept-stalls allows that" in answer.text:
-                command += " --accept-stalls"
+            elif flags := re.search(r"(--accept-[a-z -]+) allows that", answer.text):
+                command += f" {flags[1]}"
             else:
                 break
         return False

@@ -38,7 +38,7 @@ import Testing
                 timeline: [{at: 5s, direct: {drain: \(nodes)}}]
                 """
             let action = try Scenario(parsing: text, file: "x").timeline[0].action
-            guard case .order(.directives(let directives), _) = action else { return [] }
+            guard case .order(.directives(let directives), _, _) = action else { return [] }
             return directives
         }
         #expect(try directives("rack(r1)") == ["n1", "n4"].map { .drain(node: $0, within: nil) })

@@ -45,6 +45,7 @@ final class Overview {
     private final HiddenTopics hidden = new HiddenTopics();
     private final DiskReport diskReport = new DiskReport();
     private final List<String> unseen = new ArrayList<>();
+    private long hiddenCount;
     private List<Node> brokers = List.of();
     private Set<Integer> alive = Set.of();
     private Set<String> topics = Set.of();
@@ -207,7 +208,7 @@ final class Overview {
     private void readRules(Admin admin) throws Exception {
         Set<TopicPartition> unlisted = new HashSet<>();
         logs.values().forEach(held -> held.keySet().stream().filter(each -> !topics.contains(each.topic())).forEach(unlisted::add));
-        hidden.count(admin, unlisted, topics);
+        hiddenCount = hidden.count(admin, unlisted, topics);
         rules.readCluster(admin, true);
         readMinimums(admin);
     }
@@ -261,6 +262,7 @@ final class Overview {
         Map<String, Object> answer = Json.object(
             "node", brokers.get(0).idString(), "relays", true, "groups", groups, "overview", overview);
         rules.add(answer, contract, brokers.get(0), new Volumes(), hidden.names(), Optional.empty());
+        if (hiddenCount > 0) answer.put("hidden", hiddenCount);
         if (lack != null) unseen.add(lack);
         for (Object text : Json.asList(answer.getOrDefault("unseen", List.of()))) unseen.add(text.toString());
         if (!unseen.isEmpty()) answer.put("unseen", unseen.subList(0, Math.min(unseen.size(), Rules.MOST_UNSEEN)));

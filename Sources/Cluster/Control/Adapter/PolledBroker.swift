@@ -525,6 +525,7 @@ struct PolledBroker: Codable {
         if let found = leaderlessParts?.soleCopies(in: group) {
             report.soleCopies = SoleCopies(holders: found.holders.compactMap { names[$0] }, names: found.names)
         }
+        if !group.failed.contains(own.name) { report.disk = own.disk }
         report.preferredLeader = group.prefers.flatMap { names[$0] }
         report.upcomingVoters = group.becomes?.compactMap { names[$0] } ?? []
         var peers = ReplicaReport.Peers()

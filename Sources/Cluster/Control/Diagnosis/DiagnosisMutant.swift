@@ -86,6 +86,8 @@ enum DiagnosisMutant: String, Mutant {
     case rollsPastNewFaults = "rolls-past-new-faults"
     /// A node may stop unasked although a group of two then refuses writes.
     case stopsPairs = "stops-pairs"
+    /// A node may stop although it has the only replica of a partition.
+    case stopsOnlyReplicas = "stops-only-replicas"
     /// A node may stop unasked although only its memory holds a group.
     case stopsMemories = "stops-memories"
     /// A restart is advised although it can lose messages that are only in memory.

@@ -1,7 +1,7 @@
 import Placement
 import SWIM
 
-/// Decides for an agent which replicas move between the disks of its own broker, and when.
+/// Decides which replicas move between the disks of one broker, and when: for its agent, or for a command.
 ///
 /// Such a move changes no member, so the coordinator has no goal for it. It only adds the published ``DiskFacts/work`` to
 /// its proposal, and finds other nodes for the evicted replicas.
@@ -10,29 +10,48 @@ struct DiskKeeper: Codable {
     struct Circumstances {
         var permission: DiskMover.Permission
         /// Whether an operator has approved balancing.
-        var isApproved: Bool
+        var isApproved: Bool = false
         /// For how long disks must be uneven to be balanced without approval; nil if they never are.
         var patience: Nanoseconds?
         /// Whether no replica moves between nodes.
         var isQuiet: Bool
         /// Whether the rate limit leaves this node a share.
         var hasLane: Bool
-        /// The paths of the disks that are to be emptied.
-        var draining: [String]
-        var isExcluded: (PartitionID) -> Bool
+        /// The replicas that balancing leaves alone, and those whose moves an operator has cancelled.
+        var isExcluded: (PartitionID) -> Bool = { _ in false }
+        var isCancelled: (PartitionID) -> Bool = { _ in false }
+        /// Whether a replica may be evicted although its copy to another node stops writes.
+        var acceptsStalls: Bool
+        /// Nil for an agent.
+        var command: Command?
+    }
+
+    /// A command balances only by the plan that it has shown, and has waited for old copies before.
+    struct Command {
+        /// Whether it plans no further move.
+        var isEnding: Bool
+        var acceptsHazard: Bool
+        /// Whether a replica must not move between disks.
+        var isPinned: (PartitionID) -> Bool
     }
 
     /// How often balancing is planned, and how long nothing is balanced after a failure.
     private static let interval: Nanoseconds = .seconds(10)
     private static let rest: Nanoseconds = .seconds(600)
+    /// After so long without any move, the next one belongs to another plan.
+    private static let planGap: Nanoseconds = .seconds(30)
 
     var mover: DiskMover = DiskMover()
+    /// The moves that a command has shown. They begin once no replica moves between nodes.
+    var shown: [DiskMove]?
     /// The request that follows from the last poll.
     var due: DiskChange?
     private(set) var facts: DiskFacts = DiskFacts()
     /// Whether the queue only balances, and whether that relieves a disk which is about to fill.
     private var isBalancing: Bool = false
     private var isUrgent: Bool = false
+    /// A replica that would be evicted if that did not stop writes; nil if there is none.
+    private var stalling: PartitionID?
     /// The balancing that waits for approval, when it was planned, and since when there has been any.
     private var wish: [DiskMove] = []
     private var plannedAt: Instant?
@@ -42,28 +61,45 @@ struct DiskKeeper: Codable {
     /// Since when no replica has left a disk.
     private var stillSince: Instant
     private var failedAt: Instant?
+    /// When a replica was last seen to move, between nodes or disks.
+    private var busyAt: Instant
     /// When the broker was last asked to change a cordon.
     var cordonedAt: Instant?
 
-    init(at now: Instant) { stillSince = now }
+    init(at now: Instant) { (stillSince, busyAt) = (now, now) }
 
     /// Handles a poll.
     mutating func take(_ layout: DiskLayout, in look: Look, _ cluster: Circumstances, pace: DiskPace, at now: Instant) {
-        let isSettled: Bool = noteDepartures(in: layout, at: now)
+        let isSettled: Bool = noteDepartures(in: layout, at: now) || cluster.command != nil
         if let failedAt, now - failedAt >= Self.rest { mover.forgive() }
         failedAt = mover.abandoned.isEmpty ? nil : failedAt ?? now
         if isBalancing, !mayBalance(cluster, at: now) { mover.queue = [] }
-        planEvacuation(of: layout, cluster, pace: pace, isSettled: isSettled)
+        if cluster.command == nil {
+            planEvacuation(of: layout, in: look, cluster, pace: pace, isSettled: isSettled)
+        } else if mover.queue.isEmpty, cluster.isQuiet, let moves = shown.take() {
+            mover.queue = moves
+        } else if mover.queue.isEmpty, cluster.command?.isEnding == false,
+            shown == nil || !layout.disks.contains(where: { $0.state == .draining })
+        {
+            planEvacuation(of: layout, in: look, cluster, pace: pace, isSettled: true)
+        }
         var isUneven: Bool = false
-        if mover.queue.isEmpty, layout.report.copies.isEmpty {
+        if mover.queue.isEmpty, layout.report.copies.isEmpty, cluster.command == nil {
             isUneven = planBalancing(of: layout, cluster, pace: pace, isSettled: isSettled, at: now)
         }
+        mover.queue.removeAll { cluster.isCancelled($0.partition) }
         let isRunning: Bool = facts.work == .running || !mover.ownCopies(in: layout).isEmpty
         // Copies between nodes take the whole rate limit. Only a disk that is about to fill cannot wait for them.
         let isFilling: Bool = layout.disks.contains(where: \.isOverfull)
         let hasTurn: Bool = (cluster.hasLane || isRunning) && (cluster.isQuiet || pace.limit == 0 || isFilling)
-        let permission: DiskMover.Permission = cluster.permission == .start && !hasTurn ? .finish : cluster.permission
+        var permission = cluster.permission == .start && !hasTurn ? .finish : cluster.permission
+        // The other moves of that request are planned again.
+        if mover.ownCopies(in: layout).contains(where: { cluster.isCancelled($0.partition) }) { permission = .cancel }
         due = mover.change(after: layout, in: look, permission, pace: pace, at: now)
+        if mover.isActive || !cluster.isQuiet {
+            facts.hasMoved = mover.isActive || facts.hasMoved && now - busyAt < Self.planGap
+            busyAt = now
+        }
         describe(layout, isUneven: isUneven, isSettled: isSettled, mayStart: cluster.permission == .start)
         // An approval must not wait for a node that may not act.
         if cluster.isApproved, cluster.permission != .start, facts.work.isProposed { facts.work = .idle }
@@ -79,17 +115,21 @@ struct DiskKeeper: Codable {
     }
 
     private mutating func planEvacuation(
-        of layout: DiskLayout, _ cluster: Circumstances, pace: DiskPace, isSettled: Bool
+        of layout: DiskLayout, in look: Look, _ cluster: Circumstances, pace: DiskPace, isSettled: Bool
     ) {
-        var planner: DiskPlanner = DiskPlanner(layout, pace: pace)
-        let (evicted, abandoned): (Set<PartitionID>, [PartitionID]) = (Set(facts.evicted), mover.abandoned)
-        planner.evacuate(
-            isRebuilding: layout.disks.contains { $0.state == .failed && cluster.draining.contains($0.path) }
-        ) { abandoned.contains($0) }
+        var planner = DiskPlanner(layout, pace: pace, acceptsHazard: cluster.command?.acceptsHazard == true)
+        let (evicted, abandoned) = (Set(facts.evicted), mover.abandoned)
+        planner.evacuate { abandoned.contains($0) || cluster.command?.isPinned($0) == true }
+        // The preflight may have found a disk for it, which has filled since.
+        let stalls = { (id: PartitionID) in
+            !cluster.acceptsStalls && !evicted.contains(id) && look.group(of: id)?.copyStopsWrites == true
+                && layout.replica(of: id)?.isArriving == false && !DiskMutant.evictsDespiteStalls.isActive
+        }
+        stalling = isSettled ? planner.stranded.first(where: stalls) : nil
         // The others may fit once the old copies are gone.
         facts.evicted =
             facts.evicted.filter { layout.replica(of: $0)?.isLeaving == true }
-            + planner.stranded.filter { isSettled || evicted.contains($0) }
+            + planner.stranded.filter { isSettled && !stalls($0) || evicted.contains($0) }
         if !planner.moves.isEmpty || !isBalancing { (mover.queue, isBalancing) = (planner.moves, false) }
         if !planner.moves.isEmpty { wish = [] }
     }
@@ -108,7 +148,7 @@ struct DiskKeeper: Codable {
         isUrgent = layout.disks.contains { $0.state == .open && $0.isOverfull }
         let isDue: Bool = mayBalance(cluster, at: now)
         if plannedAt.map({ now - $0 >= Self.interval }) ?? true || isDue && !wish.isEmpty {
-            planner.balance(isPinned: cluster.isExcluded)
+            planner.balance { cluster.isExcluded($0) || cluster.isCancelled($0) }
             (wish, plannedAt) = (planner.moves, now)
         }
         if isDue, !wish.isEmpty { (mover.queue, isBalancing, wish, plannedAt) = (wish, true, [], nil) }
@@ -123,7 +163,7 @@ struct DiskKeeper: Codable {
 
     private mutating func describe(_ layout: DiskLayout, isUneven: Bool, isSettled: Bool, mayStart: Bool) {
         let (former, left): (DiskFacts, (moves: Int, bytes: UInt64)) = (facts, mover.remainder(in: layout))
-        facts.list = layout.disks
+        (facts.list, facts.isUnsafe) = (layout.disks, layout.report.hazard != nil)
         facts.steady(by: former)
         if mover.isActive {
             facts.work = .running
@@ -143,6 +183,9 @@ struct DiskKeeper: Codable {
         }
         let unthrottled: String? = layout.report.unthrottled.map { "moves between disks are not throttled: \($0)" }
         let hazard: String? = layout.report.hazard.map { "the disks are uneven, and stay so: \($0)" }
-        facts.problem = mover.problem ?? (left.moves > 0 ? unthrottled : isUneven ? hazard : nil)
+        let stall = stalling.map {
+            "\($0) fits on no other disk, and a copy would stop its writes: drain with --accept-stalls"
+        }
+        facts.problem = mover.problem ?? stall ?? (left.moves > 0 ? unthrottled : isUneven ? hazard : nil)
     }
 }

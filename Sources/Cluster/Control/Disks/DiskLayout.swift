@@ -27,6 +27,8 @@ struct DiskLayout {
     private(set) var volumes: [Int] = []
     /// By disk: the used bytes that belong to no replica.
     private(set) var unlisted: [UInt64] = []
+    /// Whether a failed disk is being drained.
+    private(set) var isRebuilding: Bool = false
 
     /// The layouts of some brokers, in the same order.
     ///
@@ -60,6 +62,40 @@ struct DiskLayout {
 
     private init(node: String, report: BrokerDisks) { (self.node, self.report) = (node, report) }
 
+    /// The layout by what a member has published. Nil if that does not tell the disk of each replica.
+    ///
+    /// - Complexity: O(partitions)
+    init?(of entry: Roster.Entry, draining: [DiskName], in table: ReplicaTable, _ situation: Situation) {
+        guard let facts = entry.attributes?.facts.disks else { return nil }
+        var report = BrokerDisks(
+            facts.list.map { use in
+                var disk = BrokerDisks.Disk(
+                    path: use.path, capacity: use.capacity, free: use.capacity - min(use.capacity, use.used))
+                (disk.isFailed, disk.isCordoned) = (use.state == .failed, use.state == .cordoned)
+                return disk
+            })
+        report.hazard = facts.isUnsafe ? "its version is too old" : nil
+        self.init(node: entry.name, report: report)
+        for number in table.order.lazy.map({ Int($0) }) {
+            guard let partition = situation.diagnoses[number], partition.group.voters.contains(entry.id) else {
+                continue
+            }
+            let row = table.rows[number]
+            if let disk = row.place(of: entry.id).flatMap({ row.holders[$0].report.disk }), disk < facts.list.count {
+                replicas.append(
+                    Replica(
+                        partition: row.id, bytes: partition.bytes, missing: 0, disk: Int(disk),
+                        isLeaving: !partition.heading.contains(entry.id), isArriving: false))
+            } else if partition.isInSync(entry.id) {
+                return nil
+            } else if entry.hasFailedDisk {
+                lost.append(row.id)
+            }
+        }
+        let earlier = facts.list.filter { $0.state == .draining }.map(\.path)
+        measure(draining: earlier + draining.map(\.path)) { _ in false }
+    }
+
     private mutating func add(_ member: Look.Member, of group: Look.Group) {
         guard !group.failed.contains(node) else { return lost.append(group.partition) }
         guard let disk = member.disk.map(Int.init), disk < report.list.count else { return }
@@ -71,6 +107,7 @@ struct DiskLayout {
     }
 
     private mutating func measure(draining: [String], isOpened: (DiskName) -> Bool) {
+        isRebuilding = report.list.contains { $0.isFailed && draining.contains($0.path) }
         disks = report.list.map { [node] disk in
             let state: DiskUse.State =
                 disk.isFailed
@@ -118,6 +155,13 @@ struct DiskLayout {
 
     func copy(of partition: PartitionID) -> BrokerDisks.Copy? {
         report.copies.element(partition, sortedBy: \.partition)
+    }
+
+    /// The replicas on some disks, in order. Any failed disk may have those that are lost.
+    func partitions(on paths: [String]) -> [PartitionID] {
+        let isFailed = disks.contains { $0.state == .failed && paths.contains($0.path) }
+        return (replicas.filter { paths.contains(disks[$0.disk].path) }.map(\.partition) + (isFailed ? lost : []))
+            .sorted()
     }
 
     func disk(at path: String) -> Int? { disks.firstIndex { $0.path == path } }

@@ -36,4 +36,6 @@ enum DiskMutant: String, Mutant {
     case deadBrokersKeepTheirTurn = "dead-brokers-keep-their-turn"
     /// Replicas that fit on no other disk stay on a drained one.
     case evictsNothing = "evicts-nothing"
+    /// A drain evicts a replica that no longer fits, although its copy stops writes and nobody has accepted that.
+    case evictsDespiteStalls = "evicts-despite-stalls"
 }

@@ -72,11 +72,9 @@ struct DiskPlanner {
 
     /// Empties the disks that are being drained, and redirects new replicas that would overfill theirs.
     ///
-    /// - Parameters:
-    ///   - isRebuilding: whether the replicas of failed disks have to go, too.
-    ///   - isPinned: whether a replica must not move between disks.
-    mutating func evacuate(isRebuilding: Bool, isPinned: (PartitionID) -> Bool) {
-        if isRebuilding { stranded = layout.lost }
+    /// - Parameter isPinned: whether a replica must not move between disks.
+    mutating func evacuate(isPinned: (PartitionID) -> Bool) {
+        if layout.isRebuilding { stranded = layout.lost }
         let leaving: [DiskLayout.Replica] = layout.replicas.filter { replica in
             (disks[replica.disk].state == .draining || isMisplaced(replica)) && !planned.contains(replica.partition)
         }

@@ -42,6 +42,10 @@ extension Coordinator {
             end(&goal, as: .cancelled)
             target.goals[index] = goal
         }
+        let limit = configuration.scale.largestPlan
+        refused += target.forgotten.map {
+            Refusal($0, .rollbackImpossible, "a rollback undoes only the last \(limit) moves of a plan")
+        }
         target.goBack(by: ways)
         unplaced.noteTarget(refusing: refused)
         target.refused = publishedRefusals

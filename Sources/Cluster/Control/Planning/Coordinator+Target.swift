@@ -37,9 +37,17 @@ extension Coordinator {
     /// - Complexity: O(members + declared topics) while the target is not reached
     var isSuperseded: Bool {
         !target.isReached && !target.isRollback && !PlanningMutant.followsStalePlans.isActive
-            && (nodes.compactMap(\.self) != basis.nodes || situation.areRacksInDoubt != basis.areRacksInDoubt
+            && (haveNodesChanged || situation.areRacksInDoubt != basis.areRacksInDoubt
                 || (situation.act, configuration.balancing) != (basis.permissions.act, basis.permissions.balancing)
                     && !PlanningMutant.finishesForbiddenPlans.isActive)
+    }
+
+    /// A command keeps to the plan that it has shown, also once a node has become empty and no longer matters.
+    private var haveNodesChanged: Bool {
+        let present = nodes.compactMap(\.self)
+        guard scope != nil, !StandaloneMutant.plansAgainWhenEmptied.isActive else { return present != basis.nodes }
+        return present
+            != basis.nodes.filter { former in former.state == .up || present.contains { $0.id == former.id } }
     }
 
     /// Whether this coordinator has made a plan.

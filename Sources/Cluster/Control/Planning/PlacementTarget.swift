@@ -12,6 +12,8 @@ struct PlacementTarget: Codable {
     var backlog: [Goal] = []
     /// The ``open`` partitions whose goals have made room for the backlog.
     private var displaced: [PartitionID] = []
+    /// The first partitions whose finished goals have made room, so that no rollback can undo them.
+    private(set) var forgotten: [PartitionID] = []
     /// How many goals at the end of the list the newest plan has added.
     private(set) var adoptedCount = 0
     /// What cannot be done, and why.
@@ -69,7 +71,10 @@ struct PlacementTarget: Codable {
                 }
             }
         }
-        goals = Array(finished.suffix(max(0, limit - goingOn.count - adopted.count))) + goingOn + adopted
+        let room = max(0, limit - goingOn.count - adopted.count)
+        let dropped = finished.dropLast(room).filter { $0.outcome == .done && !$0.isRollback }.map(\.partition)
+        forgotten = Array(((isUnderWay || adopted.isEmpty ? forgotten : []) + dropped).prefix(Coordinator.mostRefusals))
+        goals = Array(finished.suffix(room)) + goingOn + adopted
         adoptedCount = adopted.count
         displaced = []
     }
@@ -92,7 +97,7 @@ struct PlacementTarget: Codable {
         let undone = Set(ways.map(\.partition))
         goals.removeAll { $0.outcome == .done && !$0.isRollback || undone.contains($0.partition) }
         goals += ways
-        backlog = []
+        (backlog, forgotten) = ([], [])
         adoptedCount = ways.count
         lowerBound = 0
         isRollback = true

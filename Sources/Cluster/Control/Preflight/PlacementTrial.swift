@@ -1,33 +1,34 @@
 import Placement
 import SWIM
 
-/// Asks the planner what an operation would do to the partitions.
-struct PlacementTrial: Sendable {
+/// The part of a preflight that is about moves: it predicts them, unless a command has planned them, and finds their harms.
+struct PlacementTrial {
     /// Which partitions the operation is about. The same plan may repair others.
     enum Scope {
-        /// Those on nodes that are drained or replaced.
-        case drained([String])
+        /// Those on members that are drained or replaced.
+        case drained
         /// Those on members that are given up.
-        case lost([MemberID])
+        case lost
+        /// Those that have to leave a disk, and fit on no other of their node.
+        case evicted(Set<PartitionID>)
         case resized(Resize)
         case declared(Set<String>)
+        /// Those of a rebalance or a saved plan.
+        case listed
     }
 
-    var scope: Scope
-    var operation: ClusterOperation
-    /// It has the operation already.
-    var coordinator: Coordinator
-    /// The plan that the coordinator continues; nil if it is this node's own, and has its goals.
-    var inherited: InheritedPlan?
-    var members: [Roster.Entry]
-    var state: ReplicatedState
-    var voterObservations: VoterObservations
-    /// The last poll of the local broker. Its settings are newer than those in the reports of other agents.
-    var look: Look?
+    /// The replicas that a move leaves a partition with.
+    struct Change {
+        var reassignment: Preflight.Reassignment
+        /// Nil if the partition does not exist yet.
+        var partition: Diagnosis?
+        var group: GroupChange
+    }
 
     /// The partitions that the operation would harm, by kind of harm.
     private struct Harms {
         var unavailable: [PartitionID] = []
+        var belowMinimum: [PartitionID] = []
         /// Those that survive the loss of a node now, and would not afterwards.
         var fragile: [PartitionID] = []
         var shrunk: [PartitionID] = []
@@ -37,77 +38,147 @@ struct PlacementTrial: Sendable {
         var cordoned: CordonedMembers = CordonedMembers()
     }
 
+    let request: OperationTrial
+    /// As it is once the operation has begun.
+    var cluster: ClusterSnapshot
+    var scope: Scope
+    /// The members whose replicas have to go.
+    let leavers: [MemberID]
+
+    /// Nil if the operation moves no replica, or while that cannot be told.
+    init?(_ request: OperationTrial) {
+        let (operation, agent) = (request.operation, request.cluster.agent)
+        guard agent?.isPlanning != false, agent?.isCatchingUp != true else { return nil }
+        (self.request, cluster) = (request, request.cluster)
+        let names = request.emptied + operation.drainedDisks.map(\.node)
+        let named = request.cluster.members.filter { names.contains($0.name) }
+        var records = agent?.records ?? operation.records
+        // A command gives up a dead broker that it empties at once, and agents after the recovery delay.
+        if agent == nil ? operation.replacement == nil : !operation.directives.isEmpty {
+            records += named.filter { $0.isDown && request.cluster[$0.name]?.id == $0.id }.map { .loss(of: $0.id) }
+        }
+        let lost = records.compactMap { if case .loss(let id) = $0 { id } else { nil } }
+        let topics = records.compactMap { if case .topic(let topic) = $0 { topic.name } else { nil } }
+        let isLoss =
+            operation.isRemoval || operation.directives == [.confirm] || operation == .leave(drainsFirst: false)
+        leavers = isLoss && !lost.isEmpty ? lost : named.map(\.id)
+        if operation == .rebalance || operation.plan != nil {
+            scope = .listed
+        } else if !topics.isEmpty {
+            scope = .declared(Set(topics))
+            cluster.state.declare(cluster.coordinator.situation.configuration.topics)
+        } else if var resize = operation.resize {
+            resize.mayLower = true
+            scope = .resized(resize)
+        } else if !leavers.isEmpty {
+            scope = isLoss ? .lost : .drained
+        } else {
+            return nil
+        }
+        cluster.assume(records)
+        if let inherited = cluster.inherited {
+            cluster.coordinator.target.goals = inherited.goals(in: table, situation)
+        }
+    }
+
+    var operation: ClusterOperation { request.operation }
+    var situation: Situation { cluster.coordinator.situation }
+    var roster: Roster { cluster.coordinator.situation.roster }
+    var table: ReplicaTable { cluster.state.partitions }
+
     /// - Complexity: that of a plan
     mutating func run() -> Preflight {
-        if case .declared = scope { state.declare(coordinator.situation.configuration.topics) }
-        coordinator.situation.update(members: members, from: state, voterObservations)
-        if let inherited { coordinator.target.goals = inherited.goals(in: state.partitions, coordinator.situation) }
         var preflight = Preflight()
-        guard let trial = coordinator.trialPlan(in: state.partitions) else {
-            preflight.findings = [.unchecked("the moves", because: "the planner rejects the nodes or the constraints")]
+        preflight.findings = planDisks()
+        if case .lost = scope { preflight.lostNodes = leavers.map(roster.name) }
+        noteSoleCopies(in: &preflight)
+        let covered = coveredPartitions
+        if let refusal = giveUpAbsentNodes(among: covered) {
+            preflight.findings = [refusal]
             return preflight
         }
-        var harms = Harms()
-        preflight.reassignments = reassignments(in: trial, noting: &harms)
-        preflight.findings = [shortfall(after: trial), internalTopics].compactMap(\.self) + findings(about: harms)
+        var trial: Coordinator.TrialPlan?
+        if case .listed = scope {
+        } else {
+            trial = cluster.coordinator.trialPlan(in: table)
+            if trial == nil {
+                preflight.findings.append(
+                    .unchecked("the moves", because: "the planner rejects the nodes or the constraints"))
+                return preflight
+            }
+        }
+        let changes = cluster.plan.map { $0.moves.map(change(by:)) } ?? trial.map(changes(in:)) ?? []
+        preflight.reassignments = changes.map(\.reassignment)
+        preflight.skipped = covered.filter(isLost).map(\.id)
+        let open = covered.filter { !isLost($0) }
+        let unmet = trial.map { shortfall(of: changes, among: open, after: $0) } ?? []
+        preflight.findings += unmet + harms(of: changes) + obstacles(to: changes, among: open)
+        preflight.findings += [lostPartitions(among: covered), internalTopics].compactMap(\.self)
         return preflight
     }
 
-    /// The harms of moves that an operator has listed, so that there is nothing to plan.
-    func findings(about goals: [PlacementTarget.Goal]) -> [Preflight.Finding] {
-        var harms: Harms = Harms()
-        for goal in goals where goal.move.class != .leader {
-            guard let partition = coordinator.situation.diagnosis(of: goal.partition, in: state.partitions),
-                let row = state.partitions.row(of: goal.partition)
-            else { continue }
-            compare(partition, row, with: goal.change.target, noting: &harms)
-        }
-        // Such a plan may lift cordons first, and has its own check for the others.
-        harms.cordoned = CordonedMembers()
-        return findings(about: harms)
+    /// Those that exist, in order.
+    private var coveredPartitions: [Diagnosis] {
+        (cluster.plan.flatMap { if case .listed = scope { $0.moves.map(\.partition) } else { nil } }
+            ?? table.order.map { table.rows[Int($0)].id }.filter(covers))
+            .compactMap { situation.diagnosis(of: $0, in: table) }
     }
 
-    private var roster: Roster { coordinator.situation.roster }
-
-    private func covers(_ partition: PartitionID) -> Bool {
-        var voters: [MemberID] {
-            coordinator.situation.diagnosis(of: partition, in: state.partitions)?.group.voters ?? []
-        }
+    func covers(_ id: PartitionID) -> Bool {
+        var partition: Diagnosis? { cluster.coordinator.situation.diagnosis(of: id, in: table) }
         switch scope {
-        case .drained(let names): return voters.contains { names.contains(roster.name(of: $0)) }
-        case .lost(let ids): return voters.contains(where: ids.contains)
-        case .resized(let resize): return resize.covers(partition.topic)
-        case .declared(let topics): return topics.contains(partition.topic)
+        case .drained, .lost: return partition?.group.voters.contains(where: leavers.contains) == true
+        case .evicted(let partitions): return partitions.contains(id)
+        case .declared(let topics): return topics.contains(id.topic)
+        case .listed: return false
+        case .resized(let resize):
+            guard resize.covers(id.topic), let partition, partition.replicationFactor > 0 else { return false }
+            return (partition.voters.count != resize.replicas || !partition.upcomingVoters.isEmpty)
+                && resize.mayChange(id.topic, factor: partition.replicationFactor, minInSync: partition.minInSync)
         }
-    }
-
-    /// The partitions of lost members that cannot be repaired, as for lack of a quorum. The plan still has moves for them.
-    private func unrepairable(in trial: Coordinator.TrialPlan) -> [Refusal] {
-        guard case .lost = scope else { return [] }
-        return trial.input.basis.refused.filter { covers($0.partition) }
     }
 
     // MARK: - What would move
 
-    private func reassignments(in trial: Coordinator.TrialPlan, noting harms: inout Harms) -> [Preflight.Reassignment] {
+    /// The moves of a trial plan that the coordinator would make.
+    func changes(in trial: Coordinator.TrialPlan) -> [Change] {
         let moveOfPartition = Dictionary(trial.plan.moves.map { ($0.partition, $0) }) { first, _ in first }
-        var result: [Preflight.Reassignment] = []
-        let stuck: Set<PartitionID> = Set(unrepairable(in: trial).map(\.partition))
-        for partition in trial.input.basis.partitions where covers(partition.id) && !stuck.contains(partition.id) {
-            let diagnosis = coordinator.situation.diagnosis(of: partition.id, in: state.partitions)
-            let move = moveOfPartition[partition.id]
-            let before = diagnosis?.group.voters.map(roster.name) ?? []
-            let after = partition.replicas.filter { move?.remove.contains($0) != true } + (move?.add ?? [])
-            let add = after.filter { !before.contains($0) }
-            let remove = before.filter { !after.contains($0) }
-            guard !add.isEmpty || !remove.isEmpty else { continue }
-            result.append(
-                .init(partition: partition.id, add: add, remove: remove, bytes: partition.bytes * UInt64(add.count)))
-            if let diagnosis, let row = state.partitions.row(of: partition.id) {
-                compare(diagnosis, row, with: after.compactMap(roster.id(named:)), noting: &harms)
-            }
+        let misfits = trial.input.basis.rooms.misfits(among: trial.plan.moves).map(\.move.partition)
+        let stuck = Set(trial.input.basis.refused.map(\.partition) + misfits)
+        return trial.input.basis.partitions.compactMap { planned in
+            guard covers(planned.id), !stuck.contains(planned.id) else { return nil }
+            let (partition, move) = (situation.diagnosis(of: planned.id, in: table), moveOfPartition[planned.id])
+            let before = partition?.group.voters.map(roster.name) ?? []
+            let after = planned.replicas.filter { move?.remove.contains($0) != true } + (move?.add ?? [])
+            let (add, remove) = (after.filter { !before.contains($0) }, before.filter { !after.contains($0) })
+            guard !add.isEmpty || !remove.isEmpty else { return nil }
+            return Change(
+                reassignment: .init(
+                    partition: planned.id, add: add, remove: remove, bytes: planned.bytes * UInt64(add.count)),
+                partition: partition, group: GroupChange(target: after.compactMap(roster.id(named:))))
         }
-        return result
+    }
+
+    private func change(by move: Move) -> Change {
+        let partition = situation.diagnosis(of: move.partition, in: table)
+        let staying = (partition?.heading ?? []).map(roster.name).filter { !move.remove.contains($0) }
+        let after = operation.plan?[move.partition]?.replicas ?? staying + move.add.filter { !staying.contains($0) }
+        return Change(
+            reassignment: .init(partition: move.partition, add: move.add, remove: move.remove, bytes: move.copiedBytes),
+            partition: partition,
+            group: GroupChange(
+                target: after.compactMap(roster.id(named:)), leader: move.leaderAfter.flatMap(roster.id(named:))))
+    }
+
+    // MARK: - Harms
+
+    private func harms(of changes: [Change]) -> [Preflight.Finding] {
+        var harms = Harms()
+        for change in changes {
+            guard let partition = change.partition, let row = table.row(of: partition.id) else { continue }
+            compare(partition, row, with: change.group.target, noting: &harms)
+        }
+        return findings(about: harms)
     }
 
     private func compare(
@@ -115,16 +186,24 @@ struct PlacementTrial: Sendable {
     ) {
         let (group, before) = (partition.group, partition.standing)
         let copies = !members.allSatisfy(group.voters.contains)
-        let polled = look.flatMap { look in look.place(of: row.id).map { look.groups[$0].copyStopsWrites == true } }
+        let polled = cluster.look.flatMap { look in
+            look.place(of: row.id).map { look.groups[$0].copyStopsWrites == true }
+        }
         if copies, before.takesWrites, polled ?? row.copyStopsWrites(of: group),
             !DiagnosisMutant.operationsStopWrites.isActive
         {
             harms.unavailable.append(row.id)
         }
-        if partition.voting == .none { harms.cordoned.add(row.id, on: members.compactMap { roster[$0] }) }
+        // A saved plan may lift cordons first, and has its own check for the others.
+        if partition.voting == .none, operation.plan == nil {
+            harms.cordoned.add(row.id, on: members.compactMap { roster[$0] })
+        }
+        if case .listed = scope, members.count < min(partition.minInSync ?? 0, row.replicationFactor) {
+            harms.belowMinimum.append(row.id)
+        }
         // A partition that is being moved has more members than it is meant to keep.
         guard partition.upcomingVoters.isEmpty else { return }
-        if case .drained = scope, group.voters.count > members.count, members.count == row.replicationFactor { return }
+        if !leavers.isEmpty, group.voters.count > members.count, members.count == row.replicationFactor { return }
         if members.count < group.voters.count { harms.shrunk.append(row.id) }
         let after = GroupStanding(
             voters: members.map { .init(node: $0, condition: .inSync) }, leader: nil, replicationFactor: members.count,
@@ -146,12 +225,21 @@ struct PlacementTrial: Sendable {
             let text =
                 "\(harms.unavailable.summary) would be unavailable for writes while the new replicas catch up: first lower "
                 + "min.insync.replicas to the current replication factor, and restore it afterwards"
-            findings.append(.init(.stopsWrites(unless: operation.flagToStopWrites), text))
+            findings.append(.init(.stopsWrites, text))
         }
-        let flag: Preflight.Override? = if case .resized = scope { nil } else { operation.flagToLeaveReplicas }
-        if let finding = harms.cordoned.finding(unless: flag) { findings.append(finding) }
+        if !harms.belowMinimum.isEmpty {
+            let text = "\(harms.belowMinimum.summary) would have fewer replicas than min.insync.replicas"
+            findings.append(.init(.stopsWrites, text))
+        }
+        if let text = harms.cordoned.text {
+            // A confirmation must not keep the other repairs waiting.
+            let isConfirmation = operation.directives == [.confirm]
+            findings.append(.init(isConfirmation ? .waits : .nowhereToGo(unless: request.flagToLeaveReplicas), text))
+        }
         if !harms.shrunk.isEmpty {
-            findings.append(.init(.fewerReplicas, "replicas of \(harms.shrunk.summary) would be deleted"))
+            // An operation that empties nodes gives up only replicas that are lost, or that it was told to move.
+            let risk: Preflight.Risk = leavers.isEmpty ? .deletesReplicas : .fewerReplicas
+            findings.append(.init(risk, "replicas of \(harms.shrunk.summary) would be deleted"))
         }
         if !harms.fragile.isEmpty {
             let text = "afterwards the loss of one node would stop writes to \(harms.fragile.summary)"
@@ -168,7 +256,7 @@ struct PlacementTrial: Sendable {
 
     private var internalTopics: Preflight.Finding? {
         guard case .resized(let resize) = scope else { return nil }
-        let row = state.partitions.rows.first { row in
+        let row = table.rows.first { row in
             row.replicationFactor > 0 && row.replicationFactor != resize.replicas && resize.covers(row.id.topic)
                 && resize.sweepsUp(row.id.topic)
         }
@@ -178,61 +266,16 @@ struct PlacementTrial: Sendable {
             ? "gets more replicas, too" : "keeps its replicas unless you specify it by name"
         return .init(.internalTopic, "the broker's internal topic \(row.id.topic) \(effect)")
     }
-
-    // MARK: - What would have no place
-
-    /// If the moves began despite a refusal, some replicas would move away, and back again once the operator gives up.
-    private func shortfall(after trial: Coordinator.TrialPlan) -> Preflight.Finding? {
-        if case .drained(let names) = scope, let text = obstacle(toDraining: names, after: trial) {
-            return .init(.nowhereToGo(unless: operation.flagToLeaveReplicas), text)
-        }
-        let left = unrepairable(in: trial) + coordinator.shortfall(after: trial).filter { covers($0.partition) }
-        guard let first = left.first else { return nil }
-        let partitions = Set(left.map(\.partition)).sorted().summary
-        if case .resized(let resize) = scope {
-            return .init(
-                .nowhereToGo(unless: nil),
-                "\(partitions) cannot have \(resize.replicas) replicas: \(first.reason.text)")
-        }
-        return .init(.underReplicated, "\(partitions) would be under-replicated: \(first.reason.text)")
-    }
-
-    private func obstacle(toDraining names: [String], after trial: Coordinator.TrialPlan) -> String? {
-        guard let (name, left) = coordinator.remainder(on: names, after: trial, in: state.partitions),
-            let first = left.first, !DiagnosisMutant.emptiesRegardless.isActive
-        else { return nil }
-        let what =
-            left.count == 1
-            ? "its replica of \(first.partition) cannot be placed elsewhere"
-            : "\(left.count) replicas cannot be placed elsewhere, including \(first.partition)"
-        let tags = coordinator.situation.requirements.first { $0.partition == first.partition }?.tags
-        let cause =
-            lacksCapacity(for: left.count, on: name)
-            ? "the other nodes have no capacity: Muster fills no disk above \(RoomWatch.fullestPercent) % or to its broker's limit"
-            : first.reason.text + (tags.map { "; it requires the tags \(NameList($0).text)" } ?? "")
-        return "\(name) cannot be drained: \(what) (\(cause))"
-    }
-
-    /// Whether fewer replicas would stay on a node if the other disks were larger.
-    private func lacksCapacity(for count: Int, on name: String) -> Bool {
-        let unlimited = coordinator.withEndlessDisks
-        guard roster.entries.contains(where: { $0.attributes?.facts.room != nil }),
-            let trial = unlimited.trialPlan(in: state.partitions)
-        else { return false }
-        return unlimited.remainder(on: [name], after: trial, in: state.partitions)?.left.count ?? 0 < count
-    }
 }
 
-extension ClusterOperation {
-    fileprivate var flagToStopWrites: Preflight.Override {
-        switch self {
-        case .order(.resize), .declare: .yes
-        case .leave(drainsFirst: false): .now
-        case .order, .leave, .remove: .force
-        }
-    }
+extension Diagnosis {
+    /// The voters once the broker has finished its reassignment.
+    var heading: [MemberID] { upcomingVoters.isEmpty ? group.voters : upcomingVoters }
+}
 
-    fileprivate var flagToLeaveReplicas: Preflight.Override { if case .leave = self { .now } else { .force } }
+extension Move {
+    /// The bytes that all new replicas copy together.
+    var copiedBytes: UInt64 { bytes.multipliedSaturating(by: UInt64(add.count)) }
 }
 
 /// The moves that keep a broker which Kafka has cordoned. Since 4.3.2 it refuses them.
@@ -246,11 +289,10 @@ struct CordonedMembers {
         partitions.append(partition)
     }
 
-    func finding(unless flag: Preflight.Override?) -> Preflight.Finding? {
+    var text: String? {
         guard let name, !StandaloneMutant.keepsCordonedMembers.isActive else { return nil }
-        let text: String =
+        return
             "broker \(name) is cordoned, so Kafka refuses to reassign \(partitions.summary): lift the cordon with "
             + "'muster uncordon \(ShellWord.quoted(name))' and --bootstrap-server, which clears its cordoned.log.dirs"
-        return Preflight.Finding(.nowhereToGo(unless: flag), text)
     }
 }

@@ -1,16 +1,23 @@
 extension Preflight {
     /// What an operation would make unavailable or weaker.
     enum Risk {
-        // Replicas.
-        case stopsWrites(unless: Override?)
+        // What an operator has to accept.
+        case stopsWrites, onlyCopy, losesData, notSeen, deletesReplicas, unsafeVersion
         case nowhereToGo(unless: Override?)
-        case onlyCopy, notSeen, replicasNeeded, underReplicated, fewerReplicas, noSpareReplica, internalTopic
-        case rackLossStopsWrites, fewerRacks
+        // Replicas.
+        case replicasNeeded, underReplicated, fewerReplicas, noSpareReplica, internalTopic
+        case rackLossStopsWrites, fewerRacks, unthrottled
+        /// Moves wait for a broker, which only agents can do.
+        case waits
+        /// A command's copies cannot outrun the writes at its `--max-rate`.
+        case rateTooLow(unless: Override?)
         // Quorums.
         case brokerQuorum, voterNeeded, voterRetired, votersDrained, fewerVoters, votersShareARack, startsActing
         /// The effect cannot be predicted.
         case notChecked
-        /// A limit leaves out some moves of a rebalance.
+        /// Muster cannot see something that the result does not depend on.
+        case unconsidered
+        /// The operation does not do all that it is meant to.
         case partial
 
         var code: String {
@@ -19,7 +26,13 @@ extension Preflight {
             case .rackLossStopsWrites: ClusterWarning.Code.rackLossStopsWrites.rawValue
             case .votersShareARack: ClusterWarning.Code.votersShareARack.rawValue
             case .stopsWrites: "stops-writes"
+            case .deletesReplicas: ObjectionCode.lowersReplicas.rawValue
             case .onlyCopy: "only-copy"
+            case .losesData: "loses-data"
+            case .unsafeVersion: "unsafe-version"
+            case .unthrottled: "not-throttled"
+            case .waits: "moves-wait"
+            case .rateTooLow: "rate-too-low"
             case .notSeen: "not-seen"
             case .replicasNeeded: "replicas-needed"
             case .underReplicated: "under-replicated"
@@ -33,18 +46,21 @@ extension Preflight {
             case .votersDrained: "voters-drained"
             case .fewerVoters: "fewer-voters"
             case .startsActing: "starts-acting"
-            case .notChecked: "not-checked"
+            case .notChecked, .unconsidered: "not-checked"
             case .partial: "partial-plan"
             }
         }
 
         var severity: Severity {
             switch self {
-            case .stopsWrites(let flag), .nowhereToGo(let flag): .refusal(unless: flag)
-            case .onlyCopy, .notSeen: .refusal(unless: .now)
-            case .voterNeeded: .refusal(unless: .force)
-            case .replicasNeeded, .underReplicated, .fewerReplicas, .noSpareReplica, .internalTopic: .warning
-            case .rackLossStopsWrites, .fewerRacks, .notChecked, .partial: .warning
+            case .stopsWrites, .replicasNeeded: .refusal(unless: .acceptStalls)
+            case .onlyCopy, .losesData: .refusal(unless: .acceptDataLoss)
+            case .notSeen, .notChecked: .refusal(unless: .acceptUnseen)
+            case .deletesReplicas: .refusal(unless: .yes)
+            case .nowhereToGo(let flag), .rateTooLow(let flag): .refusal(unless: flag)
+            case .voterNeeded, .unsafeVersion: .refusal(unless: .force)
+            case .underReplicated, .fewerReplicas, .noSpareReplica, .internalTopic, .unconsidered: .warning
+            case .rackLossStopsWrites, .fewerRacks, .unthrottled, .waits, .partial: .warning
             case .brokerQuorum, .voterRetired, .votersDrained, .fewerVoters, .votersShareARack, .startsActing: .warning
             }
         }

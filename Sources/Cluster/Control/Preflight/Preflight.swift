@@ -1,20 +1,21 @@
 package import Placement
 
-/// An operation that is checked before it starts.
-package enum ClusterOperation: Hashable, Sendable {
-    /// Drains, replacements and other directives, a new replication factor, or new voters.
-    case order(OperatorOrder)
-    case declare([TopicDeclaration])
-    /// The local node leaves permanently: once it is drained, or as it is now.
-    case leave(drainsFirst: Bool)
-    case remove(node: String, isForced: Bool)
-}
-
 /// What an operation would make unavailable, what would be weaker afterwards, and which replicas it would move.
 package struct Preflight: Sendable {
     /// A flag with which an operator accepts a risk.
-    package enum Override: String, Sendable {
-        case force, yes, now
+    package enum Override: String, Codable, Sendable {
+        /// Writes stop.
+        case acceptStalls = "accept-stalls"
+        /// Messages, or a consumer's position, are lost.
+        case acceptDataLoss = "accept-data-loss"
+        /// Muster cannot see what it would have to check.
+        case acceptUnseen = "accept-unseen"
+        /// The operation may stay unfinished, or leave no coordinator.
+        case force
+        /// Replicas are deleted. It answers a question.
+        case yes
+        /// A node leaves without a drain.
+        case now
     }
 
     package enum Severity: Hashable, Sendable {
@@ -42,6 +43,9 @@ package struct Preflight: Sendable {
             reason = objection
         }
 
+        /// No flag overrides it.
+        init(refusing reason: Reason) { (severity, self.reason) = (.refusal(unless: nil), reason) }
+
         static func unchecked(_ subject: String, because reason: String) -> Finding {
             Finding(.notChecked, "Muster cannot predict \(subject): \(reason)")
         }
@@ -59,6 +63,14 @@ package struct Preflight: Sendable {
     package var findings: [Finding] = []
     /// In the order of their partitions.
     package var reassignments: [Reassignment] = []
+    /// The partitions that it should change and leaves out, because they are lost. In order.
+    package var skipped: [PartitionID] = []
+    /// The nodes that it gives up as lost.
+    package var lostNodes: [String] = []
+    /// The absent nodes that have the only copy of something. ``OperatorOrder/acceptLoss(nodes:)`` lets their repairs run.
+    package var soleHolders: [String] = []
+    /// Whether the agent has only just started, and will soon know more.
+    package var isEarly: Bool = false
 
     /// An operation without any effect on replicas or availability.
     package init() {}
@@ -74,6 +86,9 @@ package struct Preflight: Sendable {
         }
     }
 
+    /// The first finding that keeps a command from starting. It asks before it deletes replicas.
+    package var objectionToCommand: Finding? { findings.first { $0.severity == .invalid } ?? refusal(despite: [.yes]) }
+
     /// Why some replicas that the operation moves have no place; nil if all have one.
     package var obstacle: DirectiveObjection? {
         findings.first { $0.severity != .invalid && $0.reason.rule == DirectiveObjection.Rule.nowhereToGo.rawValue }
@@ -84,4 +99,9 @@ package struct Preflight: Sendable {
 extension [PartitionID] {
     /// `orders/0 and 3 more`
     var summary: String { (first?.description ?? "") + (count > 1 ? " and \(count - 1) more" : "") }
+
+    /// The same with up to twenty names.
+    var listing: String {
+        prefix(20).map(\.description).joined(separator: ", ") + (count > 20 ? " and \(count - 20) more" : "")
+    }
 }

@@ -192,7 +192,7 @@ struct PolledCluster {
             guard let broker = listed[place], let rules = broker.rules else { continue }
             let known: DiskFacts? = nodes[place].entry.attributes?.facts.disks
             var disks: DiskFacts? = layout(of: broker.name).map {
-                DiskFacts(list: $0.disks, evicted: nodes[place].evicted)
+                DiskFacts(list: $0.disks, evicted: nodes[place].evicted, isUnsafe: $0.report.hazard != nil)
             }
             disks?.steady(by: known)
             if let room = disks?.list.room ?? rules.room { nodes[place].room.note(room, held: held[place], at: now) }

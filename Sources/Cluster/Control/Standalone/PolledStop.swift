@@ -5,11 +5,14 @@ package import SWIM
 package struct PolledStop {
     private let look: Look
     private let running: [String]
+    /// Those that run, and those whose racks Kafka still knows.
+    private let brokers: [String]
     /// The brokers and controllers that Kafka names anywhere, sorted.
     package let nodes: [String]
 
     package init(_ poll: ClusterPoll) {
         (look, running) = (poll.look, poll.brokers.filter { $0.rules != nil }.map(\.name))
+        brokers = poll.brokers.map(\.name)
         nodes = Self.distinct(running + look.namedNodes)
     }
 
@@ -21,14 +24,16 @@ package struct PolledStop {
     /// The identity that a node has in an answer.
     package static func member(_ name: String) -> MemberID { BrokerIdentity(stranger: name).member }
 
-    /// - Parameter others: the nodes that count as stopped already.
+    /// - Parameter others: the nodes that stop at the same time.
     /// - Complexity: O(replicas)
-    package func answer(for name: String, with others: [String]) -> StopAnswer {
+    package func answer(for name: String, with others: [String], terms: StopTerms) -> StopAnswer {
         var answer: StopAnswer = StopAnswer()
+        answer.accepted = terms.accepted
         let isDown: Bool = !running.contains(name)
         for group in look.groups where group.member(name) != nil {
             answer.judge(
-                look.standing(of: group), of: group.partition, stopping: name, after: others, isDown: isDown,
+                look.standing(of: group), of: group.partition, stopping: name, after: others, named: others,
+                isDown: isDown,
                 isVolatile: group.isVolatile == true, leads: false, member: Self.member)
         }
         for group in look.watched {
@@ -36,9 +41,12 @@ package struct PolledStop {
             guard let own = standing[name] else { continue }
             // A controller runs without a broker, and before its broker is listed.
             answer.judge(
-                standing.without(others), of: group.id, stopping: name, isDown: isDown && !own.isReached,
-                hasOtherNodes: nodes.count > 1, leads: false)
+                standing.without(others), of: group.id, stopping: name, named: others, isDown: isDown && !own.isReached,
+                hasOtherNodes: nodes.count > 1, leads: false, member: Self.member)
         }
+        // An operator who names a dedicated controller has said which of them are in the rack.
+        let namesControllers = (others + [name]).contains { !brokers.contains($0) }
+        answer.unplaced = terms.isRack ? look.unplacedQuorum { namesControllers || brokers.contains($0) } : nil
         answer.unseen = look.rules.unseen.first
         return answer
     }

@@ -44,11 +44,11 @@ package struct SavedPlan: Hashable, Sendable {
     }
 
     /// In the order of their partitions, one for each.
-    package private(set) var entries: [Entry]
+    package internal(set) var entries: [Entry]
     /// The brokers that are cordoned once they are empty.
-    package private(set) var cordons: [String]
+    package internal(set) var cordons: [String]
     /// The brokers whose cordons are lifted first.
-    package private(set) var uncordons: [String]
+    package internal(set) var uncordons: [String]
     /// The single directories that were cordoned before, and stay so when a cordon is lifted, by broker. Never iterated.
     package var cordonedDirectories: [String: [String]] = [:]
     /// The single disks that are cordoned first, and those that are opened.
@@ -56,8 +56,24 @@ package struct SavedPlan: Hashable, Sendable {
     package var diskUncordons: [DiskName] = []
     /// The identity of the cluster for which it was made; nil if that is unknown.
     package let cluster: String?
+    /// The brokers and disks that it is meant to empty, besides those that it cordons.
+    package var drains: [String] = []
+    package var diskDrains: [DiskName] = []
+    /// Whether it undoes another plan. Then it does what it can.
+    private(set) var isRollback: Bool = false
+
+    // Only ``completed(by:)`` sets the following.
+
     /// Those of ``cordons`` that keep no replica, and the brokers that are down and get none.
-    private(set) var emptied: [String] = []
+    var emptied: [String] = []
+    /// The partitions of the file that no longer exist.
+    var deleted: [PartitionID] = []
+    /// Why some are skipped although they should move: they are lost, or may be misspelt.
+    var skipped: [String] = []
+    /// Why others cannot get their lists or disks.
+    var omitted: [Reason] = []
+    /// What keeps it from emptying its brokers and disks.
+    var leftovers: [String] = []
 
     /// - Parameter entries: one for each partition.
     package init(entries: [Entry], cordons: [String] = [], uncordons: [String] = [], cluster: String? = nil) {
@@ -83,7 +99,7 @@ package struct SavedPlan: Hashable, Sendable {
         }
         guard ways.count == entries.count else { return nil }
         var plan: SavedPlan = SavedPlan(entries: ways, cordons: uncordons, uncordons: cordons, cluster: cluster)
-        plan.cordonedDirectories = cordonedDirectories
+        (plan.cordonedDirectories, plan.isRollback) = (cordonedDirectories, true)
         (plan.diskCordons, plan.diskUncordons) = (diskUncordons, diskCordons)
         return plan
     }
@@ -94,9 +110,8 @@ package struct SavedPlan: Hashable, Sendable {
     package func stage(in look: Look, disk: (PartitionID, String) -> String?) -> Stage? {
         var (hasBegun, hasEnded): (Bool, Bool) = (false, true)
         for entry in entries {
-            guard let group = look.group(of: entry.partition), let former = entry.former, entry.fits(group) else {
-                return nil
-            }
+            guard let group = look.group(of: entry.partition) else { continue }
+            guard let former = entry.former, entry.fits(group) else { return nil }
             let members: [String] = group.members.map(\.name)
             hasBegun = hasBegun || !members.hasSameElements(as: former)
             hasEnded = hasEnded && group.becomes == nil && members.hasSameElements(as: entry.replicas)
@@ -105,27 +120,6 @@ package struct SavedPlan: Hashable, Sendable {
             }
         }
         return !hasBegun ? nil : hasEnded ? .done : .underWay
-    }
-
-    /// The same plan with what only the cluster can tell: the former lists that it lacks, and the brokers that it empties.
-    ///
-    /// - Complexity: O(replicas)
-    func completed(by poll: ClusterPoll) -> SavedPlan {
-        let look: Look = poll.look
-        var plan: SavedPlan = self
-        let running: [String] = poll.brokers.filter { $0.rules != nil }.map(\.name)
-        var (kept, listed, down): (Set<String>, Set<String>, [String]) = ([], [], [])
-        for (index, entry) in entries.enumerated() {
-            guard let group = look.group(of: entry.partition) else { continue }
-            if entry.former == nil, entry.fits(group) { plan.entries[index].former = group.formerList }
-            listed.formUnion(entry.replicas)
-            down += group.list.filter { !running.contains($0) && !down.contains($0) }
-        }
-        for group in look.groups where self[group.partition] == nil { kept.formUnion(group.members.map(\.name)) }
-        plan.cordons = cordons.filter(running.contains)
-        plan.uncordons = uncordons.filter(running.contains)
-        plan.emptied = (plan.cordons.filter { !kept.contains($0) } + down).filter { !listed.contains($0) }
-        return plan
     }
 }
 

@@ -32,6 +32,10 @@ enum StandaloneMutant: String, Mutant {
     case overwritesOtherMoves = "overwrites-other-moves"
     /// The followers of a saved plan get another order.
     case ignoresSavedOrder = "ignores-saved-order"
+    /// A command exits with 0 although its broker or disk is not empty, or its rollback is incomplete.
+    case forgetsItsPurpose = "forgets-its-purpose"
+    /// A broker that has become empty makes the command plan its waiting moves again.
+    case plansAgainWhenEmptied = "plans-again-when-emptied"
     /// A rollback waits for the copies of the plan that it undoes.
     case finishesCopiesToUndo = "finishes-copies-to-undo"
 }

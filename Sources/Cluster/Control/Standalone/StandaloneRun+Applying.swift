@@ -26,7 +26,27 @@ extension StandaloneRun {
         var plan: SavedPlan = SavedPlan(
             entries: entries, cordons: cordons, uncordons: operation.uncordoned, cluster: look.rules.cluster)
         (plan.diskCordons, plan.diskUncordons) = (diskCordons.set, operation.plan?.diskUncordons ?? [])
+        plan.drains = operation.purpose.nodes.filter { !cordons.contains($0) }
+        plan.diskDrains = operation.purpose.disks.filter { !plan.diskCordons.contains($0) }
         return plan
+    }
+
+    /// Takes the moves of a saved plan that are left.
+    mutating func adopt(_ plan: SavedPlan, at now: Instant) {
+        // The coordinator follows the lists as it follows those of a rollback: it makes no plan of its own meanwhile.
+        record(.directive(.rollback), at: now)
+        coordinator.target.goBack(by: [])
+        moves = unfinished.compactMap { group in
+            guard let entry = plan[group.partition] else { return nil }
+            return goal(for: entry, in: group)?.move
+                ?? Move(
+                    partition: group.partition, class: .leader, add: [], remove: [], leaderBefore: group.leader,
+                    leaderAfter: entry.replicas.first, bytes: group.bytes, reasons: [])
+        }
+        for entry in plan.entries where entry.replicas.count != entry.former?.count {
+            cluster.orderedReplicas[entry.partition] = entry.replicas.count
+        }
+        planDisks(of: plan)
     }
 
     private var plannedEntries: [SavedPlan.Entry] {

@@ -4,7 +4,7 @@ import SWIM
 /// Carries out the moves between disks. They follow the reassignments, so that each kind has the whole rate.
 extension StandaloneRun {
     /// Asks for the cordons, which come first.
-    mutating func startDiskWork() {
+    mutating func startDiskWork(at now: Instant) {
         let (set, lifted): ([DiskName], [DiskName]) = diskCordons
         for layout in cluster.layouts {
             var change: DiskChange = DiskChange(node: layout.node, rate: layout.report.rate)
@@ -12,7 +12,11 @@ extension StandaloneRun {
             change.uncordons = lifted.filter { $0.node == layout.node }.map(\.path)
             if !change.cordons.isEmpty || !change.uncordons.isEmpty { dueDiskChanges.append(change) }
         }
-        unbegunDiskPlans = diskPlans
+        for plan in diskPlans {
+            // A new replica that has landed elsewhere is moved, too.
+            let moves = plan.hazard == nil || isForced ? plan.moves : plan.copies
+            diskKeepers[plan.broker, default: DiskKeeper(at: now)].shown = moves
+        }
     }
 
     /// Gives the new replicas of some changes their disks.
@@ -28,118 +32,100 @@ extension StandaloneRun {
 
     /// The broker has refused a request.
     package mutating func diskChangeRefused(_ change: DiskChange, because text: String) {
-        if !change.moves.isEmpty { diskMovers[change.node]?.noteRefusal(text) }
+        if !change.moves.isEmpty { diskKeepers[change.node]?.mover.noteRefusal(text) }
     }
 
     /// Handles the disks of a poll.
     mutating func followDisks(at now: Instant) {
         for entry in cluster.members where cluster.layout(of: entry.name) == nil {
-            diskMovers[entry.name]?.noteAbsence(at: now)
+            diskKeepers[entry.name]?.mover.noteAbsence(at: now)
         }
-        if phase != .running {
-            skippedDiskMoves += unbegunDiskPlans.flatMap(\.copies).count
-            unbegunDiskPlans = []
-        }
+        if phase != .running { for entry in cluster.members { dropDiskMoves(of: entry.name) } }
         guard !cluster.layouts.isEmpty else { return }
-        let isReassigning: Bool = !unfinished.isEmpty
-        for layout in cluster.layouts where phase == .running { refill(layout, isReassigning: isReassigning, at: now) }
+        let (isQuiet, names) = (unfinished.isEmpty, cluster.layouts.map(\.node))
         // Those that are copying keep their lanes.
-        let order: [String] =
-            cluster.layouts.map(\.node).filter { diskMovers[$0]?.isActive == true }
-            + cluster.layouts.filter { layout in
-                let mover: DiskMover = diskMovers[layout.node] ?? DiskMover()
-                return !mover.isActive && mover.remainder(in: layout).moves > 0
-            }.map(\.node)
-        let pace: DiskPace = diskPace(among: order.count)
+        let active = names.filter { diskKeepers[$0]?.mover.isActive == true }
+        let order = active + names.filter { !active.contains($0) && diskWork(of: $0, isQuiet: isQuiet).moves > 0 }
+        let pace = diskPace(among: order.count)
         for layout in cluster.layouts {
-            let mayStart: Bool = phase == .running && order.prefix(pace.lanes).contains(layout.node)
-            var mover: DiskMover = diskMovers[layout.node] ?? DiskMover()
-            if phase != .running {
-                let isFinishing: Bool = phase != .cancelling
-                skippedDiskMoves += mover.queue.count { move in
-                    disk(of: move.partition, on: layout.node) != move.target
-                        && !(isFinishing && layout.copy(of: move.partition) != nil)
-                }
-                mover.queue = []
+            var keeper = diskKeepers[layout.node] ?? DiskKeeper(at: now)
+            let command = DiskKeeper.Command(isEnding: phase != .running, acceptsHazard: isForced) { [self] in
+                isPinned($0, on: layout.node)
             }
-            let permission: DiskMover.Permission = phase == .cancelling ? .cancel : mayStart ? .start : .finish
-            if let change = mover.change(after: layout, in: look, permission, pace: pace, at: now) {
-                dueDiskChanges.append(change)
-            }
-            diskMovers[layout.node] = mover
-            if mover.hasAdvanced { progressAt = now }
+            let circumstances = DiskKeeper.Circumstances(
+                permission: phase == .running ? .start : phase == .cancelling ? .cancel : .finish, isQuiet: isQuiet,
+                hasLane: order.prefix(pace.lanes).contains(layout.node),
+                acceptsStalls: preflight.findings.contains { $0.severity == .refusal(unless: .acceptStalls) },
+                command: command)
+            keeper.take(layout, in: look, circumstances, pace: pace, at: now)
+            if let change = keeper.due.take() { dueDiskChanges.append(change) }
+            diskKeepers[layout.node] = keeper
+            if cluster.evict(keeper.facts.evicted, from: layout.node) { coordinator.note(.attributes, at: now) }
+            if keeper.mover.hasAdvanced { progressAt = now }
             // A drain takes such a replica to another broker.
-            guard !mover.abandoned.isEmpty, operation.drainedDisks.isEmpty, phase == .running else { continue }
-            phase = .finishing(.failed("on broker \(layout.node), \(mover.problem ?? "a move has failed")"))
+            guard !keeper.mover.abandoned.isEmpty, operation.drainedDisks.isEmpty, phase == .running else { continue }
+            phase = .finishing(.failed("on broker \(layout.node), \(keeper.mover.problem ?? "a move has failed")"))
         }
     }
 
-    /// Gives an idle broker its planned moves, or those that have become necessary.
-    private mutating func refill(_ layout: DiskLayout, isReassigning: Bool, at now: Instant) {
-        guard diskMovers[layout.node]?.queue.isEmpty ?? true else { return }
-        if let index = unbegunDiskPlans.firstIndex(where: { $0.broker == layout.node }) {
-            guard isReassigning else {
-                let plan: DiskPlan = unbegunDiskPlans.remove(at: index)
-                // A new replica that has landed elsewhere is moved, too.
-                diskMovers[layout.node, default: DiskMover()].queue =
-                    layout.report.hazard == nil || isForced ? plan.moves : plan.copies
-                return
-            }
-            guard operation.drainedDisks.isEmpty else { return }
+    /// Leaves out the moves of a broker that have not begun.
+    private mutating func dropDiskMoves(of name: String) {
+        guard var keeper = diskKeepers[name] else { return }
+        skippedDiskMoves += ((keeper.shown.take() ?? []).filter { $0.source != nil } + keeper.mover.queue).count {
+            move in
+            disk(of: move.partition, on: name) != move.target
+                && (phase == .cancelling || cluster.layout(of: name)?.copy(of: move.partition) == nil)
         }
-        let planner: DiskPlanner = evacuation(of: layout, acceptsHazard: isForced)
-        diskMovers[layout.node, default: DiskMover()].queue = planner.moves
-        if cluster.evict(planner.stranded, from: layout.node) { coordinator.note(.attributes, at: now) }
+        keeper.mover.queue = []
+        diskKeepers[name] = keeper
     }
 
     /// The moves between disks that the run waits for.
     var diskWork: (moves: Int, bytes: UInt64, running: Int) {
-        var work: (moves: Int, bytes: UInt64, running: Int) = (0, 0, 0)
-        for move in unbegunDiskPlans.flatMap(\.copies) {
-            (work.moves, work.bytes) = (work.moves + 1, work.bytes.addingSaturating(move.bytes))
+        cluster.members.map { diskWork(of: $0.name) }.reduce((0, 0, 0)) {
+            ($0.0 + $1.moves, $0.1.addingSaturating($1.bytes), $0.2 + $1.running)
         }
-        for entry in cluster.members {
-            let mover: DiskMover = diskMovers[entry.name] ?? DiskMover()
-            guard let layout = cluster.layout(of: entry.name) else {
-                work.moves += max(phase == .running ? mover.queue.count : 0, mover.focus.count)
-                work.running += mover.focus.count
-                continue
-            }
-            let left: (moves: Int, bytes: UInt64) = mover.remainder(in: layout)
-            (work.moves, work.bytes) = (work.moves + left.moves, work.bytes.addingSaturating(left.bytes))
-            work.running += mover.ownCopies(in: layout).count
-        }
-        return work
     }
 
-    /// The disks that the operation empties, by the last poll.
+    /// - Parameter isQuiet: whether those count that wait for the reassignments.
+    private func diskWork(of name: String, isQuiet: Bool = true) -> (moves: Int, bytes: UInt64, running: Int) {
+        guard let keeper = diskKeepers[name] else { return (0, 0, 0) }
+        let (mover, shown) = (keeper.mover, (isQuiet ? keeper.shown ?? [] : []).filter { $0.source != nil })
+        let layout = cluster.layout(of: name)
+        let left = layout.map(mover.remainder) ?? (moves: max(mover.queue.count, mover.focus.count), bytes: 0)
+        let bytes = shown.reduce(left.bytes) { $0.addingSaturating($1.bytes) }
+        return (left.moves + shown.count, bytes, layout.map { mover.ownCopies(in: $0).count } ?? mover.focus.count)
+    }
+
+    /// The disks that the operation is meant to empty, by the last poll.
     package var drainedDisks: [(broker: String, disks: [DiskUse])] {
         cluster.layouts.map { layout in
-            let paths = operation.drainedDisks.filter { $0.node == layout.node }.map(\.path)
-            return (layout.node, layout.disks.filter { paths.contains($0.path) })
+            (
+                layout.node,
+                layout.disks.filter { operation.purpose.disks.contains(DiskName(node: layout.node, path: $0.path)) }
+            )
         }.filter { !$0.disks.isEmpty }
     }
 
-    /// Whether the broker does not report yet that the drained disks are empty, or a plan's disks have not been checked.
+    /// Whether the drained disks still have replicas that can move, or a plan's disks have not been checked.
     var lacksDiskResult: Bool {
-        phase == .running
-            && (!unbegunDiskPlans.isEmpty
-                || operation.drainedDisks.contains { name in
-                    cluster.layout(of: name.node)?.disks.contains { $0.path == name.path && !$0.isEmpty } ?? true
-                })
+        let lacksDrain = operation.drainedDisks.contains { name in
+            cluster.layout(of: name.node)?.partitions(on: [name.path]).allSatisfy(skipped.contains) != true
+        }
+        return phase == .running && (lacksDrain || cluster.members.contains { diskKeepers[$0.name]?.shown != nil })
     }
 
     /// Why the moves between disks do not end; nil if there are none.
     var diskObstacle: String? {
-        let waiting: [String] = cluster.members.map(\.name).filter { name in
-            diskMovers[name].map { !$0.queue.isEmpty || !$0.focus.isEmpty } == true
-                || unbegunDiskPlans.contains { $0.broker == name } || operation.drainedDisks.first?.node == name
+        let waiting = cluster.members.map(\.name).filter { name in
+            diskWork(of: name).moves > 0 || diskKeepers[name]?.shown != nil
+                || operation.drainedDisks.first?.node == name
         }
         if let absent = waiting.first(where: { cluster.layout(of: $0) == nil }) {
             return "broker \(absent) is down, or does not report its disks"
         }
         return waiting.first.map { name in
-            "on broker \(name), \(diskMovers[name]?.problem ?? "the moves between disks wait for space or for other copies")"
+            "on broker \(name), \(diskKeepers[name]?.mover.problem ?? "the moves between disks wait for space or for other copies")"
         }
     }
 }

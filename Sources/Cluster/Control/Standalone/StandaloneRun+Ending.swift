@@ -43,6 +43,7 @@ extension StandaloneRun {
         guard left == 0, !lacksDiskResult else { return giveUpIfStuck(at: now) }
         switch phase {
         case .running:
+            if let unmetPurpose { return end(.failed(unmetPurpose)) }
             let running: [String] = operation.cordoned.filter { cluster[$0]?.isPresent == true }
             guard !hasCordoned, !running.isEmpty else { return end(.done) }
             // Earlier, the broker would refuse every list of replicas that keeps one of these nodes. A partition may be
@@ -51,6 +52,31 @@ extension StandaloneRun {
         case .finishing(let outcome): end(outcome)
         case .cancelling, .over: end(.interrupted)
         }
+    }
+
+    /// What the last poll lacks of the operation's purpose, once all that can be done is done; nil if nothing.
+    private var unmetPurpose: String? {
+        guard !StandaloneMutant.forgetsItsPurpose.isActive else { return nil }
+        let (nodes, disks) = operation.purpose
+        func remainder(_ place: String, _ left: [PartitionID]?, _ words: [String]) -> String? {
+            guard let left else { return "\(place) is not reported, so it may not be empty" }
+            let command = words.map(ShellWord.quoted).joined(separator: " ")
+            let advice =
+                left.allSatisfy(skipped.contains) ? ", which cannot be rebuilt" : "; run 'muster drain \(command)'"
+            return left.isEmpty ? nil : "\(place) is not empty: it still has \(left.listing)\(advice)"
+        }
+        var causes = nodes.compactMap { name in
+            remainder("broker \(name)", look.groups.filter { $0.member(name) != nil }.map(\.partition), [name])
+        }
+        causes += disks.compactMap {
+            let left = cluster.layout(of: $0.node)?.partitions(on: [$0.path])
+            return remainder("\($0.path) of broker \($0.node)", left, [$0.node, "--disk", $0.path])
+        }
+        if look.heading.hidden > 0, !nodes.isEmpty || !disks.isEmpty {
+            causes.append("Muster cannot see all topics, so it cannot tell whether replicas are left")
+        }
+        causes += operation.plan?.omission.map { [$0] } ?? []
+        return causes.isEmpty ? nil : causes.joined(separator: "; ")
     }
 
     private mutating func end(_ outcome: Outcome) {
@@ -138,8 +164,10 @@ extension StandaloneRun {
         let groups: [Look.Group] = unfinished
         if groups.isEmpty, let diskObstacle { return diskObstacle }
         let isMassLoss: Bool = coordinator.holds.contains(where: \.isMassLoss)
-        let affected: [Look.Group] = isMassLoss || operation == .rebalance ? look.groups : groups
-        if let text = absence(among: affected, advises: advises) { return text }
+        let affected = (isMassLoss || operation == .rebalance ? look.groups : groups)
+            .compactMap { coordinator.situation.diagnosis(of: $0.partition, in: cluster.table) }
+        let trial = OperationTrial(operation: operation, cluster: snapshot, advises: advises)
+        if let text = trial.absence(among: affected) { return text }
         if groups.isEmpty, !unelected.isEmpty {
             return "the preferred leader of \(unelected.map(\.partition).summary) was not elected"
         }

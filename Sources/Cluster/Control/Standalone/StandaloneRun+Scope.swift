@@ -16,10 +16,9 @@ extension StandaloneRun {
 
     /// Whether the broker does not report yet what the operation asks for.
     func lacksResult(_ group: Look.Group) -> Bool {
+        guard skipped.isEmpty || !skipped.contains(group.partition) else { return false }
         switch operation {
-        case .drain, .replace, .remove:
-            return operation.emptied.contains { group.member($0) != nil || group.becomes?.contains($0) == true }
-        case .resize(let resize):
+        case .order(.resize(let resize)):
             let topic: String = group.partition.topic
             return resize.covers(topic) && (group.members.count != resize.replicas || group.becomes != nil)
                 && resize.mayChange(topic, factor: group.wants, minInSync: group.needs)
@@ -32,6 +31,7 @@ extension StandaloneRun {
             return cluster.evicted(from: name).element(group.partition, sortedBy: \.self) != nil
                 && (group.member(name) != nil || group.becomes?.contains(name) == true)
         case .apply(let plan): return plan[group.partition]?.isReached(in: group) == false
+        default: return emptied.contains { group.member($0) != nil || group.becomes?.contains($0) == true }
         }
     }
 
@@ -71,7 +71,7 @@ extension StandaloneRun {
         let excluded: [String] = coordinator.configuration.unbalancedPatterns
         return look.groups.filter { group in
             guard group.leader != group.prefers, group.becomes == nil, let name = group.prefers,
-                !operation.emptied.contains(name), cluster[name]?.isPresent == true
+                !emptied.contains(name), cluster[name]?.isPresent == true
             else { return false }
             if changed.contains(group.partition) { return true }
             return checksAll && group.member(name)?.lag == 0

@@ -49,12 +49,17 @@ package struct StandaloneRun {
     private static let settings: PollScheduler.Settings = PollScheduler.Settings(
         interval: .seconds(1), pollTimeout: .seconds(120), changeTimeout: .seconds(30), expireAfter: .seconds(86_400))
 
-    package let operation: StandaloneOperation
+    package let operation: ClusterOperation
+    /// ``ClusterOperation/emptied``
+    let emptied: [String]
     var cluster: PolledCluster
     var coordinator: Coordinator
     var directives: DirectiveRegister = DirectiveRegister()
     var phase: Phase = .running
-    var findings: [Preflight.Finding] = []
+    /// The findings about the first plan. The operation may start only if nothing refuses it.
+    package internal(set) var preflight: Preflight = Preflight()
+    /// ``Preflight/skipped``. Never iterated.
+    var skipped: Set<PartitionID> = []
     /// The first plan, in the order of the partitions.
     package internal(set) var moves: [Move] = []
     package internal(set) var progress: Progress = Progress()
@@ -77,16 +82,13 @@ package struct StandaloneRun {
     var due: Action?
     private var scheduler: PollScheduler
     var meter: WorkMeter = WorkMeter()
-    private(set) var polledBrokers: [ClusterPoll.Broker] = []
-    /// Whether another run only wants to know if this one would be refused.
-    let isTrial: Bool
+    private var polledBrokers: [ClusterPoll.Broker] = []
     /// Whether the operator accepts moves between disks on a version for which they are unsafe.
     let isForced: Bool
-    /// What the first plan does with disks, and the parts of that which wait for the reassignments.
+    /// What the first plan does with disks.
     package internal(set) var diskPlans: [DiskPlan] = []
-    var unbegunDiskPlans: [DiskPlan] = []
     /// By broker. Never iterated.
-    var diskMovers: [String: DiskMover] = [:]
+    var diskKeepers: [String: DiskKeeper] = [:]
     var dueDiskChanges: [DiskChange] = []
     /// How many moves between disks it has left out after an interrupt.
     var skippedDiskMoves: Int = 0
@@ -97,9 +99,8 @@ package struct StandaloneRun {
     ///   - writes: the bytes that are written to each partition per second.
     ///   - maximumBytes: the most that the plan may copy.
     package init(
-        _ operation: StandaloneOperation, after poll: ClusterPoll, writes: [PartitionID: UInt64] = [:],
-        configuration: ClusterConfiguration, maximumBytes: UInt64? = nil, isForced: Bool = false,
-        isTrial: Bool = false, at now: Instant
+        _ operation: ClusterOperation, after poll: ClusterPoll, writes: [PartitionID: UInt64] = [:],
+        configuration: ClusterConfiguration, maximumBytes: UInt64? = nil, isForced: Bool = false, at now: Instant
     ) {
         var configuration: ClusterConfiguration = configuration
         // One poll shows a consistent state, and only the operator gives up a broker.
@@ -108,8 +109,7 @@ package struct StandaloneRun {
         (self.operation, progressAt) = (operation.plan.map { .apply($0.completed(by: poll)) } ?? operation, now)
         cluster = PolledCluster(configuration, changeTimeout: Self.settings.changeTimeout)
         coordinator = Coordinator(epoch: 1, configuration: configuration, at: now)
-        (scheduler, self.isTrial) = (PollScheduler(Self.settings, at: now), isTrial)
-        self.isForced = isForced
+        (scheduler, self.isForced, emptied) = (PollScheduler(Self.settings, at: now), isForced, self.operation.emptied)
         coordinator.writes = writes
         (cluster.draining, cluster.opening) = (operation.drainedDisks, operation.plan)
         for content in operation.records { record(content, at: now) }
@@ -125,16 +125,6 @@ package struct StandaloneRun {
         cluster.members.map { ($0.name, $0.attributes?.facts.rack) }
     }
 
-    /// The findings and the first plan. The operation may start only if nothing refuses it.
-    package var preflight: Preflight {
-        var preflight: Preflight = Preflight()
-        preflight.findings = findings
-        preflight.reassignments = moves.map {
-            Preflight.Reassignment(partition: $0.partition, add: $0.add, remove: $0.remove, bytes: $0.copiedBytes)
-        }
-        return preflight
-    }
-
     /// Whether the broker reports the result already, so that a start would move nothing.
     package var hasResult: Bool { unfinished.isEmpty && diskPlans.allSatisfy(\.moves.isEmpty) && diskWork.moves == 0 }
 
@@ -148,7 +138,7 @@ package struct StandaloneRun {
         (isResumed, progressAt, changed) = (throttled != nil, now, Set(throttled ?? []))
         scheduler = PollScheduler(Self.settings, at: now)
         if !operation.uncordoned.isEmpty { due = .uncordon(operation.uncordoned) }
-        startDiskWork()
+        startDiskWork(at: now)
         guard isResumed, operation == .rebalance else { return }
         inherited = Set(look.groups.lazy.filter { $0.becomes != nil }.map(\.partition))
     }
@@ -257,9 +247,7 @@ package struct StandaloneRun {
     // MARK: - The coordinator
 
     mutating func record(_ content: DirectiveEntry.Content, at now: Instant) {
-        let author: MemberID = MemberID(high: 0, low: 0)
-        _ = directives.merge(
-            DirectiveEntry(content, stamp: directives.nextStamp, author: author, elapsed: 0, asOf: now), at: now)
+        directives.add(content, at: now)
         coordinator.note(.directives, at: now)
     }
 
@@ -277,7 +265,7 @@ package struct StandaloneRun {
         // A command sees the writes of a few seconds. A plan for those would chase bursts.
         coordinator.note(cluster.take(poll, traffic: { _ in nil }, beganAt: beganAt, at: now), at: now)
         if cluster.noteRacks(of: polledBrokers) { coordinator.note(.attributes, at: now) }
-        if case .replace = operation { return }
+        guard operation.replacement == nil else { return }
         // The replicas of a broker that is to be emptied have no reason to wait for its return.
         for entry in operation.emptied.compactMap({ cluster[$0] }) where !entry.isPresent {
             if StandaloneMutant.waitsForDrainedDead.isActive, entry.hasReported { continue }
@@ -305,7 +293,7 @@ package struct StandaloneRun {
         }
         for ending in coordinator.takeEndings() where directives.end(ending.record, because: ending.reason, at: now) {
             coordinator.note(.directives, at: now)
-            guard case .remove = operation, phase == .running, EndingCode(of: ending.reason) == .nodeBack,
+            guard operation.isRemoval, phase == .running, EndingCode(of: ending.reason) == .nodeBack,
                 operation.emptied.contains(where: { cluster[$0]?.isPresent == true })
             else {
                 continue

@@ -58,13 +58,14 @@ package struct RollConductor: Sendable {
     ///
     /// - Parameter former: the last turn of a roll of the same nodes, to go on from there.
     package init?(
-        nodes: [String], token: UInt64, acceptsStalls: Bool, needsReboot: Bool = false, timeout: Nanoseconds,
+        nodes: [String], token: UInt64, accepted: [Preflight.Override] = [], needsReboot: Bool = false,
+        timeout: Nanoseconds,
         resuming former: Roll? = nil
     ) {
         self.timeout = timeout
         later = nodes.drop { name in former.map { $0.node != name } ?? false }
         guard let first = later.popFirst() else { return nil }
-        turn = Roll(token: token, list: Roll.list(of: nodes), node: first, acceptsStalls: acceptsStalls)
+        turn = Roll(token: token, list: Roll.list(of: nodes), node: first, accepted: accepted)
         turn.needsReboot = needsReboot || former?.needsReboot == true
         // A turn that began without the flag cannot prove a reboot, so it begins again.
         if former?.isRestarted == true, former?.needsReboot == turn.needsReboot { noteCommandEnded(at: 0) }

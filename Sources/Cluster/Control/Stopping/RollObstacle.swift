@@ -26,7 +26,9 @@ package enum RollObstacle: Hashable, Sendable {
             self = .lastVoter
         } else if !answer.isCoordinated, !answer.led.isEmpty {
             self = .uncoordinated
-        } else if answer.isBlind || answer.unreported > 0 || answer.unseen != nil {
+        } else if answer.isBlind || answer.unreported > 0 || answer.unseen != nil,
+            !answer.accepted.contains(.acceptUnseen)
+        {
             self = .unknown
         } else {
             return nil

@@ -9,7 +9,7 @@ package struct StopAnswer: Hashable, Sendable {
     package var endangered: [PartitionID] = []
     /// Whether the first of them would fall below its broker's minimum.
     package var isBelowMinimum = false
-    /// Partitions with so few replicas that they cannot do without the node. The node does not wait for them.
+    /// Partitions with so few replicas that they cannot do without the node. No waiting changes that.
     package var unprotected: [PartitionID] = []
     /// Partitions whose broker needs all replicas for writes, so that no stop can ever be safe.
     package var stalled: [PartitionID] = []
@@ -32,6 +32,8 @@ package struct StopAnswer: Hashable, Sendable {
     package var keepsLeaders = false
     /// Members that stop earlier and hold replicas of the same partitions.
     package var earlier: [MemberID] = []
+    /// The members that stop at the same time, and without which groups stall.
+    package private(set) var stalling: [MemberID] = []
     /// A member that stops earlier, whatever it holds; nil if there is none.
     package var first: MemberID?
     /// Whether the node has not had enough time to hear what others hold, and which of them are about to stop.
@@ -42,6 +44,8 @@ package struct StopAnswer: Hashable, Sendable {
     package var unshown = 0
     /// What an adapter knows to be there and cannot see; nil if there is nothing.
     package var unseen: String?
+    /// What may stop with a rack, although Muster cannot tell that; nil if there is nothing. No waiting changes it.
+    package var unplaced: String?
     /// The members whose brokers are slow, so that the state of the node's groups is unknown.
     package var slow: [MemberID] = []
     /// Whether the broker beside the node that answers cannot be asked, so that no fresh look tells how the groups are.
@@ -55,36 +59,44 @@ package struct StopAnswer: Hashable, Sendable {
     /// Whether other agents or an adapter tell how the other brokers are.
     package var seesOthers = true
 
+    /// The risks that the operator accepts.
+    package var accepted: [Preflight.Override] = []
+    /// The watched groups that have no other member. Only noted for a node that leaves.
+    var onlyCopiesWatched: [WatchedGroup.ID] = []
+
     /// An answer with nothing against it.
     package init() {}
 
     /// Whether the node can stop now.
-    package var isYes: Bool {
-        guard !isShutdown else { return true }
-        return isYesIfStallsAreAccepted && !causesOutage && !isLeading
-    }
+    package var isYes: Bool { isFinal && missingFlags.isEmpty }
 
-    /// Whether groups stall or lose their messages, however long the node waits.
-    package var causesOutage: Bool { !stalled.isEmpty || !stalledWatched.isEmpty || !lost.isEmpty }
+    /// Whether groups are unavailable for writes, however long the node waits.
+    package var causesOutage: Bool {
+        let isInterrupted = !unprotected.isEmpty || !unprotectedWatched.isEmpty
+        return !stalled.isEmpty || !stalledWatched.isEmpty
+            || isInterrupted && !DiagnosisMutant.stopsOnlyReplicas.isActive
+    }
 
     /// Whether it leads a group that another member could lead.
     package var isLeading: Bool { !led.isEmpty || isHandingOver }
 
-    /// Whether the node can stop now, if the operator accepts what no waiting would end: that groups stall or lose
-    /// their messages, and with ``keepsLeaders`` that the broker has to choose other leaders.
-    package var isYesIfStallsAreAccepted: Bool { isShutdown || (isClear && !needsLook) }
+    /// Whether waiting would change nothing. The node can stop then, unless it has ``missingFlags``.
+    package var isFinal: Bool { isShutdown || (isClear && !needsLook) }
 
-    /// Whether nothing is known against it, and nothing is unknown.
+    /// Whether nothing is against it that may pass.
     var isClear: Bool {
-        guard !isEarly, !isBlind, unreported == 0, unshown == 0, unseen == nil, slow.isEmpty else { return false }
+        guard !isEarly, !isUnseen || accepted.contains(.acceptUnseen) else { return false }
         return !isEndangering && (!isLeading || keepsLeaders)
     }
 
-    private var isEndangering: Bool { !endangered.isEmpty || !endangeredWatched.isEmpty }
+    /// Whether the state of a group on the node is not known.
+    var isUnseen: Bool { isBlind || unreported > 0 || unshown > 0 || unseen != nil || !slow.isEmpty }
+
+    var isEndangering: Bool { !endangered.isEmpty || !endangeredWatched.isEmpty }
 
     /// What waiting is good for.
     package var outlook: StopOutlook {
-        guard !isYesIfStallsAreAccepted else { return .mayStop }
+        guard !isFinal else { return .mayStop }
         guard seesOthers, !isBlind else { return .unknown }
         if isEndangering { return .hurts }
         return isMovingLeaders ? .handsOver : .unknown
@@ -104,17 +116,19 @@ package struct StopAnswer: Hashable, Sendable {
     ///
     /// - Parameters:
     ///   - others: the nodes that count as stopped already.
+    ///   - named: those of them that the operator stops on purpose, at the same time.
     ///   - isDown: whether the node's broker is known to be down.
     mutating func judge<Node>(
         _ standing: GroupStanding<Node>, of partition: PartitionID, stopping node: Node, after others: [Node],
-        isDown: Bool, isVolatile: Bool, leads: Bool, member: (Node) -> MemberID
+        named: [Node] = [], isDown: Bool, isVolatile: Bool, leads: Bool, member: (Node) -> MemberID
     ) {
         if standing.isUnderReplicated, standing[node] == .inSync { weakened.append(partition) }
         if standing.without([node]).inSync == 0 { onlyCopies.append(partition) }
-        let harm: StopHarm = standing.without(others).harm(ofStopping: node, isDown: isDown, isVolatile: isVolatile)
+        let harm = standing.without(others).harm(ofStopping: node, with: named, isDown: isDown, isVolatile: isVolatile)
         var staying: Int { standing.without(others + [node]).inSync }
         // A group that stalls anyway is not waited for if its lead has nowhere to go.
         note(harm, leads: leads && !(harm == .stalls(isEndangered: false) && staying == 0), of: partition)
+        if case .stalls = harm { noteStalling(named.filter { standing[$0] != nil }.map(member)) }
         guard harm.isEndangered else { return }
         if endangered.count == 1 { isBelowMinimum = staying < standing.minInSync ?? 0 }
         earlier += others.filter { standing[$0] != nil }.map(member).filter { !earlier.contains($0) }
@@ -122,13 +136,17 @@ package struct StopAnswer: Hashable, Sendable {
 
     /// The same for a watched group, whose standing lacks the nodes that count as stopped.
     mutating func judge(
-        _ standing: GroupStanding<String>, of group: WatchedGroup.ID, stopping name: String, isDown: Bool,
-        hasOtherNodes: Bool, leads: Bool
+        _ standing: GroupStanding<String>, of group: WatchedGroup.ID, stopping name: String, named: [String] = [],
+        isDown: Bool, hasOtherNodes: Bool, leads: Bool, member: (String) -> MemberID?
     ) {
         // Without its quorum the broker elects and creates nothing, also on the nodes that stay.
         let isVital: Bool = group.kind == WatchedGroup.quorum && hasOtherNodes
-        note(standing.harm(ofStopping: name, isDown: isDown, isVital: isVital), leads: leads, of: group)
+        let harm = standing.harm(ofStopping: name, with: named, isDown: isDown, isVital: isVital)
+        note(harm, leads: leads, of: group)
+        if case .stalls = harm { noteStalling(named.filter { standing[$0] != nil }.compactMap(member)) }
     }
+
+    private mutating func noteStalling(_ ids: [MemberID]) { stalling += ids.filter { !stalling.contains($0) } }
 
     mutating func note(_ harm: StopHarm, leads: Bool, of partition: PartitionID) {
         if harm.isEndangered { endangered.append(partition) }

@@ -8,9 +8,9 @@ enum StopHarm: Equatable {
     case endangers
     /// The group has no other member, so it was never meant to outlast a stop.
     case interrupts
-    /// The same, and it is only in memory, so its messages are lost.
+    /// Most of its members stop, and it is only in memory, so its messages are lost.
     case loses
-    /// The group needs all its members for writes.
+    /// Too few members are left for writes, even if all others are in sync.
     ///
     /// - Parameter isEndangered: whether another member is missing, too.
     case stalls(isEndangered: Bool)
@@ -23,35 +23,41 @@ enum StopHarm: Equatable {
 extension GroupStanding {
     /// What the stop of a member does to the group.
     ///
-    /// Even where groups do not vote, a stop leaves a majority in sync: the broker may not tell its minimum.
+    /// Even where groups do not vote, a stop waits until a majority would stay in sync. Only if the operator stops several
+    /// nodes on purpose, and the broker tells its minimum, fewer are enough. With four replicas and a minimum of two, one
+    /// node can stop once the other three are in sync, two once the other two are, and three only with an outage.
     ///
     /// - Parameters:
+    ///   - others: the nodes that the operator stops at the same time. The group counts them as down already.
     ///   - isDown: whether the member's broker is known to be down.
     ///   - isVital: whether other groups stop working with this one.
     ///   - isVolatile: whether its messages are only in memory.
-    func harm(ofStopping node: Node, isDown: Bool, isVital: Bool = false, isVolatile: Bool = false) -> StopHarm {
+    func harm(
+        ofStopping node: Node, with others: [Node] = [], isDown: Bool, isVital: Bool = false, isVolatile: Bool = false
+    )
+        -> StopHarm
+    {
         // A group that is being repaired has fewer voters than it should have.
         let size = max(DiagnosisMutant.overlooksAbsentVoters.isActive ? 0 : voters.count, replicationFactor)
+        let stopping = 1 + others.count { $0 != node && self[$0] != nil }
         // Without votes, the replicas that a reassignment is adding make no further replica necessary.
         let factor = DiagnosisMutant.countsJoinersForStops.isActive ? size : replicationFactor
-        let margin = voting == .none ? min(factor - 1, factor.majority) : size.majority
-        let staying = without([node]).inSync
-        let wasMeantToLast = isVital || (size > 1 && (minInSync ?? 0) >= size)
+        let margin = voting == .none ? min(factor - (minInSync == nil ? 1 : stopping), factor.majority) : size.majority
+        let (staying, atBest) = (without([node]).inSync, size - stopping)
         let needed = max(margin, minInSync ?? 0, 1)
-        guard needed < size else {
-            guard wasMeantToLast, !DiagnosisMutant.stopsTheLastQuorum.isActive else {
-                if isDown { return .interrupts }
-                // A group of two needs both. No waiting makes that better.
-                if size > 1, !wasMeantToLast, !DiagnosisMutant.stopsPairs.isActive {
-                    return .stalls(isEndangered: false)
-                }
-                return isVolatile && !DiagnosisMutant.stopsMemories.isActive ? .loses : .interrupts
-            }
-            guard !isDown else { return staying < size - 1 ? .isDone : .none }
-            // It still keeps all its other replicas.
-            return .stalls(isEndangered: staying < size - 1)
+        guard needed > atBest else {
+            guard staying < needed, !DiagnosisMutant.stopsWithoutMajority.isActive else { return .none }
+            return isDown ? .isDone : .endangers
         }
-        guard staying < needed, !DiagnosisMutant.stopsWithoutMajority.isActive else { return .none }
-        return isDown ? .isDone : .endangers
+        // No waiting makes this stop safe.
+        let wasMeantToLast = isVital || (size > 1 && (minInSync ?? 0) >= size) || stopping > 1
+        guard !isDown else { return wasMeantToLast && staying >= atBest ? .none : .isDone }
+        if isVolatile, stopping >= size.majority { return DiagnosisMutant.stopsMemories.isActive ? .isDone : .loses }
+        // It still keeps all its other replicas.
+        if wasMeantToLast {
+            return DiagnosisMutant.stopsTheLastQuorum.isActive ? .isDone : .stalls(isEndangered: staying < atBest)
+        }
+        // A group of two needs both.
+        return size == 1 ? .interrupts : DiagnosisMutant.stopsPairs.isActive ? .isDone : .stalls(isEndangered: false)
     }
 }

@@ -172,6 +172,9 @@ extension ClusterNode {
         var facts = takeFacts(from: rules, at: now)
         facts.disks = disks
         (facts.unmoved, facts.throttles) = (polledBroker.unmoved?.text, look.heading.throttles)
+        if let copies = polledBroker.unmoved?.onlyCopies, everybodyReads(version: ProtocolVersion.acceptance) {
+            facts.onlyCopies = copies
+        }
         var complaints = polledBroker.complaints
         if !complaints.isEmpty {
             complaints = complaints.compactMap { [version = reportVersion] in $0.readable(inVersion: version) }

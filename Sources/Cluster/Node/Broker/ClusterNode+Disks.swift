@@ -13,10 +13,11 @@ extension ClusterNode {
             return nil
         }
         let records: [DirectiveEntry] = ownDiskOrders
-        let draining: [String] = records.compactMap(\.diskOrder).filter(\.isDrain).map(\.disk.path)
-        let node: String = look.heading.node
-        let layout: DiskLayout = DiskLayout.all(
-            of: [(node, report)], in: look, draining: draining.map { DiskName(node: node, path: $0) })[0]
+        let node = look.heading.node
+        let draining = records.compactMap(\.diskOrder).filter(\.isDrain).map {
+            DiskName(node: node, path: $0.disk.path)
+        }
+        let layout = DiskLayout.all(of: [(node, report)], in: look, draining: draining)[0]
         var keeper: DiskKeeper = diskKeeper ?? DiskKeeper(at: now)
         let local: MemberID = local
         let others: [(id: MemberID, work: DiskFacts.Work)] = nodesMovingBetweenDisks.filter { $0.id != local }
@@ -24,12 +25,21 @@ extension ClusterNode {
         let pace: DiskPace = DiskPace(limit: configuration.maximumBytesPerSecond, brokers: others.count + 1) {
             table.row(of: $0)?.traffic ?? 0
         }
-        let cluster: DiskKeeper.Circumstances = DiskKeeper.Circumstances(
-            permission: diskPermission(under: records, at: now), isApproved: isBalancingApproved,
+        // A later order for a disk overrides a cancellation.
+        let isCancelled = { [directives = orders.directives] (partition: PartitionID?) in
+            directives.active(.cancellation(partition)).map { order in !records.contains { $0.isNewer(than: order) } }
+                ?? false
+        }
+        let mayStart = mayActByItself(at: now) && everybodyReads(version: ProtocolVersion.disks)
+        let cluster = DiskKeeper.Circumstances(
+            permission: isCancelled(nil) ? .cancel : mayStart ? .start : .finish, isApproved: isBalancingApproved,
             patience: min(act, configuration.act) == .always ? configuration.balanceAfter : nil,
-            isQuiet: stepPages.pages.allSatisfy(\.isEmpty),
-            hasLane: others.count { $0.work == .running || $0.id < local } < pace.lanes, draining: draining,
-            isExcluded: configuration.isExcludedFromDisks(in: table))
+            isQuiet: stepPages.pages.joined().allSatisfy {
+                if case .transferLeader = $0.action { true } else { false }
+            },
+            hasLane: others.count { $0.work == .running || $0.id < local } < pace.lanes,
+            isExcluded: configuration.isExcludedFromDisks(in: table), isCancelled: isCancelled,
+            acceptsStalls: records.contains { $0.diskOrder?.acceptsStalls == true })
         keeper.take(layout, in: look, cluster, pace: pace, at: now)
         addCordons(of: records, in: layout, to: &keeper, at: now)
         // Before it knows a coordinator, the node may not have heard of a voter that forbids any change.
@@ -60,15 +70,6 @@ extension ClusterNode {
             else { return nil }
             return (member.id, work)
         }
-    }
-
-    private func diskPermission(under records: [DirectiveEntry], at now: Instant) -> DiskMover.Permission {
-        if let cancellation = orders.directives.active(.cancellation(nil)),
-            !records.contains(where: { $0.isNewer(than: cancellation) })
-        {
-            return .cancel
-        }
-        return mayActByItself(at: now) && everybodyReads(version: ProtocolVersion.disks) ? .start : .finish
     }
 
     /// The coordinator withdraws its proposal when it takes up the approval, and ends the approval of another one.
@@ -118,17 +119,12 @@ extension ClusterNode {
     }
 
     func objection(to order: DiskOrder) -> Reason? {
-        if let reader = firstReader(below: ProtocolVersion.disks) {
-            return ObjectionCode.olderRelease.reason("\(reader) runs a release before 0.8.0: upgrade it first")
+        if let reader = firstReader(below: order.isDrain ? ProtocolVersion.acceptance : ProtocolVersion.disks) {
+            return ObjectionCode.olderRelease.reason("\(reader) runs an earlier release: upgrade it first")
         }
         guard let id = membership.presentMember(named: order.disk.node) else {
             return ObjectionCode.unknownNode.reason("no running agent has the name \(order.disk.node)")
         }
-        let attributes: NodeAttributes? = replication.state.attributes(of: id)
-        if order.isDrain, let unseen = attributes?.troubles.unseen {
-            return ObjectionCode.cannotPlan.reason(
-                "Muster cannot see \(unseen), so it cannot tell when a disk is empty")
-        }
-        return order.disk.objection(among: attributes?.facts.disks?.list.map(\.path))
+        return order.disk.objection(among: replication.state.attributes(of: id)?.facts.disks?.list.map(\.path))
     }
 }

@@ -176,7 +176,10 @@ extension ClusterNode {
             return DirectiveObjection(.badName, "invalid partition name")
         }
         // The move may be in a part of the plan that has not arrived yet.
-        if isPlanPartial || partition == nil && !nodesMovingBetweenDisks.isEmpty { return nil }
+        if isPlanPartial { return nil }
+        // Only its own agent knows which replicas move between the disks of a broker.
+        let row = partition.flatMap(replication.state.partitions.row(of:))
+        if nodesMovingBetweenDisks.contains(where: { partition == nil || row?.place(of: $0.id) != nil }) { return nil }
         guard let moves = publishedMoves else { return DirectiveObjection(.noPlan, "there is no plan") }
         let open = moves.filter { !$0.state.isOver }
         if let partition {

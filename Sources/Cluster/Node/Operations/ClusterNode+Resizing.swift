@@ -22,8 +22,10 @@ extension ClusterNode {
 
     /// The same for declarations whose surplus replicas an operator lets Muster delete.
     func records(lowering topics: [TopicDeclaration]) -> [DirectiveEntry.Content] {
-        let mayDelete = replication.state.partitions.voting == .atOnce && configuration.brokerTopics?.ownsReplicas != true
-        return topics.map { .topic($0) } + topics.filter { mayDelete && !$0.isPattern }.map { .resize(Resize(lowering: $0)) }
+        let mayDelete =
+            replication.state.partitions.voting == .atOnce && configuration.brokerTopics?.ownsReplicas != true
+        return topics.map { .topic($0) }
+            + topics.filter { mayDelete && !$0.isPattern }.map { .resize(Resize(lowering: $0)) }
     }
 
     /// Why an order is refused; nil if it is not. ``OperationTrial`` tells whether there is room.

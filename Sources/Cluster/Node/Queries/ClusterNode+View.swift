@@ -135,6 +135,7 @@ extension ClusterNode {
             // Beside earlier releases it is not published, and `muster leave` needs it.
             if members[index].member.id == local {
                 members[index].attributes?.facts.unmoved = polledBroker?.unmoved?.text
+                members[index].attributes?.facts.onlyCopies = polledBroker?.unmoved?.onlyCopies
             }
         }
         members.sort { first, second in

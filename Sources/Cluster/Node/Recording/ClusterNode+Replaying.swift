@@ -10,7 +10,8 @@ extension ClusterNode {
         case .announceBroker(let name, let isDrained):
             announce(brokerName: name, isDrained: isDrained, at: now, into: &effects)
         case .announceKeys(let keys): announce(keys: keys, at: now, into: &effects)
-        case .prepareStop(let askedAt): _ = prepareStop(askedAt: askedAt, at: now, into: &effects)
+        case .prepareStop(let terms, let askedAt):
+            _ = prepareStop(terms: terms, askedAt: askedAt, at: now, into: &effects)
         case .stopAnyway: stopAnyway(at: now, into: &effects)
         case .cancelStop: cancelStop(at: now, into: &effects)
         case .remove(let name, let isForced): _ = remove(name, isForced: isForced, at: now, into: &effects)

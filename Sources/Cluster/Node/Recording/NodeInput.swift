@@ -8,7 +8,7 @@ package enum NodeInput: Codable, Sendable {
     case stop
     case announceBroker(name: String, isDrained: Bool)
     case announceKeys([String])
-    case prepareStop(askedAt: Instant)
+    case prepareStop(StopTerms, askedAt: Instant)
     case stopAnyway
     case cancelStop
     case remove(name: String, isForced: Bool)

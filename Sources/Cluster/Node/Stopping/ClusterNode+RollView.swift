@@ -17,8 +17,9 @@ extension ClusterNode {
             return ObjectionCode.rollUnderWay.reason(
                 "another roll is restarting \(present.node); if its command was killed, it ends within 30 s")
         }
-        if roll.needsReboot, let reader = firstReader(below: ProtocolVersion.reboot) {
-            return ObjectionCode.olderRelease.reason("\(reader) runs a release before 0.6.0: upgrade it first")
+        if let reader = firstReader(below: roll.firstVersion) {
+            return ObjectionCode.olderRelease.reason(
+                "\(reader) runs a release that lacks a flag of this roll: upgrade it first")
         }
         // A turn is renewed while its node is away, too.
         guard present?.node != roll.node else { return nil }

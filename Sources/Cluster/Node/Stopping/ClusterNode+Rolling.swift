@@ -75,7 +75,8 @@ extension ClusterNode {
     private mutating func judgeStop(_ turn: inout RollTurn, of roll: Roll, at now: Instant) {
         let isAwaited = turn.state == nil && turn.clearSince != nil
         guard isAwaited || turn.judgedAt.map({ now - $0 >= RollTurn.interval }) ?? true else { return }
-        let answer = stopAnswer(for: local, askedAt: turn.clearSince, at: now)
+        let answer = stopAnswer(
+            for: local, terms: StopTerms(accepted: roll.accepted), askedAt: turn.clearSince, at: now)
         let isClear = turn.newAgentSince == nil && allows(roll, answer)
         turn.judgedAt = now
         turn.clearSince = isClear ? turn.clearSince ?? now : nil
@@ -87,7 +88,7 @@ extension ClusterNode {
 
     private func allows(_ roll: Roll, _ answer: StopAnswer) -> Bool {
         guard !roll.needsReboot || host.boot != nil else { return false }
-        guard answer.isClear, roll.acceptsStalls || !answer.causesOutage else { return false }
+        guard answer.isClear, answer.missingFlags.isEmpty else { return false }
         guard !answer.worsensFault || NodeMutant.rollsWeakGroups.isActive else { return false }
         guard !NodeMutant.rollsTogether.isActive else { return true }
         // Whatever the groups allow, a roll takes one node at a time. So no further agent may be missing.

@@ -8,6 +8,8 @@ extension ClusterNode {
         let node: MemberID
         /// The members that stop before it, and count as gone already.
         let earlier: [MemberID]
+        /// Those of them that the operator has named.
+        let named: [MemberID]
         let evidence: NodeStandings
         /// Whether its broker is known to be down, so that the stop costs no group anything.
         let isBrokerDown: Bool
@@ -24,19 +26,20 @@ extension ClusterNode {
     ///     a look that began after it.
     /// - Complexity: O(replicas)
     package func stopAnswer(
-        for id: MemberID, with others: [MemberID] = [], askedAt: Instant? = nil, at now: Instant
+        for id: MemberID, with others: [MemberID] = [], terms: StopTerms = StopTerms(), askedAt: Instant? = nil,
+        at now: Instant
     ) -> StopAnswer {
         let request = id == local ? stopRequest : nil
         var earlier = members(stoppingBefore: request.map { StopTurn($0.stage, of: id) }, besides: id)
         for other in others where other != id && !earlier.contains(other) { earlier.append(other) }
         let evidence = nodeStandings.noting(replication.state.partitions.contacts, of: [id])
         let stop = Stop(
-            node: id, earlier: earlier, evidence: evidence,
+            node: id, earlier: earlier, named: others, evidence: evidence,
             // The broker may be back: only the look can tell.
             isBrokerDown: evidence.standing(of: id).state == .down && (polledBroker?.allowsAbsence(of: id) ?? true),
             isDeadBrokerUnknown: isDeadBrokerUnknown(at: now), now: now)
         var answer = StopAnswer()
-        (answer.keepsLeaders, answer.first) = (act == .never, stop.earlier.first)
+        (answer.keepsLeaders, answer.first, answer.accepted) = (act == .never, stop.earlier.first, terms.accepted)
         answer.isCoordinated = coordinationView(at: now).coordinator != nil
         answer.seesOthers = membership.presentCount > 1 || polledBroker != nil
         answer.isLastVoter = isLastVoter(id)
@@ -55,7 +58,10 @@ extension ClusterNode {
             answer.noteSlow(polledBroker.names[name] ?? BrokerIdentity(stranger: name).member, besides: stop.node)
         }
         answer.isBlind = isBlind(polledBroker, to: stop)
-        answer.needsLook = answer.isClear && !polledBroker.hasLooked(since: askedAt ?? now)
+        if terms.isRack {
+            answer.unplaced = polledBroker.look?.unplacedQuorum { polledBroker.names[$0] != nil }
+        }
+        answer.needsLook = answer.isClear && !answer.isBlind && !polledBroker.hasLooked(since: askedAt ?? now)
         return answer
     }
 
@@ -99,14 +105,16 @@ extension ClusterNode {
             }
             standing = standing.limited { isCountedOn($0, stop) ? .inSync : .unknown }
             answer.judge(
-                standing, of: row.id, stopping: stop.node, after: stop.earlier, isDown: stop.isBrokerDown,
+                standing, of: row.id, stopping: stop.node, after: stop.earlier, named: stop.named,
+                isDown: stop.isBrokerDown,
                 isVolatile: isVolatile, leads: leads, member: \.self)
         }
         return judged
     }
 
     private func judgeWatchedGroups(_ stop: Stop, into answer: inout StopAnswer) {
-        polledBroker?.judgeWatched(stopOf: stop.node, isBrokerGone: stop.isBrokerDown, into: &answer) { id in
+        polledBroker?.judgeWatched(stopOf: stop.node, with: stop.named, isBrokerGone: stop.isBrokerDown, into: &answer)
+        { id in
             !stop.earlier.contains(id) && !mayHaveJustDied(id, stop)
                 && stop.evidence.standing(of: id).agent != .suspect
         }
@@ -219,7 +227,7 @@ extension PolledBroker {
     ///
     /// - Parameter isStaying: whether a member counts as the look shows it.
     func judgeWatched(
-        stopOf node: MemberID, isBrokerGone: Bool = false, into answer: inout StopAnswer,
+        stopOf node: MemberID, with others: [MemberID] = [], isBrokerGone: Bool = false, into answer: inout StopAnswer,
         isStaying: (MemberID) -> Bool
     ) {
         guard isAnswering, let look, let name = names.name(of: node), !NodeMutant.ignoresWatchedGroups.isActive else {
@@ -234,8 +242,9 @@ extension PolledBroker {
             }
             let leads = group.leader == name && group.handsOver && !NodeMutant.keepsWatchedLeads.isActive
             answer.judge(
-                standing, of: group.id, stopping: name, isDown: isBrokerGone, hasOtherNodes: hasOtherNodes,
-                leads: leads)
+                standing, of: group.id, stopping: name, named: others.compactMap(names.name(of:)), isDown: isBrokerGone,
+                hasOtherNodes: hasOtherNodes,
+                leads: leads, member: { names[$0] })
         }
     }
 }

@@ -11,18 +11,18 @@ extension ClusterNode {
     /// Announces that this node is about to stop. Returns whether it can stop now. To be called again and again until
     /// it can.
     ///
-    /// - Parameter askedAt: see ``stopAnswer(for:with:askedAt:at:)``.
+    /// - Parameter askedAt: see ``stopAnswer(for:with:terms:askedAt:at:)``.
     /// - Returns: nil if the node is leaving or was superseded, so that it cannot tell.
     package mutating func prepareStop(
-        askedAt: Instant? = nil, at now: Instant, into effects: inout ClusterEffects
+        terms: StopTerms = StopTerms(), askedAt: Instant? = nil, at now: Instant, into effects: inout ClusterEffects
     ) -> StopAnswer? {
-        if isRecorded { record(.prepareStop(askedAt: askedAt ?? now), at: now) }
+        if isRecorded { record(.prepareStop(terms, askedAt: askedAt ?? now), at: now) }
         defer { if isRecorded { record(effects) } }
         beginInput(at: now, effects)
         guard !isSilent else { return nil }
         requestStop(at: now)
-        let answer = stopAnswer(for: local, askedAt: askedAt, at: now)
-        if answer.isYesIfStallsAreAccepted { stopRequest?.stage = .agreed }
+        let answer = stopAnswer(for: local, terms: terms, askedAt: askedAt, at: now)
+        if answer.isFinal { stopRequest?.stage = .agreed }
         publishStopStage(at: now)
         endInput(at: now, into: &effects)
         return answer

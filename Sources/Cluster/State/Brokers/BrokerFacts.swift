@@ -16,6 +16,8 @@ package struct BrokerFacts: Hashable, Codable, Sendable {
     package var throttles: Bool?
     /// Nil unless it has several.
     package var disks: DiskFacts?
+    /// Those of the ``unmoved`` groups that stay after a drain, and have no other member.
+    package var onlyCopies: String?
 
     /// The most bytes of a text.
     static let longestText = 255
@@ -27,13 +29,14 @@ package struct BrokerFacts: Hashable, Codable, Sendable {
         case tags = "muster.broker-tags"
         case unmoved = "muster.unmoved"
         case throttles = "muster.throttles"
+        case onlyCopies = "muster.only-copies"
     }
 
     /// The facts that safety rests on, as labels.
     var labels: [NodeAttributes.Tag] {
         Self.labels([
             (.room, room.map { "\($0)" }), (.rack, rack), (.cluster, cluster.map { String($0, radix: 16) }),
-            (.throttles, throttles.map { "\($0)" }),
+            (.throttles, throttles.map { "\($0)" }), (.onlyCopies, onlyCopies),
         ])
     }
 
@@ -59,6 +62,7 @@ package struct BrokerFacts: Hashable, Codable, Sendable {
         case .cluster: cluster = UInt64(label.value, radix: 16)
         case .throttles: throttles = Bool(label.value)
         case .tags: tags = label.value.split(separator: ",").map(String.init)
+        case .onlyCopies: onlyCopies = label.value.printable(atMost: Self.longestText)
         case .unmoved: unmoved = label.value.printable(atMost: Self.longestText)
         }
         return true

@@ -30,6 +30,10 @@ package struct DiskFacts: Hashable, Codable, Sendable {
     package var problem: String?
     /// Replicas that have to leave a disk, and can only go to other nodes.
     var evicted: [PartitionID] = []
+    /// Whether moves between disks may harm this version of the broker.
+    var isUnsafe: Bool = false
+    /// Whether the last plan has moved replicas between them. Agents do not roll that back.
+    var hasMoved: Bool = false
 
     var hasFailed: Bool { work == .resting }
 

@@ -9,6 +9,8 @@ struct UnmovedGroups: Codable {
 
     /// `classic queue postbox, stream journal and 4 more`; nil if there are none.
     let text: String?
+    /// The same for those that a drain leaves without another member, but the broker's own quorum.
+    let onlyCopies: String?
     private let madeAt: Instant
 
     /// Names the groups with the fewest members first, because they suffer most if the node goes.
@@ -16,18 +18,37 @@ struct UnmovedGroups: Codable {
     /// - Complexity: O(*n* log *n*) in the watched groups
     init(of look: Look, at now: Instant) {
         let own = look.watched.filter { $0.members.contains { $0.name == look.heading.node } }
+        text = StateMutant.leavesInSilence.isActive ? nil : Self.list(own, atMost: BrokerFacts.longestText)
+        let only = look.onlyCopies(on: look.heading.node, afterDrain: true).filter { $0.id.kind != WatchedGroup.quorum }
+        onlyCopies = Self.list(only, atMost: Self.longestName + 2 * Self.ending)
+        madeAt = now
+    }
+
+    private static func list(_ own: [WatchedGroup], atMost limit: Int) -> String? {
         var names: [String] = []
         var size = Self.ending
         for group in own.sorted(by: { ($0.members.count, $0.id) < ($1.members.count, $1.id) }) {
             let name = group.id.description.printable(atMost: Self.longestName)
             size += name.utf8.count + 2
-            guard size <= BrokerFacts.longestText else { break }
+            guard size <= limit else { break }
             names.append(name)
         }
         let rest = own.count > names.count ? " and \(own.count - names.count) more" : ""
-        text = own.isEmpty || StateMutant.leavesInSilence.isActive ? nil : names.joined(separator: ", ") + rest
-        madeAt = now
+        return own.isEmpty ? nil : names.joined(separator: ", ") + rest
     }
 
     func isDue(at now: Instant) -> Bool { now - madeAt >= Self.lifetime }
+}
+
+extension Look {
+    /// The watched groups that have no member but one node.
+    ///
+    /// - Parameter afterDrain: whether to leave out those that move with a group on that node, as a stream's consumers do.
+    func onlyCopies(on node: String, afterDrain: Bool) -> [WatchedGroup] {
+        let lone = watched.filter { $0.members.map(\.name) == [node] }
+        guard afterDrain, !lone.isEmpty else { return lone }
+        // Never iterated.
+        let moving = Set(groups.lazy.filter { $0.member(node) != nil }.map(\.key))
+        return lone.filter { !moving.contains(Array($0.id.key.dropLast())) }
+    }
 }

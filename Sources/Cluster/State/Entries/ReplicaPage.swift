@@ -14,12 +14,12 @@ import SWIM
 /// 8: the report says what the leader says of the other voters, and lists of those follow that are 1: behind; 2:
 /// unreached; 4: omitted; 16: the traffic follows; 32: the minimum in sync follows; 64: a copy stops writes; 128: the
 /// surplus voters follow. A 0 in place of these flags announces the replica's position: a byte with 1: it stands
-/// still; 2: it has risen lately; and its value. With 4, the sole copies follow it; with 4 and 8, they come in its
-/// place. The flags come after that.
+/// still; 2: it has risen lately; 8: there is none; and its value. With 4 the sole copies follow, and with 16 the
+/// replica's disk. The flags come after that.
 ///
 /// Nodes with protocol 1 know only the first flag, those with protocol 2 or 3 the first four, and those with protocol 4
 /// all but the last. Those with protocol 5 do not know the minimum, and those with protocol 6 nothing after it.
-/// The position needs protocol 9, and the sole copies protocol 11.
+/// The position needs protocol 9, and the sole copies and the disk protocol 11.
 struct ReplicaPage: StatePage, Codable {
     private(set) var elements: [ReplicaReport] = []
     private(set) var size = 4
@@ -48,6 +48,7 @@ struct ReplicaPage: StatePage, Codable {
         let peers = report.peers?.filledLists.reduce(0) { $0 + 1 + $1.count } ?? 0
         let position =
             (report.hasPreamble ? 2 : 0) + (report.position.map { ValueWriter.size(of: $0.value) } ?? 0)
+            + (report.disk.map { ValueWriter.size(of: UInt64($0)) } ?? 0)
             + (report.soleCopies.map { 1 + $0.holders.count + $0.namesSize } ?? 0)
         let rest = (report.hasMore ? 1 : 0) + position + peers + (report.traffic.map { ValueWriter.size(of: $0) } ?? 0)
         return joiners.count * 16 + (topics.last == topic || topics.contains(topic) ? 0 : ValueWriter.size(of: topic))
@@ -104,6 +105,7 @@ struct ReplicaPage: StatePage, Codable {
                 write(copies.holders, to: &writer)
                 copies.writeNames(to: &writer)
             }
+            if let disk = report.disk { writer.write(number: Int(disk)) }
             writer.write(report.moreFlags)
             for list in report.peers?.filledLists ?? [] { write(list, to: &writer) }
             if let traffic = report.traffic { writer.write(number: traffic) }
@@ -151,7 +153,7 @@ struct ReplicaPage: StatePage, Codable {
             var more: UInt8 = flags & 128 == 0 ? 0 : try reader.read()
             if flags & 128 != 0, more == 0 {
                 let trend: UInt8 = try reader.read()
-                guard trend < 8 || trend == 12 else { throw .badValue }
+                guard trend < 32, trend & 8 == 0 || trend & 3 == 0 && trend != 8 else { throw .badValue }
                 if trend & 8 == 0 {
                     report.position = ReplicaReport.Position(
                         value: try reader.readNumber(), isStill: trend & 1 != 0, isRising: trend & 2 != 0)
@@ -160,6 +162,7 @@ struct ReplicaPage: StatePage, Codable {
                     let holders = try readReferences(to: members, from: &reader)
                     report.soleCopies = try SoleCopies(holders: holders, from: &reader)
                 }
+                if trend & 16 != 0 { report.disk = UInt8(try reader.readNumber(upTo: 254)) }
                 more = try reader.read()
             }
             if more & 8 != 0 { report.peers = try readPeers(more, among: members, from: &reader) }
@@ -212,18 +215,18 @@ extension ReplicaReport: PageElement {
         else { return .news }
         let isGrowth =
             isCaughtUp && wantedReplicas == earlier.wantedReplicas && (traffic == nil) == (earlier.traffic == nil)
-            && (bytes == 0) == (earlier.bytes == 0)
+            && (bytes == 0) == (earlier.bytes == 0) && disk == earlier.disk
         return isGrowth && !StateMutant.tellsEveryGrowth.isActive ? .growth : .progress
     }
 
     fileprivate var hasMore: Bool { moreFlags != 0 || hasPreamble }
 
-    fileprivate var hasPreamble: Bool { position != nil || soleCopies != nil }
+    fileprivate var hasPreamble: Bool { position != nil || soleCopies != nil || disk != nil }
 
     fileprivate var preambleFlags: UInt8 {
-        let copies: UInt8 = soleCopies == nil ? 0 : 4
-        guard let position else { return copies | 8 }
-        return copies | (position.isStill ? 1 : 0) | (position.isRising ? 2 : 0)
+        let parts: UInt8 = (soleCopies == nil ? 0 : 4) | (disk == nil ? 0 : 16)
+        guard let position else { return parts | 8 }
+        return parts | (position.isStill ? 1 : 0) | (position.isRising ? 2 : 0)
     }
 
     fileprivate var moreFlags: UInt8 {
@@ -257,6 +260,7 @@ extension ReplicaReport: PageElement {
         (report.inSync, report.hasNoneInSync) = ([], nil)
         guard version < ProtocolVersion.acceptance else { return report }
         report.soleCopies = nil
+        report.disk = nil
         guard version < ProtocolVersion.progress else { return report }
         report.position = nil
         guard version < ProtocolVersion.restart else { return report }

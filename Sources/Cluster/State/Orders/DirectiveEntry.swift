@@ -73,9 +73,9 @@ struct DirectiveEntry: Hashable, Codable {
         case .topic: ProtocolVersion.topic
         case .backfill, .approval: ProtocolVersion.evidence
         case .voters, .failback, .resize, .rivalry, .newRack: ProtocolVersion.standing
-        case .roll(let roll): roll.needsReboot ? ProtocolVersion.reboot : ProtocolVersion.standing
+        case .roll(let roll): roll.firstVersion
         case .restart(let record): record.hostBoot == nil ? ProtocolVersion.restart : ProtocolVersion.reboot
-        case .disk: ProtocolVersion.disks
+        case .disk(let order): order.acceptsStalls ? ProtocolVersion.acceptance : ProtocolVersion.disks
         case .acceptedLoss: ProtocolVersion.acceptance
         }
     }

@@ -6,23 +6,30 @@ package struct Roll: Hashable, Codable, Sendable {
     package static let lease: Nanoseconds = .seconds(30)
     /// The first protocol version in which nodes verify their restarts.
     package static let verifyingVersion = ProtocolVersion.restart
-    /// The first protocol version in which nodes know ``needsReboot``.
-    package static let rebootVersion = ProtocolVersion.reboot
 
     /// Tells one run of the command from all others.
     package var token: UInt64
     /// A digest of the names of all its nodes, so that only the same roll is resumed.
     package var list: UInt64
     package var node: String
-    /// Whether the node may stop although groups then refuse writes, or lose their messages.
-    package var acceptsStalls: Bool
+    /// The risks with which the node may stop, in the order of ``flags``.
+    package let accepted: [Preflight.Override]
     /// Whether the restart command has ended. The restart itself may come later, or never.
     package var isRestarted = false
     /// Whether only a new boot of the node's host counts as its restart.
     package var needsReboot = false
 
-    package init(token: UInt64, list: UInt64, node: String, acceptsStalls: Bool) {
-        (self.token, self.list, self.node, self.acceptsStalls) = (token, list, node, acceptsStalls)
+    /// Each is a bit on the wire. Before protocol 11, members read only the first.
+    private static let flags: [Preflight.Override] = [.acceptStalls, .acceptDataLoss, .acceptUnseen]
+
+    package init(token: UInt64, list: UInt64, node: String, accepted: [Preflight.Override] = []) {
+        (self.token, self.list, self.node, self.accepted) = (token, list, node, Self.flags.filter(accepted.contains))
+    }
+
+    /// The first protocol version in which members read it.
+    package var firstVersion: Int {
+        if accepted.contains(where: { $0 != .acceptStalls }) { return ProtocolVersion.acceptance }
+        return needsReboot ? ProtocolVersion.reboot : ProtocolVersion.standing
     }
 
     /// ``list`` for some nodes, in their order.
@@ -50,19 +57,23 @@ package struct Roll: Hashable, Codable, Sendable {
 
 extension Roll {
     init(from reader: inout PacketReader, needsReboot: Bool) throws(WireError) {
-        self.init(
-            token: try reader.read(), list: try reader.read(), node: try reader.readName(),
-            acceptsStalls: try reader.readFlag())
+        let (token, list, node): (UInt64, UInt64, String) = (
+            try reader.read(), try reader.read(), try reader.readName()
+        )
+        let bits = try reader.readNumber(upTo: 1 << Self.flags.count - 1)
+        let accepted = Self.flags.enumerated().filter { bits & 1 << $0.offset != 0 }.map(\.element)
+        self.init(token: token, list: list, node: node, accepted: accepted)
         isRestarted = try reader.readFlag()
         self.needsReboot = needsReboot
     }
 
-    /// token · list · node · whether it accepts stalls · whether the restart has ended
+    /// token · list · node · the risks that it accepts · whether the restart has ended
     func write(to writer: inout ValueWriter) {
         writer.write(token)
         writer.write(list)
         writer.write(node)
-        writer.write(acceptsStalls ? 1 : 0 as UInt8)
+        writer.write(
+            number: Self.flags.enumerated().reduce(0) { accepted.contains($1.element) ? $0 | 1 << $1.offset : $0 })
         writer.write(isRestarted ? 1 : 0 as UInt8)
     }
 }

@@ -1,7 +1,7 @@
 import Placement
 
 /// Why a partition cannot be placed. The planner has further words, all about a lack of nodes or of capacity.
-enum RefusalCode: String, RuleCode {
+package enum RefusalCode: String, RuleCode {
     /// The planner: every replica is on a dead node.
     case noLiveReplica = "no-live-replica"
     /// The planner: no node meets the constraints.

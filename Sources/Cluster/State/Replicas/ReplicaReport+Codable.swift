@@ -24,6 +24,7 @@ extension ReplicaReport {
         var surplusVoters: [MemberID]?
         var position: Position?
         var soleCopies: SoleCopies?
+        var disk: UInt8?
     }
 
     /// Decodes a report.
@@ -36,7 +37,8 @@ extension ReplicaReport {
         (upcomingVoters, inSync, hasNoneInSync) = (read.upcomingVoters, read.inSync, read.hasNoneInSync)
         (refusal, written, traffic, peers) = (read.refusal, read.written, read.traffic, read.peers)
         (minInSync, copyStopsWrites) = (read.minInSync, read.copyStopsWrites)
-        (surplusVoters, position, soleCopies) = (read.surplusVoters, read.position, read.soleCopies)
+        (surplusVoters, position) = (read.surplusVoters, read.position)
+        (soleCopies, disk) = (read.soleCopies, read.disk)
     }
 
     /// Encodes the report.
@@ -46,7 +48,7 @@ extension ReplicaReport {
             wantedReplicas: wantedReplicas, voting: voting, preferredLeader: preferredLeader,
             upcomingVoters: upcomingVoters, inSync: inSync, hasNoneInSync: hasNoneInSync, refusal: refusal,
             written: written, traffic: traffic, peers: peers, minInSync: minInSync, copyStopsWrites: copyStopsWrites,
-            surplusVoters: surplusVoters, position: position, soleCopies: soleCopies
+            surplusVoters: surplusVoters, position: position, soleCopies: soleCopies, disk: disk
         ).encode(to: encoder)
     }
 }

@@ -27,6 +27,7 @@ public struct ReplicaReport: Hashable, Codable, Sendable {
     package var hasNoneInSync: Bool?
     /// True if the group takes no writes while a further replica catches up.
     package var copyStopsWrites: Bool?
+    private var diskNumber: UInt8 = 0
     /// The voters once the broker has finished the change that it is making by itself; empty if it makes none.
     public var upcomingVoters: [MemberID] = []
     /// Members that hold everything and that the broker hears now, as far as it can tell. A leader names its
@@ -62,6 +63,12 @@ public struct ReplicaReport: Hashable, Codable, Sendable {
     package var minInSync: Int? {
         get { needed.map { Int($0) } }
         set { needed = newValue.map { Int16(clamping: $0) } }
+    }
+
+    /// The disk that has the replica, as an index of ``DiskFacts/list``; nil if the broker has only one, or does not tell.
+    var disk: UInt8? {
+        get { diskNumber == 0 ? nil : diskNumber - 1 }
+        set { diskNumber = newValue.map { $0 &+ 1 } ?? 0 }
     }
 
     /// Why the broker refuses what is desired of the partition, for people; nil if it does not refuse.

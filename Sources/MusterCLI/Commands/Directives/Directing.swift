@@ -1,4 +1,5 @@
 import ArgumentParser
+import Cluster
 import Glibc
 import InputDiagnostics
 import LocalCluster
@@ -18,6 +19,8 @@ struct Directing: Sendable {
     var refusedStatus = Exit.refused
     /// The exit status if the directive takes too long.
     var timedOutStatus = Exit.timedOut
+    /// The risks that the operator accepts.
+    var flags: [String] = []
     /// The directives that are sent in one order with this one.
     var companions: [DirectiveRequest] = []
     /// When it was sent as the companion of another one.
@@ -26,12 +29,12 @@ struct Directing: Sendable {
     /// Sends directives for several nodes as one order, and then does for each what ``run(_:_:next:)`` does.
     static func run(
         _ requests: [DirectiveRequest], _ client: MusterClient, _ options: DirectiveOptions,
-        _ waiting: WaitOptions? = nil,
+        _ waiting: WaitOptions? = nil, flags: [String] = [],
         next: (_ node: String) -> String
     ) async throws {
         let start = ContinuousClock.now
         for (place, request) in requests.enumerated() {
-            var directing = Directing(client: client, request: request)
+            var directing = Directing(client: client, request: request, flags: flags)
             if place == 0 { directing.companions = Array(requests.dropFirst()) } else { directing.sentAt = start }
             try await directing.run(options, waiting, next: next(request.node ?? ""))
         }
@@ -46,6 +49,8 @@ struct Directing: Sendable {
         if let node = request.node, [.drain, .replace].contains(request.action) {
             aftermath = await Aftermath(of: node, client, namesArrivals: waiting?.wait ?? false)
         }
+        // The rollback itself makes the agents forget these.
+        let omissions = request.action == .rollback ? try await RollbackResult.omissions(client) : []
         let start = sentAt ?? .now
         if sentAt == nil { try await ask() }
         for earlier in before {
@@ -58,6 +63,7 @@ struct Directing: Sendable {
         }
         guard let waiting, waiting.wait else {
             await aftermath?.tell(client)
+            for omission in omissions { Terminal.say("warning: \(omission)") }
             if options.isJSON {
                 Terminal.print(try OutputFormat.json(try await record(), isPretty: false))
             }
@@ -77,9 +83,34 @@ struct Directing: Sendable {
         await aftermath?.tell(client)
         if options.isJSON { Terminal.print(try OutputFormat.json(record, isPretty: false)) }
         if let failure { throw failure }
+        if let remainder = try await remainder(besides: omissions) {
+            throw CommandFailure(remainder, status: refusedStatus)
+        }
         if !options.isJSON {
             Terminal.say("\(request.text): done after \(Units.duration(record.ageSeconds))")
         }
+    }
+
+    /// What is missing of the directive's purpose, although its moves have ended; nil if nothing is.
+    private func remainder(besides omissions: [String]) async throws -> String? {
+        if request.action == .rollback {
+            return RollbackResult.text(refused: try await client.plan()?.refusedByReason ?? [], omissions: omissions)
+        }
+        guard let node = request.node, [.drain, .replace].contains(request.action),
+            !flags.contains(Preflight.Override.acceptDataLoss.rawValue)
+        else { return nil }
+        // A group that moves with its partition may follow a moment later.
+        let deadline = ContinuousClock.now + DirectiveOutlook.patience
+        while let copies = try await client.members().first(where: { $0.name == node && $0.state == .alive })?
+            .onlyCopies
+        {
+            guard .now < deadline else {
+                return "\(node) is not empty: it has the only copy of \(copies), which Muster does not move; "
+                    + "--accept-data-loss proceeds anyway"
+            }
+            try await Task.sleep(for: Directing.interval)
+        }
+        return nil
     }
 
     /// Sends the directive, and waits until it is done.
@@ -98,11 +129,7 @@ struct Directing: Sendable {
     /// Sends the directive to the agent.
     private func ask() async throws {
         do throws(MusterClientError) {
-            if companions.isEmpty {
-                try await client.direct(request)
-            } else {
-                try await client.direct(together: [request] + companions)
-            }
+            try await client.direct([request] + companions, flags: flags)
         } catch {
             throw await refusal(error)
         }

@@ -46,7 +46,7 @@ struct WaitOptions: ParsableArguments {
 
 /// Whether a node is emptied even if something stays on it.
 struct ForceOption: ParsableArguments {
-    @Flag(help: "Override the preflight check, even if writes stop. Replicas that cannot be placed elsewhere stay.")
+    @Flag(help: "Start even if some replicas cannot be placed elsewhere, or have to wait. Those stay.")
     var force = false
 
     /// The request's field; nil without the option, because older agents reject the field.

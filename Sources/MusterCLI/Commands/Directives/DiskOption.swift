@@ -38,40 +38,39 @@ struct DiskOption: ParsableArguments {
     // MARK: - With agents
 
     /// Gives the order for each disk.
-    func order(_ action: DiskRequest.Action, on name: String, _ client: MusterClient, isDryRun: Bool = false)
-        async throws
+    func order(_ action: DiskRequest.Action, on name: String, _ client: MusterClient, flags: [String] = []) async throws
     {
-        // No disk is ordered if another one is refused.
-        for isCheck in isDryRun ? [true] : [true, false] {
+        // No disk is ordered if another one is refused. Drains have had their preflight together.
+        for isCheck in paths.count > 1 && action != .drain ? [true, false] : [false] {
             for path in paths {
-                let request: DiskRequest = DiskRequest(action, node: name, disk: path, dryRun: isCheck ? true : nil)
-                try await MusterClient.ordering { try await client.directDisk(request) }
+                let request = DiskRequest(action, node: name, disk: path, dryRun: isCheck ? true : nil)
+                try await MusterClient.ordering { try await client.directDisk(request, flags: flags) }
             }
         }
     }
 
-    func drain(_ name: String, _ client: MusterClient, _ waiting: WaitOptions, isDryRun: Bool, isJSON: Bool)
-        async throws
-    {
-        try await order(.drain, on: name, client, isDryRun: isDryRun)
-        if waiting.wait, !isDryRun {
-            let disks = try await waitUntilDrained(name, client, limit: waiting.limit)
-            let id = try await client.members().first { $0.name == name && $0.state == .alive }?.broker
-            let (steps, failure) = Self.result(of: disks, broker: id ?? "ID")
-            if isJSON { Terminal.print(try OutputFormat.json(disks, isPretty: false)) }
-            Terminal.say(steps)
-            if let failure { throw CommandFailure(failure, status: Exit.refused) }
-            return
+    func drain(
+        _ name: String, _ client: MusterClient, _ waiting: WaitOptions, _ preflight: PreflightOptions, flags: [String],
+        isJSON: Bool
+    ) async throws {
+        var request = PreflightRequest(flags: flags)
+        request.disks = paths.map { DiskRequest(.drain, node: name, disk: $0) }
+        let (findings, _) = try await preflight.check(request, client, isJSON: isJSON)
+        // Each disk alone may pass.
+        if let refusal = findings.first(where: \.refuses) { throw CommandFailure(refusal) }
+        try await order(.drain, on: name, client, flags: flags)
+        let disks =
+            try await waiting.wait ? waitUntilDrained(name, client, limit: waiting.limit) : disks(of: name, client)
+        if isJSON { Terminal.print(try OutputFormat.json(disks, isPretty: false)) }
+        guard waiting.wait else {
+            let list = paths.joined(separator: ", ")
+            return isJSON
+                ? () : Terminal.say("the drain of \(list) on \(name) has begun; add --wait for the next steps")
         }
-        let disks: [DisksRecord.Disk] = try await disks(of: name, client)
-        guard !isJSON else { return Terminal.print(try OutputFormat.json(disks, isPretty: false)) }
-        if isDryRun {
-            let used: UInt64 = disks.reduce(0) { $0.addingSaturating($1.used) }
-            Terminal.print("up to \(Units.bytes(used)) would move to the other disks of \(name), or to other nodes")
-        } else {
-            Terminal.say(
-                "the drain of \(paths.joined(separator: ", ")) on \(name) has begun; 'muster status' shows progress")
-        }
+        let id = try await client.members().first { $0.name == name && $0.state == .alive }?.broker
+        let (steps, failure) = Self.result(of: disks, broker: id ?? "ID")
+        Terminal.say(steps)
+        if let failure { throw CommandFailure(failure, status: Exit.refused) }
     }
 
     private func disks(of name: String, _ client: MusterClient) async throws -> [DisksRecord.Disk] {

@@ -14,12 +14,13 @@ struct DrainCommand: AsyncParsableCommand, WaitingCommand {
             not move.
 
             Several nodes are drained in one plan, so no replica is copied twice. Replication factors do not change. A drain that \
-            would make partitions unavailable for writes also requires --force.
+            would make partitions unavailable for writes requires --accept-stalls.
 
             A drained node gets no replicas until 'muster uncordon'. The drain continues if this command or the agent stops.
 
             With --disk, only that disk of a Kafka broker is emptied: to the broker's other disks, or to other brokers if its \
-            replicas do not fit. The replicas of a failed disk are rebuilt.
+            replicas do not fit. The replicas of a failed disk are rebuilt. A disk that holds a controller's metadata log \
+            is never empty, so the command ends with the steps that keep the log.
 
             With --bootstrap-server, this command drains Kafka brokers by itself: it shows the plan, asks, and runs until Kafka \
             reports the result. It can be interrupted at any time, and continues when it is run again.
@@ -35,9 +36,9 @@ struct DrainCommand: AsyncParsableCommand, WaitingCommand {
               muster drain 3 --bootstrap-server k1:9092
 
             EXIT STATUS
-              0 accepted; with --wait or --bootstrap-server: done
+              0 accepted; with --wait or --bootstrap-server: the node or disk is empty
               4 not done within --timeout
-              7 refused, impossible, or cancelled by another command
+              7 refused, cancelled by another command, or not empty in the end
             """)
 
     @OptionGroup
@@ -58,6 +59,9 @@ struct DrainCommand: AsyncParsableCommand, WaitingCommand {
 
     @OptionGroup
     var insistence: ForceOption
+
+    @OptionGroup
+    var risks: RiskOptions
 
     @OptionGroup
     var preflight: PreflightOptions
@@ -84,17 +88,17 @@ struct DrainCommand: AsyncParsableCommand, WaitingCommand {
         if standalone.isGiven {
             return try StandaloneCommand(
                 options: standalone, isDryRun: preflight.dryRun, isJSON: options.isJSON,
-                hasConsent: consent.yes, overrides: insistence.force ? [.force] : []
+                hasConsent: consent.yes, overrides: risks.overrides(force: insistence.force)
             ).run { brokers in
                 let names = try choice.names(among: brokers)
                 return disks.paths.isEmpty ? .drain(names) : .drainDisks(names[0], paths: disks.paths)
             }
         }
+        let flags = risks.flags(force: insistence.force)
         try await options.place.withClient { client in
             if !disks.paths.isEmpty {
                 return try await disks.drain(
-                    try await choice.names(client)[0], client, waiting, isDryRun: preflight.dryRun,
-                    isJSON: options.isJSON)
+                    try await choice.names(client)[0], client, waiting, preflight, flags: flags, isJSON: options.isJSON)
             }
             var choice = choice
             var waiting = waiting
@@ -102,8 +106,9 @@ struct DrainCommand: AsyncParsableCommand, WaitingCommand {
             let requests = try await choice.names(client).map {
                 DirectiveRequest(.drain, node: $0, seconds: within?.seconds, force: insistence.word)
             }
-            try await preflight.check(PreflightRequest(directives: requests), client, isJSON: options.isJSON)
-            try await Directing.run(requests, client, options, waiting) { name in
+            try await preflight.check(
+                PreflightRequest(directives: requests, flags: flags), client, isJSON: options.isJSON)
+            try await Directing.run(requests, client, options, waiting, flags: flags) { name in
                 "\(name) is being drained; 'muster plan show' shows progress, 'muster uncordon \(name)' cancels it"
             }
         }

@@ -10,7 +10,7 @@ struct MaintenanceCommand: AsyncParsableCommand, WaitingCommand {
         abstract: "Put nodes in maintenance, so that their replicas stay in place while they are down.",
         discussion: """
             Leadership is transferred first. With --wait, the command returns once the node can stop, as reported by 'muster \
-            ok-to-stop'. With several nodes, it returns once all can be down together.
+            ok-to-stop' with the same flags. With several nodes, it returns once all can be down together.
 
             When the --for window ends, a node that is still down is treated as failed since it went down. If that is longer ago \
             than 'placement.recover_after', its replicas are rebuilt immediately.
@@ -25,7 +25,7 @@ struct MaintenanceCommand: AsyncParsableCommand, WaitingCommand {
             EXIT STATUS
               0 accepted; with --wait: the node can stop
               4 with --wait: the node cannot stop in time
-              7 refused, or cancelled by another command; with --wait: a stop would lose messages
+              7 refused, or cancelled by another command; with --wait: a stop would make partitions unavailable, or lose messages
             """)
 
     @OptionGroup
@@ -40,8 +40,8 @@ struct MaintenanceCommand: AsyncParsableCommand, WaitingCommand {
     @OptionGroup
     var waiting: WaitOptions
 
-    @Flag(help: "With --wait: succeed even if a stop would lose in-memory messages.")
-    var force = false
+    @OptionGroup
+    var risks: RiskOptions
 
     @OptionGroup
     var options: DirectiveOptions
@@ -54,6 +54,13 @@ struct MaintenanceCommand: AsyncParsableCommand, WaitingCommand {
             var waiting = waiting
             try await choice.reclaimName(from: &waiting.flag, client)
             let names = try await choice.names(client, includingStopped: true)
+            var question = StopQuestion(
+                client: client, nodes: names, wait: nil, isTold: true, flags: risks.flags() + choice.stopFlags)
+            // An unknown node is refused with the maintenance itself.
+            let before = waiting.wait ? try? await question.answers() : nil
+            if let refused = before?.first(where: { !$0.outageFlags.isEmpty && $0.unavailable ?? $0.loses != nil }) {
+                throw CommandFailure(StopText.outage(refused), status: Exit.refused)
+            }
             let advice = await Self.advice(for: names, client)
             let requests = names.map { DirectiveRequest(.maintenance, node: $0, seconds: span.seconds) }
             let start = ContinuousClock.now
@@ -61,8 +68,12 @@ struct MaintenanceCommand: AsyncParsableCommand, WaitingCommand {
                 "\($0) is in maintenance for \(span); \(advice)"
             }
             guard waiting.wait else { return }
-            let rest = max(.zero, (waiting.limit ?? span).duration - (.now - start))
-            try await waitUntilSafe(names, client, atMost: rest)
+            question.wait = max(.zero, (waiting.limit ?? span).duration - (.now - start))
+            let records = try await question.ask()
+            if let no = records.first(where: \.isFinalNo) ?? records.first(where: { !$0.safe }) {
+                throw CommandFailure(StopText.line(no), status: no.isFinalNo ? Exit.refused : Exit.timedOut)
+            }
+            for record in records { Terminal.say(StopText.line(record)) }
         }
     }
 
@@ -70,31 +81,7 @@ struct MaintenanceCommand: AsyncParsableCommand, WaitingCommand {
         let question = "'muster ok-to-stop \(names.joined(separator: " "))'"
         guard names.count == 1 else { return "stop the nodes once \(question) allows it" }
         let leaders = (try? await client.member(names[0]))?.leaders ?? 0
-        guard leaders > 0 else { return "it leads no partitions and can stop" }
+        guard leaders > 0 else { return "it leads no partitions: stop it once \(question) allows it" }
         return "\(Units.count(leaders, "leader")) to transfer: stop the node once \(question) allows it"
-    }
-
-    /// Waits until no partition needs the nodes' replicas. The nodes already lead nothing.
-    private func waitUntilSafe(_ names: [String], _ client: MusterClient, atMost limit: Duration) async throws {
-        let question = StopQuestion(client: client, nodes: names, wait: limit, isTold: true, acceptsStalls: true)
-        do {
-            let records = try await question.ask()
-            for record in records { try check(record) }
-            // Otherwise the last line may be an earlier "cannot stop yet".
-            for record in records where record.onlyStalls != true { Terminal.say(StopText.line(record)) }
-        } catch MusterClientError.refused(let problem) where problem.status == 404 && names.count == 1 {
-            // An older agent does not know this question.
-        }
-    }
-
-    private func check(_ record: StopRecord) throws {
-        let name = record.node
-        if record.safe, !force, let lost = record.loses {
-            throw CommandFailure(
-                "stopping \(name) would lose the messages of \(lost); --force allows that",
-                status: Exit.refused)
-        }
-        if record.onlyStalls == true { Terminal.say(StopText.line(record)) }
-        guard record.safe else { throw CommandFailure(StopText.line(record), status: Exit.timedOut) }
     }
 }

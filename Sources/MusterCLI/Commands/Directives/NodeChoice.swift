@@ -20,6 +20,9 @@ struct NodeChoice: ParsableArguments {
     var isEmpty: Bool { node.isEmpty && !isSelf && rack.isEmpty }
     var namesOneNode: Bool { rack.isEmpty && node.count + (isSelf ? 1 : 0) == 1 }
 
+    /// What a question about their stop has to tell an agent.
+    var stopFlags: [String] { rack.isEmpty ? [] : ["rack"] }
+
     mutating func validate() throws {
         node = node.splitAtCommas
         if isSelf, !node.isEmpty { throw ValidationError("specify either node names or --self") }

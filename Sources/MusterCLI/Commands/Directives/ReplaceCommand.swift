@@ -42,6 +42,9 @@ struct ReplaceCommand: AsyncParsableCommand, WaitingCommand {
     var insistence: ForceOption
 
     @OptionGroup
+    var risks: RiskOptions
+
+    @OptionGroup
     var preflight: PreflightOptions
 
     @OptionGroup
@@ -61,14 +64,16 @@ struct ReplaceCommand: AsyncParsableCommand, WaitingCommand {
         if standalone.isGiven {
             return try StandaloneCommand(
                 options: standalone, isDryRun: preflight.dryRun, isJSON: options.isJSON,
-                hasConsent: consent.yes, overrides: insistence.force ? [.force] : []
+                hasConsent: consent.yes, overrides: risks.overrides(force: insistence.force)
             ).run { _ in .replace(node, by: successor) }
         }
         try await options.place.withClient { client in
             let request = DirectiveRequest(
                 .replace, node: node, successor: successor, force: insistence.word)
-            try await preflight.check(PreflightRequest(directives: [request]), client, isJSON: options.isJSON)
-            try await Directing(client: client, request: request).run(
+            let flags = risks.flags(force: insistence.force)
+            try await preflight.check(
+                PreflightRequest(directives: [request], flags: flags), client, isJSON: options.isJSON)
+            try await Directing(client: client, request: request, flags: flags).run(
                 options, waiting,
                 next:
                     "\(successor) is replacing \(node); 'muster plan show' shows progress, 'muster uncordon \(node)' "

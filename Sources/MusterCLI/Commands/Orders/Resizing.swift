@@ -6,11 +6,13 @@ struct Resizing: Sendable {
     let client: MusterClient
     let order: ResizeRecord
     let limit: Span?
+    /// The risks that the operator accepts.
+    var flags: [String] = []
 
     private var wish: String { "\(Units.count(order.replicas, "replica")) for \(order.topics)" }
 
     func run(waits: Bool, isJSON: Bool) async throws {
-        try await MusterClient.ordering { try await client.resize(order) }
+        try await MusterClient.ordering { try await client.resize(order, flags: flags) }
         let record = waits ? try await end() : try await shown() ?? order
         if isJSON { Terminal.print(try OutputFormat.json(record, isPretty: false)) }
         if let ending = record.ending, ending.rule != "done" {

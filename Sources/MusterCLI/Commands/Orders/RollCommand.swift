@@ -17,8 +17,8 @@ struct RollCommand: AsyncParsableCommand {
             and has its leaders back, and the cluster has no new fault. Your command may therefore return early or reboot the host. \
             A turn also lasts while a shutdown is scheduled on its host. Kafka's active controller goes last, unless you list the nodes.
 
-            The roll first lists partitions that a restart would make unavailable or whose messages it would lose. If there are \
-            any, it requires --accept-stalls. It stops at the first failure, and only one roll runs at a time. Ctrl-C lets the \
+            The roll first lists partitions that a restart would make unavailable or whose messages it would lose. These \
+            require --accept-stalls and --accept-data-loss. It stops at the first failure, and only one roll runs at a time. Ctrl-C lets the \
             current restart finish; a second Ctrl-C also kills your command.
 
             EXAMPLES
@@ -50,8 +50,8 @@ struct RollCommand: AsyncParsableCommand {
     @Flag(help: "Move on only once the node's host has rebooted.")
     var reboot = false
 
-    @Flag(name: [.long, .customLong("force")], help: "Restart even if partitions become unavailable or lose messages.")
-    var acceptStalls = false
+    @OptionGroup
+    var risks: RiskOptions
 
     @Option(
         help: ArgumentHelp(
@@ -104,13 +104,13 @@ struct RollCommand: AsyncParsableCommand {
             let former = resume ? try Self.turn(toResume: last, of: nodes) : nil
             guard
                 let conductor = RollConductor(
-                    nodes: nodes, token: .random(in: 1 ... .max), acceptsStalls: acceptStalls, needsReboot: reboot,
+                    nodes: nodes, token: .random(in: 1 ... .max), accepted: risks.overrides(), needsReboot: reboot,
                     timeout: timeout.nanoseconds, resuming: former)
             else { throw CommandFailure("there is no broker to restart", status: Exit.notFound) }
             // An earlier agent would take the turn, and ignore the flag.
-            if conductor.turn.needsReboot, let older = Self.first(of: members, below: Roll.rebootVersion) {
+            if let older = Self.first(of: members, below: conductor.turn.firstVersion) {
                 throw CommandFailure(
-                    "\(older.name) runs a release before 0.6.0, which cannot verify a reboot: upgrade it first",
+                    "\(older.name) runs a release that lacks a flag of this roll: upgrade it first",
                     status: Exit.refused)
             }
             let left = nodes.drop { $0 != conductor.turn.node }.dropFirst(conductor.turn.isRestarted ? 1 : 0)
@@ -123,11 +123,7 @@ struct RollCommand: AsyncParsableCommand {
             if !conductor.turn.isRestarted {
                 try await checkHealth(before: previews.first, isVerified: older == nil, client)
             }
-            guard acceptStalls || !previews.contains(where: \.causesOutage) else {
-                throw CommandFailure(
-                    "nothing was restarted, because partitions would become unavailable or lose messages; --accept-stalls allows that",
-                    status: Exit.refused)
-            }
+            try checkOutages(in: previews)
             if let older {
                 Terminal.say(
                     "warning: \(older.name) runs an earlier release, which does not verify restarts: "
@@ -144,6 +140,21 @@ struct RollCommand: AsyncParsableCommand {
             let agents = agentOnly.isEmpty ? "" : ", and only the agent on \(Units.count(agentOnly.count, "node"))"
             Terminal.say("\(brokers) restarted\(agents)")
         }
+    }
+
+    /// Each node checks its own stop again in its turn.
+    private func checkOutages(in previews: [Preview]) throws {
+        let harms = [
+            (
+                !risks.acceptStalls && previews.contains { $0.unavailable != nil }, "become unavailable",
+                "--accept-stalls"
+            ),
+            (!risks.acceptDataLoss && previews.contains { $0.loses != nil }, "lose messages", "--accept-data-loss"),
+        ].filter(\.0)
+        guard !harms.isEmpty else { return }
+        throw CommandFailure(
+            "nothing was restarted, because partitions would \(harms.map(\.1).joined(separator: " and ")); "
+                + "\(harms.map(\.2).joined(separator: " ")) allows that", status: Exit.refused)
     }
 
     private static func first(of members: [MemberRecord], below version: Int) -> MemberRecord? {
@@ -183,7 +194,7 @@ struct RollCommand: AsyncParsableCommand {
     private func preview(_ nodes: [String], _ client: MusterClient) async throws -> [Preview] {
         var previews: [Preview] = []
         for node in nodes {
-            let record = try await client.stopRecord(of: node)
+            let record = try await client.stopRecord(of: node, with: [], flags: risks.flags())
             let preview = Preview(
                 node: node, command: try Self.command(exec, for: node), unavailable: record.unavailable,
                 loses: record.loses, obstacle: record.rollObstacle)

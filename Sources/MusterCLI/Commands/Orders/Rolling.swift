@@ -249,15 +249,14 @@ struct Rolling: Sendable {
     }
 
     private func objectionToStop() async throws(CommandFailure) -> String? {
-        guard let record = try? await client.stopRecord(of: node) else { return await fault() }
+        let flags = conductor.turn.accepted.map(\.rawValue)
+        guard let record = try? await client.stopRecord(of: node, with: [], flags: flags) else { return await fault() }
         if let obstacle = record.rollObstacle { return obstacle }
         if let other = record.alsoStopping { return "\(other) is about to stop, or has a shutdown scheduled" }
         guard !record.safe else { return await fault() }
         // Such a group has come since the roll began.
-        guard record.onlyStalls != true || conductor.turn.acceptsStalls else {
-            throw CommandFailure(StopText.line(record), status: Exit.refused)
-        }
-        return record.reason
+        guard !record.isFinalNo else { throw CommandFailure(StopText.line(record), status: Exit.refused) }
+        return record.reason.map { $0 + StopText.flags(record) }
     }
 
     private func fault() async -> String? {

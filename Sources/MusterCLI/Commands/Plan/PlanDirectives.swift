@@ -6,11 +6,12 @@ extension PlanCommand {
     /// Sends a directive about the plan. Failures get the exit statuses of `muster plan`.
     fileprivate static func direct(
         _ request: DirectiveRequest, _ options: DirectiveOptions, _ waiting: WaitOptions? = nil,
-        timeout: Duration = .seconds(5), next: String
+        timeout: Duration = .seconds(5), flags: [String] = [], next: String
     ) async throws {
         try await options.place.withClient(timeout: timeout) { client in
             try await Directing(
-                client: client, request: request, refusedStatus: Exit.planRefused, timedOutStatus: Exit.planUnfinished
+                client: client, request: request, refusedStatus: Exit.planRefused, timedOutStatus: Exit.planUnfinished,
+                flags: flags
             ).run(options, waiting, next: next)
         }
     }
@@ -125,7 +126,7 @@ extension PlanCommand {
                 EXIT STATUS
                   0 accepted; with --wait: done
                   2 not done within --timeout
-                  4 refused, or cancelled by another command
+                  4 refused, or cancelled by another command; with --wait: incomplete, and the message lists the rest
                 """)
 
         @OptionGroup
@@ -152,8 +153,7 @@ extension PlanCommand {
 
                 If many members go missing at once, Muster suspects a network partition and moves nothing until you run this command.
 
-                --dry-run shows the moves and risks for each missing node separately. It works while 'muster status' recommends \
-                this command or reports an unresponsive broker. Run it on a node whose own broker is running.
+                A repair that would erase a consumer's position waits, unless you add --accept-data-loss.
 
                 After the repair, 'muster remove' drops a dead node from the member list.
 
@@ -163,7 +163,7 @@ extension PlanCommand {
 
                 EXIT STATUS
                   0 accepted
-                  1 no agent is listening, or --dry-run has no preview
+                  1 no agent is listening
                   2 the agent did not respond within --timeout
                   4 refused
                 """)
@@ -177,20 +177,33 @@ extension PlanCommand {
         @OptionGroup
         var answer: AnswerTimeout
 
+        @OptionGroup
+        var risks: RiskOptions
+
         func run() async throws {
-            if preflight.dryRun {
-                return try await options.place.withClient(timeout: answer.duration()) { client in
-                    do {
-                        try await LossPreview.show(client, isJSON: options.isJSON)
-                    } catch let error as MusterClientError {
-                        guard case .timedOut = error else { throw error }
-                        throw CommandFailure("\(error)", status: Exit.planUnfinished)
-                    }
+            let request = DirectiveRequest(.confirm)
+            try await options.place.withClient(timeout: answer.duration()) { client in
+                do {
+                    try await check(PreflightRequest(directives: [request], flags: risks.flags()), client)
+                } catch let error as MusterClientError {
+                    guard case .timedOut = error else { throw error }
+                    throw CommandFailure("\(error)", status: Exit.planUnfinished)
                 }
             }
             try await PlanCommand.direct(
-                DirectiveRequest(.confirm), options, timeout: answer.duration(),
+                request, options, timeout: answer.duration(), flags: risks.flags(),
                 next: "the missing members are confirmed lost; \(RepairText.progress)")
+        }
+
+        /// A dry run ends the command.
+        private func check(_ request: PreflightRequest, _ client: MusterClient) async throws {
+            guard preflight.dryRun else {
+                try await preflight.check(request, client) {
+                    CommandFailure(PreflightText.line($0), status: Exit.planRefused)
+                }
+                return
+            }
+            throw ExitCode(try await preflight.show(request, client, isJSON: options.isJSON) ? 0 : Exit.planRefused)
         }
     }
 }

@@ -1,6 +1,9 @@
-# A move that has to wait for a later batch is planned again, and can get another target than the plan has shown.
+# Two brokers are drained, and some moves wait for a later batch.
+#
+# Why this exists: once the first broker was empty, those moves were planned again, and got other targets than the plan had shown.
 format: 1
-name: command-picks-another-target
+name: command-keeps-its-targets
+about: A command makes the moves that it has shown.
 seeds: [7000000278]
 run: {warmup: 5s, until: 93s, ends: settled}
 nodes:
