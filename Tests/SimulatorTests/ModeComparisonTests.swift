@@ -60,11 +60,12 @@ import Testing
         let comparisons = try (1...60).map { try ModeComparison(seed: $0) }
         #expect(comparisons.count { $0.answers.withAgents?.isAccepted == true && $0.difference == nil } >= 10)
         #expect(!comparisons.contains { $0.failures.contains { $0.name == "both modes start alike" } })
-        withKnownIssue("agents and commands have a preflight each") {
-            for comparison in comparisons {
-                #expect(comparison.difference == nil || comparison.difference?.reason != nil, "seed \(comparison.seed)")
-                #expect(comparison.failures.isEmpty, "seed \(comparison.seed)")
+        for comparison in comparisons {
+            #expect(comparison.difference == nil || comparison.difference?.reason != nil, "seed \(comparison.seed)")
+            let broken = comparison.failures.filter {
+                ["always writes-kept", "always green-is-true"].contains($0.name)
             }
+            #expect(broken.isEmpty, "seed \(comparison.seed)")
         }
     }
 }

@@ -5,6 +5,8 @@ struct DrawnKafka {
     let diskCount: Int
     /// The replication factor of the topic `orders`.
     let replicas: Int
+    /// Whether a partition gets a megabyte per second or more.
+    let hasHeavyWrites: Bool
 
     private let nodes: [String]
     private let settings: String
@@ -24,7 +26,7 @@ struct DrawnKafka {
             stream.pick(count...2 * count), stream.pick([10, 20, rate.contains(" 4MB") ? 20 : 50])
         )
         let writes = stream.pick(["", ", traffic: 100KB/s", ", traffic: 1MB/s", ", traffic: 4MB/s, skew: 10x"])
-        replicas = min(count, stream.pick(1...4))
+        (replicas, hasHeavyWrites) = (min(count, stream.pick(1...4)), writes.contains("MB/s"))
         let idleReplicas = min(count, stream.pick([1, 2, 3, 3, 4]))
         topics = [
             "  - {name: orders, partitions: \(partitions), replicas: \(replicas), size: \(size)MB\(writes)}",

@@ -7,9 +7,8 @@ package struct ModeComparison: Sendable {
         package var operation: String
         package var withAgents: String
         package var withoutAgents: String
-
-        /// Why the modes have to differ like this; nil if it is a fault.
-        package var reason: String? { ModeComparison.intended.first { $0.difference == self }?.reason }
+        /// Nil if it is a fault.
+        package var reason: IntendedDifference?
     }
 
     /// An expectation that has failed in one mode.
@@ -18,9 +17,6 @@ package struct ModeComparison: Sendable {
         package var name: String
         package var detail: String
     }
-
-    /// The differences that are no faults. Answers are written as `muster sim explore --both-modes` prints them.
-    static let intended: [(difference: Difference, reason: String)] = []
 
     package let seed: UInt64
     package let operation: String
@@ -36,7 +32,12 @@ package struct ModeComparison: Sendable {
         let commands = try OperationRun(draw, in: .commands, seed: seed)
         (self.seed, operation, answers) = (seed, draw.operation.name, (agents.answer, commands.answer))
         let (first, second) = (agents.answer?.verdict ?? "no answer", commands.answer?.verdict ?? "no answer")
-        difference = first == second ? nil : Difference(operation: operation, withAgents: first, withoutAgents: second)
+        let reason = agents.answer.flatMap { own in
+            commands.answer.flatMap { IntendedDifference(of: draw, withAgents: own, withoutAgents: $0) }
+        }
+        difference =
+            first == second
+            ? nil : Difference(operation: operation, withAgents: first, withoutAgents: second, reason: reason)
         var failures =
             agents.failures.map { Failure(mode: .agents, name: $0.name, detail: $0.detail) }
             + commands.failures.map { Failure(mode: .commands, name: $0.name, detail: $0.detail) }

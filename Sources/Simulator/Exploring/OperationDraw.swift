@@ -44,6 +44,8 @@ package struct OperationDraw: Sendable {
     }
 
     /// Muster's only voter. Its host stays up and no operation empties it, because only agents have risks about voters.
+    var hasHeavyWrites: Bool { cluster.hasHeavyWrites }
+
     private static let voter: String = "n1"
 
     /// The scenario of a mode, as a file.

@@ -54,7 +54,7 @@ struct OperationRun {
         let report = engine.report()
         answer = report.answers.first
         var failures = report.expectations.filter { !$0.passed }
-        if answer?.isAccepted == true, let group = draw.operation.unfinished(in: engine.brokers) {
+        if answer?.promisesResult == true, let group = draw.operation.unfinished(in: engine.brokers) {
             let detail = "\(group.partition) is not done at \(Quantity.seconds(engine.now))"
             failures.append(.init(name: "an accepted operation finishes", passed: false, detail: detail))
         }

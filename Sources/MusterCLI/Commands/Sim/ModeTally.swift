@@ -17,7 +17,7 @@ struct ModeTally {
         var count: Int = 1
         var seed: UInt64
 
-        var kind: [String] { [operation, withAgents, withoutAgents, mode, failure].map { $0 ?? "" } }
+        var kind: [String] { [reason, operation, withAgents, withoutAgents, mode, failure].map { $0 ?? "" } }
 
         /// The command that writes both scenario files.
         var command: String { "muster sim explore --both-modes --seed \(seed) --runs 1 --corpus pairs" }
@@ -48,7 +48,7 @@ struct ModeTally {
             add(
                 Row(
                     operation: operation, withAgents: difference.withAgents, withoutAgents: difference.withoutAgents,
-                    reason: difference.reason, detail: detail, seed: seed))
+                    reason: difference.reason?.rawValue, detail: detail, seed: seed))
         } else if answers.withAgents?.isAccepted == true {
             agreed.accepted += 1
         } else {
@@ -74,7 +74,8 @@ struct ModeTally {
 
     private static func text(_ answer: OperationAnswer?) -> String {
         guard let answer else { return "no answer" }
-        return ([Units.count(answer.moves, "move")] + answer.warnings).joined(separator: ", ")
+        return ([Units.count(answer.moves, "move")] + answer.warnings + [answer.cause].compactMap(\.self)).joined(
+            separator: ", ")
     }
 
     func jsonLines() throws -> [String] { try rows.map { try OutputFormat.json($0, isPretty: false) } }
@@ -99,9 +100,10 @@ struct ModeTally {
             ]
         }
         let differing = pairs - agreed.accepted - agreed.refused
+        let kinds = Set(differences.compactMap(\.reason)).count + differences.count { $0.reason == nil }
         lines.append(
             "\(agreed.accepted) accepted in both modes, \(agreed.refused) refused alike, \(differing) answered "
-                + "differently, in \(Units.count(differences.count, "kind"))")
+                + "differently, in \(Units.count(kinds, "kind"))")
         return lines.joined(separator: "\n")
     }
 }
