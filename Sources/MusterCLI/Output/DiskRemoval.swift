@@ -4,22 +4,23 @@ import Cluster
 enum DiskRemoval {
     /// A headline, and numbered steps. A step's command follows on an indented line.
     ///
-    /// - Parameter metadata: the one of these disks that holds the metadata log, and `voter`, `copy` or `unknown`.
-    static func steps(for paths: [String], broker id: String, metadata: (path: String, kind: String)?) -> String {
+    /// - Parameter metadata: those of these disks that may hold the metadata log, and `voter`, `copy` or `unknown`.
+    static func steps(for paths: [String], broker id: String, metadata: (paths: [String], kind: String)?) -> String {
         let list = paths.joined(separator: ", ")
         let (verb, pronoun) = paths.count == 1 ? ("has", "it") : ("have", "them")
         var headline = "\(list) of broker \(id) \(verb) no replica"
         var steps = [stop(mayVote: metadata?.kind != "copy"), cordonDeletion(broker: id), emptinessCheck(of: paths)]
         var settings = "In server.properties, take \(list) out of log.dirs"
         var start = "Start the broker."
-        if let (path, kind) = metadata {
+        if let (holders, kind) = metadata {
+            let path = holders.joined(separator: " or ")
             let subject = paths.count == 1 ? "" : "\(path) "
             if kind == "copy" {
                 settings += ", and delete metadata.log.dir if it is on \(path). The broker fetches that log again"
             } else {
                 let isKnown = kind == "voter"
                 headline += ", but \(subject)\(isKnown ? "holds" : "may hold") a controller's metadata log"
-                steps.append(logCopy(from: path, isKnown: isKnown))
+                steps.append(logCopy(from: holders, isKnown: isKnown))
                 settings += ", and set metadata.log.dir to NEW_DIR\(isKnown ? "" : " if you have copied the log")"
                 start =
                     "Start the broker. Keep the old disk until Kafka has its topics, and node \(id) its former role:"
@@ -57,12 +58,17 @@ enum DiskRemoval {
 
     /// The vote belongs to the ID in the directory's `meta.properties`. So the whole directory is copied, and never
     /// over another one that Kafka uses.
-    private static func logCopy(from path: String, isKnown: Bool) -> String {
-        let (log, all) = (ShellWord.quoted(path + "/__cluster_metadata-0"), ShellWord.quoted(path + "/."))
-        let condition = isKnown ? "Copy" : "If metadata.log.dir, or else the first of log.dirs, is on that disk, copy"
+    private static func logCopy(from holders: [String], isKnown: Bool) -> String {
+        let (path, isOne) = (holders.joined(separator: " or "), holders.count == 1)
+        let words = ["/__cluster_metadata-0", "/."].map { isOne ? ShellWord.quoted(path + $0) : #""$OLD_DIR\#($0)""# }
+        let condition =
+            isKnown
+            ? "Copy" : "If metadata.log.dir, or else the first of log.dirs, is on \(isOne ? "that disk" : path), copy"
         return "\(condition) the log to NEW_DIR, a new directory on the new disk or on one that stays. "
-            + "If metadata.log.dir is set, use it in place of \(path). Go on only if this succeeds:"
-            + command(#"ls -d \#(log) && test ! -e "$NEW_DIR/meta.properties" && cp -av \#(all) "$NEW_DIR""#)
+            + (isOne
+                ? "If metadata.log.dir is set, use it in place of \(path)." : "OLD_DIR is that setting's directory.")
+            + " Go on only if this succeeds:"
+            + command(#"ls -d \#(words[0]) && test ! -e "$NEW_DIR/meta.properties" && cp -av \#(words[1]) "$NEW_DIR""#)
     }
 
     /// The first of `log.dirs` may hold the metadata log, so a new directory comes last.

@@ -36,7 +36,8 @@ class DiskOperator(Operator):
             return
         path = max(held, key=lambda each: sum(held[each].values()))
         self.debts.append((f"uncordon {node} --disk {path}", None))
-        if self.say(f"drain {node} --disk {path} --wait --timeout 40s"):
+        is_done = self.say(f"drain {node} --disk {path} --wait --timeout 40s")
+        if is_done or any(f"--disk {path} " in last.command and "the metadata log" in last.text for last in cluster.history.orders[-1:]):
             for queue in set(broker.held(node).get(path, ())) & set(broker.queues + broker.later):
                 cluster.history.damages.append(Damage(f"it is still on the drained disk {path}", title(queue), time=cluster.now()))
 

@@ -27,12 +27,12 @@ struct DiskOption: ParsableArguments {
     ///
     /// - Returns: what the operator does with them, and why they are not empty; nil if they are.
     static func result(of disks: [DisksRecord.Disk], broker id: String) -> (steps: String, failure: String?) {
-        let holder = disks.first { !$0.empty } ?? disks.first { $0.metadata != nil }
-        let steps = DiskRemoval.steps(
-            for: disks.map(\.path), broker: id, metadata: holder.map { ($0.path, $0.metadata ?? "unknown") })
-        guard let holder, !holder.empty else { return (steps, nil) }
-        let verb = holder.metadata == "voter" ? "holds" : "may hold"
-        return (steps, "\(holder.path) is not empty: it \(verb) the metadata log, so remove it only by the steps above")
+        let kind = ["voter", "unknown", "copy"].first { (kind: String) in disks.contains { $0.metadata == kind } }
+        let holders = disks.filter { kind != nil && $0.metadata == kind }.map(\.path)
+        let steps = DiskRemoval.steps(for: disks.map(\.path), broker: id, metadata: kind.map { (holders, $0) })
+        guard !disks.allSatisfy(\.empty) else { return (steps, nil) }
+        let (subject, verb) = (holders.joined(separator: " or "), kind == "voter" ? "holds" : "may hold")
+        return (steps, "\(subject) is not empty: it \(verb) the metadata log, so remove it only by the steps above")
     }
 
     // MARK: - With agents
@@ -71,6 +71,16 @@ struct DiskOption: ParsableArguments {
         let (steps, failure) = Self.result(of: disks, broker: id ?? "ID")
         Terminal.say(steps)
         if let failure { throw CommandFailure(failure, status: Exit.refused) }
+    }
+
+    /// Until the broker reports that, the preflight of the next operation places no replica there.
+    func areOpenSoon(on name: String, _ client: MusterClient) async throws -> Bool {
+        let deadline = ContinuousClock.now + .seconds(15)
+        while try await disks(of: name, client).contains(where: { ["cordoned", "draining"].contains($0.state) }) {
+            guard .now < deadline else { return false }
+            try await Task.sleep(for: .milliseconds(200))
+        }
+        return true
     }
 
     private func disks(of name: String, _ client: MusterClient) async throws -> [DisksRecord.Disk] {

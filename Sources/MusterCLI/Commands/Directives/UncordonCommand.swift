@@ -55,7 +55,9 @@ struct UncordonCommand: AsyncParsableCommand {
             if !disks.paths.isEmpty {
                 let name = try await choice.names(client)[0]
                 try await disks.order(.uncordon, on: name, client)
-                return Terminal.say("\(disks.paths.joined(separator: ", ")) on \(name) is eligible for replicas again")
+                let state = try await disks.areOpenSoon(on: name, client) ? "is" : "will be"
+                return Terminal.say(
+                    "\(disks.paths.joined(separator: ", ")) on \(name) \(state) eligible for replicas again")
             }
             let ordered =
                 choice.rack.isEmpty ? [] : try await client.directives().filter { $0.state != .void }.map(\.request)

@@ -1,0 +1,33 @@
+import MusterAPI
+import Testing
+
+@testable import MusterCLI
+
+/// What the drain of disks advises in the end.
+@Suite struct DiskRemovalTests {
+    private func result(_ kinds: String?...) -> (steps: String, failure: String?) {
+        let disks = kinds.enumerated().map { place, kind in
+            var disk = DisksRecord.Disk(
+                path: "/d\(place + 1)", capacity: 1, used: 0, state: "draining", empty: kind == nil || kind == "copy")
+            disk.metadata = kind
+            return disk
+        }
+        return DiskOption.result(of: disks, broker: "3")
+    }
+
+    @Test(arguments: [nil, "copy"]) func aDiskWithoutAVoteIsEmpty(kind: String?) {
+        #expect(result(kind).failure == nil && !result(kind).steps.contains("cp -av"))
+    }
+
+    @Test func theDiskOfAVoterIsCopiedFirst() {
+        let (steps, failure) = result("unknown", "voter")
+        #expect(failure?.hasPrefix("/d2 is not empty: it holds the metadata log") == true)
+        #expect(steps.contains(#"cp -av /d2/. "$NEW_DIR""#))
+    }
+
+    @Test func everyDiskThatMayHoldTheLogIsNamed() {
+        let (steps, failure) = result("unknown", "unknown")
+        #expect(failure?.hasPrefix("/d1 or /d2 is not empty") == true)
+        #expect(steps.contains("is on /d1 or /d2, copy") && steps.contains(#"cp -av "$OLD_DIR/." "$NEW_DIR""#))
+    }
+}
