@@ -52,6 +52,7 @@ struct ConsumerSearch {
     private func bystanders(isMoveBlocked: Bool) -> [Finding] {
         let isForgotten = absent.contains { name in census.metaPeer(name).map { $0.name != name } ?? false }
         guard census.metaLeader?.plansMembership != true, removesPeer || isMoveBlocked || isForgotten else { return [] }
+        guard census.consumerCount <= Lookout.mostConsumers else { return [unknown] }
         let names = census.reports.values.flatMap { $0.unreplicatedConsumers(of: key) }.compactMap { $0["name"].text }
         return Set(names).sorted().map { Finding(name: $0, holders: absent, isKnownDurable: true, isBystander: true) }
     }
