@@ -131,7 +131,8 @@ import Testing
         bench.look(place == "partition" ? [LedgerBench.group(["r2": 0], leader: "r2")] : [])
         var answer = StopAnswer()
         bench.ledger.judgeWatched(stopOf: .fixture(1), into: &answer) { _ in true }
-        #expect(answer.isYes == (place == "nowhere"))
+        #expect(answer.stalledWatched.isEmpty == (place == "nowhere"))
+        #expect(answer.missingFlags == [.acceptStalls])
     }
 
     @Test func aConsumerThatNeedsAllItsMembersStopsOnlyIfForced() {
@@ -155,7 +156,7 @@ import Testing
     @Test func eachRiskHasItsOwnFlag() {
         var answer = StopAnswer()
         (answer.unprotected, answer.lost, answer.unseen) = ([LedgerBench.orders], [LedgerBench.orders], "account B")
-        let flags: [Preflight.Override] = [.acceptStalls, .acceptDataLoss, .acceptUnseen]
+        let flags: [RiskFlag] = [.acceptStalls, .acceptDataLoss, .acceptUnseen]
         for flag in flags {
             answer.accepted = flags.filter { $0 != flag } + [.force, .yes]
             #expect(!answer.isYes && answer.missingFlags == [flag])

@@ -38,7 +38,9 @@ import Testing
         try await LocalCluster.with { cluster in
             try await start(
                 cluster, groups: #"{"key": ["orders"], "wants": 2, "leader": "r1", "members": {"r1": 0, "r3": 0}}"#)
-            let result = try await leave(cluster, "--within", "1s")
+            let refused = try await leave(cluster, "--within", "1s")
+            #expect(refused.status == 7 && refused.errors.contains("--accept-stalls"), "\(refused)")
+            let result = try await leave(cluster, "--within", "1s", "--accept-stalls")
             #expect(result.status == 0 && result.errors.contains("only after 'muster plan wait'"), "\(result)")
             try await cluster.agent("n1").client.direct(DirectiveRequest(.resume))
             try await cluster.wait(for: "the replica to move", within: .seconds(20)) {

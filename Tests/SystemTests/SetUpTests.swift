@@ -16,7 +16,7 @@ import Testing
                 case $request in
                     *describe*) echo '{"broker":"NATS 0","node":"n1","hosts":["localhost"]}' ;;
                     *check*) [ -e "$1" ] && echo '{"problems":[]}' || echo '{"problems":["hunter2 is refused"]}' ;;
-                    *[3-9],*) echo '{"node":"n1","groups":[],"checks":true}' ;;
+                    *[3-9],* | *:1[0-9],*) echo '{"node":"n1","groups":[],"checks":true}' ;;
                     *) echo '{"node":"n1","groups":[]}' ;;
                 esac
             done

@@ -46,7 +46,8 @@ extension SystemTests {
             try await muster("ok-to-stop 1d --wait")
             #expect(try await muster("maintenance 1d --for 1h --wait 20s").contains("1d can stop"))
             #expect(try await muster("ok-to-stop --rack r2", exits: 5).contains("because 1d is also stopping"))
-            try await muster("maintenance 1c,1d --for 1h --wait 1s", exits: 4)
+            let together = try await muster("maintenance 1c,1d --for 1h --wait 1s", exits: 7)
+            #expect(together.contains("would be unavailable; --accept-stalls allows that"))
 
             try await muster("uncordon 1c,1d")
             try await muster("cordon 1c 1d")

@@ -36,7 +36,10 @@ extension SystemTests {
             let foreign = try await muster("n1", "--hand-over")
             #expect(foreign.status == 2, "\(foreign)")
 
-            let ready = try await muster("--self", "--hand-over", "--wait", "20s")
+            let holder = try await cluster.agent("n1").client.partition("alone", 0).replicas[0].member
+            let lone = try await muster(holder, at: "n1")
+            #expect(lone.status == 5 && lone.output.contains("--accept-stalls"), "\(lone)")
+            let ready = try await muster("--self", "--hand-over", "--wait", "20s", "--accept-stalls")
             #expect(ready.status == 0 && ready.output.hasPrefix("n2 can stop"), "\(ready)")
             #expect(try await cluster.agent("n1").client.partitions(topic: "t").allSatisfy { $0.leader != "n2" })
             let back = try await Program.run("ok-to-stop", "--self", "--cancel", "--socket", cluster.path("n2.sock"))
