@@ -109,9 +109,20 @@ import Testing
     }
 
     @Test(arguments: [
+        DirectiveEntry.Content.roll(Roll(token: 3, list: 7, node: "a", accepted: [.acceptDataLoss, .acceptUnseen])),
+        .disk(DiskOrder(DiskName(node: "a", path: "/d1"), isDrain: true, acceptsStalls: true)),
+    ])
+    func acceptedRisksAreSaved(content: DirectiveEntry.Content) {
+        let now = Instant(nanoseconds: 0)
+        let record = DirectiveEntry(content, stamp: 3, author: MemberID(high: 1, low: 2), elapsed: 0, asOf: now)
+        let bytes = RunningTimes(directives: [record], observations: []).bytes(at: now)
+        #expect(record.firstVersion == ProtocolVersion.acceptance)
+        #expect(RunningTimes(restored: bytes).directives.map(\.content) == [content])
+    }
+
+    @Test(arguments: [
         DirectiveEntry.Content.voters(["a", "b", "c"]),
         .roll(Roll(token: .max, list: 7, node: "a", accepted: [.acceptStalls])),
-        .roll(Roll(token: 3, list: 7, node: "a", accepted: [.acceptStalls, .acceptDataLoss, .acceptUnseen])),
         .failback(Failback(node: "a", page: 2, marks: [0, 9, .max])), .resize(Resize(pattern: "o*", replicas: 3)),
         .rivalry(PartitionID(topic: "o", index: 4)),
     ])

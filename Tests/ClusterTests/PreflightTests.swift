@@ -80,14 +80,18 @@ import Testing
         #expect(!result.reassignments.contains { stranded.contains($0.partition) })
     }
 
-    @Test func aConfirmationShowsTheRepairsOfAllMissingNodes() {
-        let held = partitions(on: 4)
+    @Test func aConfirmationAndTheDrainOfADeadNodeShowItsRepairs() throws {
+        let harness = try ReplacementTests.settled(seed: 310) { $1.recoverAfter = .seconds(600) }
         harness.crash(4)
         harness.run(for: .seconds(12))
-        let result = preflight(.order(.directives([.confirm])))
-        #expect(result.lostNodes == ["e"])
-        #expect(result.reassignments.map(\.partition) == held)
-        #expect(result.refusal() == nil)
+        let held = harness.view(of: 3).partitions.filter { $0.group?.voters.contains(harness.nodes[4].id) == true }
+        try #require(!held.isEmpty)
+        let results = [.order(.directives([.confirm])), drain("e")].map {
+            harness.nodes[3].brain.trial(of: $0, at: harness.now).preflight
+        }
+        #expect(results.allSatisfy { $0.refusal() == nil && $0.reassignments.map(\.partition) == held.map(\.id) })
+        #expect(results[0].lostNodes == ["e"])
+        #expect(results[1].findings.contains { $0.reason.rule == "moves-wait" })
     }
 
     @Test func aDeclarationThatDeletesReplicasNeedsAYes() {

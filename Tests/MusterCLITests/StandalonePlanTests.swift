@@ -118,7 +118,9 @@ import Testing
         let plan = SavedPlan(entries: [entry(0, from: [1, 3], to: [1, 4]), entry(1, from: [2, 3], to: [2, 4])])
         let first = poll([group(0, on: [1, 3])])
         #expect(
-            run(.apply(plan), first).preflight.findings.contains { $0.reason.text.hasPrefix("orders/1 was deleted") })
+            run(.apply(plan), first).preflight.findings.contains {
+                $0.reason.text.hasPrefix("skipping orders/1, whose")
+            })
         #expect(outcome(of: .apply(plan), first, then: poll([group(0, on: [1, 4])])) == .done)
     }
 
@@ -156,6 +158,16 @@ import Testing
         #expect(
             outcome(of: .remove(["3"]), first, then: poll([group(0, on: [1, 2, target]), lost], down: "3"))
                 == .failed("broker 3 is not empty: it still has orders/1, which cannot be rebuilt"))
+    }
+
+    @Test func aLostPartitionDoesNotBlockANewFactor() throws {
+        var lost = group(1, on: [3])
+        lost.leader = nil
+        let (first, raise) = (poll([group(0, on: [1]), lost], down: "3"), Resize(pattern: "orders", replicas: 2))
+        let target = try #require(run(.order(.resize(raise)), first).moves.first?.add.first.flatMap { Int($0) })
+        #expect(
+            outcome(of: .order(.resize(raise)), first, then: poll([group(0, on: [1, target]), lost], down: "3"))
+                == .failed("orders/1 cannot be copied, because no replica is left"))
     }
 
     @Test func onlyOneFlagAcceptsStoppedWrites() {
@@ -246,7 +258,7 @@ import Testing
         #expect(stop("1", in: dedicated, terms: rack).flags == ["accept-unseen"])
         #expect(stop("1", in: dedicated, terms: rack).isFinalNo)
         #expect(stop("1", "7", in: dedicated, terms: rack).safe)
-        #expect(!stop("1", "7", "8", in: dedicated, terms: rack).safe)
+        #expect(!stop("7", "1", "8", in: dedicated, terms: rack).safe)
     }
 
     @Test func brokersAreJudgedTogetherByTheirReplicas() {

@@ -91,7 +91,8 @@ struct OkToStopCommand: AsyncParsableCommand, WaitingCommand {
         guard !cancel else { return try await agent.withClient { try await $0.cancelStop() } }
         let records = try await ask()
         for record in records where !quiet {
-            let line = kafka.isGiven ? StandaloneStop.line : handOver ? StopText.line : StopText.lineWithNextStep
+            let withNextStep = { (record: StopRecord) in StopText.lineWithNextStep(record, given: risks.flags()) }
+            let line = kafka.isGiven ? StandaloneStop.line : handOver ? StopText.line : withNextStep
             Terminal.print(output.isJSON ? try OutputFormat.json(record, isPretty: false) : line(record))
         }
         guard !records.allSatisfy(\.safe) else { return }

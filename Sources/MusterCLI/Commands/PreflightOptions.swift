@@ -36,7 +36,7 @@ struct PreflightOptions: ParsableArguments {
     ) async throws -> (findings: [PreflightRecord.Finding], flags: [String]) {
         if dryRun { throw ExitCode(try await show(request, client, isJSON: isJSON) ? 0 : Exit.refused) }
         let record = try await client.preflight(request, acceptingEarlierAgents: true)
-        let (flags, yes) = (request.flags ?? [], Preflight.Override.yes.rawValue)
+        let (flags, yes) = (request.flags ?? [], RiskFlag.yes.rawValue)
         let mayAsk = Terminal.isTerminal(STDIN_FILENO)
         guard let refusal = record.findings.first(where: { $0.refuses && !(mayAsk && $0.flag == yes) }) else {
             for finding in record.findings { Terminal.say("warning: \(finding.text)") }

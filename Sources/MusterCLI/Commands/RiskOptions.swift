@@ -13,8 +13,8 @@ struct RiskOptions: ParsableArguments {
     var acceptUnseen: Bool = false
 
     /// With a command's other flags.
-    func overrides(force: Bool = false, yes: Bool = false, now: Bool = false) -> [Preflight.Override] {
-        let flags: [(Preflight.Override, Bool)] = [
+    func overrides(force: Bool = false, yes: Bool = false, now: Bool = false) -> [RiskFlag] {
+        let flags: [(RiskFlag, Bool)] = [
             (.acceptStalls, acceptStalls), (.acceptDataLoss, acceptDataLoss), (.acceptUnseen, acceptUnseen),
             (.force, force), (.yes, yes), (.now, now),
         ]

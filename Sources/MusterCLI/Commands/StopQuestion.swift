@@ -82,5 +82,5 @@ extension StopRecord {
     var isFinalNo: Bool { !safe && onlyStalls == true }
 
     /// The missing flags for stopped writes and lost data. What Muster cannot see may pass.
-    var outageFlags: [String] { flags?.filter { $0 != Preflight.Override.acceptUnseen.rawValue } ?? [] }
+    var outageFlags: [String] { flags?.filter { $0 != RiskFlag.acceptUnseen.rawValue } ?? [] }
 }

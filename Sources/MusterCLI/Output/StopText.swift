@@ -25,10 +25,11 @@ enum StopText {
     }
 
     /// The line for a node whose leaders nobody has asked to transfer, with the next step.
-    static func lineWithNextStep(_ record: StopRecord) -> String {
+    static func lineWithNextStep(_ record: StopRecord, given: [String] = []) -> String {
         guard !record.safe, record.onlyStalls != true else { return line(record) }
         if record.hurts == true { return line(record) + "; stop fewer nodes, or wait until 'muster health' passes" }
         guard record.leaders > 0 else { return line(record) }
-        return line(record) + "; on \(record.node), run: muster ok-to-stop --self --hand-over --wait"
+        let flags = (given + (record.flags ?? [])).map { " --" + $0 }.joined()
+        return line(record) + "; on \(record.node), run: muster ok-to-stop --self --hand-over --wait" + flags
     }
 }

@@ -23,7 +23,7 @@ struct StandaloneCommand {
     let isJSON: Bool
     let hasConsent: Bool
     /// The flags with which the operator accepts risks.
-    var overrides: [Preflight.Override] = []
+    var overrides: [RiskFlag] = []
     var balance: ClusterConfiguration.Balance?
 
     /// - Parameter operation: makes the operation, given the brokers that run.
@@ -160,7 +160,7 @@ struct StandaloneCommand {
 extension StandaloneCommand {
     init(
         options: StandaloneOptions, isDryRun: Bool, isJSON: Bool, hasConsent: Bool,
-        overrides: [Preflight.Override] = [], balance: ClusterConfiguration.Balance? = nil
+        overrides: [RiskFlag] = [], balance: ClusterConfiguration.Balance? = nil
     ) {
         self.init(
             kafka: options.kafka, options: options.run, excluded: options.excludeTopics.splitAtCommas,

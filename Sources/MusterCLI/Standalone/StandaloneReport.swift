@@ -51,7 +51,7 @@ final class StandaloneReport {
             let frame: String = screen.frame("\(bar) \(Self.text(progress))", columns: columns, rows: rows)
             Terminal.write(frame, to: STDERR_FILENO, isEssential: false)
         } else {
-            if let last, last.at.duration(to: .now) < Self.interval, progress.left > 0 { return }
+            if let last, last.at.duration(to: .now) < Self.interval, progress.left > 0 || last.line.left == 0 { return }
             Terminal.say(Self.text(progress))
         }
         last = (line, .now)

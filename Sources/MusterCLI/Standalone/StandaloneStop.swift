@@ -10,7 +10,7 @@ final class StandaloneStop {
     /// The brokers of the last answer. Only Kafka knows those of a rack.
     private var names: [String] = []
 
-    init(_ choice: NodeChoice, accepting risks: [Preflight.Override], in kafka: BootstrapOptions) throws {
+    init(_ choice: NodeChoice, accepting risks: [RiskFlag], in kafka: BootstrapOptions) throws {
         terms = StopTerms(accepted: risks, isRack: !choice.rack.isEmpty)
         (self.choice, driver) = (choice, try kafka.connect(note: Terminal.say).0)
         names = choice.node.filter { Int32($0) != nil }

@@ -66,7 +66,7 @@ extension APIRouter {
     }
 
     /// Gives an order to the cluster, if it passes the preflight.
-    func give(_ order: OperatorOrder, despite overrides: [Preflight.Override] = []) async throws(Problem) {
+    func give(_ order: OperatorOrder, despite overrides: [RiskFlag] = []) async throws(Problem) {
         let source = queries.source
         try await check(.order(order), despite: overrides)
         let isRenewal = source.view.roll.map { order == .roll($0.roll) } ?? false

@@ -12,7 +12,7 @@ extension APIRouter {
         router.post(route(APIPath.preflight)) { request, _ in
             let wanted: PreflightRequest = try await Self.body(
                 of: request, like: Self.preflightExample, upTo: 2 * Self.topicsLimit)
-            var overrides = (wanted.flags ?? []).compactMap(Preflight.Override.init)
+            var overrides = (wanted.flags ?? []).compactMap(RiskFlag.init)
             if wanted.resize?.lower == true { overrides.append(.yes) }
             if wanted.directives?.allSatisfy({ $0.force == true }) == true { overrides.append(.force) }
             let preflight = await queries.preflight(try Self.operation(wanted, overrides))
@@ -23,7 +23,7 @@ extension APIRouter {
     /// Runs the preflight of an operation that is about to start. Logs its warnings, and throws its refusal. Tells
     /// the coordinator which losses the operator accepts.
     @discardableResult
-    func check(_ operation: ClusterOperation, despite overrides: [Preflight.Override]) async throws(Problem)
+    func check(_ operation: ClusterOperation, despite overrides: [RiskFlag]) async throws(Problem)
         -> Preflight
     {
         let preflight = await queries.preflight(operation)
@@ -52,15 +52,15 @@ extension APIRouter {
     }
 
     /// The flags in a request's query: `?force&now`.
-    static func overrides(in request: Request) -> [Preflight.Override] {
-        words(in: request).compactMap(Preflight.Override.init)
+    static func overrides(in request: Request) -> [RiskFlag] {
+        words(in: request).compactMap(RiskFlag.init)
     }
 
     static func words(in request: Request) -> [String] {
         (request.uri.query ?? "").split(separator: "&").map(String.init)
     }
 
-    private static func operation(_ request: PreflightRequest, _ overrides: [Preflight.Override]) throws
+    private static func operation(_ request: PreflightRequest, _ overrides: [RiskFlag]) throws
         -> ClusterOperation
     {
         let isForced = overrides.contains(.force)

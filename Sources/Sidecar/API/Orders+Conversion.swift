@@ -53,7 +53,7 @@ extension Roll {
     /// Nil if a number in the record is none.
     package init?(_ record: RollRecord) {
         guard let token = UInt64(record.token, radix: 16), let list = UInt64(record.list, radix: 16) else { return nil }
-        let flags: [(Preflight.Override, Bool?)] = [
+        let flags: [(RiskFlag, Bool?)] = [
             (.acceptStalls, record.acceptsStalls), (.acceptDataLoss, record.acceptsDataLoss),
             (.acceptUnseen, record.acceptsUnseen),
         ]

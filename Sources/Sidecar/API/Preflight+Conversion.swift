@@ -3,7 +3,7 @@ package import MusterAPI
 import Placement
 
 extension PreflightRecord {
-    package init(_ preflight: Preflight, despite overrides: [Preflight.Override], mostMoves: Int = 1_000) {
+    package init(_ preflight: Preflight, despite overrides: [RiskFlag], mostMoves: Int = 1_000) {
         let findings = preflight.findings.map { finding in
             var record = Finding(
                 rule: finding.reason.rule, text: finding.reason.text, refuses: finding.severity != .warning)

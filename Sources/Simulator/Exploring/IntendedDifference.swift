@@ -9,6 +9,8 @@ package enum IntendedDifference: String, Sendable {
     /// Heavy writes decide which replicas can move between disks. A command samples them, and agents need minutes for their
     /// average.
     case writes = "the writes are measured differently"
+    /// A command asks each broker which replicas its failed disk had. To agents these replicas are only unreported.
+    case failedDisk = "a failed disk is seen differently"
 
     /// Nil if the difference is a fault.
     init?(of draw: OperationDraw, withAgents: OperationAnswer, withoutAgents: OperationAnswer) {
@@ -26,6 +28,10 @@ package enum IntendedDifference: String, Sendable {
             self = first
         } else if case .drainDisk = draw.operation, draw.hasHeavyWrites {
             self = .writes
+        } else if draw.hasFailedDisk,
+            !withAgents.isAccepted || further == [nil] && !withoutAgents.verdict.contains("--accept")
+        {
+            self = .failedDisk
         } else {
             return nil
         }

@@ -44,6 +44,7 @@ package struct OperationDraw: Sendable {
     }
 
     /// Muster's only voter. Its host stays up and no operation empties it, because only agents have risks about voters.
+    var hasFailedDisk: Bool { troubles.contains { if case .disk(_, "disk-fails") = $0 { true } else { false } } }
     var hasHeavyWrites: Bool { cluster.hasHeavyWrites }
 
     private static let voter: String = "n1"

@@ -20,8 +20,8 @@ struct DiskKeeper: Codable {
         /// The replicas that balancing leaves alone, and those whose moves an operator has cancelled.
         var isExcluded: (PartitionID) -> Bool = { _ in false }
         var isCancelled: (PartitionID) -> Bool = { _ in false }
-        /// Whether a replica may be evicted although its copy to another node stops writes.
-        var acceptsStalls: Bool
+        /// The paths from which a replica may be evicted although its copy to another node stops writes.
+        var acceptingStalls: [String]
         /// Nil for an agent.
         var command: Command?
     }
@@ -50,8 +50,8 @@ struct DiskKeeper: Codable {
     /// Whether the queue only balances, and whether that relieves a disk which is about to fill.
     private var isBalancing: Bool = false
     private var isUrgent: Bool = false
-    /// A replica that would be evicted if that did not stop writes; nil if there is none.
-    private var stalling: PartitionID?
+    /// Why a drain cannot go on without an operator; nil if it can.
+    private var obstacle: String?
     /// The balancing that waits for approval, when it was planned, and since when there has been any.
     private var wish: [DiskMove] = []
     private var plannedAt: Instant?
@@ -121,11 +121,18 @@ struct DiskKeeper: Codable {
         let (evicted, abandoned) = (Set(facts.evicted), mover.abandoned)
         planner.evacuate { abandoned.contains($0) || cluster.command?.isPinned($0) == true }
         // The preflight may have found a disk for it, which has filled since.
-        let stalls = { (id: PartitionID) in
-            !cluster.acceptsStalls && !evicted.contains(id) && look.group(of: id)?.copyStopsWrites == true
-                && layout.replica(of: id)?.isArriving == false && !DiskMutant.evictsDespiteStalls.isActive
+        let stalls = { (id: PartitionID) -> Bool in
+            guard let replica = layout.replica(of: id), !replica.isArriving, !evicted.contains(id) else { return false }
+            return !cluster.acceptingStalls.contains(layout.disks[replica.disk].path)
+                && look.group(of: id)?.copyStopsWrites == true && !DiskMutant.evictsDespiteStalls.isActive
         }
-        stalling = isSettled ? planner.stranded.first(where: stalls) : nil
+        obstacle =
+            (isSettled ? planner.stranded.first(where: stalls) : nil).map {
+                "\($0) fits on no other disk, and a copy would stop its writes: drain with --accept-stalls"
+            }
+            ?? planner.moves.first { cluster.isCancelled($0.partition) }.map {
+                "the move of \($0.partition) was cancelled: drain again"
+            }
         // The others may fit once the old copies are gone.
         facts.evicted =
             facts.evicted.filter { layout.replica(of: $0)?.isLeaving == true }
@@ -183,9 +190,6 @@ struct DiskKeeper: Codable {
         }
         let unthrottled: String? = layout.report.unthrottled.map { "moves between disks are not throttled: \($0)" }
         let hazard: String? = layout.report.hazard.map { "the disks are uneven, and stay so: \($0)" }
-        let stall = stalling.map {
-            "\($0) fits on no other disk, and a copy would stop its writes: drain with --accept-stalls"
-        }
-        facts.problem = mover.problem ?? stall ?? (left.moves > 0 ? unthrottled : isUneven ? hazard : nil)
+        facts.problem = mover.problem ?? obstacle ?? (left.moves > 0 ? unthrottled : isUneven ? hazard : nil)
     }
 }

@@ -28,7 +28,7 @@ package struct OperationTrial: Sendable {
     var isLeave: Bool { if case .leave = operation { true } else { false } }
 
     /// The flag with which an operator lets replicas stay; nil if the operation does not empty anything.
-    var flagToLeaveReplicas: Preflight.Override? {
+    var flagToLeaveReplicas: RiskFlag? {
         isLeave ? .now : emptied.isEmpty && operation.drainedDisks.isEmpty ? nil : .force
     }
 
@@ -97,7 +97,7 @@ package struct OperationTrial: Sendable {
             guard operation.directives == [.rollback], !names.isEmpty else { return [] }
             return [.init(.partial, "the moves between the disks of \(NameList(names).text) are not rolled back")]
         }
-        let deleted = plan.deleted.isEmpty ? [] : ["\(plan.deleted.summary) was deleted, and is skipped"]
+        let deleted = plan.deleted.isEmpty ? [] : ["skipping \(plan.deleted.summary), whose topic was deleted"]
         return (deleted + (plan.omission.map { [$0] } ?? []) + plan.leftovers).map { .init(.partial, $0) }
     }
 
@@ -148,7 +148,7 @@ package struct OperationTrial: Sendable {
             let rows = resize.rows(in: cluster.state.partitions)
             guard resize.isValid, !rows.isEmpty else { return resize.objectionToItsWords }
             return resize.objection(
-                toChanging: rows, among: cluster.members.count, situation.roster)
+                toChanging: rows, among: cluster.members.count(where: \.isPresent), situation.roster)
         }
         return operation == .rebalance ? objectionToRebalance : operation.plan?.objection(in: cluster.look)
     }

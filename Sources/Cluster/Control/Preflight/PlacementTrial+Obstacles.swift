@@ -29,7 +29,8 @@ extension PlacementTrial {
     private var absentLeaver: String? {
         guard cluster.agent != nil, case .drained = scope else { return nil }
         let entry = request.emptied.compactMap { cluster[$0] }.first {
-            $0.isDown && ($0.isPresent || operation.replacement == nil)
+            $0.isDown && !request.cluster.coordinator.situation.directives.isConfirmed($0.id)
+                && ($0.isPresent || operation.replacement == nil)
         }
         return entry.map {
             "\($0.name) is down, so its replicas wait for its return, the recovery delay or 'muster plan confirm'"

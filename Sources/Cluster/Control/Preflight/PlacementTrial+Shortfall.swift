@@ -4,26 +4,32 @@ import SWIM
 /// The partitions that an operation has to change, and cannot.
 extension PlacementTrial {
     /// Whether the replica that has to go is unreadable, and too few others are left to rebuild it.
-    func isLost(_ partition: Diagnosis) -> Bool { !partition.hasQuorum && isRebuilt(partition) }
+    func isLost(_ partition: Diagnosis) -> Bool {
+        guard case .resized = scope else { return !partition.hasQuorum && isRebuilt(partition) }
+        return !partition.hasQuorum && partition.voters.allSatisfy(isUnreadable)
+    }
 
     func lostPartitions(among covered: [Diagnosis]) -> Preflight.Finding? {
         let lost = covered.filter(isLost)
         guard let first = lost.first else { return nil }
         let cause = cluster.coordinator.refusal(of: first)?.reason.text ?? "no replica is in sync"
-        return .init(.underReplicated, "\(lost.map(\.id).summary) cannot be rebuilt, and would be skipped: \(cause)")
+        return .init(
+            .underReplicated,
+            "\(lost.map(\.id).summary) cannot be \(operation.resize == nil ? "rebuilt" : "copied"), and would be skipped: \(cause)"
+        )
     }
 
     /// A repair that would erase data waits by itself. Only an operation that has to empty the node is refused for that.
     mutating func noteSoleCopies(in preflight: inout Preflight) {
         let found = table.soleCopies(on: leavers.filter { !situation.directives.acceptsLoss(of: $0) }, by: roster)
         guard !found.isEmpty else { return }
-        let holders = Set(found.flatMap(\.copies.holders)).sorted()
+        let holders = found.flatMap(\.copies.holders).sorted().withoutRepetitions
         preflight.soleHolders = holders.map(roster.name)
         cluster.assume(holders.map { .acceptedLoss(of: $0) })
         let data = NameList(found.flatMap { $0.copies.descriptions(in: $0.id) }).text
         let text = "the repair of \(found.map(\.id).summary) erases \(data)"
         if case .lost = scope {
-            preflight.findings.append(.init(.waits, "\(text), so it runs only with --accept-data-loss"))
+            preflight.findings.append(.init(.waits, "\(text); without --accept-data-loss, it waits"))
         } else {
             preflight.findings.append(.init(.losesData, text))
         }
@@ -31,17 +37,20 @@ extension PlacementTrial {
 
     /// Whether a replica that has to go is on a node that is down, or on a failed disk.
     func isRebuilt(_ partition: Diagnosis) -> Bool {
-        partition.voters.contains { replica in
-            guard leavers.contains(replica.id), let entry = roster[replica.id] else { return false }
-            return entry.isDown || entry.hasFailedDisk && replica.condition != .inSync
-        }
+        partition.voters.contains { leavers.contains($0.id) && isUnreadable($0) }
+    }
+
+    private func isUnreadable(_ replica: Diagnosis.Replica) -> Bool {
+        roster[replica.id].map { $0.isDown || $0.hasFailedDisk && replica.condition != .inSync } ?? false
     }
 
     /// If the moves began despite a refusal, some replicas would move away, and back again once the operator gives up.
     func shortfall(of changes: [Change], among open: [Diagnosis], after trial: Coordinator.TrialPlan)
         -> [Preflight.Finding]
     {
-        let unplaced = cluster.coordinator.shortfall(after: trial).filter { covers($0.partition) }
+        let unplaced = cluster.coordinator.shortfall(after: trial).filter {
+            covers($0.partition) && situation.diagnosis(of: $0.partition, in: table).map(isLost) != true
+        }
         if let first = unplaced.first, case .resized(let resize) = scope {
             let partitions = Set(unplaced.map(\.partition)).sorted().summary
             let text = "\(partitions) cannot have \(resize.replicas) replicas: \(first.reason.text)"
@@ -59,9 +68,10 @@ extension PlacementTrial {
         let short = unplaced.filter {
             ids.contains($0.partition) || situation.diagnosis(of: $0.partition, in: table) == nil
         }
-        guard let first = short.first else { return [] }
-        let partitions = Set(short.map(\.partition)).sorted().summary
-        return [.init(.underReplicated, "\(partitions) would be under-replicated: \(first.reason.text)")]
+        let partitions = Set(short.map(\.partition) + left.map(\.id)).sorted()
+        guard !partitions.isEmpty else { return [] }
+        let cause = short.first?.reason.text ?? "no other node can take a replica"
+        return [.init(.underReplicated, "\(partitions.summary) would be under-replicated: \(cause)")]
     }
 
     /// The partitions that some moves do not bring where the operation wants them.

@@ -151,7 +151,9 @@ struct PlacementTrial {
             let before = partition?.group.voters.map(roster.name) ?? []
             let after = planned.replicas.filter { move?.remove.contains($0) != true } + (move?.add ?? [])
             let (add, remove) = (after.filter { !before.contains($0) }, before.filter { !after.contains($0) })
-            guard !add.isEmpty || !remove.isEmpty else { return nil }
+            // Without votes, a dead replica does no harm, so it stays until another node can take it.
+            let isShort = partition.map { $0.voting == .none && after.count < $0.replicationFactor } == true
+            guard !add.isEmpty || !remove.isEmpty && !(isShort && !leavers.isEmpty) else { return nil }
             return Change(
                 reassignment: .init(
                     partition: planned.id, add: add, remove: remove, bytes: planned.bytes * UInt64(add.count)),

@@ -3,14 +3,14 @@ extension Preflight {
     enum Risk {
         // What an operator has to accept.
         case stopsWrites, onlyCopy, losesData, notSeen, deletesReplicas, unsafeVersion
-        case nowhereToGo(unless: Override?)
+        case nowhereToGo(unless: RiskFlag?)
         // Replicas.
         case replicasNeeded, underReplicated, fewerReplicas, noSpareReplica, internalTopic
         case rackLossStopsWrites, fewerRacks, unthrottled
         /// Moves wait for a broker, which only agents can do.
         case waits
         /// A command's copies cannot outrun the writes at its `--max-rate`.
-        case rateTooLow(unless: Override?)
+        case rateTooLow(unless: RiskFlag?)
         // Quorums.
         case brokerQuorum, voterNeeded, voterRetired, votersDrained, fewerVoters, votersShareARack, startsActing
         /// The effect cannot be predicted.
@@ -28,7 +28,7 @@ extension Preflight {
             case .stopsWrites: "stops-writes"
             case .deletesReplicas: ObjectionCode.lowersReplicas.rawValue
             case .onlyCopy: "only-copy"
-            case .losesData: "loses-data"
+            case .losesData: RefusalCode.dataLoss.rawValue
             case .unsafeVersion: "unsafe-version"
             case .unthrottled: "not-throttled"
             case .waits: "moves-wait"

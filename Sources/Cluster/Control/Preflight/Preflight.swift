@@ -2,27 +2,11 @@ package import Placement
 
 /// What an operation would make unavailable, what would be weaker afterwards, and which replicas it would move.
 package struct Preflight: Sendable {
-    /// A flag with which an operator accepts a risk.
-    package enum Override: String, Codable, Sendable {
-        /// Writes stop.
-        case acceptStalls = "accept-stalls"
-        /// Messages, or a consumer's position, are lost.
-        case acceptDataLoss = "accept-data-loss"
-        /// Muster cannot see what it would have to check.
-        case acceptUnseen = "accept-unseen"
-        /// The operation may stay unfinished, or leave no coordinator.
-        case force
-        /// Replicas are deleted. It answers a question.
-        case yes
-        /// A node leaves without a drain.
-        case now
-    }
-
     package enum Severity: Hashable, Sendable {
         /// The cluster would tolerate fewer failures afterwards.
         case warning
         /// The operation would stop writes, lose data, leave no coordinator, or stay unfinished. Nil: no flag helps.
-        case refusal(unless: Override?)
+        case refusal(unless: RiskFlag?)
         /// The node rejects the operation itself, whatever the flags.
         case invalid
     }
@@ -79,7 +63,7 @@ package struct Preflight: Sendable {
     package var bytes: UInt64 { reassignments.reduce(0) { $0.addingSaturating($1.bytes) } }
 
     /// The first risk that an operator has not accepted with these flags.
-    package func refusal(despite overrides: [Override] = []) -> Finding? {
+    package func refusal(despite overrides: [RiskFlag] = []) -> Finding? {
         findings.first { finding in
             guard case .refusal(let needed) = finding.severity else { return false }
             return !overrides.contains { $0 == needed }

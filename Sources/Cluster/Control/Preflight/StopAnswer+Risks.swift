@@ -4,9 +4,9 @@ import Placement
 /// no until a flag accepts it.
 extension StopAnswer {
     /// The flags that the stop needs, and that the operator has not given.
-    package var missingFlags: [Preflight.Override] {
+    package var missingFlags: [RiskFlag] {
         let stopsWrites = causesOutage || keepsLeaders && isLeading || isShutdown && (isEndangering || isLeading)
-        let risks: [(Preflight.Override, Bool)] = [
+        let risks: [(RiskFlag, Bool)] = [
             (.acceptStalls, stopsWrites), (.acceptDataLoss, !lost.isEmpty),
             (.acceptUnseen, (isUnseen || unplaced != nil) && !isShutdown),
         ]

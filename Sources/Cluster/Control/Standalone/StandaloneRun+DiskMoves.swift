@@ -47,6 +47,7 @@ extension StandaloneRun {
         let active = names.filter { diskKeepers[$0]?.mover.isActive == true }
         let order = active + names.filter { !active.contains($0) && diskWork(of: $0, isQuiet: isQuiet).moves > 0 }
         let pace = diskPace(among: order.count)
+        let acceptsStalls = preflight.findings.contains { $0.severity == .refusal(unless: .acceptStalls) }
         for layout in cluster.layouts {
             var keeper = diskKeepers[layout.node] ?? DiskKeeper(at: now)
             let command = DiskKeeper.Command(isEnding: phase != .running, acceptsHazard: isForced) { [self] in
@@ -55,7 +56,7 @@ extension StandaloneRun {
             let circumstances = DiskKeeper.Circumstances(
                 permission: phase == .running ? .start : phase == .cancelling ? .cancel : .finish, isQuiet: isQuiet,
                 hasLane: order.prefix(pace.lanes).contains(layout.node),
-                acceptsStalls: preflight.findings.contains { $0.severity == .refusal(unless: .acceptStalls) },
+                acceptingStalls: acceptsStalls ? layout.disks.map(\.path) : [],
                 command: command)
             keeper.take(layout, in: look, circumstances, pace: pace, at: now)
             if let change = keeper.due.take() { dueDiskChanges.append(change) }

@@ -75,6 +75,9 @@ extension StandaloneRun {
         if look.heading.hidden > 0, !nodes.isEmpty || !disks.isEmpty {
             causes.append("Muster cannot see all topics, so it cannot tell whether replicas are left")
         }
+        if operation.resize != nil, !preflight.skipped.isEmpty {
+            causes.append("\(preflight.skipped.listing) cannot be copied, because no replica is left")
+        }
         causes += operation.plan?.omission.map { [$0] } ?? []
         return causes.isEmpty ? nil : causes.joined(separator: "; ")
     }

@@ -58,7 +58,7 @@ package struct RollConductor: Sendable {
     ///
     /// - Parameter former: the last turn of a roll of the same nodes, to go on from there.
     package init?(
-        nodes: [String], token: UInt64, accepted: [Preflight.Override] = [], needsReboot: Bool = false,
+        nodes: [String], token: UInt64, accepted: [RiskFlag] = [], needsReboot: Bool = false,
         timeout: Nanoseconds,
         resuming former: Roll? = nil
     ) {

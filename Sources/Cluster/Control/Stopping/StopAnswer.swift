@@ -60,7 +60,7 @@ package struct StopAnswer: Hashable, Sendable {
     package var seesOthers = true
 
     /// The risks that the operator accepts.
-    package var accepted: [Preflight.Override] = []
+    package var accepted: [RiskFlag] = []
     /// The watched groups that have no other member. Only noted for a node that leaves.
     var onlyCopiesWatched: [WatchedGroup.ID] = []
 

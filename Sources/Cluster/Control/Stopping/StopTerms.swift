@@ -1,11 +1,11 @@
 /// How an operator asks whether nodes can stop.
 package struct StopTerms: Hashable, Codable, Sendable {
     /// The risks that the operator accepts.
-    package var accepted: [Preflight.Override]
+    package var accepted: [RiskFlag]
     /// Whether everything in a rack stops, also what Muster does not know to be there.
     package var isRack: Bool
 
-    package init(accepted: [Preflight.Override] = [], isRack: Bool = false) {
+    package init(accepted: [RiskFlag] = [], isRack: Bool = false) {
         (self.accepted, self.isRack) = (accepted, isRack)
     }
 }

@@ -39,7 +39,7 @@ extension ClusterNode {
             },
             hasLane: others.count { $0.work == .running || $0.id < local } < pace.lanes,
             isExcluded: configuration.isExcludedFromDisks(in: table), isCancelled: isCancelled,
-            acceptsStalls: records.contains { $0.diskOrder?.acceptsStalls == true })
+            acceptingStalls: records.compactMap(\.diskOrder).filter(\.acceptsStalls).map(\.disk.path))
         keeper.take(layout, in: look, cluster, pace: pace, at: now)
         addCordons(of: records, in: layout, to: &keeper, at: now)
         // Before it knows a coordinator, the node may not have heard of a voter that forbids any change.

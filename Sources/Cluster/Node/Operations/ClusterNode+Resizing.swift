@@ -45,7 +45,9 @@ extension ClusterNode {
             TopicDeclaration(name: $0.name, partitions: $0.partitions, replicationFactor: resize.replicas)
         }
         if let objection = objection(toTotalWith: resized) { return objection }
-        let nodes = membership.members.count { $0.state.isPresent && orders.directives.emptying(of: $0.name) == nil }
+        let nodes = membership.members.count { [evidence = nodeStandings, directives = orders.directives] in
+            $0.state.isPresent && !evidence.standing(of: $0.id).isBrokerGone && directives.emptying(of: $0.name) == nil
+        }
         return resize.objection(toChanging: rows, among: nodes, nodeStandings)
     }
 

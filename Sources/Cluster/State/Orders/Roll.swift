@@ -13,16 +13,16 @@ package struct Roll: Hashable, Codable, Sendable {
     package var list: UInt64
     package var node: String
     /// The risks with which the node may stop, in the order of ``flags``.
-    package let accepted: [Preflight.Override]
+    package let accepted: [RiskFlag]
     /// Whether the restart command has ended. The restart itself may come later, or never.
     package var isRestarted = false
     /// Whether only a new boot of the node's host counts as its restart.
     package var needsReboot = false
 
     /// Each is a bit on the wire. Before protocol 11, members read only the first.
-    private static let flags: [Preflight.Override] = [.acceptStalls, .acceptDataLoss, .acceptUnseen]
+    private static let flags: [RiskFlag] = [.acceptStalls, .acceptDataLoss, .acceptUnseen]
 
-    package init(token: UInt64, list: UInt64, node: String, accepted: [Preflight.Override] = []) {
+    package init(token: UInt64, list: UInt64, node: String, accepted: [RiskFlag] = []) {
         (self.token, self.list, self.node, self.accepted) = (token, list, node, Self.flags.filter(accepted.contains))
     }
 

@@ -97,7 +97,7 @@ struct Directing: Sendable {
             return RollbackResult.text(refused: try await client.plan()?.refusedByReason ?? [], omissions: omissions)
         }
         guard let node = request.node, [.drain, .replace].contains(request.action),
-            !flags.contains(Preflight.Override.acceptDataLoss.rawValue)
+            !flags.contains(RiskFlag.acceptDataLoss.rawValue)
         else { return nil }
         // A group that moves with its partition may follow a moment later.
         let deadline = ContinuousClock.now + DirectiveOutlook.patience

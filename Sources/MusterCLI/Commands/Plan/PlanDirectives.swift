@@ -121,7 +121,8 @@ extension PlanCommand {
         static let configuration = CommandConfiguration(
             abstract: "Undo the current plan's completed moves in reverse order, then pause.",
             discussion: """
-                Unfinished moves are cancelled, as with 'muster plan cancel'. Afterwards, 'muster plan resume' lets Muster plan again.
+                Unfinished moves are cancelled, as with 'muster plan cancel'. Afterwards, 'muster plan resume' lets Muster plan again. \
+                A drain then starts again, unless you have ended it with 'muster uncordon'.
 
                 EXIT STATUS
                   0 accepted; with --wait: done
@@ -192,7 +193,9 @@ extension PlanCommand {
             }
             try await PlanCommand.direct(
                 request, options, timeout: answer.duration(), flags: risks.flags(),
-                next: "the missing members are confirmed lost; \(RepairText.progress)")
+                next:
+                    "the missing members are confirmed lost\(risks.acceptDataLoss ? ", with all data that only they have" : ""); \(RepairText.progress)"
+            )
         }
 
         /// A dry run ends the command.
