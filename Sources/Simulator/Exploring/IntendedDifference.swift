@@ -18,8 +18,10 @@ package enum IntendedDifference: String, Sendable {
             let hasNoPlace = refusal.hasPrefix("nowhere-to-go")
             if refusal.hasPrefix("rate-too-low") { return .rate }
             if refusal == "node-down" || hasNoPlace && withAgents.warnings.contains("moves-wait") { return .waiting }
-            return hasNoPlace && draw.operation == .remove && withAgents.warnings.contains("under-replicated")
-                ? .removal : nil
+            guard hasNoPlace, draw.operation == .remove else { return nil }
+            if withAgents.warnings.contains("under-replicated") { return .removal }
+            // A command also has to place the replicas of other dead brokers in the same partitions.
+            return draw.hasAbsentBystander ? .waiting : nil
         }
         // A command that finds most brokers down checks nothing else.
         let hasAll =

@@ -45,6 +45,16 @@ package struct OperationDraw: Sendable {
 
     /// Muster's only voter. Its host stays up and no operation empties it, because only agents have risks about voters.
     var hasFailedDisk: Bool { troubles.contains { if case .disk(_, "disk-fails") = $0 { true } else { false } } }
+    /// Whether a broker besides the operation's subject is down.
+    var hasAbsentBystander: Bool {
+        troubles.contains { trouble in
+            switch trouble {
+            case .hostDown(let node), .brokerDown(let node): node != DrawnOperation.subject
+            case .cordoned, .disk: false
+            }
+        }
+    }
+
     var hasHeavyWrites: Bool { cluster.hasHeavyWrites }
 
     private static let voter: String = "n1"
