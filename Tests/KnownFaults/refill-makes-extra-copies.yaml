@@ -1,7 +1,7 @@
 # A disk is drained to other brokers, and a rebalance then refills that broker's other disk.
 format: 1
 name: refill-makes-extra-copies
-seeds: [8100777]
+seeds: [2]
 run: {until: 42s, ends: settled}
 nodes: {count: 5}
 voters: [n1, n2, n3]
