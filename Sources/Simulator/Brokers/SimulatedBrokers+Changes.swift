@@ -30,8 +30,10 @@ extension SimulatedBrokers {
             guard let index = group(of: change.group.partition), groups[index].exists else {
                 throw Declined(.configuration, "there is no such group")
             }
-            guard let leader = self.node(leading: index), reach(node, leader),
-                reachesQuorum(of: groups[index].configuration.voters, from: leader, reach)
+            let needsLeader = model.kind != .nats || change.next != .cancel
+            guard let leader = self.node(leading: index),
+                !needsLeader
+                    || reach(node, leader) && reachesQuorum(of: groups[index].configuration.voters, from: leader, reach)
             else { throw Declined(.unreachable, "no leader is responding") }
             // A group that votes changes its leader by itself.
             let isOwnAffair = if case .lead = change.next { model.kind != .kafka } else { false }
@@ -128,7 +130,7 @@ extension SimulatedBrokers {
     }
 
     /// Replaces one member by another in one change, and compares nothing. A dead member is removed before the copy,
-    /// and a live one after it. A leader steps down whether or not the wanted one can take over.
+    /// and a live one by ``finishChange(of:_:)``. A leader steps down whether or not the wanted one can take over.
     private mutating func beginLikeNATS(
         _ change: RequestedChange, _ index: Int, leader: Int, at time: UInt64, _ reach: Reach
     ) throws(Declined) {
@@ -144,10 +146,10 @@ extension SimulatedBrokers {
         let now = change.group.members.map(\.name)
         guard change.acceptsLoss == true || !strandsConsumer(of: index, keeping: members(named: change.replicas), reach)
         else { throw Declined(.unreachable, "a consumer would lose its position") }
-        guard change.next != .cancel else { return cancelChange(of: index, reach) }
+        guard change.next != .cancel else { return cancelMove(of: index, reach) }
         guard change.group.becomes?.allSatisfy(change.replicas.contains) ?? true else {
             // An adapter without `cancel` takes another list for one.
-            guard model.cancels else { return cancelChange(of: index, reach) }
+            guard model.cancels else { return cancelMove(of: index, reach) }
             throw Declined(.configuration, "the stream is being moved")
         }
         if case .drop(let name) = change.next, change.replaces == nil, change.replicas.contains(name) {

@@ -46,15 +46,41 @@ extension SimulatedBrokers {
         nodes(of: group.configuration.voters + group.configuration.learners + group.upcoming).map { names[$0] }
     }
 
-    /// Ends a group's change if its new members have caught up.
+    /// Ends a group's change unless it still waits for a copy or a consumer.
     mutating func finishChange(of index: Int, _ reach: Reach) {
         let group = groups[index]
-        guard !group.upcoming.isEmpty, let leader = node(leading: index),
-            nodes(of: group.joiners.filter(group.upcoming.contains)).allSatisfy({
-                reach(leader, $0) && group.isCaughtUp($0)
-            }), !strandsConsumer(of: index, keeping: group.upcoming, reach)
+        guard !group.upcoming.isEmpty, let leader = node(leading: index), !awaitsCopy(group, leader: leader, reach),
+            !strandsConsumer(of: index, keeping: group.upcoming, reach)
         else { return }
         endChange(of: index, with: group.upcoming, reach)
+    }
+
+    /// Whether the old members stay for the sake of a copy. NATS only waits until a majority of the new members is
+    /// current, so a stream with three replicas loses its old one at once.
+    private func awaitsCopy(_ group: ReplicaGroup, leader: Int, _ reach: Reach) -> Bool {
+        let isCopied = nodes(of: group.joiners.filter(group.upcoming.contains)).allSatisfy {
+            reach(leader, $0) && group.isCaughtUp($0)
+        }
+        guard model.kind == .nats, !isCopied else { return !isCopied }
+        let leavers = nodes(of: group.configuration.voters.filter { !group.upcoming.contains($0) })
+        return model.keepsDeadMembers && leavers.contains { !reach(leader, $0) }
+    }
+
+    /// NATS's `CANCEL_MOVE`, with the `PEER.REMOVE` that a stream without a leader needs too. The meta group answers
+    /// both. A move is over once its old replica has gone.
+    mutating func cancelMove(of index: Int, _ reach: Reach) {
+        cancelChange(of: index, reach)
+        let group = groups[index]
+        guard !group.upcoming.isEmpty, let leader = node(leading: index),
+            !group.joiners.contains(ids[leader]) || !reach(leader, leader)
+        else { return }
+        // The former members have to elect a leader, or too few of them are current.
+        var next = group.configuration
+        next.index += 1
+        next.voters.removeAll(where: group.joiners.contains)
+        (groups[index].upcoming, groups[index].joiners, groups[index].isRestoring) = ([], [], true)
+        commit(next, index, by: nil, at: leader, reach)
+        groups[index].isRestoring = false
     }
 
     /// Stops a group's change: the group gets the members that it had before.

@@ -152,10 +152,13 @@ extension SimulatedBrokers {
                 && !groups[index].isCaughtUp(voter)
         }
         let needed = max(groups[index].needs ?? 0, model.voting.votes(among: voters.count - copying))
-        // NATS's new replica acknowledges new messages while it still fetches the earlier ones.
         let joiners = model.voting == .atOnce ? nodes(of: groups[index].joiners) : []
         let acknowledging =
-            inSync + joiners.count { voters.contains($0) && reach(leader, $0) && !groups[index].isServing($0) }
+            inSync
+            + joiners.count { joiner in
+                voters.contains(joiner) && reach(leader, joiner) && !groups[index].isServing(joiner)
+                    && answersWhileCopying(joiner, of: index, from: leader)
+            }
         // A leader like Kafka's waits for a lost follower until the controller has taken that out of the set in sync.
         let isWaiting =
             model.voting == .none
@@ -166,5 +169,13 @@ extension SimulatedBrokers {
                 return !processes[voter].hasShutDown && hears(leader, voter, at: time, reach)
             }
         return (acknowledging >= needed && !isWaiting && time >= groups[index].electedAt, inSync)
+    }
+
+    /// Whether a new member acknowledges writes in time. In NATS they queue behind up to 64 MB of its copy. Only an
+    /// unreplicated stream, which needs that member for every write, is let off on a link that sends so much within 3 s.
+    private func answersWhileCopying(_ joiner: Int, of index: Int, from leader: Int) -> Bool {
+        guard model.kind == .nats else { return true }
+        return groups[index].replicationFactor == 1
+            && min(bandwidth(of: joiner), bandwidth(of: leader)) > 64_000_000 / 3
     }
 }
