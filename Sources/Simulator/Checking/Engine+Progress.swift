@@ -3,7 +3,8 @@ import Cluster
 import Placement
 import SWIM
 
-/// Checks that Muster discards no replica that is working. It goes by what the brokers were asked and what they did.
+/// Checks that Muster discards no replica that is working. It goes by the timeline, and by the bytes that the brokers
+/// have copied and deleted.
 extension Engine {
     /// How long a decision may take from the brokers' state to its effect on them, in nanoseconds.
     var reactionTime: UInt64 { 2 * newsTime + 2 * promises.slowestChange + scenario.configuration.stabilize }
@@ -17,7 +18,7 @@ extension Engine {
     }
 
     /// The members of a group that have never held all its data.
-    private func receivers(of group: ReplicaGroup) -> [Int] {
+    func receivers(of group: ReplicaGroup) -> [Int] {
         brokers.nodes(of: group.configuration.voters + group.configuration.learners).filter {
             group.replica(at: $0).map { !$0.wasWhole && $0.bytes < group.size } ?? true
         }
@@ -27,7 +28,7 @@ extension Engine {
         brokers.nodes(of: group.configuration.voters).filter { group.replica(at: $0)?.wasWhole == true }
     }
 
-    /// Those of them that are neither in sync nor catching up, or that their agents cannot vouch for.
+    /// Those of them that are neither in sync nor catching up.
     private func missingVoters(of index: Int) -> [Int] {
         let (group, reach) = (brokers.groups[index], brokerReach)
         return formerVoters(of: group).filter { node in
@@ -37,17 +38,14 @@ extension Engine {
         }
     }
 
-    /// Whether an operator may have asked to empty a node.
-    private mutating func isOrderedAway(_ node: Int) -> Bool {
-        if scenario.hasNoAgents {
-            return (lastOperation?.emptied ?? []).contains(hosts[node].name) || lastRemovals.contains(hosts[node].name)
-        }
-        guard let coordinator = actingCoordinator else { return true }
-        let view: ClusterView = view(of: coordinator)
-        let member: MemberView? = view.members.first { $0.member.id == hosts[node].id }
-        return member?.scheduling.isLeaving ?? true || member?.isGoneForGood == true
-            || view.directives.contains { $0.directive == .confirm }
+    /// Whether an operator has asked to empty a node.
+    private func isDrained(_ node: Int) -> Bool {
+        guard scenario.hasNoAgents else { return placement.requests.emptied.contains(processName(of: node)) }
+        return (lastOperation?.emptied ?? []).contains(hosts[node].name) || lastRemovals.contains(hosts[node].name)
     }
+
+    /// Whether an operator may have agreed that a node loses its replicas.
+    private func isOrderedAway(_ node: Int) -> Bool { isDrained(node) || placement.requests.hasConfirmed }
 
     // MARK: - A copy begins
 
@@ -55,40 +53,46 @@ extension Engine {
     mutating func watchCopies(begunBy commit: SimulatedBrokers.Commit) {
         let (index, group) = (commit.group, brokers.groups[commit.group])
         guard let goal = commit.step.goal, !commit.step.expectedVoters.isEmpty else { return }
-        let former: ProgressWatch.Reassignment? = promises.progressWatch.reassignments[index]
-        let receivers: [Int] = receivers(of: group)
-        let added: [Int] = receivers.filter { !commit.step.expectedVoters.contains(hosts[$0].id) }
-        guard added.contains(where: { former?.receivers.contains($0) != true }) else { return }
-        for node in added {
-            watchChoice(of: node, for: index)
-            guard former?.deleted.contains(node) == true, scenario.lists(.noWastedCopy), !placement.hasTakenBack,
-                !hasHadFault(node, within: 2 * reactionTime)
-            else { continue }
-            observer.violate(
-                .noWastedCopy,
-                "the complete copy of \(group.partition) on \(hosts[node].name) is deleted and made again", at: now)
+        let running: [ProgressWatch.Copy] = promises.progressWatch.copies[index] ?? []
+        let added: [Int] = receivers(of: group).filter { node in
+            !commit.step.expectedVoters.contains(hosts[node].id) && !running.contains { $0.receiver == node }
         }
-        guard former?.receivers.contains(where: receivers.contains) != true else {
-            promises.progressWatch.reassignments[index]?.receivers = receivers
-            return
-        }
-        let missing: [Int] = missingVoters(of: index)
-        let leavers: [Int] = formerVoters(of: group).filter { !goal.voters.contains(hosts[$0].id) }
-        // A copy that follows another one at once may be the rest of the same repair.
-        let repair: ProgressWatch.Reassignment? = former?.isRepair == true ? former : nil
-        let lapsed: [Int] =
-            missing + (repair.map { earlier in earlier.lapsed.filter { !earlier.healthyLeavers.contains($0) } } ?? [])
-        if former == nil { promises.progressWatch.reassigned.append(index) }
-        promises.progressWatch.reassignments[index] = ProgressWatch.Reassignment(
-            beganAt: now, isRepair: !lapsed.isEmpty, receivers: receivers,
-            leavers: leavers, healthyLeavers: leavers.filter { !lapsed.contains($0) && group.isServing($0) },
-            missing: missing,
-            lapsed: lapsed)
-        for node in leavers where missing.contains(node) && former == nil { watchDelay(of: node, for: index) }
+        guard !added.isEmpty else { return }
+        let (voters, missing): ([Int], [Int]) = (formerVoters(of: group), missingVoters(of: index))
+        let leavers: [Int] = voters.filter { !goal.voters.contains(hosts[$0].id) }
+        let lost: [Int] = leavers.filter(missing.contains)
+        // A member may have returned since its repair was decided.
+        let isRepair: Bool =
+            !lost.isEmpty || voters.count < group.replicationFactor
+            || leavers.contains { brokers.processes[$0].wasGivenUp && hasHadFault($0, within: reactionTime) }
+        let purpose: ProgressWatch.Copy.Purpose =
+            isRepair ? .repair : leavers.contains { isDrained($0) } ? .drain : .balance
+        if promises.progressWatch.copies[index] == nil { promises.progressWatch.copied.append(index) }
+        promises.progressWatch.copies[index] =
+            running + added.map { ProgressWatch.Copy(receiver: $0, purpose: purpose, lost: lost, usefulAt: now) }
+        for node in added { watchChoice(of: node, for: index) }
+        for node in lost where running.isEmpty { watchDelay(of: node, for: index) }
+        if purpose != .balance { watchRepetition(of: index, on: added) }
         // A command that only rebalances repairs nothing.
         if case .rebalance? = lastOperation { return }
         for node in leavers where group.replica(at: node).map({ isKnownToAdvance($0) }) == true {
             watchRepair(of: index, dropping: node)
+        }
+    }
+
+    /// Checks that a copy does not have to make up for one that has just been discarded.
+    private mutating func watchRepetition(of index: Int, on receivers: [Int]) {
+        guard let discard = promises.progressWatch.discards.removeValue(forKey: index),
+            now - discard.at <= 2 * reactionTime
+        else { return }
+        let (group, replica) = (brokers.groups[index], discard.replica)
+        let label: String = "copy of \(group.partition) on \(hosts[replica.node].name) is deleted"
+        if !replica.wasWhole {
+            observer.violate(
+                .progressKept, "the \(label) at \(replica.bytes) of \(group.size) bytes, and another one begins",
+                at: now)
+        } else if receivers.contains(replica.node), scenario.lists(.noWastedCopy) {
+            observer.violate(.noWastedCopy, "the complete \(label) and made again", at: now)
         }
     }
 
@@ -113,72 +117,45 @@ extension Engine {
         defer { brokers.dropped = [] }
         for dropped in brokers.dropped {
             let (group, node) = (brokers.groups[dropped.group], dropped.replica.node)
-            let reassignment: ProgressWatch.Reassignment? = promises.progressWatch.reassignments[dropped.group]
-            promises.progressWatch.reassignments[dropped.group]?.receivers.removeAll { $0 == node }
-            if dropped.wasInSync, reassignment?.receivers.contains(node) == true {
-                promises.progressWatch.reassignments[dropped.group]?.deleted.append(node)
-            }
-            // The repair was cancelled because its group is whole, so the next copy is no part of it.
-            if !dropped.replica.wasWhole, missingVoters(of: dropped.group).isEmpty, receivers(of: group).isEmpty {
-                promises.progressWatch.reassignments[dropped.group]?.lapsed = []
+            let copies: [ProgressWatch.Copy] = promises.progressWatch.copies[dropped.group] ?? []
+            promises.progressWatch.copies[dropped.group]?.removeAll { $0.receiver == node }
+            if let copy = copies.first(where: { $0.receiver == node }), isWasted(copy, as: dropped) {
+                promises.progressWatch.discards[dropped.group] = .init(replica: dropped.replica, at: now)
             }
             if dropped.wasStalled {
                 failures.nodes[node].stalledAt = now
                 promises.progressWatch.stalledGroups[node] = dropped.group
             }
-            if dropped.wasInSync, reassignment?.returned.contains(node) == true, !isOrderedAway(node) {
+            if dropped.wasInSync, copies.contains(where: { $0.wasNeedless && $0.lost.contains(node) }),
+                !isOrderedAway(node)
+            {
                 observer.violate(
                     .returnedReplicaKept,
                     "a repair removes \(group.partition) from \(hosts[node].name), although it was back in sync first",
                     at: now)
             }
-            guard isKnownToAdvance(dropped.replica) else { continue }
-            if let reassignment, reassignment.endedAt == nil, !dropped.replica.wasWhole {
-                watch(partialCopy: dropped, of: reassignment)
-            } else if brokers.nodes(of: group.configuration.voters).count(where: group.isServing)
-                < group.replicationFactor, dropped.replica.wasWhole
+            if dropped.replica.wasWhole, isKnownToAdvance(dropped.replica),
+                brokers.nodes(of: group.configuration.voters).count(where: group.isServing) < group.replicationFactor
             {
                 watchRepair(of: dropped.group, dropping: node)
             }
         }
     }
 
-    /// A copy that advances is deleted only if its receiver or its leader had a fault, an operator took it back, or the
-    /// partition no longer needs it.
-    private mutating func watch(
-        partialCopy dropped: SimulatedBrokers.DroppedReplica, of reassignment: ProgressWatch.Reassignment
-    ) {
-        let (group, node) = (brokers.groups[dropped.group], dropped.replica.node)
-        let ends: [Int] = [node] + (brokers.node(leading: dropped.group).map { [$0] } ?? [])
-        guard !ends.contains(where: { hasHadFault($0, within: 2 * reactionTime) }), !placement.hasTakenBack,
-            !isReserved(node), !brokers.isOverfilled(node, with: dropped.group)
-        else { return }
-        var staying: Int = receivers(of: group).count { group.replica(at: $0)?.bytes ?? 0 >= dropped.replica.bytes }
-        let missing: [Int] = missingVoters(of: dropped.group)
-        // A member that was lost meanwhile needs the copy, too. But NATS cannot give a running copy to another member.
-        let lost: [Int] = missing.filter { brokers.processes[$0].wasGivenUp && brokers.model.kind != .nats }
-        for voter in formerVoters(of: group)
-        where !(reassignment.missing.filter(missing.contains) + lost).contains(voter) {
-            let mayUseCopy: Bool = brokers.model.kind != .nats || reassignment.leavers.contains(voter)
-            if !mayUseCopy || !isOrderedAway(voter) { staying += 1 }
-        }
-        // The replica that is needed belongs into a free rack, not beside one that stays.
-        var covered: [String?] = []
-        for voter in formerVoters(of: group) where !missing.contains(voter) && !isOrderedAway(voter) {
-            covered.append(brokers.racks[voter])
-        }
-        let isMisplaced: Bool =
-            brokers.racks[node] != nil && covered.contains(brokers.racks[node])
-            && hosts.indices.contains { brokers.mayReceive($0, dropped.group) && !covered.contains(brokers.racks[$0]) }
-        let hasLoss: Bool = missing.contains { brokers.processes[$0].wasGivenUp || hosts[$0].isBrokerUp }
-        let hasReturn: Bool = reassignment.lapsed.contains { !missing.contains($0) }
-        if isMisplaced, hasLoss || hasReturn { return }
-        // A rebalance may give way to a better plan, but only after something has happened.
-        guard staying < group.replicationFactor || placement.disturbedAt < reassignment.beganAt else { return }
-        observer.violate(
-            .progressKept,
-            "the copy of \(group.partition) to \(hosts[node].name) is deleted at \(dropped.replica.bytes) of "
-                + "\(group.size) bytes, although it makes progress and is needed", at: now)
+    /// Whether a repair or a drain has thrown away more than a tenth of a replica, without a fault or a request that
+    /// explains it. A rebalance may give way to anything.
+    private func isWasted(_ copy: ProgressWatch.Copy, as dropped: SimulatedBrokers.DroppedReplica) -> Bool {
+        guard copy.purpose != .balance, dropped.replica.bytes > brokers.groups[dropped.group].size / 10,
+            dropped.wasInSync || isKnownToAdvance(dropped.replica)
+        else { return false }
+        let ends: [Int] = [copy.receiver] + [brokers.node(leading: dropped.group)].compactMap(\.self)
+        let isHit: Bool =
+            ends.contains { hasHadFault($0, within: 2 * reactionTime) }
+            || brokers.isOverfilled(copy.receiver, with: dropped.group)
+        let isTakenBack: Bool =
+            placement.hasTakenBack || isDrained(copy.receiver) || brokers.processes[copy.receiver].drainedSince != nil
+        let hasReturn: Bool = !copy.lost.allSatisfy(missingVoters(of: dropped.group).contains)
+        return !isHit && !isTakenBack && (dropped.wasInSync || !hasReturn)
     }
 
     private mutating func watchRepair(of group: Int, dropping node: Int) {
@@ -189,71 +166,52 @@ extension Engine {
                 + "catching up", at: now)
     }
 
-    // MARK: - A replica that has returned is kept
+    // MARK: - A copy goes on
 
-    /// Notes the repairs that go on although their groups have long had all their replicas in sync again.
-    mutating func watchRepairs() {
-        guard !promises.progressWatch.reassigned.isEmpty else { return }
-        // Only a coordinator that knows all and may act can cancel a repair.
+    /// Follows the running copies. Call once a second.
+    mutating func followCopies() {
+        guard !promises.progressWatch.copied.isEmpty else { return }
+        // Only a coordinator that knows all can cancel a copy.
         let canCancel: Bool =
-            scenario.brokers.cancels && promises.hinderedAt != now && (actingCoordinator != nil || standalone != nil)
+            scenario.brokers.cancels && promises.hinderedAt != now && (!scenario.hasNoAgents || standalone != nil)
             && hosts.allSatisfy { $0.isUp || $0.state == .absent }
-        promises.progressWatch.reassigned = promises.progressWatch.reassigned.filter { index in
-            let next: ProgressWatch.Reassignment? = promises.progressWatch.reassignments[index].flatMap {
-                following($0, of: index, canCancel: canCancel)
-            }
-            promises.progressWatch.reassignments[index] = next
-            return next != nil
-        }
-        for index in promises.progressWatch.reassigned { watchReceivers(of: index, canCancel: canCancel) }
-    }
-
-    /// Checks that a copy does not go on to a node that has to be emptied.
-    private mutating func watchReceivers(of index: Int, canCancel: Bool) {
-        let group: ReplicaGroup = brokers.groups[index]
-        let drained: Int? = receivers(of: group).first { node in
-            guard let coordinator = actingCoordinator, case .drain? = order(for: node, of: coordinator) else {
-                return false
-            }
-            return group.replica(at: node).map { isKnownToAdvance($0) } ?? false
-        }
-        guard canCancel, let drained, scenario.lists(.noWastedCopy), missingVoters(of: index).isEmpty,
-            formerVoters(of: group).allSatisfy({ isPolled($0) }),
-            hosts.indices.contains(where: { brokers.mayReceive($0, index) })
-        else {
-            promises.progressWatch.reassignments[index]?.pointlessSince = nil
-            return
-        }
-        let since: UInt64 = promises.progressWatch.reassignments[index]?.pointlessSince ?? now
-        promises.progressWatch.reassignments[index]?.pointlessSince = since
-        guard now - since > 2 * reactionTime else { return }
-        observer.violate(
-            .noWastedCopy, "\(group.partition) is still being copied to \(hosts[drained].name), which is being drained",
-            at: now)
-    }
-
-    /// The record of a reassignment one second later; nil if it has ended.
-    private func following(_ former: ProgressWatch.Reassignment, of index: Int, canCancel: Bool)
-        -> ProgressWatch.Reassignment?
-    {
-        let (group, missing) = (brokers.groups[index], missingVoters(of: index))
-        var next: ProgressWatch.Reassignment = former
-        guard !receivers(of: group).isEmpty else {
+        for index in promises.progressWatch.copied {
+            let group: ReplicaGroup = brokers.groups[index]
+            let (receivers, voters): ([Int], [Int]) = (receivers(of: group), formerVoters(of: group))
             // The broker removes the old replica a moment after the copy has ended.
-            guard group.configuration.voters.count <= group.replicationFactor else { return former }
-            (next.endedAt, next.receivers, next.returned) = (former.endedAt ?? now, [], [])
-            return now - (next.endedAt ?? now) > reactionTime ? nil : next
+            let hasSurplus: Bool =
+                voters.count > group.replicationFactor
+                || brokers.nodes(of: group.configuration.learners).contains(where: group.isCaughtUp)
+            var copies: [ProgressWatch.Copy] = promises.progressWatch.copies[index] ?? []
+            copies.removeAll { !hasSurplus && !receivers.contains($0.receiver) }
+            let isWhole: Bool =
+                canCancel && missingVoters(of: index).isEmpty
+                && voters.allSatisfy { group.isServing($0) && isPolled($0) }
+            for place in copies.indices where receivers.contains(copies[place].receiver) {
+                let hasAll: Bool = isWhole && voters.count >= group.replicationFactor
+                copies[place].wholeSince = hasAll ? copies[place].wholeSince ?? now : nil
+                copies[place].wasNeedless = copies[place].wholeSince.map { now - $0 > reactionTime } ?? false
+                watchReceiver(of: &copies[place], index, canMove: isWhole)
+            }
+            promises.progressWatch.copies[index] = copies.isEmpty ? nil : copies
         }
-        next.missing.removeAll { !missing.contains($0) }
-        next.lapsed += missing.filter { !former.lapsed.contains($0) }
-        let voters: [Int] = formerVoters(of: group)
-        let isWhole: Bool =
-            voters.count >= group.replicationFactor && missing.isEmpty
-            && voters.allSatisfy { group.isServing($0) && isPolled($0) }
-        next.wholeSince = canCancel && isWhole ? former.wholeSince ?? now : nil
-        let isDue: Bool = next.wholeSince.map { now - $0 > reactionTime } ?? false
-        next.returned = isDue ? next.lapsed.filter { !next.healthyLeavers.contains($0) } : []
-        return next
+        let remaining: [Int] = promises.progressWatch.copied.filter { promises.progressWatch.copies[$0] != nil }
+        promises.progressWatch.copied = remaining
+    }
+
+    /// Checks that at most a tenth of a replica goes to a node that has to be emptied, while another node is free.
+    private mutating func watchReceiver(of copy: inout ProgressWatch.Copy, _ index: Int, canMove: Bool) {
+        guard scenario.lists(.noWastedCopy) else { return }
+        let (group, name) = (brokers.groups[index], processName(of: copy.receiver))
+        let isPointless: Bool =
+            canMove && placement.requests.draining.contains(name)
+            && hosts.indices.contains { brokers.mayReceive($0, index) }
+        let received: UInt64 = group.replica(at: copy.receiver)?.received ?? 0
+        if !isPointless { copy.usefulAt = now }
+        if now - copy.usefulAt <= reactionTime { copy.usefulBytes = received }
+        guard received > copy.usefulBytes + group.size / 10 else { return }
+        observer.violate(
+            .noWastedCopy, "\(group.partition) is still being copied to \(name), which is being drained", at: now)
     }
 
     /// Whether a node's agent can tell how its replicas are.

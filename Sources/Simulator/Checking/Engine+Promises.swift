@@ -33,7 +33,7 @@ extension Engine {
         watchFailures()
         watchGreen()
         watchRoutes()
-        watchRepairs()
+        followCopies()
         watchBlame()
         watchEnding()
     }

@@ -96,7 +96,7 @@ enum Invariant: String, CaseIterable, Sendable {
     case routesFollowLeaders = "routes-follow-leaders"
     /// The coordinator's stored diagnosis of each partition equals a fresh one.
     case diagnosesCurrent = "diagnoses-current"
-    /// No copy or replica that makes progress is discarded, unless an operator or a better plan asks for that.
+    /// No replica that catches up is replaced unasked, and no repair or drain discards a working copy for another one.
     case progressKept = "progress-kept"
     /// No repair removes a replica that is back in sync before its replacement is.
     case returnedReplicaKept = "returned-replica-kept"

@@ -69,6 +69,7 @@ struct PlacementWatch {
     private var returnedLateAt: [UInt64?]
     /// Whether an operator has cancelled moves or rolled them back.
     private(set) var hasTakenBack = false
+    var requests: OperatorRequests = OperatorRequests()
     /// By node: whether an operator has confirmed its loss, so that its replicas can be recovered at once.
     private var isGivenUp: [Bool]
     /// The newest plan of each node that was checked.
@@ -148,6 +149,7 @@ struct PlacementWatch {
 
     /// An operator gives an order.
     mutating func ordered(_ directive: Directive, at time: UInt64) {
+        requests.note(directive)
         if let duration = directive.duration { windowEnds.append(time + duration) }
         if case .cancel = directive { hasTakenBack = true }
         if directive == .rollback { hasTakenBack = true }

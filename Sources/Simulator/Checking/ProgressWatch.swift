@@ -1,35 +1,39 @@
 /// What the checks of slow replication remember from one second to the next.
 struct ProgressWatch {
-    /// A change that Muster has asked for, from its first copy until no copy of the partition is left.
-    struct Reassignment {
-        let beganAt: UInt64
-        /// Whether a member was missing when it began, or when the one began that it continues.
-        let isRepair: Bool
-        var receivers: [Int]
-        /// The members that it was to replace.
-        let leavers: [Int]
-        /// Those of them that were in sync.
-        let healthyLeavers: [Int]
-        /// The members that have been out of sync and without progress ever since it began.
-        var missing: [Int]
-        /// The members that have been so at any time.
-        var lapsed: [Int]
-        /// The receivers whose complete copies it has deleted.
-        var deleted: [Int] = []
-        /// Since when it has copied to a node that is being drained.
-        var pointlessSince: UInt64?
-        /// When its last copy was found to have ended.
-        var endedAt: UInt64?
+    /// A copy that Muster has begun, until its partition has its number of replicas again.
+    struct Copy {
+        enum Purpose {
+            case repair
+            case drain
+            case balance
+        }
+
+        let receiver: Int
+        let purpose: Purpose
+        /// The members that it was to replace, and that were neither in sync nor catching up.
+        let lost: [Int]
         /// Since when all former replicas have been in sync again.
         var wholeSince: UInt64?
-        /// The members that had returned so long before the copy ended that they have to stay.
-        var returned: [Int] = []
+        /// Whether they had been so for long when it ended.
+        var wasNeedless: Bool = false
+        /// When its receiver was last a sensible place for it.
+        var usefulAt: UInt64
+        /// The bytes that it had received until Muster could know otherwise.
+        var usefulBytes: UInt64 = 0
+    }
+
+    /// A copy that was deleted although nothing had happened to its receiver or its leader.
+    struct Discard {
+        let replica: ReplicaGroup.Replica
+        let at: UInt64
     }
 
     /// By group. Never iterated.
-    var reassignments: [Int: Reassignment] = [:]
+    var copies: [Int: [Copy]] = [:]
     /// Their groups, in order.
-    var reassigned: [Int] = []
+    var copied: [Int] = []
+    /// By group: the last one. Never iterated.
+    var discards: [Int: Discard] = [:]
     /// By node: the group that last gave up a stalled replica on it. Never iterated.
     var stalledGroups: [Int: Int] = [:]
     /// By node: since when it has plainly served no follower. Never iterated.

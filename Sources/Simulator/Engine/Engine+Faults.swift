@@ -342,6 +342,9 @@ extension Engine {
             observer.evidence.add(.objections)
             return false
         }
+        if case .directives(let directives) = order {
+            for directive in directives { placement.requests.note(directive) }
+        }
         if case .resize(let resize) = order { brokers.permit(resize.replicas, of: resize.pattern) }
         if case .acceptLoss(let names) = order { brokers.acceptLoss(on: names) }
         drain(node)
