@@ -24,7 +24,8 @@ extension Engine {
                 let isTransfer = now < brokers.groups[index].electedAt
                 let wasTransfer = ledger?.outages[index].last.map { $0.isTransfer && $0.times.upperBound == .max }
                 let time = isTransfer || wasTransfer == true ? now : now + watch.skipped
-                ledger?.note(index, takesWrites: takesWrites, isTransfer: isTransfer, at: time)
+                let isAccepted = !takesWrites && isRiskAccepted(for: index)
+                ledger?.note(index, takesWrites: takesWrites, isTransfer: isTransfer, isAccepted: isAccepted, at: time)
             }
         }
         for index in watch.open where watch.records[index].detectedAt == nil && isDetected(watch.records[index]) {

@@ -49,6 +49,25 @@ extension Engine {
         ledger?.hits.append(OutageLedger.Hit(at: now, nodes: victims, relapsed: relapsed, members: members))
     }
 
+    /// Whether a partition has a member that votes while it is still copying, for a reason that allows this. The broker
+    /// has no safer way, so the move is an operator's choice, or a repair's trade of one failure for another.
+    func isRiskAccepted(for index: Int) -> Bool {
+        guard brokers.model.voting == .atOnce, brokers.model.likeness != .rabbitmq else { return false }
+        let group: ReplicaGroup = brokers.groups[index]
+        return (promises.progressWatch.copies[index] ?? []).contains { copy in
+            guard receivers(of: group).contains(copy.receiver) else { return false }
+            switch copy.purpose {
+            // Nothing is gained while the dead member keeps its vote, so it goes if the broker lets it.
+            case .repair:
+                return group.configuration.voters.count <= group.replicationFactor || brokers.model.keepsDeadMembers
+            case .drain: return true
+            case .balance:
+                return scenario.configuration.act == .always || placement.requests.hasConfirmed
+                    || placement.hasTakenBack
+            }
+        }
+    }
+
     /// Runs the twin, and checks that Muster has not made anything worse. Call once, at the end of the run.
     mutating func compareWithTwin() {
         guard let own = ledger, !isIdleTwin else { return }
@@ -77,7 +96,7 @@ extension Engine {
         var topics: [IdleRun.Topic] = []
         for index in brokers.order {
             let seconds: [Double] = [acting, idle].map {
-                Engine.seconds($0.refusedTime(of: index, in: 0..<rehearsedTime, withTransfers: true))
+                Engine.seconds($0.refusedTime(of: index, in: 0..<rehearsedTime, withExcused: true))
             }
             guard seconds != [0, 0] else { continue }
             let name: String = brokers.groups[index].partition.topic

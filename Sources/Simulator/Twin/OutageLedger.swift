@@ -5,6 +5,8 @@ struct OutageLedger {
         var times: Range<UInt64>
         /// Whether the only cause was that its leadership was being transferred.
         var isTransfer: Bool = false
+        /// Whether it is a risk that Muster may take: see ``Engine/isRiskAccepted(for:)``.
+        var isAccepted: Bool = false
     }
 
     /// The members of a partition at some moment.
@@ -35,19 +37,24 @@ struct OutageLedger {
     init(groups: Int) { outages = Array(repeating: [], count: groups) }
 
     /// Notes whether a group takes writes from now on.
-    mutating func note(_ group: Int, takesWrites: Bool, isTransfer: Bool, at time: UInt64) {
+    mutating func note(_ group: Int, takesWrites: Bool, isTransfer: Bool, isAccepted: Bool = false, at time: UInt64) {
         if let last = outages[group].last, last.times.upperBound == .max {
-            guard takesWrites || last.isTransfer != isTransfer else { return }
+            guard takesWrites || last.isTransfer != isTransfer || last.isAccepted != isAccepted else { return }
             outages[group][outages[group].count - 1].times = last.times.lowerBound..<max(last.times.lowerBound, time)
         }
-        if !takesWrites { outages[group].append(Outage(times: time..<UInt64.max, isTransfer: isTransfer)) }
+        if !takesWrites {
+            outages[group].append(Outage(times: time..<UInt64.max, isTransfer: isTransfer, isAccepted: isAccepted))
+        }
     }
 
     /// For how long a group refused writes within some time.
-    func refusedTime(of group: Int, in times: Range<UInt64>, withTransfers: Bool = false) -> UInt64 {
+    ///
+    /// - Parameter withExcused: whether leader transfers and accepted risks count.
+    func refusedTime(of group: Int, in times: Range<UInt64>, withExcused: Bool = false) -> UInt64 {
         outages[group].reduce(0) { sum, outage in
             let shared: Range<UInt64> = outage.times.clamped(to: times)
-            return outage.isTransfer && !withTransfers ? sum : sum + (shared.upperBound - shared.lowerBound)
+            return (outage.isTransfer || outage.isAccepted) && !withExcused
+                ? sum : sum + (shared.upperBound - shared.lowerBound)
         }
     }
 }

@@ -2,8 +2,8 @@ import Cluster
 
 /// Compares the refused writes of a run with those of its twin, in which Muster does nothing.
 ///
-/// Each partition is compared until a fault hits it in a different place in the two runs. A fault of a receiver that
-/// Muster has chosen is Muster's to bear.
+/// The comparison goes on after Muster has changed a partition's members. It ends only when a fault hits a replica that a
+/// finished move has put there, because no node is a safer place than another.
 struct TwinComparison {
     /// For how long a partition refused writes while the runs were comparable, in nanoseconds.
     struct Result: Equatable {
@@ -44,18 +44,18 @@ struct TwinComparison {
             let (members, others): (OutageLedger.Members, OutageLedger.Members) = (
                 own.members[group], twin.members[group]
             )
-            let replicas: [Int] = members.replicas + others.replicas
-            let victims: [Int] = own.nodes.filter { replicas.contains($0) && !members.receivers.contains($0) }
-            guard !victims.isEmpty || own.nodes.contains(where: members.receivers.contains) else { continue }
+            let victims: [Int] = own.nodes.filter((members.replicas + members.receivers + others.replicas).contains)
+            guard !victims.isEmpty else { continue }
             close(at: own.at)
-            guard victims.isEmpty || members.replicas == others.replicas else { return result }
+            let hitsMoved: Bool = victims.contains { members.replicas.contains($0) && !others.replicas.contains($0) }
+            if hitsMoved, members.receivers.isEmpty { return result }
             // The node leads in this run only: by the luck of an election, or because Muster could not know better yet.
             let mayElect: Bool =
                 members.leader.map { leader in
                     victims.contains(leader) && leader != others.leader
                         && !(members.isLeaderChosen && own.relapsed.contains(leader))
                 } ?? false
-            if mayElect { electedBy = own.at.addingSaturating(electionTime) }
+            if mayElect || hitsMoved { electedBy = own.at.addingSaturating(electionTime) }
         }
         let shared: Int = min(acting.hits.count, idle.hits.count)
         close(at: (acting.hits.dropFirst(shared) + idle.hits.dropFirst(shared)).first?.at ?? end)

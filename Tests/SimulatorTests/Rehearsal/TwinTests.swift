@@ -33,7 +33,22 @@ import Testing
         #expect(isWorse(ledger(repairing, hit: 3, stops: 100..<140), ledger(whole, hit: 3, stops: nil)))
     }
 
-    @Test func otherReplicasAreNotCompared() {
+    @Test func aSharedReplicasFaultIsComparedAfterMusterHasActed() {
+        let moving = Members(replicas: [0, 2], receivers: [3], leader: 0)
+        #expect(isWorse(ledger(moving, hit: 2, stops: 100..<140), ledger(whole, hit: 2, stops: nil)))
+        let movingAgain = Members(replicas: [0, 3], receivers: [4], leader: 0)
+        #expect(isWorse(ledger(movingAgain, hit: 3, stops: 100..<140), ledger(whole, hit: 3, stops: nil)))
+    }
+
+    @Test func anAcceptedRiskIsExcusedOnlyWhileItLasts() {
+        var acting = OutageLedger(groups: 1)
+        acting.note(0, takesWrites: false, isTransfer: false, isAccepted: true, at: 10)
+        #expect(!isWorse(acting, OutageLedger(groups: 1)))
+        acting.note(0, takesWrites: false, isTransfer: false, at: 50)
+        #expect(isWorse(acting, OutageLedger(groups: 1)))
+    }
+
+    @Test func theReplicaOfAFinishedMoveIsNotCompared() {
         let moved = Members(replicas: [0, 2, 3], leader: 3)
         #expect(!isWorse(ledger(moved, hit: 3, stops: 100..<140), ledger(whole, hit: 3, stops: nil)))
         // What came before the fault still is.
@@ -53,7 +68,7 @@ import Testing
         acting.note(0, takesWrites: false, isTransfer: true, at: 10)
         acting.note(0, takesWrites: true, isTransfer: false, at: 15)
         #expect(!isWorse(acting, OutageLedger(groups: 1)))
-        #expect(acting.refusedTime(of: 0, in: 0..<1_000, withTransfers: true) == 5)
+        #expect(acting.refusedTime(of: 0, in: 0..<1_000, withExcused: true) == 5)
         // A group that stays without a leader afterwards.
         acting.note(0, takesWrites: false, isTransfer: true, at: 20)
         acting.note(0, takesWrites: false, isTransfer: false, at: 25)
