@@ -23,5 +23,5 @@ expect:
     - {reports: copies-unthrottled, within: 10s, after: 60s}
     # Little is known about the link yet, so only the first few copies have started.
     - {replicas: "<= 5", at: n4, within: 1s, after: 62s}
-    - {replicas: ">= 1", at: n3, within: 2s, after: 85s}
+    - {replicas: ">= 1", at: n3, within: 2s, after: 80s}
     - {replicas: "== 0", at: n3, within: 500s, after: 100s}

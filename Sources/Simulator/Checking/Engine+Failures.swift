@@ -19,7 +19,11 @@ extension Engine {
                 if !brokers.processes[node].hasShutDown { noteFailure(of: node) }
             } else if failures.nodes[node].hasFailed {
                 failures.nodes[node].hasFailed = false
-                if failures.nodes[node].hiddenUntil <= now { failures.nodes[node].returnedAt = now }
+                if now < failures.nodes[node].unseenUntil {
+                    failures.nodes[node].costlyRelapses = failures.nodes[node].earlierRelapses
+                } else if failures.nodes[node].hiddenUntil <= now {
+                    failures.nodes[node].returnedAt = now
+                }
             }
         }
         for node in hosts.indices {
@@ -27,6 +31,8 @@ extension Engine {
                 out[node] || !brokers.processes[node].faults.isEmpty || brokers.processes[node].lie != nil
                 || !isAttended(node) || hosts[node].isHindered(at: now) || !network.isQuiet
             if isFaulty, brokers.processes[node].starts > 0 { failures.nodes[node].faultAt = now }
+            let isStuck: Bool = brokers.processes[node].faults.contains { $0 == .storageHangs || $0 == .replicaStalls }
+            failures.nodes[node].stuckSince = isStuck ? failures.nodes[node].stuckSince ?? now : nil
         }
         for node in victims { failures.nodes[node].faultAt = now }
         guard !victims.isEmpty else { return }
@@ -47,8 +53,30 @@ extension Engine {
         }
     }
 
+    /// How long the outage that begins now has to last until the voters can know of it, in nanoseconds.
+    private func timeToNotice(_ node: Int) -> UInt64 {
+        // Its agent runs and reaches the others.
+        let isBrokersOwn: Bool =
+            hosts[node].isUp && hosts[node].pausedUntil <= now
+            && (!hosts[node].isBrokerUp || !brokers.processes[node].faults.isEmpty)
+        let voters: [String] = hosts[node].voters ?? scenario.configuration.voters
+        let witnesses: Int = hosts.indices.count { other in
+            voters.contains(hosts[other].name) && hosts[other].isUp && hosts[other].pausedUntil <= now
+                && (other != node || isBrokersOwn)
+        }
+        guard witnesses >= min(scenario.configuration.recoverConfirmations, voters.count / 2 + 1) else { return .max }
+        guard scenario.brokers.areForeign, isBrokersOwn, hosts[node].isBrokerUp else { return 0 }
+        // Only the other members of its partitions can tell that a running broker is out. They miss it, elect a leader
+        // at their next tick, and are polled.
+        let holdsReplica: Bool = brokers.groups.contains { $0.configuration.voters.contains(hosts[node].id) }
+        guard holdsReplica else { return .max }
+        return scenario.brokers.notice + 1_000_000_000 + scenario.brokers.reportInterval + Engine.adapterTime
+    }
+
     private mutating func noteFailure(of node: Int) {
         failures.nodes[node].hasFailed = true
+        failures.nodes[node].unseenUntil = now.addingSaturating(timeToNotice(node))
+        failures.nodes[node].earlierRelapses = failures.nodes[node].costlyRelapses
         // Until its report expires, only a lost leadership tells the voters that a broker without an adapter is down.
         let isHidden: Bool =
             adapters.isEmpty && hosts[node].isUp && !hosts[node].isBrokerUp

@@ -122,7 +122,8 @@ extension Engine {
             if let copy = copies.first(where: { $0.receiver == node }), isWasted(copy, as: dropped) {
                 promises.progressWatch.discards[dropped.group] = .init(replica: dropped.replica, at: now)
             }
-            if dropped.wasStalled {
+            // A replica may also be dropped for another reason, before anybody can know that it has stalled.
+            if dropped.wasStalled, now - (failures.nodes[node].stuckSince ?? now) > reactionTime {
                 failures.nodes[node].stalledAt = now
                 promises.progressWatch.stalledGroups[node] = dropped.group
             }

@@ -9,10 +9,15 @@ struct FailureWatch {
         var hasFailed: Bool = false
         /// If its current outage ends before this time, no voter hears of it.
         var hiddenUntil: UInt64 = 0
+        /// If it ends before this time, no poll is sure to show it, and ``costlyRelapses`` goes back to ``earlierRelapses``.
+        var unseenUntil: UInt64 = 0
+        var earlierRelapses: Int = 0
         /// How many of its recent relapses have hit partitions that Muster had made it lead.
         var costlyRelapses: Int = 0
         /// When its agent, its broker or its links last had any fault.
         var faultAt: UInt64?
+        /// Since when its storage or one of its replicas has been stuck.
+        var stuckSince: UInt64?
         /// When a partition last gave up a stalled replica on it.
         var stalledAt: UInt64?
     }

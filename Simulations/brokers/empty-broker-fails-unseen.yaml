@@ -1,6 +1,9 @@
-# A broker with repeated faults can get leaders back before a third relapse. The cause is not known.
+# A broker is cut off five times. The fourth time it holds no replica, so no other broker reports on it.
+#
+# Why this exists: an outage that nobody can see, and that costs nothing, does not prolong a node's record.
 format: 1
-name: faulty-broker-leads-a-third-time
+name: empty-broker-fails-unseen
+about: Only a failure that the voters can know of counts as a relapse.
 seeds: [9301949]
 run: {warmup: 20s, until: 1051s, ends: settled}
 nodes:
@@ -23,4 +26,4 @@ timeline:
 - {at: 555s, for: 64s, broker-fault: {nodes: n2, how: cut-off}}
 - {at: 841s, for: 64s, broker-fault: {nodes: n2, how: cut-off}}
 - {at: 1041s, for: 64s, broker-fault: {nodes: n2, how: cut-off}}
-expect: {always: [no-harm]}
+expect: {always: [no-harm, never-worse]}
