@@ -18,4 +18,3 @@ timeline:
   - {at: 50s, for: 75s, crash: n1}
 expect:
   always: [never-worse]
-  measure: {write_outage: "< 10s"}

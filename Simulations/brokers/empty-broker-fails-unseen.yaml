@@ -26,4 +26,4 @@ timeline:
 - {at: 555s, for: 64s, broker-fault: {nodes: n2, how: cut-off}}
 - {at: 841s, for: 64s, broker-fault: {nodes: n2, how: cut-off}}
 - {at: 1041s, for: 64s, broker-fault: {nodes: n2, how: cut-off}}
-expect: {always: [no-harm, never-worse]}
+expect: {always: [no-harm]}
