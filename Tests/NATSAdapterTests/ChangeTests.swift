@@ -17,7 +17,7 @@ import Testing
 
     @Test(arguments: [(7, "deferred"), (6, "failed")])
     func changesForWhichNoTimeIsLeftAreDeferred(contract: Int, key: String) {
-        host.reports = [report("n2")]
+        host.reports = [report("n1"), report("n2")]
         host.answers[Self.move] = [[:]]
         host.onRequest = { [unowned host] in if $0 == Self.move { host.now += .seconds(3) } }
         let change: Object = ["key": ["APP", "s"], "next": ["add": "n2"], "now": ["n1"], "replicas": ["n2"]]
@@ -27,28 +27,25 @@ import Testing
     }
 
     @Test func aMoveNamesBothServersAndPassesOnARefusal() {
-        host.reports = [report("n22"), report("n2")]
+        host.reports = [report("n1"), report("n22"), report("n2")]
         host.answers[Self.move] = [["error": ["description": "no\n room"]]]
         #expect(add() == #"{"refused":"no room"}"#)
         #expect(host.orders == [Self.move + #" {"server":"n1","tags":["node:n2"]}"#])
     }
 
-    @Test(arguments: [
-        ("2.9.10", true, ["STEPDOWN", "MOVE"]), ("2.10.25", true, ["STEPDOWN", "MOVE"]),
-        ("2.10.25", false, ["STEPDOWN"]),
-        ("2.10.26", true, ["MOVE"]),
-    ])
-    func aServerThatMayHaveResetTheLogGetsANewLeaderBeforeAMove(version: String, elects: Bool, orders: [String]) {
-        let (info, stepDown) = ("$JS.API.STREAM.INFO.s", "$JS.API.STREAM.LEADER.STEPDOWN.s")
-        host.greeting["version"] = version
-        host.reports = [report("n4")]
-        host.answers = [info: [["cluster": ["leader": "n1"]]], stepDown: [[:]], Self.move: [[:]]]
-        host.onRequest = { [unowned host] in
-            if $0 == stepDown, elects { host.answers[info] = [["cluster": ["leader": "n2"]]] }
+    @Test(arguments: [("2.9.10", true), ("2.10.27", true), ("2.11.0", false)])
+    func nothingMovesWhileAnyServerIsOld(version: String, isOld: Bool) {
+        let reason = "NATS \(version) can lose messages in a move; upgrade to 2.11 or later"
+        host.reports = [report("n1"), report("n2"), report("n3", version: version)]
+        host.answers = [Self.move: [[:]], "$JS.API.STREAM.INFO.s": [["cluster": ["leader": "n3"]]]]
+        let answer = isOld ? encode(["refused": reason]) : "{}"
+        #expect(add() == answer && change(["lead": "n3"], now: [], to: []) == answer)
+        #expect(host.orders.isEmpty == isOld)
+        for overview in [false, true] {
+            let look = { host.ask(["do": "look", "contract": $0 as Int, "overview": overview]) }
+            #expect(look(10)["unsafeMoves"] as? String == (isOld ? reason : nil))
+            #expect(look(9)["unsafeMoves"] == nil && look(9)["groups"] != nil)
         }
-        let answer = change(["add": "n4"], now: ["n1", "n2", "n3"], to: ["n1", "n2", "n4"])
-        #expect(answer == (elects ? "{}" : #"{"refused":"NATS did not elect another leader"}"#))
-        #expect(host.orders.compactMap { order in ["STEPDOWN", "MOVE"].first { order.contains($0) } } == orders)
     }
 
     @Test(arguments: [
@@ -74,11 +71,9 @@ import Testing
                 + [Self.move + #" {"server":"\#(going)","tags":["node:n4"]}"#])
     }
 
-    @Test(arguments: ["2.10.25", "2.11.0"], [false, true])
-    func aMoveIsRefusedIfItsTargetFailsDuringTheElection(version: String, isFull: Bool) {
+    @Test(arguments: [false, true]) func aMoveIsRefusedIfItsTargetFailsDuringTheElection(isFull: Bool) {
         let (info, stepDown) = ("$JS.API.STREAM.INFO.s", "$JS.API.STREAM.LEADER.STEPDOWN.s")
-        host.greeting["version"] = version
-        host.reports = [report("n4")]
+        host.reports = [report("n1"), report("n4")]
         host.answers = [info: [["cluster": ["leader": "n1"]]], stepDown: [[:]], Self.move: [[:]]]
         host.onRequest = { [unowned host] in
             guard $0 == stepDown else { return }
@@ -90,49 +85,29 @@ import Testing
         #expect(!host.orders.contains { $0.hasPrefix(Self.move) })
     }
 
-    @Test func aReplicaThatIsIncompleteIsReplacedWithoutAnElection() {
-        host.reports = [report("n4")]
-        host.answers = [
-            "$JS.API.STREAM.INFO.s": [["cluster": raft("n1", [peer("n2"), peer("n3")])]], Self.move: [[:]],
-        ]
-        #expect(
-            change(
-                ["add": "n4"], now: ["n1", "n2", "n3"], to: ["n1", "n2", "n4"],
-                ["replacedIsDead": true, "acceptsLoss": true]) == "{}")
-        #expect(host.orders.filter { !$0.contains("INFO") }.map { $0.hasPrefix(Self.move) } == [true])
-    }
-
     @Test func aRebuildInPlaceIsRefusedWithAdvice() {
         let members = ["n1", "n2", "n3"]
         #expect(change(["drop": "n3"], now: members, to: members).contains("restart n3") && host.orders.isEmpty)
     }
 
     @Test func aServersBareNameServesAsItsTag() {
-        host.reports = [report("n2", tags: ["n2"])]
+        host.reports = [report("n1"), report("n2", tags: ["n2"])]
         host.answers[Self.move] = [[:]]
         #expect(add() == "{}")
         #expect(host.orders == [Self.move + #" {"server":"n1","tags":["n2"]}"#])
     }
 
-    @Test func aMoveThatIsUnderWayCausesNoElection() {
-        let cluster = raft("n2", ["n1", "n3", "n4"].map { peer($0) })
-        host.reports = [report("n4")]
-        host.answers["$JS.API.STREAM.INFO.s"] = [["cluster": cluster]]
-        #expect(change(["add": "n4"], now: ["n1", "n2", "n3"], to: ["n1", "n2", "n4"]) == "{}")
-        #expect(host.orders == ["$JS.API.STREAM.INFO.s {}"])
-    }
-
     @Test func nothingMovesToAServerThatIsSilentOrLacksItsTag() {
-        host.reports = [report("n22")]
+        host.reports = [report("n1"), report("n22")]
         #expect(add() == #"{"refused":"n2 is not responding to n1"}"#)
-        host.reports = [report("n2", tags: [])]
+        host.reports = [report("n1"), report("n2", tags: [])]
         #expect(add() == #"{"refused":"n2 lacks the tag node:n2"}"#)
         #expect(host.orders.isEmpty)
     }
 
     @Test(arguments: [("SSD", "{}"), ("!old", "{}"), ("nvme", "n2 lacks the tag nvme"), ("!ssd", "n2 has the tag ssd")])
     func aForgottenServerIsRemovedOnlyIfTheTargetFits(tag: String, answer: String) {
-        host.reports = [report("n2", tags: ["node:n2", "ssd"])]
+        host.reports = [report("n1"), report("n2", tags: ["node:n2", "ssd"])]
         host.answers = [
             Self.move: [["error": ["err_code": 10044]]], Self.remove: [[:]],
             "$JS.API.STREAM.INFO.s": [["config": ["placement": ["tags": [tag]]], "state": ["consumer_count": 0]]],
@@ -142,7 +117,7 @@ import Testing
     }
 
     @Test func anAccountThatIsNotLoadedIsAskedFirst() {
-        host.reports = [report("n2")]
+        host.reports = [report("n1"), report("n2")]
         host.answers = [Self.move: [["error": ["err_code": 10039]]], "$JS.API.STREAM.INFO.s": [[:]]]
         host.greeting["version"] = "2.12.2"
         host.onRequest = { [unowned host] in if $0.contains("INFO") { host.answers[Self.move] = [[:]] } }
@@ -227,13 +202,9 @@ import Testing
         #expect(host.orders == [subject + " {}", subject + " {}"])
     }
 
-    @Test(arguments: [
-        ("2.10.27", "{}"), ("2.11.0", #"{"placement":{"preferred":"n2"}}"#),
-        ("3.0.0-RC.1", #"{"placement":{"preferred":"n2"}}"#),
-    ])
-    func aLeaderStepsDownOnceAndForTheNamedServerIfNATSAllows(version: String, wish: String) {
-        host.greeting["version"] = version
-        host.reports = [report("n2")]
+    @Test func aLeaderStepsDownOnceAndForTheNamedServer() {
+        let wish = #"{"placement":{"preferred":"n2"}}"#
+        host.reports = [report("n1"), report("n2")]
         host.answers = [
             "$JS.API.STREAM.INFO.s": [["cluster": ["leader": "n1"]]], "$JS.API.STREAM.LEADER.STEPDOWN.s": [[:]],
         ]

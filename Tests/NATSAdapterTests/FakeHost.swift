@@ -15,7 +15,7 @@ final class FakeHost: NATSAdapter.Host {
     var files = ["users": "nats://sys:pw@h\nAPP nats://app:pw@h"]
     var disk: Room?
     var names: [String: [String]] = [:]
-    var greeting: Object = ["server_name": "n1", "server_id": "ID1", "version": "2.10.0", "cluster": "c"]
+    var greeting: Object = ["server_name": "n1", "server_id": "ID1", "version": "2.15.1", "cluster": "c"]
     /// The answers to `JSZ`, and those to other subjects.
     var reports: [Object] = []
     var answers: [String: [Object]] = [:]
@@ -30,11 +30,11 @@ final class FakeHost: NATSAdapter.Host {
     var sockets: [FakeSocket] = []
     private lazy var adapter = try! Adapter(users: "users", host: self)
 
-    /// The requests that are no questions to servers, or about the names of consumers.
+    /// The requests that are no questions to servers, or about the names of consumers, and no tests of a permission.
     var orders: [String] {
         requests.filter { !$0.subject.hasPrefix("$SYS") && !$0.subject.contains("CONSUMER.NAMES") }.map {
             "\($0.subject) \($0.body)"
-        }
+        }.filter { $0 != ChangeTests.remove + " {}" }
     }
 
     /// How often all servers were asked for their streams.

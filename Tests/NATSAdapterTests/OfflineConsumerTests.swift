@@ -49,7 +49,9 @@ import Testing
         request["acceptsLoss"] = acceptsLoss
         host.requests = []
         let refusal = host.ask(request)["refused"] as? String
-        let orders = host.requests.compactMap { [Self.move: "move", Self.remove: "remove"][$0.subject] }
+        let orders = host.requests.filter { $0.body != "{}" }.compactMap {
+            [Self.move: "move", Self.remove: "remove"][$0.subject]
+        }
         return ([refusal].compactMap(\.self) + orders).joined(separator: " ")
     }
 
@@ -155,7 +157,7 @@ import Testing
     }
 
     @Test(arguments: [
-        ("2.10.27", "new", 20, false), ("2.10.27", "all", 0, true), ("2.12.0", "new", 0, false),
+        ("2.12.0", "all", 0, true), ("2.12.0", "new", 0, false),
         ("2.12.0", "new", 20, true),
         ("2.14.0", "new", 0, true),
     ])

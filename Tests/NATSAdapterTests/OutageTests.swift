@@ -9,7 +9,7 @@ import Testing
 
     init() {
         host.greeting["version"] = "2.15.1"
-        host.reports = [report("n2")]
+        host.reports = [report("n1"), report("n2")]
         host.answers = [Self.info: [["cluster": ["leader": "n1"]]], Self.stepDown: [[:]]]
     }
 

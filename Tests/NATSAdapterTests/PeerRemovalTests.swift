@@ -31,7 +31,7 @@ import Testing
             "replicas": ["n1", "n2", "n4"], "replacedIsDead": isDead, "acceptsLoss": isDead,
         ])
         #expect(answer.isEmpty)
-        return host.requests.map(\.subject).filter([Self.move, Self.remove].contains)
+        return host.requests.filter { $0.body != "{}" }.map(\.subject).filter([Self.move, Self.remove].contains)
     }
 
     @Test func theOnlyFreeServerNeedsNoMove() {
@@ -87,7 +87,7 @@ import Testing
     @Test func theRemovalIsRepeatedWhileNATSIsUnavailable() {
         offerChoice()
         host.onRequest = { [unowned host] _ in
-            let isFirst = host.requests.count { $0.subject == Self.remove } == 1
+            let isFirst = host.orders.count { $0.hasPrefix(Self.remove) } == 1
             host.answers[Self.remove] = [isFirst ? ["error": ["err_code": 10008]] : [:]]
         }
         #expect(repair() == [Self.move, Self.remove, Self.remove])
@@ -121,6 +121,18 @@ import Testing
             "acceptsLoss": true,
         ])
         #expect(answer.isEmpty && host.orders == (isTargetLost ? [Self.remove + #" {"peer":"n4"}"#] : []))
+    }
+
+    @Test(arguments: [0, 1]) func withoutThePermissionOnlyAStreamWithoutConsumersIsRepaired(consumers: Int) {
+        offerChoice()
+        host.forbidden = [Self.remove]
+        host.answers[Self.info] = [["state": ["consumer_count": consumers]]]
+        let answer = host.ask([
+            "do": "change", "key": ["APP", "s"], "next": ["add": "n4"], "now": ["n1", "n2", "n3"],
+            "replicas": ["n1", "n2", "n4"], "replacedIsDead": true, "acceptsLoss": true,
+        ])
+        #expect(encode(answer).contains("allow the user of APP") == (consumers > 0))
+        #expect(host.orders.contains { $0.hasPrefix(Self.move) } == (consumers == 0))
     }
 
     @Test func anAccountWithoutAUserMoves() {

@@ -28,6 +28,9 @@ final class ChangeBatch {
     /// By server and account.
     private var details: [[String]: (report: ServerReport?, at: Duration)] = [:]
     private var searches: AccountConnections
+    private var versions: [String]?
+    /// The accounts whose users have been allowed to remove a peer.
+    private var removers: Set<String> = []
 
     init(_ servers: Servers) { (self.servers, searches) = (servers, AccountConnections(servers)) }
 
@@ -104,6 +107,33 @@ final class ChangeBatch {
         let found = try ask(name, for: Census.Detail.consumers.fields + [("account", .text(account))])
         details[[name, account]] = (found, servers.host.now)
         return found
+    }
+
+    /// A server's replica of a stream at this moment; nil if it has none, or does not answer.
+    func replica(of key: GroupKey, on name: String) throws(Failure) -> ServerReport.Stream? {
+        try ask(name, for: Census.Detail.streams(account: key.account).fields)?.streams[key]
+    }
+
+    /// ``Greeting/unsafeMoves(among:)`` for the servers that respond.
+    ///
+    /// - Parameter going: a server that leaves a stream, and may be dead.
+    func unsafeMoves(leaving going: String) throws(Failure) -> String? {
+        if versions == nil { versions = try census(dead: going).reports.values.map(\.version) }
+        return Greeting.unsafeMoves(among: versions ?? [])
+    }
+
+    /// Whether an account's user has the permission for `peer-remove`. NATS rejects the request, which names no peer.
+    func mayRemovePeers(of key: GroupKey, through account: Connection) throws(Failure) -> Bool {
+        guard !removers.contains(key.account) else { return true }
+        _ = try account.request(Subject.removePeer(key))
+        do {
+            try account.flush()
+        } catch {
+            guard error.isForbidden else { throw error }
+            return false
+        }
+        removers.insert(key.account)
+        return true
     }
 
     private func ask(_ name: String, for fields: [(String, JSONValue)]) throws(Failure) -> ServerReport? {

@@ -1,18 +1,18 @@
-/// Makes the leaders of a stream step down until a wanted one leads. Before 2.11 NATS lets no client choose.
+/// Makes the leaders of a stream step down until a wanted one leads.
 struct Election {
     let key: GroupKey
     private let wish: JSONValue
-    private let isWanted: (_ leader: String, _ first: String) -> Bool
-    /// The leader at the start, and the last one that has stepped down.
-    private var first: String?
+    private let isWanted: (_ leader: String) -> Bool
+    /// The last leader that has stepped down.
     private var former: String?
     /// Nil while no wanted one leads.
     private var outcome: Outcome?
     /// The last response, if it said that NATS is unavailable.
     private var outage: Outcome?
 
-    init(_ key: GroupKey, wish: JSONValue = [:], isWanted: @escaping (_ leader: String, _ first: String) -> Bool) {
-        (self.key, self.wish, self.isWanted) = (key, wish, isWanted)
+    init(_ key: GroupKey, preferring heir: String, isWanted: @escaping (_ leader: String) -> Bool) {
+        (self.key, self.isWanted) = (key, isWanted)
+        wish = ["placement": ["preferred": .text(heir)]]
     }
 
     /// Holds elections of one account side by side. Returns the outcome of each; nil if NATS has elected no wanted
@@ -57,8 +57,7 @@ struct Election {
         }
         outage = nil
         guard let leader = info["cluster"]["leader"].text else { return false }
-        first = first ?? leader
-        if isWanted(leader, first ?? leader) { outcome = .begun }
+        if isWanted(leader) { outcome = .begun }
         // A leader that has stepped down is still named for a moment.
         guard outcome == nil, leader != former else { return false }
         former = leader

@@ -14,13 +14,24 @@ struct PeerRemoval {
     let dead: String
     let target: ServerReport
 
+    /// Why the repair must not begin; nil if it may. Without `peer-remove`, a move keeps the dead member until the stream's
+    /// consumers have moved.
+    func objection(in batch: ChangeBatch) throws(Failure) -> Outcome? {
+        guard let account = try? batch.account(key.account), try !batch.mayRemovePeers(of: key, through: account),
+            try account.ask(Subject.info(key))["state"]["consumer_count"].number != 0
+        else { return nil }
+        return .refused(
+            "the repair could cost its quorum: allow the user of \(key.account) to publish to \(Subject.removePeer(key))"
+        )
+    }
+
     /// Removes the dead server without a move if that is better, so that NATS chooses the new server itself. Returns
     /// whether the replacement has begun. If not, nothing has changed.
     func begin(in batch: ChangeBatch) throws(Failure) -> Bool {
         guard let account = try? batch.account(key.account),
             try target.plansMembership ? hasNoRival(account, in: batch) : blocksMoves(account, in: batch)
         else { return false }
-        return try remove(through: account) == .begun
+        return try Self.removeOnce(dead, from: key, through: account) == .begun
     }
 
     /// Removes the dead server from a stream that is being moved to the target. NATS keeps that destination.
@@ -33,11 +44,7 @@ struct PeerRemoval {
         guard move["cluster"]["desired"].exists, !isBack, let account = try batch.account(key.account) else {
             return .begun
         }
-        var outcome = try remove(through: account)
-        for _ in 1..<Self.attempts where outcome.isUnavailable {
-            batch.servers.host.sleep(for: .milliseconds(500))
-            outcome = try remove(through: account)
-        }
+        let outcome = try Self.remove(dead, from: key, through: account, on: batch.servers.host)
         switch outcome {
         case .refused(let reason), .unavailable(let reason):
             return .failed("the move has begun, but \(dead) still counts for the quorum: \(reason)")
@@ -45,8 +52,22 @@ struct PeerRemoval {
         }
     }
 
-    private func remove(through account: Connection) throws(Failure) -> Outcome {
-        let answer: JSON = try account.ask(Subject.removePeer(key), ["peer": .text(dead)])
+    /// Removes a member from a stream that is being moved, and repeats that while NATS is unavailable.
+    static func remove(_ member: String, from key: GroupKey, through account: Connection, on host: any Host)
+        throws(Failure) -> Outcome
+    {
+        var outcome = try removeOnce(member, from: key, through: account)
+        for _ in 1..<attempts where outcome.isUnavailable {
+            host.sleep(for: .milliseconds(500))
+            outcome = try removeOnce(member, from: key, through: account)
+        }
+        return outcome
+    }
+
+    private static func removeOnce(_ member: String, from key: GroupKey, through account: Connection) throws(Failure)
+        -> Outcome
+    {
+        let answer: JSON = try account.ask(Subject.removePeer(key), ["peer": .text(member)])
         return answer["error"]["err_code"].number == Self.notAMember ? .begun : Outcome(answer)
     }
 

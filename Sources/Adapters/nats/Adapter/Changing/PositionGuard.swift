@@ -17,10 +17,17 @@ struct PositionGuard {
         let info: JSON = try account.ask(Subject.info(key))
         guard !info["error"].exists else { return Outcome(info) }
         guard info["state"]["consumer_count"].number != 0 else { return nil }
+        let members: [String] = RaftView(info["cluster"], of: "").peers.map { batch.name(of: $0) }
+        return try objection(besides: members, removesPeer: removesPeer, in: batch)
+    }
+
+    /// The same without a question to the stream, which only a leader answers at once.
+    ///
+    /// - Parameter members: the other members that may be absent.
+    func objection(besides members: [String], removesPeer: Bool, in batch: ChangeBatch) throws(Failure) -> Outcome? {
+        guard !acceptance.isTrue else { return nil }
         let census: Census = try batch.consumerCensus(dead: going)
-        let others = RaftView(info["cluster"], of: "").peers.map { batch.name(of: $0) }.filter {
-            census.reports[$0] == nil
-        }
+        let others: [String] = members.filter { census.reports[$0] == nil }
         let search = ConsumerSearch(
             key: key, absent: Set(others + [going]).sorted(), census: census, removesPeer: removesPeer)
         let unreached = try batch.findings(of: search).filter {
@@ -36,15 +43,14 @@ struct PositionGuard {
 
     /// Why a running server cannot hand its consumers over in a move; nil if it can.
     ///
-    /// An old server begins its new replica of a consumer where the deliver policy points now, and may keep that position.
-    /// From 2.11 to 2.12 it does so only if the consumer has delivered nothing yet.
+    /// Before 2.14 a server begins its new replica of a consumer where the deliver policy points now. It keeps that position
+    /// if the consumer has delivered nothing yet.
     func objection(toMoveTo target: ServerReport, in batch: ChangeBatch) throws(Failure) -> Outcome? {
         guard Greeting.isOlder(target.version, than: [2, 14]) else { return nil }
-        let skipsAlways: Bool = Greeting.isOlder(target.version, than: [2, 11])
         let consumers: [JSON] = try batch.consumers(on: going, of: key.account)?.unreplicatedConsumers(of: key) ?? []
         let endangered: JSON? = consumers.first { consumer in
             consumer["config"]["deliver_policy"].text ?? "all" != "all"
-                && (skipsAlways || consumer["delivered"]["consumer_seq"].number ?? 0 == 0)
+                && consumer["delivered"]["consumer_seq"].number ?? 0 == 0
         }
         return endangered?["name"].text.map {
             .refused(

@@ -57,6 +57,7 @@ struct StreamChange {
         guard !key.account.contains(".") else {
             return .over(.refused("NATS cannot move streams of an account with a dot in its name"))
         }
+        if let reason = try batch.unsafeMoves(leaving: going) { return .over(.refused(reason)) }
         let system = try batch.system()
         // NATS takes a target that has just died, and drops the old replica once a majority of the new set is current.
         guard let target = try batch.report(of: coming) else { return .over(silence(of: coming, system)) }
@@ -73,10 +74,10 @@ struct StreamChange {
             }
             return .over(try move(from: going, to: target, mayRemove: false))
         }
+        if let objection = try removal(of: going, for: target)?.objection(in: batch) { return .over(objection) }
         if try removal(of: going, for: target)?.begin(in: batch) == true { return .over(.begun) }
-        guard !system.greeting.resetsLogsAfterMoves else { return try renewSnapshot(beforeMoveFrom: going, to: target) }
         guard let heir = try heir(of: going) else { return .over(try move(from: going, to: target)) }
-        let election = Election(key, wish: ["placement": ["preferred": .text(heir)]]) { leader, _ in leader != going }
+        let election = Election(key, preferring: heir) { $0 != going }
         return .electing(election) { _ throws(Failure) in try moveAfterElection(from: going, to: target) }
     }
 
@@ -107,8 +108,7 @@ struct StreamChange {
     /// follow if NATS elected another member than the planned leader, or the one that is replaced next.
     private func heir(of going: String) throws(Failure) -> String? {
         let goal = request["replicas"].texts
-        guard try batch.system().greeting.letsClientsChooseLeaders, (try? batch.account(key.account)) != nil
-        else { return nil }
+        guard (try? batch.account(key.account)) != nil else { return nil }
         if let planned = request["leader"].text, present.contains(planned), !request["replacedIsDead"].isTrue {
             return planned
         }
@@ -170,28 +170,6 @@ struct StreamChange {
         return nil
     }
 
-    /// Makes the leader step down, because its successor takes a snapshot unless it has one. Without a snapshot, a new
-    /// replica gets only what was written since the Raft log was reset.
-    private func renewSnapshot(beforeMoveFrom going: String, to target: ServerReport) throws(Failure)
-        -> ChangeBatch.Beginning
-    {
-        guard present.count > 1, let account = try? batch.account(key.account) else {
-            return .over(try move(from: going, to: target))
-        }
-        let raft = RaftView(try account.ask(Subject.info(key))["cluster"], of: "")
-        // The agent of the new leader may repeat the change. A further election would disturb the copy.
-        guard raft.peers.count < present.count else { return .over(.begun) }
-        // A replica that is lost to the agent, although its leader hears it, is incomplete. It must not be elected.
-        let isIncomplete =
-            request["replacedIsDead"].isTrue
-            && raft.peers.contains { $0.name == going && !$0.isSilent && !$0.isOffline }
-        guard !isIncomplete else { return .over(try move(from: going, to: target)) }
-        return .electing(Election(key) { $0 != $1 }) { outcome throws(Failure) in
-            guard outcome == .begun else { return outcome ?? .refused("NATS did not elect another leader") }
-            return try moveAfterElection(from: going, to: target)
-        }
-    }
-
     /// NATS drops the old replica by itself after the copy, unless its server is dead and has the only replica of a
     /// consumer. Since 2.15 a dead one can go during the copy, and NATS keeps the destination.
     private func endMove(from going: String) throws(Failure) -> Outcome {
@@ -208,12 +186,13 @@ struct StreamChange {
     }
 
     private func remove(lost going: String) throws(Failure) -> Outcome {
+        if let reason = try batch.unsafeMoves(leaving: going) { return .refused(reason) }
         guard let account = try batch.account(key.account) else {
             return servers.noUser(of: key.account, to: "remove \(going), which is not responding")
         }
         if let objection = try objection(toRemoving: going) { return objection }
         let answer = try account.ask(Subject.removePeer(key), ["peer": .text(going)])
-        // Up to 2.10 NATS removes the member, and then complains that it has found no further server.
+        // Before 2.15 NATS removes the member, and then complains that it has found no further server.
         let code = answer["error"]["err_code"].number
         return code == PeerRemoval.notAMember || code == Self.noReplacement ? .begun : Outcome(answer)
     }
@@ -242,8 +221,12 @@ struct StreamChange {
             guard try batch.census(dead: name).reports[name] == nil else { continue }
             if let objection = try objection(toRemoving: name, removesPeer: false) { return objection }
         }
-        let answer = try system.ask(Subject.cancelMove(key))
-        return answer["error"]["description"].text?.contains("not in progress") == true ? .begun : Outcome(answer)
+        guard stream.group.reached <= members.count / 2 else {
+            return Cancellation.outcome(of: try system.ask(Subject.cancelMove(key)))
+        }
+        let holders = stream.holders.filter(members.contains)
+        return try Cancellation(key: key, stream: stream, holders: holders, acceptance: request["acceptsLoss"])
+            .begin(in: batch)
     }
 
     // MARK: - The leader
@@ -253,10 +236,11 @@ struct StreamChange {
             return .over(servers.noUser(of: key.account, to: "change the leader"))
         }
         // NATS lets a leader step down for a dead server, too, and elects another one each time.
-        guard try batch.report(of: name) != nil else { return .over(silence(of: name, try batch.system())) }
-        let wish: JSONValue =
-            account.greeting.letsClientsChooseLeaders ? ["placement": ["preferred": .text(name)]] : [:]
-        return .electing(Election(key, wish: wish) { leader, _ in leader == name }) { outcome in
+        guard let heir = try batch.report(of: name) else { return .over(silence(of: name, try batch.system())) }
+        if let reason = Greeting.unsafeMoves(among: [account.greeting.version, heir.version]) {
+            return .over(.refused(reason))
+        }
+        return .electing(Election(key, preferring: name) { $0 == name }) { outcome in
             outcome ?? .refused("NATS did not elect \(name)")
         }
     }

@@ -135,6 +135,11 @@ struct Census {
     /// The replicas of a stream on the servers that have answered.
     func copies(of key: GroupKey) -> [ServerReport.Stream] { reports.values.compactMap { $0.streams[key] } }
 
+    /// The value of `unsafeMoves`.
+    func unsafeMoves(contract: UInt64) -> JSONValue {
+        JSONValue(Greeting.unsafeMoves(among: reports.values.map(\.version))).only(if: contract >= 10)
+    }
+
     /// The cluster's name. A supercluster has none that all of its servers share.
     func cluster(of connection: Connection) -> String? {
         guard let name = connection.greeting.cluster else { return "\(connection.name) alone" }

@@ -12,6 +12,8 @@ struct Look {
     var isRemovalUnsafe = false
     /// ``Quorums/areUnknown``
     var areQuorumsUnknown = false
+    /// ``WriteErrors/alarm(of:)``
+    var writeAlarm: String?
 
     /// The report of the server beside the agent; nil if it has no JetStream, or is about to end.
     private var own: ServerReport? { census.reports[connection.name] }
@@ -28,6 +30,7 @@ struct Look {
             ("node", .text(connection.name)),
             ("groups", listing.groups),
             ("drained", isLeaving || own == nil ? true : .absent),
+            ("unsafeMoves", census.unsafeMoves(contract: contract)),
         ]
         if contract >= 2 { fields += [("cancels", true), ("relays", true)] }
         if contract >= 3 { fields += rules }
@@ -66,7 +69,7 @@ struct Look {
         let watched =
             (meta.map { [$0.value] } ?? []) + (listing.consumers ?? []) + listing.offlineConsumers
             + offline.map(\.value)
-        let unseen = unseen
+        let (unseen, alarms) = (unseen, [alarm, writeAlarm].compactMap(\.self))
         return [
             ("checks", true),
             ("cluster", JSONValue(census.cluster(of: connection))),
@@ -75,7 +78,7 @@ struct Look {
             ("rack", JSONValue(own?.rack)),
             ("tags", own.map { .texts(census.tags(of: $0)) } ?? .absent),
             ("room", room.map { ["capacity": .number($0.capacity), "free": .number($0.free)] } ?? .absent),
-            ("alarms", alarm.map { .texts([$0]) } ?? .absent),
+            ("alarms", .texts(alarms).only(if: !alarms.isEmpty)),
             ("unseen", .texts(unseen).only(if: !unseen.isEmpty)),
             ("watched", .array(watched)),
         ]

@@ -29,6 +29,7 @@ struct Lookout {
     private var figures = Figures()
     private var quorums = Quorums()
     private var limits = Limits()
+    private var writeErrors: WriteErrors = WriteErrors()
     private var offline = OfflineStreams()
     private var offlineConsumers: OfflineConsumers = OfflineConsumers()
     private var metaMembers: [String] = []
@@ -55,6 +56,7 @@ struct Lookout {
             var look = Look(connection: connection, servers: servers, census: census, listing: listing, meta: meta)
             look.isRemovalUnsafe = limits.isRemovalUnsafe
             look.areQuorumsUnknown = quorums.areUnknown
+            look.writeAlarm = writeErrors.alarm(of: connection.name)
             if contract >= 3 {
                 look.offline = offline.groups(
                     besides: listing.streams, of: census, meta: meta, servers: servers, isFresh: isFresh)
@@ -108,7 +110,8 @@ struct Lookout {
         gaps.mark(&streams, by: census, at: taken)
         figures.update(&streams, by: census, isFresh: isFresh, at: taken)
         releaseStuckMoves(in: &streams)
-        if contract >= 3, census.reports[own] != nil {
+        if contract >= 3, let report = census.reports[own] {
+            writeErrors.update(of: [report], through: connection, at: taken)
             quorums.update(by: census, through: connection, isFresh: isFresh, at: taken)
             for key in streams.keys where quorums[key] != nil { streams[key]?.needs = quorums[key] }
         }

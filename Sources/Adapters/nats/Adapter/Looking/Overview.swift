@@ -39,11 +39,13 @@ struct Overview {
         let unseen =
             Self.unseen(beside: meta, in: census)
             + (listsConsumers ? [] : ["the consumers, which have more than \(Lookout.mostConsumers) replicas"])
-        let nodes = census.ordered.map { ($0.name, Self.facts(of: $0, in: census)) }
+        var errors = WriteErrors()
+        errors.update(of: census.ordered, through: connection, at: servers.host.now)
+        let nodes = census.ordered.map { ($0.name, Self.facts(of: $0, in: census, alarm: errors.alarm(of: $0.name))) }
         value = [
             "node": .text(own), "relays": true, "cluster": JSONValue(census.cluster(of: connection)),
             "groups": .array(streams.keys.sorted().compactMap { streams[$0]?.value(key: $0, contract: 3) }),
-            "limits": limited,
+            "limits": limited, "unsafeMoves": census.unsafeMoves(contract: contract),
             "watched": .array(((meta.map { [$0] } ?? []) + watched).map(\.value)),
             "unseen": .texts(unseen).only(if: !unseen.isEmpty),
             "overview": ["broker": .text("NATS \(connection.greeting.version)"), "nodes": .object(nodes)],
@@ -59,8 +61,9 @@ struct Overview {
     }
 
     /// Only a server's own host can measure its disk. So the room is that of `max_file_store`.
-    private static func facts(of report: ServerReport, in census: Census) -> JSONValue {
+    private static func facts(of report: ServerReport, in census: Census, alarm: String?) -> JSONValue {
         [
+            "alarms": alarm.map { .texts([$0]) } ?? .absent,
             "rack": JSONValue(report.rack), "tags": .texts(census.tags(of: report)),
             "room": report.store.map { ["capacity": .number($0.capacity), "free": .number($0.free)] } ?? .absent,
         ]

@@ -13,6 +13,8 @@ struct RaftView {
         var id: String
         var isCurrent: Bool
         var isOffline: Bool
+        /// Whether it is assigned to the group, but not a voter. NATS says so since 2.15.
+        var isPending: Bool
         /// The nanoseconds since the leader heard from it; 0 if it never did.
         var silence: UInt64
         /// How many entries of the group's log it lacks.
@@ -23,6 +25,7 @@ struct RaftView {
             id = peer["peer"].text ?? ""
             isCurrent = peer["current"].isTrue
             isOffline = peer["offline"].isTrue
+            isPending = peer["pending"].isTrue
             silence = peer["active"].number ?? 0
             lag = peer["lag"].number ?? 0
         }

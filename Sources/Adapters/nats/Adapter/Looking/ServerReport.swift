@@ -84,6 +84,7 @@ struct ServerReport {
     }
 
     var name: String
+    var id: String
     /// Whether, as the meta leader, it records the desired members of a stream. It then refuses a `peer-remove` if no
     /// server can take the replica. Before 2.15 it shrinks the stream.
     var plansMembership: Bool
@@ -120,6 +121,7 @@ struct ServerReport {
         let (server, data) = (answer["server"], answer["data"])
         guard let name = server["name"].text, data.exists else { return nil }
         self.name = name
+        id = server["id"].text ?? ""
         version = server["ver"].text ?? ""
         plansMembership = !Greeting.isOlder(version, than: [2, 15])
         cluster = server["cluster"].text
@@ -190,6 +192,12 @@ struct ServerReport {
     var nodeTag: String {
         let (bare, usual) = (name.lowercased(), "node:\(name)".lowercased())
         return tags.contains(bare) && !tags.contains(usual) ? bare : usual
+    }
+
+    /// Whether its `HEALTHZ` names an unreplicated stream that a write error has stopped.
+    var tellsWriteErrors: Bool {
+        let first: [Int] = meta == nil ? [2, 14] : plansMembership ? [2, 15, 3] : [2, 14, 10]
+        return !Greeting.isOlder(version, than: first)
     }
 
     /// Whether no move can name this server.

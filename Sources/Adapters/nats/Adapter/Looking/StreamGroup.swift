@@ -26,6 +26,8 @@ struct StreamGroup {
     var reserves: UInt64?
     /// The names of the limits that its replicas count against.
     var limits: [String] = []
+    /// While it moves: the servers that list it, in order.
+    var holders: [String] = []
 
     /// All streams of which a server has answered.
     ///
@@ -59,6 +61,11 @@ struct StreamGroup {
                 stream.noteReceivers(among: (copy.destination + copy.assigned).map { names.name(of: $0) }, in: census)
                 stream.noteMove(to: copy.destination.map { names.name(of: $0) }, from: leaving[key])
                 streams[key] = stream
+            }
+        }
+        for report in census.ordered {
+            for key in report.streams.keys where streams[key]?.isMoving == true {
+                streams[key]?.holders.append(report.name)
             }
         }
         return streams.mapValues { stream in

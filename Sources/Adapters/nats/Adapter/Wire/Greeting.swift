@@ -29,10 +29,6 @@ struct Greeting {
     /// Whether a client can say which server should lead next: since version 2.11.
     var letsClientsChooseLeaders: Bool { !isOlder(than: [2, 11]) }
 
-    /// Whether the end of a move can make the server reset the stream's Raft log. Before 2.10.26 it skips a message that
-    /// shares an entry of the log with the removal of the old replica.
-    var resetsLogsAfterMoves: Bool { isOlder(than: [2, 10, 26]) }
-
     /// Whether Raft counts a replaced server as a voter again if it returns with its data.
     var readmitsFormerMembers: Bool { isOlder(than: [2, 15]) }
 
@@ -51,6 +47,14 @@ struct Greeting {
 
     /// Whether servers that start without their data can elect one another, and so overrule those that have it.
     var letsEmptyServersLead: Bool { isOlder(than: [2, 12]) }
+
+    /// Why nothing may move among servers of these versions; nil if moves are safe. Before 2.11 a move can reset a stream's
+    /// Raft log, leave a replica behind for good, or leave the stream without a leader.
+    static func unsafeMoves(among versions: [String]) -> String? {
+        versions.filter { !$0.isEmpty && isOlder($0, than: [2, 11]) }.min().map {
+            "NATS \(String($0.asOneLine.unicodeScalars.prefix(32))) can lose messages in a move; upgrade to 2.11 or later"
+        }
+    }
 
     private func isOlder(than other: [Int]) -> Bool { Self.isOlder(version, than: other) }
 
