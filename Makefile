@@ -44,6 +44,8 @@ SEED ?= 1
 # The start of a command that uses the nats-server of VERSION: 2.9, 2.10, newest, or system for the one in PATH.
 WITH_NATS = $(if $(filter system,$(VERSION)),,nats=$$(python3 -B Tests/Integration/NATS/nats_versions.py $(or $(VERSION),newest)) && \
 	export PATH="$$nats:$$PATH" &&)
+# The same with the one in PATH, unless that is missing or too old for moves.
+WITH_SUPPORTED_NATS = nats=$$(python3 -B Tests/Integration/NATS/nats_versions.py supported) && export PATH="$$nats:$$PATH" &&
 # The same for RabbitMQ and its Erlang: 4.3, 4.2, or system.
 WITH_RABBITMQ = $(if $(filter system,$(VERSION)),,rabbitmq=$$(python3 -B Tests/Integration/RabbitMQ/rabbitmq_versions.py $(VERSION)) && \
 	export PATH="$$rabbitmq:$$PATH" &&)
@@ -71,7 +73,8 @@ endef
 setup:
 	$(call install,$(PACKAGES))
 	$(if $(TLS_OPTIONS),@SWIFT="$(SWIFT)" Tests/Tools/precompile-headers "$(CURDIR)/$(HEADERS)")
-	$(if $(BROKER),@SUDO="$(SUDO)" Sources/Adapters/demo/install $(BROKER))
+	$(if $(filter nats,$(BROKER)),@$(WITH_SUPPORTED_NATS) nats-server --version)
+	$(if $(filter-out nats,$(BROKER)),@SUDO="$(SUDO)" Sources/Adapters/demo/install $(BROKER))
 
 setup-lint:
 	$(call install,$(LINT_PACKAGES))
@@ -81,7 +84,7 @@ setup-image:
 
 setup-release: setup setup-lint setup-image
 	$(call install,$(RELEASE_PACKAGES) $(KUBERNETES_PACKAGES))
-	@for broker in nats rabbitmq kafka; do SUDO="$(SUDO)" Sources/Adapters/demo/install $$broker || exit 1; done
+	@for broker in rabbitmq kafka; do SUDO="$(SUDO)" Sources/Adapters/demo/install $$broker || exit 1; done
 
 # The program for installation.
 build: setup
@@ -104,7 +107,8 @@ publish:
 demo: setup
 	$(TESTED) --product muster
 	$(if $(filter nats,$(BROKER)),$(TESTED) --product muster-nats)
-	@$(if $(BROKER),/usr/bin/python3 -B Sources/Adapters/demo $(BROKER) --muster .build/debug/muster,.build/debug/muster demo) \
+	@$(if $(filter nats,$(BROKER)),$(WITH_SUPPORTED_NATS)) \
+		$(if $(BROKER),/usr/bin/python3 -B Sources/Adapters/demo $(BROKER) --muster .build/debug/muster,.build/debug/muster demo) \
 		$(if $(JSON),--json)
 
 ifdef ONLY
@@ -143,7 +147,7 @@ release-table:
 search: setup
 	$(TESTED) --product muster
 	$(TESTED) --product muster-nats
-	@if command -v nats-server >/dev/null; then $(WITH_NATS) true; fi && \
+	@if command -v nats-server >/dev/null || [ -d .build/nats-newest ]; then $(WITH_NATS) true; fi && \
 		SWIFT="$(SWIFT)" python3 -B Tests/Tools/search .build/debug/muster --minutes $(MINUTES) $(if $(KINDS),--kinds $(KINDS))
 
 # Runs the manifests and the image on a real Kubernetes with three hosts, for about six minutes. VERSION=1.29 selects another version than
@@ -189,8 +193,8 @@ check-rehearsal: setup
 	$(if $(filter nats,$(or $(BROKER),nats)),$(TESTED) --product muster-nats)
 	@$(if $(filter nats,$(or $(BROKER),nats)),$(WITH_NATS)) Tests/Integration/Shared/check-rehearsal .build/debug/muster $(or $(BROKER),nats)
 
-# Runs the adapter and the short demonstration with nats-server 2.9, 2.10 and the newest version that Debian has. VERSION=2.9, 2.10 or
-# newest selects one.
+# Runs the adapter with nats-server 2.9, 2.10 and the newest version that Debian has, and the short demonstration with the newest.
+# VERSION=2.9, 2.10 or newest selects one.
 check-nats: setup
 	$(TESTED) --product muster
 	$(TESTED) --product muster-nats

@@ -28,7 +28,7 @@ SETTINGS: Settings = {
     # Otherwise nothing would move on a machine whose disk is 85 % full.
     "node": {"capacity": "1TiB"},
     "membership": {"probe_interval": "400ms", "probe_timeout": "150ms", "suspicion_multiplier": 3, "join_interval": "200ms"},
-    "placement": {"recover_after": "5s", "stabilize": "1s", "renew_interval": "500ms", "stall_after": "20s"},
+    "placement": {"act": "always", "recover_after": "5s", "stabilize": "1s", "renew_interval": "500ms", "stall_after": "20s"},
     # All adapters start at once here, and no machine may have a core for each.
     "driver": {"adapter": {"interval": "1s", "look_timeout": "90s", "change_timeout": "90s", "expire_after": "2m"}}}
 SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
@@ -57,6 +57,8 @@ def run(name: str, program: Path, directory: Path, is_short: bool, story: Story)
             broker.start(node)
         for node in first:
             broker.wait(node)
+        if not broker.moves_safely:
+            raise Failure(f"Muster moves nothing with this version of {broker.title}; `make demo BROKER={name}` gets a newer one")
         for caveat in agents.caveats(first[0]):
             tell(caveat)
         traffic.begin(broker.queues)
@@ -73,7 +75,17 @@ def run(name: str, program: Path, directory: Path, is_short: bool, story: Story)
         def settle(what: str, nodes: list[str]) -> None:
             """Waits until the broker and Muster agree that nothing is left to do."""
             alive = [*(broker.children[node] for node in nodes), *(agents.children[node] for node in nodes)]
-            observer.wait(what, lambda: observer.are_whole(nodes) and observer.fewest_moves(nodes) == 0, alive, PATIENCE)
+
+            def is_even() -> bool:
+                if not observer.are_whole(nodes):
+                    return False
+                if observer.fewest_moves(nodes) == 0:
+                    return True
+                if agents.approve(nodes[0]):
+                    tell("muster plan approve")
+                return False
+
+            observer.wait(what, is_even, alive, PATIENCE)
             agents.run("plan", "wait", "--timeout", f"{PATIENCE}s", at=nodes[0])
             held = observer.held()
             tell(f"{what}: {', '.join(f'{node} {held[node]}' for node in nodes)} replicas")

@@ -96,6 +96,13 @@ class Agents:
             raise Failure(f"the agent on {name} returned no status: {result.stderr.strip()}")
         return dict(json.loads(result.stdout))
 
+    def approve(self, name: str) -> bool:
+        """Approves the current proposal. If there is none, it pauses, because the caller will try again."""
+        if self.attempt("plan", "approve", at=name).returncode == 0:
+            return True
+        time.sleep(0.5)
+        return False
+
     def run(self, *arguments: str, at: str | None = None) -> None:
         """Runs a command that has to succeed."""
         if at:

@@ -89,6 +89,8 @@ class Broker(ABC):
     """Whether a member that starts may win the election of a group that has a leader."""
     names_leaders = True
     """Whether the lead can be given to a named member. Otherwise leaders step down until that member wins."""
+    moves_safely = True
+    """Whether Muster moves replicas with this version. It is known once a node has started."""
     full_disk_blocks_all = False
     """Whether one full disk blocks the publishers of all nodes."""
     report_seconds = 1

@@ -111,7 +111,7 @@ system_account: SYS
     def meta_leader(self, name: str) -> str:
         """Waits until a server knows the leader of the meta group."""
         server, deadline = self.client("SYS", name), time.monotonic() + 30
-        self.names_leaders = [int(part) for part in server.info["version"].split(".")[:2]] >= [2, 11]
+        self.names_leaders = self.moves_safely = [int(part) for part in server.info["version"].split(".")[:2]] >= [2, 11]
         while time.monotonic() < deadline:
             answer = server.ask(f"$SYS.REQ.SERVER.{server.info['server_id']}.JSZ", {})
             if leader := answer.get("data", {}).get("meta_cluster", {}).get("leader"):

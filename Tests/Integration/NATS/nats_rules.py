@@ -73,7 +73,8 @@ class RulesCheck(Check):
         self.wait("the stream", lambda: self.observer.are_whole(self.broker.names))
         self.facts()
         self.hand_over()
-        self.repair()
+        if self.broker.moves_safely:
+            self.repair()
 
     def facts(self) -> None:
         look = self.look("n2")
@@ -135,8 +136,6 @@ class RulesCheck(Check):
         self.broker.wait(name)
         time.sleep(5)
         with Server(self.broker.address("SYS", members[0])) as server:
-            if [int(part) for part in server.info["version"].split(".")[:3]] < [2, 10, 26]:
-                return
             groups = server.ask(f"$SYS.REQ.SERVER.{server.info['server_id']}.RAFTZ", {"account": KEY[0]})["data"][KEY[0]]
         quorum = next(group["quorum_needed"] for title, group in groups.items() if title.startswith("S-"))
         expect("what the stream needs", self.look(members[0])["groups"][0].get("needs", 2), quorum)

@@ -152,7 +152,8 @@ def main(check: type[Check], versions: Mapping[str, Install]) -> int:
                     nodes.hold_to_contract()
                     nodes.is_inspected()
                     nodes.run()
-            check_with_agents(broker, program)
+            if nodes.broker.moves_safely:
+                check_with_agents(broker, program)
         except (Failure, subprocess.SubprocessError) as error:
             print(f"{tool}, {version}: {error}", file=sys.stderr)
             return 1
