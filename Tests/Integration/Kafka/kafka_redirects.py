@@ -57,6 +57,24 @@ def adds_further_brokers(cluster: Cluster, adapter: Adapter) -> None:
         expect(f"the replicas in the end, with {what}", finish(cluster, adapter, sorted({*after.isr, *replicas})).replicas, replicas)
 
 
+def cancel_restores_the_count(cluster: Cluster, adapter: Adapter) -> None:
+    """a cancel leaves as many replicas as there were, also after a list with a further broker, and of a reassignment that lowers them"""
+    def cancel() -> Partition:
+        running = cluster[ORDERS]
+        becomes = [str(broker) for broker in running.replicas if broker not in running.removing]
+        expect("the answer", adapter.ask(move(ORDERS, running.replicas, [1, 2]) | {"next": {"cancel": True}, "becomes": becomes}), {})
+        adapter.look()
+        return cluster[ORDERS]
+
+    cluster.kill(5)
+    for isr, replicas in [([1, 2, 4], [4, 1]), ([2, 4], [4, 2])]:
+        expect("the answer", adapter.ask(redirect(cluster, Partition([4, 5, 1, 2], isr, 4, [4, 5], [1, 2]), [4, 3], 3)), {})
+        expect(f"orders/0 with the ISR {isr}", cancel(), Partition(replicas, sorted(replicas), 4))
+    with cluster.change():
+        cluster.partitions[ORDERS] = Partition([1, 4, 2, 3], [1, 2, 3], 1, [4], [2, 3])
+    expect("orders/0 if it was to lose a replica", cancel(), Partition([1, 2, 3], [1, 2, 3], 1))
+
+
 def refuses_unreachable_lists(cluster: Cluster, adapter: Adapter) -> None:
     """a list that Kafka would never reach is refused, and is not taken for a cancel"""
     cluster.kill(5)
@@ -71,4 +89,4 @@ def refuses_unreachable_lists(cluster: Cluster, adapter: Adapter) -> None:
         expect("orders/0", outcome(cluster), (before, 0))
 
 
-TESTS = [takes_over, adds_further_brokers, refuses_unreachable_lists]
+TESTS = [takes_over, adds_further_brokers, cancel_restores_the_count, refuses_unreachable_lists]

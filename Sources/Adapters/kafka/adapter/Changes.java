@@ -2,6 +2,7 @@ package muster.kafka;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,8 +26,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Begins changes. Kafka is told the replicas that a partition should have, and adds, copies and drops by itself. */
 final class Changes {
-    /** It lacks ElectLeaders, so a move would stop halfway. */
-    static final String REDPANDA = "the broker is Redpanda, where Muster moves nothing";
+    static final String REDPANDA = "Redpanda has no ElectLeaders request, so a move would stop halfway; use rpk to move replicas";
 
     private final Connection connection;
 
@@ -86,10 +86,12 @@ final class Changes {
         Set<String> topics = changes.stream().map(change -> change.partition.topic()).collect(Collectors.toSet());
         Map<TopicPartition, TopicPartitionInfo> partitions = Looks.partitions(admin, topics);
         Map<TopicPartition, PartitionReassignment> moving = reassignments.get();
+        connection.memory().note(moving);
 
         Map<TopicPartition, String> refusals = new HashMap<>();
         Map<TopicPartition, Optional<NewPartitionReassignment>> lists = new HashMap<>();
         Map<TopicPartition, Optional<NewPartitionReassignment>> cancelled = new HashMap<>();
+        Map<TopicPartition, Optional<NewPartitionReassignment>> restored = new HashMap<>();
         Set<TopicPartition> led = new HashSet<>();
         DiskChoices choices = new DiskChoices();
         for (Change change : changes) {
@@ -102,7 +104,9 @@ final class Changes {
                 continue;
             }
             if (change.cancels) {
-                if (present != null) cancelled.put(change.partition, Optional.empty());
+                if (present == null) continue;
+                cancelled.put(change.partition, Optional.empty());
+                restoration(change.partition, info, present).ifPresent(list -> restored.put(change.partition, Optional.of(list)));
                 continue;
             }
             if (!isUnderWay && (present != null || !Looks.numbers(info.replicas()).equals(change.goal))) {
@@ -113,6 +117,8 @@ final class Changes {
             if (change.elects) led.add(change.partition);
         }
         refusals.putAll(alter(admin, cancelled));
+        restored.keySet().removeAll(refusals.keySet());
+        refusals.putAll(alter(admin, restored));
         if (throttle != null && !lists.isEmpty()) throttle.set(admin, connection.own(brokers).id());
         choices.send(admin);
         refusals.putAll(alter(admin, lists));
@@ -172,10 +178,29 @@ final class Changes {
         return "none of its original replicas is in the ISR, so cancelling its reassignment would lose messages";
     }
 
+    /**
+     * The list that gives a partition its number of replicas back after a cancel; empty if the cancel does that.
+     *
+     * <p>For example, [1, 2] moves to [4, 5], and broker 5 dies when 4 is in sync. The list [4, 3] keeps that copy, but a cancel now
+     * leaves [4, 1, 2, 5]. So [4, 1] follows.
+     */
+    private Optional<NewPartitionReassignment> restoration(TopicPartition partition, TopicPartitionInfo info, PartitionReassignment move) {
+        List<Integer> left = new ArrayList<>(move.replicas()), isr = Looks.numbers(info.isr());
+        left.removeAll(move.addingReplicas());
+        // The polls may have missed the end of an earlier reassignment, which has raised the number.
+        int count = Math.max(connection.memory().originalCount(partition), Looks.goal(move).size());
+        if (left.size() <= count) return Optional.empty();
+        // The replicas that were to stay come first in Kafka's list.
+        left.sort(Comparator.comparing(broker -> !isr.contains(broker)));
+        return Optional.of(new NewPartitionReassignment(left.subList(0, count)));
+    }
+
     /** Why a change is not begun; null if nothing is against it. */
-    private static String refusal(Change change, TopicPartitionInfo info, PartitionReassignment present, Set<Integer> alive) {
+    private String refusal(Change change, TopicPartitionInfo info, PartitionReassignment present, Set<Integer> alive) {
         if (info == null) return "there is no such partition";
         List<Integer> replicas = Looks.numbers(info.replicas());
+        String unsafeMoves = connection.memory().unsafeMoves();
+        if (unsafeMoves != null && !isSame(replicas, change.goal)) return unsafeMoves;
         int factor = replicas.size();
         if (present != null) {
             // A new list replaces it without a word, so it must be the one that the agent has seen.

@@ -38,6 +38,7 @@ final class Connection {
     private final Integer broker;
     /** Ends the default client ID. Kafka warns if two clients of one JVM have the same. */
     private final String suffix;
+    private final PollMemory memory;
     private Admin admin;
     /** Whether a broker has ever listed the cluster. The security settings are right then. */
     private boolean wasAdmitted;
@@ -45,11 +46,12 @@ final class Connection {
     /** The ID of the broker that was last found at the first address; null if none was. */
     private Integer lastFound;
 
-    private Connection(String bootstrap, Path settings, Integer broker, String suffix) {
+    private Connection(String bootstrap, Path settings, Integer broker, String suffix, PollMemory memory) {
         this.bootstrap = bootstrap;
         this.settings = settings;
         this.broker = broker;
         this.suffix = suffix;
+        this.memory = memory;
     }
 
     static Connection from(String[] arguments) {
@@ -68,11 +70,14 @@ final class Connection {
         }
         if (bootstrap == null) throw new IllegalArgumentException("--bootstrap is missing");
         for (String address : bootstrap.split(",")) port(address);
-        return new Connection(bootstrap, settings, broker, "");
+        return new Connection(bootstrap, settings, broker, "", new PollMemory());
     }
 
     /** A second connection with the same settings. */
-    Connection forChanges() { return new Connection(bootstrap, settings, broker, "-changes"); }
+    Connection forChanges() { return new Connection(bootstrap, settings, broker, "-changes", memory); }
+
+    /** Both connections share it. */
+    PollMemory memory() { return memory; }
 
     private static int number(String text) {
         try {

@@ -267,6 +267,7 @@ final class Looks {
         long began = Clock.now();
         try {
             moving = admin.listPartitionReassignments().reassignments().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            connection.memory().note(moving);
             silentSince = null;
         } catch (TimeoutException | ExecutionException problem) {
             if (problem instanceof ExecutionException && !(problem.getCause() instanceof RetriableException)) throw problem;

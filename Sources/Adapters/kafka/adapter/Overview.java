@@ -350,6 +350,7 @@ final class Overview {
     private boolean readReassignments(Admin admin) throws InterruptedException {
         try {
             moving = admin.listPartitionReassignments().reassignments().get(CONTROLLER_PATIENCE_SECONDS, TimeUnit.SECONDS);
+            connection.memory().note(moving);
             lack = null;
             return true;
         } catch (ExecutionException | TimeoutException problem) {

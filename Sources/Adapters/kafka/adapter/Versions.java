@@ -73,9 +73,14 @@ final class Versions {
 
     boolean capMinimums() { return oldest.orElse(null) == Range.SINCE_3_7; }
 
+    /** Why the brokers' versions allow no move; null if they do, or are unknown. */
+    String unsafeMoves() {
+        if (oldest.orElse(null) != Range.BEFORE_3_3) return null;
+        return "Kafka before 3.3 reports no free space, and a throttle can keep it from starting; upgrade all brokers to 3.3 or later";
+    }
+
     /** Why the brokers' versions allow no throttle; null if they allow one. */
     String throttleObstacle() {
-        if (brokers.isEmpty()) return "no broker has reported its settings, so their version is unknown";
-        return oldest.orElse(null) == Range.BEFORE_3_3 ? "before Kafka 3.3 a throttle can keep brokers from starting" : null;
+        return brokers.isEmpty() ? "no broker has reported its settings, so their version is unknown" : unsafeMoves();
     }
 }
