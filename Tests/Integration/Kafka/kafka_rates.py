@@ -75,6 +75,37 @@ def agent_keeps_its_rate(folder: Path, cluster: Cluster) -> None:
     check(250_000, 0)
 
 
+def leaves_no_harmful_rate(folder: Path, cluster: Cluster) -> None:
+    """a pause stops a copy; if the agents are killed in it or in the ramp, the copy outruns the writes, also under the next leader"""
+    wish, writes = kafka_throttles.throttle(32_000_000)["throttle"], 2_000_000
+
+    def check(seconds: int, pauses: bool) -> None:
+        def poll(pause: bool = False) -> None:
+            leader.rules(contract=5, throttle=wish | {"pause": pause})
+            follower.rules(contract=5, unthrottle=True)
+
+        begin_copy(cluster)
+        follower, leader = (Adapter(folder, "--bootstrap", f"127.0.0.1:2909{broker}") for broker in (2, 1))
+        replication = Replication(cluster, lambda _: writes)
+        replication.link = 12_000_000
+        replication.run(seconds, poll)
+        if pauses:
+            before = cluster[ORDERS].copied
+            replication.run(1, lambda: poll(True))
+            expect("the bytes during the pause", cluster[ORDERS].copied - before, 0)
+        follower.end()
+        leader.end()
+        for sender in (1, 2):
+            since = replication.now + 11
+            replication.run(45, lambda: None)
+            lowest = replication.extremes(since)[0]
+            expect(f"whether {lowest} B/s from broker {sender} outrun the writes after {seconds} s", lowest > 1.5 * writes, True)
+            cluster.kill(sender)
+
+    check(2, pauses=False)
+    check(15, pauses=True)
+
+
 def sets_own_rate_for_inherited_copies(folder: Path, cluster: Cluster) -> None:
     """a killed command leaves a rate at which its copy goes on, and the next one sets its own"""
     begin_copy(cluster)
@@ -184,4 +215,5 @@ def ends_if_a_throttle_is_rejected(folder: Path, cluster: Cluster) -> None:
 
 TESTS = [
     command_keeps_its_rate, keeps_its_rate_with_large_batches, agent_keeps_its_rate, sets_own_rate_for_inherited_copies,
-    command_throttles_the_next_leader, agent_throttles_the_next_leader, refuses_a_rate_that_it_cannot_keep, ends_if_a_throttle_is_rejected]
+    command_throttles_the_next_leader, agent_throttles_the_next_leader, refuses_a_rate_that_it_cannot_keep, ends_if_a_throttle_is_rejected,
+    leaves_no_harmful_rate]

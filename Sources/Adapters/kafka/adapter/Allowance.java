@@ -27,6 +27,8 @@ import org.apache.kafka.common.TopicPartitionInfo;
  *
  * <p>Kafka never holds back a follower in sync, but charges its traffic to the throttle. So the value includes that traffic, and
  * the {@link Surcharge} of the copies.
+ *
+ * <p>Any value stays if Muster is killed. So none is below {@link #lowest}, not even that of a pause.
  */
 final class Allowance {
     private static final long WINDOW_SECONDS = 10;
@@ -71,6 +73,7 @@ final class Allowance {
     private final Map<Integer, Set<TopicPartition>> lacking = new HashMap<>();
     private final Deque<Sample> sent = new ArrayDeque<>();
     private final Surcharge surcharge = new Surcharge();
+    private final Demand demand = new Demand();
 
     /** The bucket, in seconds of the rate. It holds one second, or a few if looks take long. Negative: too much was sent. */
     private double credit = 1, usualCredit = 1, headerCredit;
@@ -94,8 +97,21 @@ final class Allowance {
         long bytes = sum(WINDOW_SECONDS + 1, each -> each.copied), value = first((long) (rate * saved) + bytes);
         // While the window holds the bytes of a higher rate, the present one would stop the copies altogether.
         boolean isSteady = value > rate - rate / 32 && bytes <= rate * (WINDOW_SECONDS + 2) && saved <= usualCredit;
-        return plain(rate) - rate + (long) (surcharge.factor() * (isSteady ? rate : Math.max(first(rate), value)));
+        long wanted = plain(rate) - rate + (long) (surcharge.factor() * (isSteady ? rate : Math.max(first(rate), value)));
+        return Math.max(wanted, lowest(rate));
     }
+
+    /**
+     * The lowest value at which replicas still catch up. It also pauses faster copies, because Kafka sends nothing while the mean of its
+     * window is higher.
+     */
+    long lowest(long rate) {
+        long followed = plain(rate) - rate;
+        return Math.max(followed + first(rate), Math.min(followed + rate / 2, demand.bytesPerSecond()));
+    }
+
+    /** The value for a follower, whose window is empty if it becomes the leader. */
+    long standby(long rate) { return Math.max(first(rate), Math.min(rate / 3, demand.bytesPerSecond())); }
 
     /** The value that keeps the rate on average, if no one adjusts it. */
     long plain(long rate) {
@@ -148,6 +164,7 @@ final class Allowance {
         if (throttled.isEmpty() && lacking.isEmpty()) {
             sizes = Map.of();
             credit = 1;
+            demand.note(Map.of(), partitions);
             return;
         }
         Map<Integer, Set<TopicPartition>> watched = new HashMap<>(Map.of(own, new HashSet<>(throttled)));
@@ -191,6 +208,7 @@ final class Allowance {
         if (sent.stream().allMatch(each -> each.copied == 0)) surcharge.reset();
         sent.add(new Sample(pause, copied, followed, sizes.isEmpty()));
         sizes = found;
+        demand.note(found.getOrDefault(own, Map.of()), partitions);
         if (throttle != null) charge(copied, pause, throttle.rate);
     }
 

@@ -130,11 +130,11 @@ final class ClusterThrottles {
             // The rate of a killed command stays until this one has its own.
             Long value = plain.get(broker);
             if (purpose == Purpose.RUNNING && sender != null) {
-                value = sends ? allowance(sender).value(wishes.get(sender).rate) : Allowance.first(wishes.get(sender).rate);
+                value = sends ? allowance(sender).value(wishes.get(sender).rate) : allowance(sender).standby(wishes.get(sender).rate);
             } else if (value == null || purpose == Purpose.RUNNING && !sends) {
                 return;
             }
-            long rate = ThrottleSettings.marked(Math.max(value, ThrottleSettings.LOWEST_FLOWING));
+            long rate = ThrottleSettings.marked(value);
             if (mayThrottle(broker, known) && settings.rates().getOrDefault(broker, 0L) != rate) edits.setRate(broker, rate);
         });
     }

@@ -123,7 +123,7 @@ final class Looks {
         if (contract >= 3 && asked == null) rules.controllers().read(admin, silentSince == null);
         if (contract >= 4 && silentSince == null) {
             Set<ThrottleSettings.Entry> copies = copies(partitions);
-            throttles.standby().follow(request.unthrottles ? followed(copies, own) : Set.of());
+            throttles.standby().follow(request.unthrottles ? followed(copies, own) : Set.of(), disks, partitions);
             copies.addAll(successors(own));
             Set<ConfigResource> known = throttles.read(admin, own, request.throttle, copies, topics, alive, request.isFresh);
             if (request.throttle != null || request.unthrottles) throttles.keep(admin, request.throttle, copies, known);

@@ -34,8 +34,6 @@ final class ThrottleSettings {
     static final String LIST = "leader.replication.throttled.replicas";
     static final ConfigResource ALL_BROKERS = new ConfigResource(ConfigResource.Type.BROKER, "");
     private static final long MARK = 6878, MARK_EVERY = 10_000;
-    /** The lowest of Muster's rates that is no pause. */
-    static final long LOWEST_FLOWING = MARK_EVERY + MARK;
     private static final Pattern MARKED = Pattern.compile("(0|[1-9][0-9]{0,8}):00(0|[1-9][0-9]{0,9})");
 
     private final Map<Integer, Long> rates = new HashMap<>();
@@ -69,7 +67,7 @@ final class ThrottleSettings {
     }
 
     /** The next lower rate that has the mark, or the lowest one. */
-    static long marked(long rate) { return Math.max(0, rate - MARK) / MARK_EVERY * MARK_EVERY + MARK; }
+    static long marked(long rate) { return Math.max(MARK_EVERY, rate - MARK) / MARK_EVERY * MARK_EVERY + MARK; }
 
     static ConfigResource broker(int number) { return new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(number)); }
 
@@ -78,7 +76,7 @@ final class ThrottleSettings {
     /** Muster's rates, by broker. */
     Map<Integer, Long> rates() { return rates; }
 
-    /** Whether a broker has Muster's lowest rate, at which copies stand still. */
+    /** Whether a broker has the rate with which Muster 0.8 pauses, at which replication stands still. */
     boolean isPaused(int broker) { return rates.getOrDefault(broker, 0L) == MARK; }
 
     Set<Entry> entries() { return entries.values().stream().flatMap(Set::stream).collect(Collectors.toSet()); }

@@ -99,7 +99,7 @@ final class Throttles {
         requested = Set.of();
         if (wish != null && arePossible() && known.contains(ThrottleSettings.broker(own))) {
             requested = wish.entries(own);
-            wish.add(edits, settings, own, wish.isPaused ? 0 : allowance.value(wish.rate));
+            wish.add(edits, settings, own, wish.isPaused ? allowance.lowest(wish.rate) : allowance.value(wish.rate));
         }
         if (arePossible() && known.contains(ThrottleSettings.broker(own))) {
             Set<Entry> sending = needed.stream().filter(entry -> entry.broker == own).collect(Collectors.toSet());
@@ -110,7 +110,7 @@ final class Throttles {
         removeEmptyLists(edits, needed, known);
         idle.forEach(entry -> shortened.add(entry.partition.topic()));
         Set<Integer> senders = needed.stream().map(entry -> entry.broker).collect(Collectors.toSet());
-        // Only the broker's own agent ends a pause, and it may be gone.
+        // Muster 0.8 pauses at a rate that stops replication. Only the broker's own agent raises it, and that may be gone.
         senders.removeIf(broker -> settings.isPaused(broker) && (broker != own || wish == null));
         overdue(idleRates, settings.rates().keySet(), senders, broker -> broker).forEach(edits::removeRate);
         // An earlier run has left this pause. No change is about to need it, so it gets no grace period.
