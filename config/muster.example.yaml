@@ -90,10 +90,10 @@ membership:
   maximum_tombstones: 4096          # the maximum number of dead members listed; the oldest are removed first
 
 placement:
-  act: always                       # the automation mode; if voters disagree, the most conservative one applies:
+  act: on-events                    # the automation mode; if voters disagree, the most conservative one applies:
                                     # - never: only monitor, and show what would move
                                     # - on-events: repair, run operations, fill new nodes, and restore leaders after a restart.
-                                    #   Other rebalancing waits for `muster plan approve`. `muster init` writes this
+                                    #   Other rebalancing waits for `muster plan approve`
                                     # - always: also rebalance automatically
   balance: counts                   # what to balance: counts (replicas and leaders), or load (disk usage and write throughput)
   balance_after: 30m                # how long the load must be uneven before a rebalance

@@ -75,7 +75,7 @@ extension AgentSettings {
         cluster.topics = topics
         cluster.expectedMembers = try settings.integer("cluster.expected_members")
         cluster.gossipInterval = try settings.number("cluster.gossip_interval")
-        cluster.act = try settings.text("placement.act").flatMap(ClusterConfiguration.Act.init) ?? .always
+        cluster.act = try settings.text("placement.act").flatMap(ClusterConfiguration.Act.init) ?? cluster.act
         cluster.balance = try settings.text("placement.balance").flatMap(ClusterConfiguration.Balance.init) ?? .counts
         cluster.balanceAfter = try settings.number("placement.balance_after")
         cluster.unbalancedPatterns = try settings.list("placement.balance_except")

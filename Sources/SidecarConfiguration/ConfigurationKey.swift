@@ -149,7 +149,7 @@ extension ConfigurationKey {
         .init(
             "placement.act", .choice(["never", "on-events", "always"]),
             "the automation mode: never (only monitor), on-events (repair, run operations, fill new nodes and restore leaders; other rebalancing waits for 'muster plan approve'), or always",
-            fallback: "always"),
+            fallback: "on-events"),
         .init(
             "placement.balance", .choice(["counts", "load"]),
             "what to balance: counts (replicas and leaders), or load (disk usage and write throughput)",

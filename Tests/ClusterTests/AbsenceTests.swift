@@ -22,6 +22,7 @@ import Testing
 
     @Test func onlyALastingAbsenceIsALoss() {
         var configuration = ClusterConfiguration()
+        configuration.act = .always
         configuration.recoverAfter = .seconds(10)
         var (situation, table) = (Situation(configuration, at: at(0)), ReplicaTable(topics: []))
         func condition(at seconds: UInt64, reportedBy owners: [UInt64] = [1, 2], hasReported: Bool = true)
@@ -46,6 +47,7 @@ import Testing
 
     @Test func aFormerLeaderIsMissedOnlyIfTheOthersKeepNamingIt() {
         var configuration = ClusterConfiguration()
+        configuration.act = .always
         configuration.recoverAfter = .seconds(900)
         var (situation, table) = (Situation(configuration, at: at(0)), ReplicaTable(topics: [], managing: ["*"]))
         var report = ReplicaReport.fixture(1)

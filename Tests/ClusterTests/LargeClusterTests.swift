@@ -66,6 +66,7 @@ import Testing
 
     @Test func emptyPartitionsTakeTimeToo() {
         var configuration = ClusterConfiguration()
+        configuration.act = .always
         (configuration.maximumMoves, configuration.maximumMovesIn) = (100, 100)
         let times = [0, 100, 1_000].map { MoveTime.overhead(of: [Move](), and: $0, voting: .none, configuration) }
         #expect(times == [0, .milliseconds(3_500), .seconds(35)])

@@ -16,6 +16,7 @@ import Testing
     ) -> (Situation, Instant) {
         let now = Instant(nanoseconds: 1_000_000_000_000_000)
         var configuration = ClusterConfiguration()
+        configuration.act = .always
         configuration.recoverAfter = .seconds(900)
         var situation = Situation(configuration, at: now)
         let roster = Roster(

@@ -123,6 +123,7 @@ import Testing
         -> SharedSettings
     {
         var configuration = ClusterConfiguration()
+        configuration.act = .always
         configuration.topics = topics
         return SharedSettings(VoterList(voters), isVoter: isVoter, configuration)
     }

@@ -48,6 +48,7 @@ import Testing
         let survey = try ClusterSurvey(ContractMessage.read(BrokerLook.self, from: data))
         let cluster = InspectedCluster(survey, kind: .kafka, managed: TopicPatterns(manage))
         var configuration = ClusterConfiguration()
+        configuration.act = .always
         (configuration.balance, configuration.managedPatterns) = (.load, manage)
         return try Inspection(cluster, choice: PlanChoice.parse([]), configuration: configuration)
     }

@@ -48,6 +48,7 @@ import Testing
     private func inspect(_ look: BrokerLook) throws -> Inspection {
         let cluster = InspectedCluster(try ClusterSurvey(look), kind: .rabbitmq, managed: TopicPatterns(["*"]))
         var configuration = ClusterConfiguration()
+        configuration.act = .always
         configuration.balance = .load
         return try Inspection(cluster, choice: PlanChoice.parse([]), configuration: configuration)
     }

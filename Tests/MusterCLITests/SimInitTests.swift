@@ -238,7 +238,7 @@ import Testing
     /// A setting that the simulator does not know would make the file unreadable.
     @Test func everySettingHasAKey() throws {
         var portrait = try ClusterPortrait(nodes: 3, racks: 0, topics: [], like: nil)
-        let others = ["always": "never", "counts": "load"]
+        let others = ["on-events": "never", "counts": "load"]
         portrait.settings = ClusterConfiguration().failureSettings.mapValues { value in
             others[value] ?? Int(value).map { "\($0 + 1)" } ?? "1" + value
         }

@@ -90,6 +90,7 @@ import Testing
         #expect(membership == MembershipConfiguration())
         let cluster = try load().cluster
         let library = ClusterConfiguration()
+        #expect(cluster.act == .onEvents && library.act == .onEvents)
         #expect(cluster.stabilize == library.stabilize)
         #expect(cluster.maximumMoves == library.maximumMoves)
         #expect(cluster.maximumMovesIn == library.maximumMovesIn)

@@ -71,6 +71,7 @@ def run(name: str, program: Path, directory: Path, is_short: bool, story: Story)
             agents.start(node)
         tell("started a Muster agent on each node, with no topics configured")
         tell("timeouts are shortened: replicas are rebuilt 5 s after a death instead of 15 min")
+        tell("placement.act is always: by default, rebalancing waits for 'muster plan approve'")
 
         def settle(what: str, nodes: list[str]) -> None:
             """Waits until the broker and Muster agree that nothing is left to do."""

@@ -4,10 +4,11 @@ import Placement
 import PlacementFiles
 import Sidecar
 import SidecarConfiguration
+import Simulator
 
 /// The lines about the brokers and the agents.
 extension ScenarioText {
-    private static let usualSettings = ClusterConfiguration().failureSettings
+    private static let usualSettings: [String: String] = Scenario.defaultConfiguration.failureSettings
     /// The settings that a scenario may lack, because they are unset by default.
     private static let unsetPaths = ["placement.maximum_bytes_per_second", "placement.balance_except"]
 

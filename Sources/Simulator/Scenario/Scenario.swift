@@ -32,7 +32,7 @@ public struct Scenario: Sendable {
     /// All nodes, including those that join later, in the order of their numbers.
     package var nodes: [NodeDeclaration]
     /// How the nodes are configured, apart from their racks.
-    package var configuration = ClusterConfiguration()
+    package var configuration: ClusterConfiguration = Scenario.defaultConfiguration
     /// The nodes, by index, through which the others join.
     package var joinThrough: [Int] = [0]
     /// The nodes start at random times within this many nanoseconds.

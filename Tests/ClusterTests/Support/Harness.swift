@@ -75,6 +75,7 @@ final class Harness {
         _ index: Int, topics: [TopicDeclaration], voters: [String] = ["a", "b", "c"], nodes: Int = 5
     ) -> ClusterConfiguration {
         var configuration = ClusterConfiguration()
+        configuration.act = .always
         configuration.membership.probeInterval = .milliseconds(500)
         configuration.membership.probeTimeout = .milliseconds(150)
         configuration.membership.suspicionMultiplier = 3

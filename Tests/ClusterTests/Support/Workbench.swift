@@ -23,6 +23,7 @@ struct Workbench {
     /// Members 1 to 9 in racks `r1` (1, 4, 7), `r2` (2, 5, 8) and `r3` (3, 6, 9).
     init(_ configure: (inout ClusterConfiguration) -> Void = { _ in }) {
         var configuration = ClusterConfiguration()
+        configuration.act = .always
         configuration.stallAfter = .seconds(60)
         configure(&configuration)
         state = .fixture(0, present: Array(1...9), topics: configuration.topics)

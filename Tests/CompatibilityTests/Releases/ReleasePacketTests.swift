@@ -13,6 +13,7 @@ import Testing
     @Test(arguments: Release.all)
     func aListenerLearnsTheCluster(release: Release) throws {
         var configuration = ClusterConfiguration()
+        configuration.act = .always
         configuration.voters = ["n1", "n2", "n3"]
         configuration.managedPatterns = ["*"]
         let local = LocalMember(

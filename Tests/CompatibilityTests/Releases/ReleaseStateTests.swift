@@ -36,6 +36,7 @@ import Testing
         #expect(restored.promisedTo == identities[try #require(coordination.coordinator)])
 
         var configuration = ClusterConfiguration()
+        configuration.act = .always
         configuration.voters = ["n1", "n2", "n3"]
         let local = LocalMember(
             id: try #require(identities["n1"]), name: "n1", endpoint: Endpoint(ipv4: 1, port: 1), bootEpoch: 1 << 32)

@@ -42,6 +42,7 @@ struct Rehearsal: Sendable {
 
     static func makeNode(_ index: Int) -> ClusterNode {
         var configuration = ClusterConfiguration()
+        configuration.act = .always
         configuration.attributes = NodeAttributes(domain: ["dc", "r\(index)"])
         configuration.voters = ["a", "b", "c"]
         configuration.topics = topics

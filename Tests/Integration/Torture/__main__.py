@@ -144,7 +144,7 @@ def main() -> int:
     parser.add_argument("--muster", type=Path, default=ROOT / ".build/debug/muster", help="the program muster")
     parser.add_argument("--adapters", type=Path, help="a folder of adapters, such as /usr/lib/muster; default: those of this tree")
     parser.add_argument("--output", type=Path, default=ROOT / ".build/torture", help="gets a folder for the run")
-    parser.add_argument("--no-modes", action="store_true", help="leave placement.act and placement.balance unset")
+    parser.add_argument("--no-modes", action="store_true", help="always balance, by counts")
     parser.add_argument("--keep", action="store_true", help="keep logs and recordings even if all promises hold")
     parser.add_argument("--plan", action="store_true", help="only print what the seed draws")
     parser.add_argument("--again", action="store_true", help="only judge the history of an earlier run")

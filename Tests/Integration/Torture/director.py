@@ -29,7 +29,8 @@ from witness import Witness
 # Only waits differ from the defaults.
 SETTINGS: Settings = {
     "cluster": {"expected_members": len(NODES) - 1},
-    "placement": {"recover_after": "15s", "stall_after": "40s", "flap_window": "30s", "flap_quiet": "20s", "report_patience": "30s"}}
+    "placement": {
+        "act": "always", "recover_after": "15s", "stall_after": "40s", "flap_window": "30s", "flap_quiet": "20s", "report_patience": "30s"}}
 # The megabytes in the largest groups. The others begin empty, and applications consume three of them.
 MEGABYTES = (16, 8, 8, 4, 4, 1)
 # Muster ignores a load of less than 64 MiB per node, so the groups are this much larger if it balances the load.
@@ -113,8 +114,7 @@ class Director:
     def begin(self, first: Round) -> Witness:
         """Starts brokers, applications and agents, and lets the first plan end."""
         cluster, nodes = self.cluster, NODES[:-1]
-        if acting(first) != "always":
-            cluster.agents.settings["placement"]["act"] = acting(first)
+        cluster.agents.settings["placement"]["act"] = acting(first)
         if first.balance == "load":
             cluster.agents.settings["placement"] |= {"balance": "load", "balance_after": "30s"}
         cluster.tell(f"starting {self.broker.title} on {', '.join(nodes + self.broker.outsiders)}")

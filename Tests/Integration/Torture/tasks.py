@@ -40,7 +40,7 @@ class Operator:
     def allow(self, act: str) -> None:
         """Changes `placement.act` on one host after the other."""
         cluster = self.cluster
-        if cluster.agents.settings["placement"].get("act", "always") != act:
+        if cluster.agents.settings["placement"]["act"] != act:
             cluster.agents.settings["placement"]["act"] = act
             for node in cluster.working("agent"):
                 cluster.agents.configure(node)
@@ -49,7 +49,7 @@ class Operator:
 
     def approve(self) -> None:
         """Approves what Muster proposes, so that the next faults meet those moves. A proposal would shrink a grown queue."""
-        if "act" in self.cluster.agents.settings["placement"] and "grown" not in self.cluster.broker.features:
+        if "grown" not in self.cluster.broker.features:
             for _ in range(3):
                 if self.say("plan approve"):
                     return

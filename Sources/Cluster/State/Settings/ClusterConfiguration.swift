@@ -85,7 +85,8 @@ public struct ClusterConfiguration: Hashable, Codable, Sendable {
     /// How often updates of the replicated state are sent while there are any.
     public var gossipInterval: Nanoseconds = .milliseconds(200)
 
-    /// How much the coordinator may do by itself. While voters differ, the most careful one counts.
+    /// How much the coordinator may do by itself. While voters differ, the most careful one counts. The default
+    /// is ``Act/onEvents``.
     public var act: Act {
         get { storedAct ?? .always }
         set { storedAct = newValue == .always ? nil : newValue }
@@ -113,7 +114,8 @@ public struct ClusterConfiguration: Hashable, Codable, Sendable {
     }
 
     // Optional, so that values which earlier releases have encoded can be decoded.
-    private var storedAct: Act?
+    // Those that have no `act` were made when it was `always` by default.
+    private var storedAct: Act? = .onEvents
     private var storedBalance: Balance?
     private var storedBalanceAfter: Nanoseconds?
     package static let usualBalanceAfter: Nanoseconds = .seconds(30 * 60)

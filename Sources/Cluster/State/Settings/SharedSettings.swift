@@ -11,8 +11,9 @@ struct SharedSettings: Hashable, Codable {
     var statement: VoterStatement?
     /// A hash of the topics and of the managed patterns; nil if the node has none, or does not publish it.
     var topics: UInt64?
-    /// Nil: the default.
+    /// Nil: `always`.
     var act: ClusterConfiguration.Act?
+    /// Nil: the default.
     var balance: ClusterConfiguration.Balance?
 
     init() {}

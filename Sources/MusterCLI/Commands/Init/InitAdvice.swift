@@ -26,7 +26,7 @@ struct InitAdvice {
     var additions: [(file: String, gifts: [String])] = []
 
     /// How much the file lets Muster do.
-    var act = ClusterConfiguration.Act.always
+    var act = ClusterConfiguration.Act.onEvents
 
     /// Adds the commands that let the service's user read its files.
     ///

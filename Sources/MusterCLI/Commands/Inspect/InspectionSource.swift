@@ -39,6 +39,8 @@ struct InspectionSource {
         isNamed = login != nil || BrokerKind.allCases.contains { draft.hasSection("driver.\($0)") }
         let broker = try login.map { LocalBroker(kind: $0.kind) } ?? Self.addBroker(to: &draft, on: host)
         let needs = try broker.map { try InitCommand.addNeeds(beside: $0, to: &draft, on: host, file: Self.file) }
+        // Without agents nothing runs, so the report shows all moves, whether they would need an approval or not.
+        draft.propose("placement.act", "always", "")
         var configuration = try InitCommand.parse(completing: draft, file: Self.file)
         guard var adapter = configuration.adapter else {
             throw ValidationError(
