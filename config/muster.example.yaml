@@ -66,7 +66,7 @@ api:
   socket: /run/muster/api.sock      # `muster members` and the other commands use this Unix socket
   # listen: 0.0.0.0:7947            # TCP address for /livez, /readyz and /metrics, and for the whole API with this token:
   # token_file: api.token           # at least 16 characters, not readable by other users. If `listen` is on loopback and there is no
-                                    # token, every user of this host can run operations
+                                    # token, every user of this host can query the agent, but run no operations
   # read_token_file: api-read.token # a second token, which only reads: for Prometheus, subscribers and the status page
   # tls_cert_file: api.crt          # PEM, this agent's certificate first. `listen` then serves only HTTPS
   # tls_key_file: api.key           # PEM, without a passphrase, not readable by other users. `muster reload` renews all four files

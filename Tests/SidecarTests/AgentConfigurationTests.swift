@@ -18,7 +18,7 @@ import Testing
         #expect(configuration.node.cluster.topics.allSatisfy { $0.replicationFactor == 3 })
     }
 
-    /// Without a token, every user of the host could drain its nodes.
+    /// Without a token, every user of the host can read the cluster's state.
     @Test(arguments: [("127.0.0.1:7947", true), ("[::1]:7947", true), ("0.0.0.0:7947", false)])
     func loopbackWithoutATokenIsForEveryUser(address: String, isOpen: Bool) throws {
         let configuration = try AgentConfiguration(

@@ -9,6 +9,8 @@ scrape_configs:
   - job_name: muster
     scheme: https
     tls_config: {ca_file: ca.crt}
+    # Without this token, the metrics have the ranks of the hottest partitions instead of their names.
+    authorization: {type: Bearer, credentials_file: api-read.token}
     http_sd_configs:
       # Two agents, in case one is down. A target that both name is scraped once. The token is that of `api.read_token_file`.
       - url: https://192.0.2.11:7947/v1/sd/prometheus

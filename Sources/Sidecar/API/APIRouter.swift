@@ -34,7 +34,7 @@ struct APIRouter: Sendable {
         router.add(middleware: RequestMetrics(registry: registry))
         router.add(middleware: ProblemMiddleware())
         if let security { router.add(middleware: AccessMiddleware(security: security)) }
-        addHealth(to: router, for: access)
+        addHealth(to: router, for: security)
         addPage(to: router)
         let (queries, port) = (queries, port)
         router.get(route(APIPath.status)) { _, _ in try Self.answer(queries.status()) }

@@ -70,8 +70,8 @@ extension AgentConfiguration {
         if let warning = TagSize.warning(about: node.cluster.attributes.tagsByKey) { warnings.append(warning) }
         if let listener, listener.access == .loopback {
             warnings.append(
-                "api.listen: every user of this host can drain nodes and change plans at \(listener.address), even without "
-                    + "access to api.socket; set api.token_file")
+                "api.listen: every user of this host can read the cluster's state at \(listener.address), and "
+                    + "operations are refused there; set api.token_file")
         }
     }
 

@@ -8,8 +8,8 @@ enum APIAccess: Hashable, Sendable {
     case socket
     /// Every client, but only health checks and metrics.
     case healthOnly
-    /// Programs on this host get the whole API. Web pages of other sites are rejected, even if a browser on this host
-    /// shows them.
+    /// Programs on this host may read, but change nothing. Web pages of other sites are rejected, even if a browser on
+    /// this host shows them.
     case loopback
     /// Clients with the full token get the whole API, and those with the other one ``readablePaths``.
     case tokens(full: APIToken?, readOnly: APIToken?)
@@ -54,7 +54,11 @@ enum APIAccess: Hashable, Sendable {
                     type: "foreign-host", title: "not for this host", status: 403,
                     detail: "without a token, only requests from this host to localhost or 127.0.0.1 are served")
             }
-            return nil
+            if ["GET", "HEAD"].contains(method) || path == APIPath.preflight { return nil }
+            return Problem(
+                type: "token-required", title: "operations need a token", status: 403,
+                detail: "permission denied: without a token, api.listen accepts no operations; use the agent's socket, "
+                    + "as commands do without --address, or set api.token_file and send that token")
         case .tokens where path == APIPath.page || path == APIPath.description:
             return nil  // neither tells anything of the cluster, and the page asks for the token
         case .tokens(let full, let readOnly):
@@ -72,6 +76,11 @@ enum APIAccess: Hashable, Sendable {
                 detail:
                     "permission denied: the token is read-only, and this needs the one in the agent's api.token_file")
         }
+    }
+
+    /// Whether a client may learn the names of partitions.
+    func showsPartitions(to credentials: Credentials) -> Bool {
+        objection(to: APIPath.partitions, method: "GET", credentials) == nil
     }
 
     private static func isReadable(_ path: String) -> Bool {

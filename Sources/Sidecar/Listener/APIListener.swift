@@ -60,8 +60,10 @@ struct APIListener: Service {
             security: security, logger: logger,
             isRunning: { channel in
                 let bound = channel.localAddress
+                let served =
+                    access == .healthOnly ? "health checks and metrics" : access == .loopback ? "queries" : "the whole API"
                 logger.info(
-                    "listening for \(access == .healthOnly ? "health checks and metrics" : "the whole API")",
+                    "listening for \(served)",
                     metadata: ["address": "\(bound?.ipAddress ?? ""):\(bound?.port ?? 0)", "tls": "\(usesTLS)"])
                 isReady(bound?.port ?? 0)
             })

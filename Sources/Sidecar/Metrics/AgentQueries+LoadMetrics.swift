@@ -6,8 +6,11 @@ import SWIM
 
 extension AgentQueries {
     /// This member's load, and the cluster's hottest partitions.
-    func loadFamilies(_ cluster: ClusterLoad) -> [MetricFamily] {
+    func loadFamilies(_ cluster: ClusterLoad, namesPartitions: Bool) -> [MetricFamily] {
         let load = cluster[source.localMember.id]
+        let hottest = cluster.hottest.enumerated().map { rank, hot in
+            (namesPartitions ? hot.partition.description : "#\(rank + 1)", hot.traffic)
+        }
         return [
             MetricFamily("muster_node_bytes", "Total size of this member's replicas, in bytes.", load.bytes),
             MetricFamily(
@@ -18,7 +21,7 @@ extension AgentQueries {
             MetricFamily(
                 "muster_partition_write_bytes_per_second",
                 "Write throughput of the five hottest partitions, in bytes per second.",
-                by: "partition", cluster.hottest.map { ($0.description, $1) }),
+                by: "partition", hottest),
         ] + Self.diskFamilies(source.view.members.first?.attributes?.facts.disks)
     }
 

@@ -8,15 +8,17 @@ import SystemCalls
 extension AgentQueries {
     /// All metrics in Prometheus' text format: the recorded ones, and those of the present state.
     ///
+    /// - Parameter namesPartitions: if false, the hottest partitions have their ranks instead of their names.
     /// - Complexity: O(members + replicas + moves)
-    func metrics(_ registry: MetricsRegistry) -> String {
+    func metrics(_ registry: MetricsRegistry, namesPartitions: Bool = true) -> String {
         let view = source.view
         let statistics = source.statistics
         let load = ClusterLoad(view)
+        let loads = loadFamilies(load, namesPartitions: namesPartitions)
         return PrometheusText.encode(
             registry.families() + ProcessUsage.families(since: registry.startTime) + Self.members(view)
                 + [needed(view, load, statistics)] + Self.partitions(view)
-                + loadFamilies(load) + Self.moves(view) + Self.proposalFamilies(view) + coordinationFamilies(view)
+                + loads + Self.moves(view) + Self.proposalFamilies(view) + coordinationFamilies(view)
                 + agentFamilies(view, statistics) + certificateFamilies)
     }
 

@@ -45,6 +45,17 @@ import Testing
         #expect(status(.loopback, host: host, origin: "null") == 403)
     }
 
+    @Test(arguments: [
+        ("POST", APIPath.directives), ("POST", APIPath.leave), ("POST", APIPath.reload), ("POST", APIPath.brokerActual),
+        ("DELETE", APIPath.members + "/n1"), ("PUT", "/v1/new"),
+    ])
+    func withoutATokenLoopbackAcceptsNoOperation(method: String, path: String) throws {
+        let local = APIAccess.Credentials(host: "localhost:7947")
+        let problem = try #require(APIAccess.loopback.objection(to: path, method: method, local))
+        #expect(problem.status == 403 && "\(problem)".contains("api.token_file"))
+        #expect(APIAccess.loopback.objection(to: APIPath.preflight, method: "POST", local) == nil)
+    }
+
     /// A web page of another site sends its own host name, even if that name resolves to this host.
     @Test(arguments: [
         nil, "", ":", "evil.example", "evil.example:7947", "localhost.evil.example", "127.0.0.1.evil.example",

@@ -1,6 +1,8 @@
+import Cluster
 import Foundation
 import Logging
 import MusterAPI
+import Placement
 import SWIM
 import ServiceLifecycle
 import Synchronization
@@ -22,7 +24,9 @@ extension ListenerSecurity {
 @Suite(.realTime) struct APIListenerTests {
     /// Serves a fake node on loopback while a function runs.
     private func serving(_ security: ListenerSecurity, _ body: (Int) async throws -> Void) async throws {
-        let source = FakeSource()
+        var view = FakeSource.twoMembers
+        view.partitions[0].traffic = 4_096
+        let source = FakeSource(view)
         let router = APIRouter(
             queries: AgentQueries(source: source, cluster: "c", hasSeeds: true), logger: APIServerTests.logger,
             leave: {},
@@ -76,7 +80,7 @@ extension ListenerSecurity {
         }
     }
 
-    @Test func onLoopbackEverything() async throws {
+    @Test func onLoopbackOnlyQueries() async throws {
         try await serving(.loopback) { port in
             #expect(try await SocketClient.get(APIPath.status, port: port).status == 200)
             let targets = try await SocketClient.get(APIPath.scrapeTargets, port: port)
@@ -85,6 +89,24 @@ extension ListenerSecurity {
                 try JSONDecoder().decode([ScrapeTarget].self, from: Data(targets.body.utf8)).map(\.targets)
                     == [["127.0.0.1:7947"], ["127.0.0.1:7947"]])
             #expect(try await SocketClient.get(APIPath.status, port: port, host: "evil.example").status == 403)
+            #expect(try await SocketClient.status("POST", APIPath.directives, port: port, token: nil) == 403)
+        }
+    }
+
+    @Test func metricsNamePartitionsOnlyToClientsThatMayListThem() async throws {
+        let series = "muster_partition_write_bytes_per_second"
+        let name = FakeSource.twoMembers.partitions[0].id.description
+        let clients: [(ListenerSecurity, token: String?, label: String)] = [
+            (.tokens, nil, "#1"), (.tokens, "not-the-token-012", "#1"), (.healthOnly, nil, "#1"),
+            (.tokens, "read-only-0123456", name), (.tokens, "0123456789abcdef", name), (.loopback, nil, name),
+        ]
+        for (security, token, label) in clients {
+            try await serving(security) { port in
+                let headers = token.map { "authorization: Bearer \($0)\r\n" } ?? ""
+                let body = try await SocketClient.get(APIPath.metrics, port: port, headers: headers).body
+                #expect(body.contains("\(series){partition=\"\(label)\"} 4096\n"))
+                #expect(body.contains(name) == (label == name))
+            }
         }
     }
 
