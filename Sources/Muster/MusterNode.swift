@@ -200,13 +200,16 @@ public final class MusterNode: Service {
     /// Gives the cluster an operator's directive. It spreads with the replicated state, and so reaches the coordinator
     /// even if another node coordinates by then. ``view`` shows what becomes of it.
     ///
+    /// It is accepted only once this node or a voter has saved it.
+    ///
     /// - Returns: nil if it was accepted; otherwise the reason why not.
     public func direct(_ directive: Directive) async -> DirectiveObjection? {
+        if let refusal = await refusalToSave() { return DirectiveObjection(.notServing, refusal.text) }
         let objection = await gateway.ask(or: DirectiveObjection(.notServing, "the node is not running")) {
             $0.direct(directive)
         }
-        if objection == nil { await waitUntilKept() }
-        return objection
+        if let objection { return objection }
+        return await confirmSave().map { DirectiveObjection(.notServing, $0.text) }
     }
 
     /// Why a directive cannot empty its node completely: some replicas have no other place. ``direct(_:)`` accepts the
@@ -261,7 +264,7 @@ public final class MusterNode: Service {
 
     /// Announces that this node stops now, although it was told not to.
     package func stopAnyway() async {
-        _ = await order {
+        _ = await pass {
             $0.stopAnyway(at: $1, into: &$2)
             return nil
         }
@@ -269,7 +272,7 @@ public final class MusterNode: Service {
 
     /// Announces that this node does not stop after all.
     package func cancelStop() async {
-        _ = await order {
+        _ = await pass {
             $0.cancelStop(at: $1, into: &$2)
             return nil
         }
@@ -295,23 +298,19 @@ public final class MusterNode: Service {
         await order { $0.withdraw(topic: name, at: $1, into: &$2) }
     }
 
+    /// Passes an operation to the logic, if it can be saved, and waits until it is.
     private func order(
         _ body: @escaping @Sendable (inout ClusterNode, Instant, inout ClusterEffects) -> Reason?
     ) async -> Reason? {
-        let objection = await gateway.ask(or: ObjectionCode.notServing.reason("the node is not running")) {
-            $0.order(body)
-        }
-        if objection == nil { await waitUntilKept() }
-        return objection
+        if let refusal = await refusalToSave() { return refusal }
+        if let objection = await pass(body) { return objection }
+        return await confirmSave()
     }
 
-    /// Waits until the order is on disk. It does not wait long for a slow disk, because other members keep the order,
-    /// too.
-    private func waitUntilKept() async {
-        await withCheckedContinuation { continuation in
-            let answer = { @Sendable in continuation.resume() }
-            if !gateway.submit({ $0.whenKept(answer) }) { answer() }
-        }
+    private func pass(
+        _ body: @escaping @Sendable (inout ClusterNode, Instant, inout ClusterEffects) -> Reason?
+    ) async -> Reason? {
+        await gateway.ask(or: ObjectionCode.notServing.reason("the node is not running")) { $0.order(body) }
     }
 
     /// Applies another configuration while the node runs: seeds, keys, the node's attributes, and the budgets and times

@@ -56,6 +56,29 @@ import Testing
         #expect(durability.isComplete && !durability.holdsSteps && !durability.holds(kind: news))
     }
 
+    @Test func aCandidateThatCannotSaveStillReportsItsBroker() {
+        var durability = durability()
+        durability.note(PersistedState(promisedEpoch: 4, promisedTo: local))
+        _ = durability.next(at: start)
+        durability.complete(failure: "no space", at: start)
+        #expect(!durability.holds(kind: news) && !durability.holdsSteps)
+        #expect(durability.holds(kind: ClusterMessageKind.promiseRequest.rawValue))
+        durability.isCoordinator = true
+        #expect(durability.holds(kind: news) && durability.holdsSteps, "a single voter has elected itself")
+    }
+
+    @Test func aProbeIsRepeatedUntilItSucceeds() {
+        var durability = durability()
+        durability.noteProbe()
+        _ = durability.next(at: start)
+        durability.complete(failure: "no space", at: start)
+        let (number, again) = (durability.hurry(), durability.next(at: start))
+        #expect(number == 2 && durability.writeCount == 2 && again?.isProbe == true)
+        durability.complete(failure: nil, at: start)
+        let nothing = durability.hurry()
+        #expect(nothing == nil && durability.fault(at: start) == nil)
+    }
+
     @Test func directivesAndMemoryMakeNobodyWait() {
         var durability = durability()
         durability.note(PersistedState(promisedEpoch: 3, promisedTo: other, directives: [1], memory: [2]))

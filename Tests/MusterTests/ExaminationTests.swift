@@ -32,7 +32,10 @@ import Testing
             .keyInUse(key),
             .keyRetired(key), .keyRefused(key, reason: "no room"),
         ]
-        for message in [.question(7), answer] + aboutKeys {
+        let aboutSaving: [PeerMessage] = [
+            .roomWanted(3), .saveWanted(3, digest: .max), .written(3, failure: nil), .written(3, failure: "no space"),
+        ]
+        for message in [.question(7), answer] + aboutKeys + aboutSaving {
             let packet = bytes(message)
             #expect(try read(packet) == message)
             // Padding does not change the message.

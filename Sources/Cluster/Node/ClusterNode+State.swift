@@ -27,6 +27,7 @@ extension ClusterNode {
         if !configuration.confirmsSaves { observer.noteSaved() }
         publishMemory(at: now)
         publishAgentless(at: now)
+        publishSaveFailure(at: now)
         let pages = takeObservationPages(at: now)
         replication.publish(pages, at: now)
         if mustPersist || !pages.isEmpty { effects.persisted = persistedState(at: now) }
@@ -46,7 +47,8 @@ extension ClusterNode {
         if isRecorded { record(.saved, at: now) }
         defer { if isRecorded { record(effects) } }
         firstEvent = effects.network.events.count
-        listKeeper.disk = .working
+        (listKeeper.disk, listKeeper.diskFailure) = (.working, nil)
+        publishSaveFailure(at: now)
         observer.noteSaved()
         if !isSilent { publishMemory(at: now) }
         publishVoters(at: now)

@@ -8,7 +8,8 @@ import SWIM
 ///
 /// - the answer to a candidate, until this node's promise to it is on disk: a voter that forgets a promise could
 ///   vote for another candidate;
-/// - everything that this node sends as a coordinator, until its promise to itself is on disk;
+/// - everything that this node sends as a coordinator, until its promise to itself is on disk. If that has failed and
+///   the node was not elected, only its candidacy waits: the cluster still needs its broker's reports;
 /// - everything, until the number of this start is on disk: the next start needs a higher one.
 ///
 /// If the write fails, the packets that wait for it are lost, as on a network.
@@ -18,6 +19,8 @@ struct Durability {
         var state: PersistedState?
         var bootEpoch: UInt64?
         var origin: StateOrigin?
+        /// Whether it also tests that there is room for another operation.
+        var isProbe: Bool = false
     }
 
     /// A packet that waits.
@@ -39,6 +42,10 @@ struct Durability {
     private var promised: PersistedState
     /// Whether this node has promised itself an epoch since the last write, and so may coordinate.
     private var isOwnPromiseOpen = false
+    /// Whether this node has been elected.
+    var isCoordinator: Bool = false
+    /// How many writes have begun.
+    private(set) var writeCount: Int = 0
     /// Changes that no write has taken yet.
     private var waiting = Write()
     /// What is being written, and since when.
@@ -60,7 +67,7 @@ struct Durability {
     /// Whether everything is durable.
     var isComplete: Bool { current == nil && !isAnythingWaiting }
 
-    private var isAnythingWaiting: Bool { waiting.state != nil || waiting.bootEpoch != nil || waiting.origin != nil }
+    private var isAnythingWaiting: Bool { waiting != Write() }
 
     // MARK: - Writing
 
@@ -76,11 +83,22 @@ struct Durability {
     /// Records the cluster that the state belongs to.
     mutating func note(_ origin: StateOrigin) { waiting.origin = origin }
 
+    /// Makes the next write test the disk, even if nothing has changed.
+    mutating func noteProbe() { waiting.isProbe = true }
+
+    /// Ends the wait after a failed write. Returns the number of the write that covers all changes so far; nil if they
+    /// are durable.
+    mutating func hurry() -> Int? {
+        retryAt = nil
+        return isComplete ? nil : isAnythingWaiting ? writeCount + 1 : writeCount
+    }
+
     /// The next write; nil if there is none, or one is under way, or the last one has just failed.
     mutating func next(at now: Instant) -> Write? {
         guard current == nil, isAnythingWaiting, retryAt ?? now <= now else { return nil }
         defer { waiting = Write() }
         current = (waiting, now)
+        writeCount += 1
         retryAt = nil
         return waiting
     }
@@ -105,14 +123,17 @@ struct Durability {
             waiting.state = waiting.state ?? write.state
             waiting.bootEpoch = waiting.bootEpoch ?? write.bootEpoch
             waiting.origin = waiting.origin ?? write.origin
+            waiting.isProbe = waiting.isProbe || write.isProbe
             retryAt = now + Durability.retryInterval
         }
     }
 
     /// Why state cannot be saved: the last failure, or a disk that has not answered for long; nil if there is no
     /// problem.
-    func fault(at now: Instant) -> String? {
-        if let failure { return failure }
+    func fault(at now: Instant) -> String? { failure ?? hang(at: now) }
+
+    /// Nil unless the disk has not answered for long.
+    func hang(at now: Instant) -> String? {
         guard let current, now - min(now, current.since) >= Durability.patience else { return nil }
         return "a disk write has been pending for \((now - current.since) / 1_000_000_000) s"
     }
@@ -129,13 +150,14 @@ struct Durability {
     private var isStartOpen: Bool { waiting.bootEpoch != nil || current?.write.bootEpoch != nil }
 
     /// Whether the steps for the local broker have to wait: this node may have made them as a coordinator.
-    var holdsSteps: Bool { isStartOpen || isOwnPromiseOpen }
+    var holdsSteps: Bool { isStartOpen || isOwnPromiseOpen && (failure == nil || isCoordinator) }
 
     /// Whether a packet has to wait.
     ///
     /// - Parameter kind: its first byte.
     func holds(kind: UInt8) -> Bool {
         if holdsSteps { return isStartOpen || kind >= ClusterMessageKind.first }
+        if kind == ClusterMessageKind.promiseRequest.rawValue { return isOwnPromiseOpen }
         return kind == ClusterMessageKind.promiseReply.rawValue && isPromiseOpen
     }
 

@@ -7,6 +7,7 @@ extension NodeEngine {
     /// Carries out the effects of the last call to the logic, in a safe order. Votes and the identity of this process
     /// are on disk before others are told. Packets to others are sent before the broker and the subscribers act.
     func perform(at now: Instant) {
+        durability.isCoordinator = node.isCoordinator
         if let state = effects.persisted { durability.note(state) }
         if let bootEpoch = effects.network.renewedBootEpoch { renew(bootEpoch: bootEpoch) }
         save(at: now)
@@ -126,6 +127,9 @@ extension NodeEngine {
             engine.remembering.fault = failure.map { "\($0)" }
             engine.publishing.areStatisticsStale = true
             guard let failure else { return }
+            // An idle node may write nothing else, and the other members should know of a full disk.
+            engine.durability.noteProbe()
+            engine.save(at: .now())
             // It is tried again soon, so that the warning disappears soon after its cause.
             engine.remembering.note(hasPeers: false, at: .now())
             guard let suppressed = engine.warnings.admit("peers", at: .now()) else { return }

@@ -4,9 +4,6 @@ import SWIM
 
 /// State that has to survive a restart is written by another thread. See ``Durability``.
 extension NodeEngine {
-    /// How long an operator waits until the order is on disk. By then the cluster knows it.
-    private static let answerLimit: Nanoseconds = .seconds(2)
-
     /// Starts to write what is not on disk yet. Never blocks.
     func save(at now: Instant) {
         guard let write = durability.next(at: now) else { return }
@@ -21,7 +18,8 @@ extension NodeEngine {
     /// A write has ended. The packets that waited for it are sent, or lost if it failed.
     private func complete(_ failure: StateDirectoryError?) {
         let now = Instant.now()
-        durability.complete(failure: failure.map { "\($0)" }, at: now)
+        let (number, cause) = (durability.writeCount, failure.map { "\($0)" })
+        durability.complete(failure: cause, at: now)
         let packets = durability.takeHeld()
         if let failure {
             traffic.record(.sendWithheld, count: UInt64(packets.count))
@@ -42,15 +40,19 @@ extension NodeEngine {
         }
         handOverDesired()
         save(at: now)
-        answerOperators(at: now, isOver: durability.isComplete || failure != nil)
+        while let first = saveWaiters.first, first.write <= number {
+            saveWaiters.removeFirst()
+            first.answer(self, cause)
+        }
         publishing.areStatisticsStale = true
         completeRound()
     }
 
     /// Tells the node that a write has failed or hangs, unless it knows.
     func reportDiskFault(at now: Instant) {
-        guard durability.fault(at: now) != nil, node.canSave, !isFinished else { return }
-        node.noteSaveFailed(at: now, into: &effects)
+        guard let fault = durability.fault(at: now), node.canSave, !isFinished else { return }
+        node.noteSaveFailed(fault, at: now, into: &effects)
+        perform(at: now)
     }
 
     /// Writes the remaining changes when the node ends. No caller waits for them.
@@ -59,7 +61,6 @@ extension NodeEngine {
             let directory = setup.directory
             setup.disk.run { directory.save(write) }
         }
-        answerOperators(at: .now(), isOver: true)
     }
 
     /// Sends the packets of this round, except those that have to wait for the disk.
@@ -88,20 +89,12 @@ extension NodeEngine {
         publishing.areStatisticsStale = true
     }
 
-    // MARK: - Operators
-
-    /// Calls a function once the operator's last order is on disk, or after a short time in any case.
-    func whenKept(_ answer: @escaping () -> Void) {
-        guard !isFinished, !durability.isComplete else { return answer() }
-        operators.append((Instant.now() + NodeEngine.answerLimit, answer))
-        completeRound()
-    }
-
-    /// - Parameter isOver: whether to answer all of them now.
-    func answerOperators(at now: Instant, isOver: Bool = false) {
-        while let first = operators.first, isOver || first.until <= now {
-            operators.removeFirst()
-            first.answer()
-        }
+    /// Writes all changes so far at once. Then calls a function with the reason why that has failed, or with nil.
+    func whenSaved(at now: Instant, _ answer: @escaping (NodeEngine, String?) -> Void) {
+        // A write that hangs would collect waiters without end.
+        if let hang = durability.hang(at: now) { return answer(self, hang) }
+        guard let write = durability.hurry() else { return answer(self, nil) }
+        saveWaiters.append((write, answer))
+        save(at: now)
     }
 }

@@ -112,8 +112,10 @@ final class NodeEngine {
 
     /// Changes that are not on disk yet, and packets that wait for them.
     var durability: Durability
-    /// Operators who wait until their order is on disk, and until when at most.
-    var operators: [(until: Instant, answer: () -> Void)] = []
+    /// What waits for the end of a write, with that write's number.
+    var saveWaiters: [(write: Int, answer: (NodeEngine, String?) -> Void)] = []
+    /// The running inquiries about saving an operation, by their numbers.
+    var saveInquiries: [UInt64: SaveInquiry] = [:]
     /// Whether the driver still has to be told the desired steps.
     var isDesiredStale = false
 
@@ -416,7 +418,6 @@ extension NodeEngine {
         }
         if let again = durability.retryAt, again <= now { save(at: now) }
         reportDiskFault(at: now)
-        answerOperators(at: now)
         watchHost(at: now)
         advanceOriginCheck(at: now)
         if let deadline = node.nextDeadline, deadline <= now, !isFinished {
@@ -460,7 +461,6 @@ extension NodeEngine {
         consider(leaveLimit)
         consider(originCheck?.deadline)
         consider(durability.retryAt)
-        consider(operators.first?.until)
         if !isLeaving {
             consider(seeking.deadline)
             consider(remembering.deadline)

@@ -41,6 +41,13 @@ extension NodeEngine {
             noteIntroduction(answer.number, answeredBy: sender, at: now)
         case .checkingOrigin:
             break
+        case .roomWanted(let number):
+            durability.noteProbe()
+            answerWhenSaved(number, to: sender, at: now)
+        case .saveWanted(let number, let digest):
+            saveOperations(of: sender, digest: digest, for: number, at: now)
+        case .written(let number, let failure):
+            saveInquiries[number]?.note(failure, of: sender.id)
         case .keyOffer, .keyWanted, .keyGranted, .keyInUse, .keyRetired, .keyRefused:
             receive(aboutKeys: message, from: sender, at: now)
         }

@@ -6,7 +6,7 @@ import SWIM
 /// | size | field |
 /// |-----:|-------|
 /// | 1 | ``first`` |
-/// | 1 | the kind: 1 a question, 2 its answer; 3 to 8 about keys, in the order of the cases; 9 no answer yet |
+/// | 1 | the kind: 1 a question, 2 its answer; 3 to 8 about keys, in the order of the cases; 9 no answer yet; 10 to 12 about saving |
 /// | 8 | the number of the question, or the fingerprint of the key |
 /// | | an answer: |
 /// | 8 | milliseconds since 1970 by the wall clock |
@@ -14,7 +14,8 @@ import SWIM
 /// | 7/19 | the address from which it came |
 /// | 32 | the agent wants the key: a public key |
 /// | 80 | the agent grants the key: the key, encrypted for that public key |
-/// | 1+n | the agent refuses: the reason |
+/// | 1+n | the agent refuses, or cannot save: the reason |
+/// | 8 | a voter is to save operations: their digest |
 ///
 /// The rest is padding. Members of earlier releases cannot read these messages, so check for ``leastVersion`` first.
 enum PeerMessage: Hashable {
@@ -34,6 +35,12 @@ enum PeerMessage: Hashable {
     case keyRefused(KeyFingerprint, reason: String)
     /// Takes the place of an answer while the node checks which cluster its state belongs to.
     case checkingOrigin(UInt64)
+    /// Asks a voter whether it has room for another operation. Only `ClusterNode.savingVoters` read this and the next.
+    case roomWanted(UInt64)
+    /// Asks a voter to save the sender's operations, once its copy of them has this digest.
+    case saveWanted(UInt64, digest: UInt64)
+    /// Answers either of these: with the reason if the write has failed.
+    case written(UInt64, failure: String?)
 
     struct Answer: Hashable {
         var number: UInt64
@@ -68,6 +75,11 @@ enum PeerMessage: Hashable {
         case 7: self = .keyRetired(key)
         case 8: self = .keyRefused(key, reason: try reader.readText())
         case 9: self = .checkingOrigin(number)
+        case 10: self = .roomWanted(number)
+        case 11: self = .saveWanted(number, digest: try reader.read())
+        case 12:
+            let failure = try reader.readText()
+            self = .written(number, failure: failure.isEmpty ? nil : failure)
         default: throw .unknownKind
         }
     }
@@ -100,6 +112,17 @@ enum PeerMessage: Hashable {
         case .checkingOrigin(let number):
             writer.write(9 as UInt8)
             writer.write(number)
+        case .roomWanted(let number):
+            writer.write(10 as UInt8)
+            writer.write(number)
+        case .saveWanted(let number, let digest):
+            writer.write(11 as UInt8)
+            writer.write(number)
+            writer.write(digest)
+        case .written(let number, let failure):
+            writer.write(12 as UInt8)
+            writer.write(number)
+            writer.write(String(decoding: (failure ?? "").utf8.prefix(250), as: UTF8.self))
         }
     }
 

@@ -129,9 +129,24 @@ public final class StateDirectory: Sendable {
                 if isConfirmed { unlink("\(path)/\(Self.confirmationName)") }
             }
             if let state = write.state { try save(state) }
+            if write.isProbe { try probe() }
             return nil
         } catch {
             return error
+        }
+    }
+
+    /// Writes and deletes as many bytes as a save with a few more operations would need.
+    private func probe() throws(StateDirectoryError) {
+        let size = max(Files.size(directives.path) ?? 0, Files.size(memory.path) ?? 0) + 16 * 1_024
+        // A file system that compresses would need no room for zeros.
+        var random = RandomGenerator(seed: size)
+        let bytes = (0..<size).map { _ in UInt8(truncatingIfNeeded: random.next()) }
+        do throws(FileError) {
+            try Files.replace("\(path)/probe", with: bytes, mode: 0o600, isDurable: false)
+            try Files.remove("\(path)/probe")
+        } catch {
+            throw StateDirectoryError(error)
         }
     }
 

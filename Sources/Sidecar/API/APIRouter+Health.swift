@@ -22,7 +22,8 @@ extension APIRouter {
             let isTrusted = security?.current.access.showsPartitions(to: APIAccess.Credentials(of: request)) ?? true
             return Response(
                 status: .ok, headers: [.contentType: MediaType.metrics, .cacheControl: "no-store"],
-                body: ResponseBody(byteBuffer: ByteBuffer(string: queries.metrics(registry, namesPartitions: isTrusted))))
+                body: ResponseBody(
+                    byteBuffer: ByteBuffer(string: queries.metrics(registry, namesPartitions: isTrusted))))
         }
     }
 }

@@ -55,9 +55,11 @@ final class AdapterMemoryKeeper: Sendable {
     func save() throws(FileError) {
         try writing.withLock { _ throws(FileError) in
             guard let memory = state.withLock({ $0.unsaved }) else { return }
+            // A failed write is not repeated at every poll either.
+            defer { state.withLock { $0.savedAt = .now } }
             try file.write(AdapterMemory(memory))
             state.withLock { state in
-                (state.savedEpoch, state.savedAt) = (memory.epoch, .now)
+                state.savedEpoch = memory.epoch
                 if state.unsaved == memory { state.unsaved = nil }
             }
         }

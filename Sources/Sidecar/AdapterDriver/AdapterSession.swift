@@ -262,12 +262,9 @@ final class AdapterSession: Sendable {
     /// Asks the program to begin changes. Returns the result of each.
     private func begin(_ wishes: [Wish], throttle: Throttle?, timeout: Duration, _ isCancelled: () -> Bool) -> [Change]
     {
-        do throws(FileError) {
-            // So steps of lower epochs are refused even after a crash of this process.
-            try memory.save(epoch: wishes.map(\.step.epoch).max() ?? 0)
-        } catch {
-            return wishes.map { Self.refused($0.step, "not-durable", "the epoch cannot be saved: \(error)") }
-        }
+        // So steps of lower epochs are refused even after a crash of this process. If the disk fails, the fence holds
+        // while the process runs. No other agent changes the groups that this broker leads, so they must not wait.
+        try? memory.save(epoch: wishes.map(\.step.epoch).max() ?? 0)
         let changes = wishes.map { BrokerChange($0.change) }
         let isBatch = changes.count > 1 || capabilities.withLock(\.takesBatches)
         let request: AdapterRequest = isBatch ? .changes(changes) : .change(changes[0])

@@ -61,7 +61,8 @@ struct APIListener: Service {
             isRunning: { channel in
                 let bound = channel.localAddress
                 let served =
-                    access == .healthOnly ? "health checks and metrics" : access == .loopback ? "queries" : "the whole API"
+                    access == .healthOnly
+                    ? "health checks and metrics" : access == .loopback ? "queries" : "the whole API"
                 logger.info(
                     "listening for \(served)",
                     metadata: ["address": "\(bound?.ipAddress ?? ""):\(bound?.port ?? 0)", "tls": "\(usesTLS)"])

@@ -264,7 +264,7 @@ extension Engine {
     @discardableResult
     private mutating func tell(_ input: AdapterInput, _ node: Int) -> AdapterOutput {
         let output = nodes[node].take(input, at: hosts[node].clock(at: now), into: &effects)
-        if let memory = output.memory { adapters[node].memory = memory }
+        if let memory = output.memory, nodes[node].canSave { adapters[node].memory = memory }
         drain(node)
         return output
     }

@@ -36,7 +36,10 @@ extension Engine {
             }
         case .savesFail(let selector):
             picks[index] = touch(selector, &stream, index).filter { hosts[$0].isUp }
-            for node in picks[index] { nodes[node].noteSaveFailed(at: hosts[node].clock(at: now), into: &effects) }
+            for node in picks[index] {
+                nodes[node].noteSaveFailed("no space left", at: hosts[node].clock(at: now), into: &effects)
+                drain(node)
+            }
         case .setWeight(let selector, let weight):
             for node in touch(selector, &stream, index) {
                 hosts[node].weight = weight
@@ -299,7 +302,9 @@ extension Engine {
 
     private mutating func resumeSaves(at node: Int) {
         guard hosts[node].isUp, !nodes[node].canSave else { return }
-        nodes[node].noteSaved(at: hosts[node].clock(at: now), into: &effects)
+        let time = hosts[node].clock(at: now)
+        (hosts[node].persisted, hosts[node].persistedAt) = (nodes[node].stateToSave(at: time), now)
+        nodes[node].noteSaved(at: time, into: &effects)
         drain(node)
     }
 

@@ -95,7 +95,7 @@ extension Engine {
 
     /// Carries out the effects of the last call of a node, and arms its timer.
     mutating func drain(_ node: Int) {
-        if let persisted = effects.persisted {
+        if let persisted = effects.persisted, nodes[node].canSave {
             hosts[node].persisted = persisted
             hosts[node].persistedAt = now
         }

@@ -99,7 +99,7 @@ struct Fault: Hashable, Sendable {
         case setVoters(Selector, [String])
         /// The agents reload their configuration with another `placement.act`.
         case setAct(Selector, ClusterConfiguration.Act)
-        /// Agents are told that they cannot save their state.
+        /// Agents cannot save their state, and are told so.
         case savesFail(Selector)
         /// An operator approves the proposal that an agent shows, or with a delay the one that it showed so long
         /// before.

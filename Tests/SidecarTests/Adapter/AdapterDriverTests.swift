@@ -313,6 +313,23 @@ import Testing
         #expect(results.count { $0.failure == .reported(String(repeating: "y", count: length)) } == 50)
     }
 
+    @Test func aChangeBeginsAlthoughItsEpochCannotBeSaved() async throws {
+        let look = #"{"node":"r1","groups":[{"key":["a"],"wants":1,"leader":"r1","members":{"r1":0}}]}"#
+        let script = "while read -r x; do case $x in *change*) echo '{}';; *) echo '\(look)';; esac; done"
+        let (directory, node) = (try DirectoryBrokerTests.Directory(), Node())
+        _ = try await running(driver(["/bin/sh", "-c", script], in: directory), node) { $0.replicas == 1 }
+        let group = try #require(node.reports.first?.group)
+        var step = ReplicaStep(
+            partition: PartitionID(topic: "a", index: 0), epoch: 3, generation: 1, action: .addLearner(Node.ids[1]),
+            expectedIndex: group.index, expectedVoters: group.voters, leader: Node.ids[0])
+        step.goal = ReplicaStep.Goal(voters: Array(Node.ids[..<2]))
+        try #require(mkdir(directory.path + "/adapter.json.new", 0o700) == 0)
+        let record = try await running(driver(["/bin/sh", "-c", script], in: directory), Node(steps: [step])) {
+            $0.words?.isEmpty == false
+        }
+        #expect(record.words?.first?.result == .accepted)
+    }
+
     @Test func theGroupsThatWereHandedOverAreSaved() throws {
         var memory = SavedBrokerState()
         memory.failbackMarks = [7, .max]

@@ -254,7 +254,7 @@ private struct Advisor {
         case .votersShareARack: voters.remedy(warning.rule)
         // Their texts say what to do.
         case .copiesUnthrottled, .diskFull, .shutdownScheduled, .nodeStillCounted, .racksChanged, .racksDiffer,
-            .rackLossStopsWrites, .diskMovesFail,
+            .rackLossStopsWrites, .diskMovesFail, .stateNotWritten,
             .votersDiffer, .topicsDiffer, .placementDiffers, nil:
             nil
         }

@@ -1,4 +1,4 @@
-package import SWIM
+import SWIM
 
 /// When a voter neither stands for election nor makes a new promise. It still renews the promise that it has made.
 extension ClusterNode {
@@ -28,16 +28,6 @@ extension ClusterNode {
     }
 
     // MARK: - A disk that fails
-
-    /// False from ``noteSaveFailed(at:into:)`` until ``noteSaved(at:into:)``.
-    package var canSave: Bool { listKeeper.disk == .working }
-
-    /// The write of ``ClusterEffects/persisted`` has failed, or hangs.
-    package mutating func noteSaveFailed(at now: Instant, into effects: inout ClusterEffects) {
-        if isRecorded { record(.saveFailed, at: now) }
-        defer { if isRecorded { record(effects) } }
-        if canSave { listKeeper.disk = .failing }
-    }
 
     /// Lets the other voters elect a coordinator that can save a voter list. All other work needs no disk.
     mutating func offerResignation(at now: Instant) {

@@ -42,7 +42,7 @@ extension ClusterNode {
     /// Why no member of this name can be removed; nil if one can.
     func objection(toRemoving name: String, isForced: Bool) -> Reason? {
         let gone = members(removedAs: name, isForced: isForced)
-        guard gone.isEmpty else { return counted(among: gone).isEmpty ? nil : refusalToAct }
+        guard gone.isEmpty else { return counted(among: gone).isEmpty ? nil : refusalToAct ?? refusalToSave }
         guard let bearer = ClusterNode.members(named: name, in: membership).first(where: \.state.isPresent) else {
             return ObjectionCode.unknownNode.reason("no member is named '\(name)'")
         }

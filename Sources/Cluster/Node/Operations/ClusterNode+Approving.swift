@@ -48,7 +48,7 @@ extension ClusterNode {
         if isRecorded { record(.approve(proposal: id), at: now) }
         defer { if isRecorded { record(effects) } }
         guard !isSilent else { return ObjectionCode.notServing.reason("the node is leaving") }
-        if let refusalToAct { return refusalToAct }
+        if let refusal = refusalToAct ?? refusalToSave { return refusal }
         guard let summary = proposal?.summary else { return ObjectionCode.noProposal.reason("there is no proposal") }
         guard summary.id == id else {
             return ObjectionCode.otherProposal.reason(

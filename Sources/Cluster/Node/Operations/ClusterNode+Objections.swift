@@ -51,6 +51,7 @@ extension ClusterNode {
             return DirectiveObjection(.noVoters, "no voters are configured in 'cluster.voters', so no node can plan")
         }
         if directive.changesGroups, let refusalToAct { return DirectiveObjection(.notServing, refusalToAct.text) }
+        if let refusalToSave { return DirectiveObjection(.notServing, refusalToSave.text) }
         guard directives.hasRoom(for: directive == .confirm ? missing.count : 1) else {
             return DirectiveObjection(
                 .tooMany,

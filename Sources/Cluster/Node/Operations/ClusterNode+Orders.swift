@@ -47,6 +47,7 @@ extension ClusterNode {
         if let reader = firstReader(below: ProtocolVersion.standing) {
             return ObjectionCode.olderRelease.reason("\(reader) runs a release before 0.4.0: upgrade it first")
         }
+        if let refusalToSave { return refusalToSave }
         guard orders.directives.hasRoom(for: 1) else {
             return ObjectionCode.tooManyDirectives.reason("too many operations are active: end some first")
         }

@@ -35,7 +35,7 @@ extension ClusterNode {
                 : ObjectionCode.unknownTopic.reason("topic '\(name)' was not declared with 'muster topics set'")
         }
         let filed = orders.topics(agreeingOn: orders.directives.topics.filter { $0.name != name })
-        if let objection = objection(toTotalOf: filed) { return objection }
+        if let objection = refusalToSave ?? objection(toTotalOf: filed) { return objection }
         let topic = TopicDeclaration(name: name, partitions: 0, replicationFactor: 0)
         change(
             [topic], ending: EndingCode.done.reason("the declarations in files apply again"), at: now,
@@ -58,7 +58,7 @@ extension ClusterNode {
             return ObjectionCode.noVoters.reason(
                 "no voters are configured in 'cluster.voters', so no node can place topics")
         }
-        if let refusalToAct { return refusalToAct }
+        if let refusal = refusalToAct ?? refusalToSave { return refusal }
         if let reader = firstReader(below: ProtocolVersion.topic) {
             return ObjectionCode.olderRelease.reason(
                 "\(reader) runs an older release, which does not support 'muster topics set': upgrade it first")

@@ -22,7 +22,7 @@ extension ClusterNode {
         case .adapter(let input): take(input, at: now, into: &effects)
         case .tickEnded: endTick(at: now, into: &effects)
         case .saved: noteSaved(at: now, into: &effects)
-        case .saveFailed: noteSaveFailed(at: now, into: &effects)
+        case .saveFailed(let cause): noteSaveFailed(cause, at: now, into: &effects)
         case .announceRules(let rules): announce(rules, at: now, into: &effects)
         case .host(let status): announce(status, at: now, into: &effects)
         case .approve(let proposal): _ = approve(proposal, at: now, into: &effects)

@@ -24,8 +24,8 @@ package enum NodeInput: Codable, Sendable {
     case announceRules(BrokerRules)
     case approve(proposal: UInt32)
     case order(OperatorOrder)
-    /// ``ClusterNode/noteSaveFailed(at:into:)``
-    case saveFailed
+    /// ``ClusterNode/noteSaveFailed(_:at:into:)``
+    case saveFailed(String)
     case host(HostStatus)
     case recall([FormerMember])
 }

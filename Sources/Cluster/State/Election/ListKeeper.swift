@@ -21,6 +21,8 @@ struct ListKeeper: Codable {
     /// Until when it is no fault that the new voters have not elected a coordinator yet.
     var handsOverUntil: Instant?
     var disk = Disk.working
+    /// Why the disk fails; nil while it works.
+    var diskFailure: String?
 
     init(filed: [String]) { self.filed = VoterList(filed).voters }
 

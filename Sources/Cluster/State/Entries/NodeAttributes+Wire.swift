@@ -17,6 +17,7 @@ extension NodeAttributes {
     private static let stoppingKey = "muster.stopping"
     private static let unreportedKey = "muster.unreported"
     private static let deafKey = "muster.deaf"
+    private static let unsavedKey: String = "muster.unsaved"
     private static let leaderlessKey = "muster.leaderless"
     private static let votersKey = "muster.voters"
     private static let topicsKey = "muster.topics"
@@ -49,6 +50,8 @@ extension NodeAttributes {
                 troubles.unreported = Int(Int32(tag.value).map { max(0, $0) } ?? .max)
             } else if tag.key == NodeAttributes.deafKey {
                 troubles.isDeaf = true
+            } else if tag.key == NodeAttributes.unsavedKey {
+                troubles.saveFailure = tag.value
             } else if tag.key == NodeAttributes.leaderlessKey {
                 troubles.missesLeaders = true
             } else if let kind = BrokerComplaint.Kind.allCases.first(where: { $0.key == tag.key }) {
@@ -138,6 +141,7 @@ extension NodeAttributes {
         if let topics = shared.topics {
             labels.append(Tag(key: NodeAttributes.topicsKey, value: String(topics, radix: 16)))
         }
+        if let failure = troubles.saveFailure { labels.append(Tag(key: NodeAttributes.unsavedKey, value: failure)) }
         if let balance = shared.balance { labels.append(Tag(key: NodeAttributes.balanceKey, value: balance.rawValue)) }
         if let release { labels.append(Tag(key: NodeAttributes.releaseKey, value: release)) }
         if !keys.isEmpty { labels.append(Tag(key: NodeAttributes.keysKey, value: keys.joined(separator: ","))) }

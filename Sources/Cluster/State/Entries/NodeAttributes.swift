@@ -65,6 +65,8 @@ public struct NodeAttributes: Hashable, Codable, Sendable {
         package var missesLeaders = false
         /// What its broker says is wrong; at most one of each kind.
         package var complaints: [BrokerComplaint] = []
+        /// Why it cannot write its state directory; nil if it can.
+        var saveFailure: String?
 
         /// What its broker has that Muster cannot see or cannot report, as a noun phrase; nil if nothing.
         package var unseen: String? {

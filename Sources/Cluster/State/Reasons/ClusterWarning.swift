@@ -9,6 +9,7 @@ enum ClusterWarning {
         case diskFull = "disk-full"
         case diskMovesFail = "disk-moves-fail"
         case shutdownScheduled = "shutdown-scheduled"
+        case stateNotWritten = "state-not-written"
         case nodeStillCounted = "node-still-counted"
         case racksChanged = "racks-changed"
         case racksDiffer = "racks-differ"
@@ -26,6 +27,8 @@ enum ClusterWarning {
     /// The text says why replicas do not move between the disks of a node.
     case diskMovesFail(on: String, String)
     case shutdownScheduled(on: NameList, alsoStopping: NameList)
+    /// The text says why a node cannot write its state directory.
+    case stateNotWritten(on: String, String)
     /// The broker's cluster lists a node whose agent is gone.
     case nodeStillCounted(String, agent: String?, keeping: String?, command: String?)
     case racksChanged
@@ -64,6 +67,10 @@ enum ClusterWarning {
             return Code.shutdownScheduled.reason(
                 "a shutdown is scheduled on \(nodes.text), which holds up other stops: wait, or run 'shutdown -c' there"
             )
+        case .stateNotWritten(let node, let cause):
+            return Code.stateNotWritten.reason(
+                "the agent on \(node) cannot write its state directory (\(cause)), so it cannot vote or restart: free up "
+                    + "space there, or repair the disk")
         case .nodeStillCounted(let node, let agent, let kept, let command):
             let agent = agent.map { "agent \($0)" } ?? "agent"
             let replicas = kept.map { " and its replicas of \($0)" } ?? ""

@@ -35,7 +35,8 @@ public struct DirectiveObjection: Hashable, Sendable, Error {
         /// Too many directives are in force.
         case tooMany = "too-many-directives"
         /// This node is leaving or superseded, so no other node would hear of the directive. Or the voters have
-        /// ``ClusterConfiguration/Act/never``, and the directive would change something.
+        /// ``ClusterConfiguration/Act/never``, and the directive would change something. Or neither this node nor
+        /// a voter can save it.
         case notServing = "not-serving"
     }
 

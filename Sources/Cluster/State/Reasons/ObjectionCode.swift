@@ -4,6 +4,7 @@ package enum ObjectionCode: String, RuleCode {
     case notServing = "not-serving"
     case olderRelease = "older-release"
     case actNever = "act-never"
+    case stateNotWritten = "state-not-written"
     case paused
     case tooManyDirectives = "too-many-directives"
     case rollUnderWay = "roll-under-way"

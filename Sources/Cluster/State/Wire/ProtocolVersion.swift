@@ -42,4 +42,7 @@ enum ProtocolVersion {
 
     /// The first protocol version in which members read which losses an operator has accepted, and the disk of each replica.
     static let acceptance: Int = 11
+
+    /// The first protocol version in which members read that a node cannot save its state, and voters save for it.
+    static let saving: Int = 11
 }
