@@ -1,6 +1,7 @@
 # An operator drains a node, and cancels all moves while the first copies are under way.
 #
 # Why this exists: Muster said that all moves were given up, and the broker went on copying at full speed.
+# The streams have two replicas, because with three NATS drops the old one before its copy is complete.
 format: 1
 name: cancel-stream-move
 about: A cancelled copy stops in the broker, and the group keeps its former members.
@@ -11,7 +12,7 @@ nodes:
   config: {recover_after: 60s, stabilize: 2s, renew: 1s}
 voters: [n1, n2, n3]
 topics:
-  - {name: orders, partitions: 4, replicas: 3, size: 200MB}
+  - {name: orders, partitions: 4, replicas: 2, size: 200MB}
 brokers: {like: nats, bandwidth: 50MB/s}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
@@ -23,6 +24,6 @@ expect:
   always: [replacement-first, quorum-kept, nothing-lost]
   eventually:
     - {partitions: replicated, within: 12s, after: 115s}
-    - {replicas: 3, at: n1, within: 5s, after: 190s}
+    - {replicas: 2, at: n1, within: 5s, after: 190s}
   measure:
     moves: "== 0"

@@ -1,6 +1,7 @@
 # A server dies while it is drained, before its durable, unreplicated consumer has moved. Later the operator follows the remedy.
 #
 # Why this exists: Muster removed the dead source of a running move, and with it the consumer's position.
+# The stream has two replicas, because with three NATS drops the old one before its copy is complete.
 format: 1
 name: drained-server-dies-with-a-consumer
 about: A move whose source dies with a consumer waits for the operator.
@@ -9,7 +10,7 @@ run: {warmup: 20s, until: 220s}
 nodes: {count: 5, config: {act: on-events, recover_after: 20s}}
 voters: [n1, n2, n4]
 topics: |
-  orders/0 400MB n1 n2 n3
+  orders/0 400MB n1 n3
   logs/0 1MB n1 n2 n4
 brokers: {like: nats, bandwidth: 10MB/s, lone_consumers: {nodes: n3, topics: [orders]}}
 timeline:

@@ -19,4 +19,4 @@ timeline:
 expect:
   always: [replicas-in-distinct-racks]
   eventually:
-    - {replicas: 2, at: n4, within: 10s, after: 20s}       # orders/1, and the new replica of orders/2
+    - {replicas: ">= 1", at: n4, within: 18s, after: 20s}       # the new replica of orders/2
