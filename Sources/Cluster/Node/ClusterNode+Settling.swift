@@ -73,6 +73,9 @@ extension ClusterNode {
             adoptFailedCopies(at: now)
             dropFormerPlan(at: now)
         }
+        if !changes.isDisjoint(with: [.plan, .attributes]), coordinator == nil, observer.isVoter {
+            observer.expect(creators: unsavedCreators, at: now)
+        }
         // Brokers report epochs, too.
         if !changes.isDisjoint(with: [.plan, .groups]) {
             let hasMadeSteps = coordinator.map { $0.publisher.lastStep > 0 } ?? false

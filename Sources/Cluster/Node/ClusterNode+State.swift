@@ -1,3 +1,4 @@
+import Placement
 package import SWIM
 
 extension ClusterNode {
@@ -24,7 +25,7 @@ extension ClusterNode {
         let described = describedAbsentees
         let mustPersist = observer.remember(
             replication.state, membership, creators: creators, described: described, at: now)
-        if !configuration.confirmsSaves { observer.noteSaved() }
+        if !configuration.confirmsSaves, canSave { observer.noteSaved() }
         publishMemory(at: now)
         publishAgentless(at: now)
         publishSaveFailure(at: now)
@@ -35,7 +36,20 @@ extension ClusterNode {
 
     /// The members on which the coordinator creates partitions, as far as this node knows.
     var plannedCreators: [MemberID] {
-        coordinator?.creators ?? highestTenure().map { replication.state.creators(rememberedBy: $0.owner) } ?? []
+        if let creators = coordinator?.creators { return creators }
+        return (highestTenure().map { replication.state.creators(rememberedBy: $0.owner) } ?? []) + unsavedCreators
+    }
+
+    /// A coordinator publishes only the creators that it has saved. If it cannot save, the other voters read them from
+    /// its plan, and are the majority without it.
+    var unsavedCreators: [MemberID] {
+        guard let owner = highestTenure()?.owner, replication.state.attributes(of: owner)?.troubles.saveFailure != nil
+        else { return [] }
+        let creations = (publishedMoves ?? []).filter {
+            !$0.state.isOver && $0.move.leaderBefore == nil && $0.move.remove.isEmpty
+        }
+        return creations.flatMap(\.move.add).sorted().withoutRepetitions
+            .compactMap { membership.presentMember(named: $0) }
     }
 
     /// Whether something waits for ``noteSaved(at:into:)``.
