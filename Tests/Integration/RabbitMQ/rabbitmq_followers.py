@@ -12,6 +12,8 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import Any
 
+import pika
+
 sys.path.insert(1, str(Path(__file__).resolve().parents[1] / "Shared"))
 
 # The first import says where the others are.
@@ -29,11 +31,14 @@ from rabbitmq_shell import shell
 
 # n1 leads them. There are two of each, so that the adapter's periodic query cannot find all by chance.
 QUEUES, STREAMS, COORDINATOR = ["orders", "payments"], ["journal", "audit"], "stream coordinator"
+CLASSIC = "postbox"
 Lags = dict[str, int | None]
 
 
 def replica(name: str) -> str:
     """Erlang: the process of a queue's or a stream's member on the node."""
+    if name == CLASSIC:
+        return f'amqqueue:get_pid(element(2, rabbit_amqqueue:lookup(rabbit_misc:r(<<"/">>, queue, <<"{name}">>))))'
     if name in QUEUES:
         return f"whereis('%2F_{name}')"
     return f'hd([P || {{Id, P, _, _}} <- supervisor:which_children(osiris_server_sup), string:find(Id, "{name}") =/= nomatch])'
@@ -71,6 +76,7 @@ class FollowersCheck(Check):
             self.finds_stalled_majority()
             self.finds_hung_wals()
             self.finds_hung_processes()
+            self.finds_hung_classic_queue()
             self.wait_until_in_sync()
             rabbitmq_grace.check_late_node(self.broker, self.evaluate)
             with self.program("n3") as receiver:
@@ -119,10 +125,51 @@ class FollowersCheck(Check):
         with self.hung(follower, ["whereis(rabbit_stream_coordinator)"]):
             self.expect_lag("a hung member", [COORDINATOR], [follower], fresh=False)
         self.wait_until_in_sync()
-        with self.hung("n3", [replica(name) for name in QUEUES + STREAMS]):
-            self.expect_lag("an idle follower that hangs", QUEUES + STREAMS, ["n3"], fresh=True)
-            self.expect_lag("the same follower afterwards", QUEUES + STREAMS, ["n3"], fresh=False)
-        print("a member whose process hangs lags, although nothing is written", flush=True)
+        for fresh in (False, True):
+            with self.hung("n3", [replica(name) for name in QUEUES + STREAMS]):
+                self.expect_lag("an idle follower that hangs", QUEUES + STREAMS, ["n3"], fresh)
+                self.expect_lag("the same follower afterwards", QUEUES + STREAMS, ["n3"], fresh=False)
+            self.wait_until_in_sync()
+        with self.hung("n1", [replica(name) for name in QUEUES + STREAMS]):
+            self.expect("an idle leader that hangs", QUEUES + STREAMS, [False, False], lambda lags: lags["n1"] != 0)
+        print("a member whose process hangs lags in the second poll, although nothing is written", flush=True)
+
+    def finds_hung_classic_queue(self) -> None:
+        channel = self.broker.connect("/")
+        channel.queue_declare(CLASSIC, durable=True, arguments={"x-queue-type": "classic"})
+        channel.confirm_delivery()
+        channel.basic_publish("", CLASSIC, b"text", pika.BasicProperties(delivery_mode=2))
+        channel.connection.close()
+        self.expect_in_sync("a new classic queue", [CLASSIC], fresh=False)
+        home = next(iter(self.poll()[CLASSIC]))
+
+        # The process answers nothing in either case. It waits in a call, or it computes.
+        self.evaluate(home, f"""
+            Until = erlang:monotonic_time(millisecond) + 6000,
+            Work = fun Work(State) -> case erlang:monotonic_time(millisecond) < Until of true -> Work(State); false -> State end end,
+            spawn(sys, replace_state, [{replica(CLASSIC)}, Work])""")
+        self.expect("a busy classic queue", [CLASSIC], [False, False], lambda lags: lags == {home: 0})
+        self.evaluate(home, f"sys:statistics({replica(CLASSIC)}, get, 60000)")
+        self.evaluate(home, f"spawn(sys, replace_state, [{replica(CLASSIC)}, fun(_) -> timer:sleep(infinity) end])")
+        self.expect("a hung classic queue", [CLASSIC], [False, False], lambda lags: lags == {home: None})
+
+        self.follow("no-leader", "classic queue", {"{1} {2}": f"/ {CLASSIC}"})
+        self.expect_in_sync("the replaced classic queue", [CLASSIC], fresh=False)
+        channel = self.broker.connect("/")
+        rabbitmq_changes.expect("its messages", channel.queue_delete(CLASSIC).method.message_count, 1)
+        channel.connection.close()
+        print("a hung classic queue is unavailable in the second poll, a busy one is not, and the advised command mends it", flush=True)
+
+    def follow(self, when: str, kind: str, values: dict[str, str]) -> None:
+        """Runs the command of a procedure."""
+        answer: dict[str, Any] = self.adapter({"do": "look", "contract": 7})
+        command = next(each["command"] for each in answer["recovery"] if (each["when"], each.get("kind")) == (when, kind))
+        for placeholders, value in values.items():
+            command = command.replace(placeholders, value)
+        environment = self.broker.environment | {
+            "PATH": f"{self.broker.server.parent}:{self.broker.environment['PATH']}", "RABBITMQ_CONF_ENV_FILE": "/dev/null",
+            "RABBITMQ_CTL_ERL_ARGS": self.broker.flags("n1")}
+        subprocess.run(command, shell=True, env=environment, check=True, timeout=120)
 
     def waits_for_data_in_flight(self) -> None:
         for names in (QUEUES, STREAMS):
@@ -174,14 +221,9 @@ class FollowersCheck(Check):
         name = STREAMS[0]
         self.evaluate("n3", "ok = rabbit:stop()")
         wait_until("the stream coordinator to have a leader", lambda: self.poll()[COORDINATOR]["n1"] == 0, 60)
-        answer: dict[str, Any] = self.adapter({"do": "look", "contract": 7})
-        command = next(each["command"] for each in answer["recovery"] if (each["when"], each.get("kind")) == ("member-lost", "stream"))
-        environment = self.broker.environment | {
-            "PATH": f"{self.broker.server.parent}:{self.broker.environment['PATH']}", "RABBITMQ_CONF_ENV_FILE": "/dev/null",
-            "RABBITMQ_CTL_ERL_ARGS": self.broker.flags("n1")}
-        subprocess.run(command.replace("{1} {2} {nodes}", f"/ {name} n3@localhost"), shell=True, env=environment, check=True, timeout=60)
+        self.follow("member-lost", "stream", {"{1} {2} {nodes}": f"/ {name} n3@localhost"})
         wait_until("the stream to lose its member", lambda: self.poll()[name] == {"n1": 0, "n2": 0}, 60)
-        answer = self.adapter({"do": "look", "contract": 7})
+        answer: dict[str, Any] = self.adapter({"do": "look", "contract": 7})
         if [group.get("wants") for group in answer["watched"] if group["key"][-1] == name] != [3]:
             raise Failure("a stream that has lost a member does not want another one")
         print("the advised command removes a stream's member on a stopped node, and the stream wants another one", flush=True)

@@ -11,13 +11,11 @@
 
 %% The processes among `Names` and the members of `Streams` that neither answer a system message in time nor work meanwhile. One that
 %% recovers a long log answers nothing either, but uses millions of reductions. One that waits uses a few for each new message.
-%% An idle process is not asked.
 -define(HUNG, "
     Children = try [_ | _] = Streams, gen_server:call(osiris_server_sup, which_children, 1000) catch _:_ -> [] end,
     Processes = [{Name, whereis(Name)} || Name <- Names] ++ [{iolist_to_binary(Id), Pid} || {Id, Pid, _, _} <- Children],
     Asked = [{Id, Pid, Before, erpc:send_request(node(), sys, statistics, [Pid, get, Time])}
-        || {Id, Pid} <- Processes, is_pid(Pid), [{_, Waiting}, {_, Before}] <- [process_info(Pid, [message_queue_len, reductions])],
-        Waiting > 0],
+        || {Id, Pid} <- Processes, lists:member(Id, Names ++ Streams), is_pid(Pid), {_, Before} <- [process_info(Pid, reductions)]],
     [Id || {Id, Pid, Before, Request} <- Asked, try erpc:receive_response(Request), false catch _:_ -> true end,
         {_, After} <- [process_info(Pid, reductions)], After - Before < 100000]").
 
@@ -36,7 +34,7 @@ collect(Suspects, #{request := Request} = Kept) ->
 collect(_, Kept) -> Kept.
 
 ask(Survey, Suspects, #{until := Until} = Kept) ->
-    case not is_map_key(request, Kept) andalso deadline(0) >= Until of
+    case map_size(Suspects) > 0 andalso not is_map_key(request, Kept) andalso deadline(0) >= Until of
         true ->
             {Names, Streams} = lists:partition(fun erlang:is_atom/1, maps:keys(Suspects)),
             Request = remote:evaluate(Survey, maps:get(node, Survey), ?HUNG, [{'Names', Names}, {'Streams', Streams}, {'Time', ?PATIENCE}]),

@@ -20,7 +20,10 @@ poll(#{node := Node} = Survey, Queues, Memory) ->
     {Known, Unknown} = lists:partition(fun(Q) -> queue_record:kind(Q) =/= unknown end, lists:filter(fun queue_record:is_lasting/1, Queues)),
     Watched = watch:queues(Survey, Known, maps:get(restarts, Settings, false), maps:get(watched, Memory, #{})),
     Quorums = watch:quorums(Survey, watched_group:quorum_keys(Survey, Settings, Known), maps:get(quorums, Memory, #{})),
-    Suspects = hung_process:suspects(Node, maps:values(maps:get(groups, Memory)), Known),
+    Suspects = case [Id || {N, Id} <- maps:keys(maps:get(silent, Survey)), N =:= Node] of
+        [] -> #{};
+        Silent -> maps:with(Silent, hung_process:suspects(Node, maps:values(maps:get(groups, Memory)), Known))
+    end,
     Hangs = hangs:poll(Survey, Suspects, maps:get(hangs, Memory, #{})),
     Next = WithSplit#{settings => Settings, disk => Disk, watched => Watched, quorums => Quorums, hangs => Hangs},
     {node_state:keys(Survey, Alarms, Unknown, os:getenv("MUSTER_RABBITMQ_RACK", ""), Next), Next}.

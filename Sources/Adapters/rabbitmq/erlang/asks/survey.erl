@@ -18,12 +18,30 @@
                 ets:select(ra_log_open_mem_tables, [{{'$1', '_', '$2', '_'}, [], [{{'$1', '$2'}}]}])}
     end").
 
-%% The processes that do not answer a system message in time, among `Names` and the members of `Streams`.
+%% The processes that do not answer a system message in time: those in `Always`, and the replicas, classic queues and members of streams
+%% that do not wait in their main loop. Finding these wakes no idle process, and interprets nothing for one.
+%% A process that works meanwhile is only busy, unless it is `Doubted`. One that waits uses a few reductions for each new message.
 -define(SILENT, "
-    Members = [{iolist_to_binary(Id), Pid} || Streams =/= [], {Id, Pid, _, _} <- gen_server:call(osiris_server_sup, which_children, Time)],
-    Processes = lists:zip(Names, Names) ++ [Member || {Id, _} = Member <- Members, Streams =:= all orelse lists:member(Id, Streams)],
-    Asked = [{Id, erpc:send_request(node(), sys, statistics, [Process, get, Time])} || {Id, Process} <- Processes],
-    [Id || {Id, Request} <- Asked, try element(1, erpc:receive_response(Request)) =/= ok catch _:_ -> true end]").
+    Select = fun(Rows, Clauses) -> ets:match_spec_run(Rows, ets:match_spec_compile(Clauses)) end,
+    {Children, Unlisted} = try {gen_server:call(osiris_server_sup, which_children, 500), []} catch _:_ -> {[], [osiris_server_sup]} end,
+    {Names, _} = lists:unzip(binary_to_term(Encoded)),
+    Local = Select(Classic, [{'$1', [{'=:=', {node, '$1'}, {node}}], ['$1']}]),
+    Named = lists:zip(Names, lists:map(fun erlang:whereis/1, Names)) ++ lists:zip(Local, Local) ++ Children,
+    {Ids, Pids} = lists:unzip(Select(Named, [{Row, [{is_pid, '$2'}], [{{'$1', '$2'}}]} || Row <- [{'$1', '$2'}, {'$1', '$2', '_', '_'}]])),
+    States = lists:zipwith(fun erlang:process_info/2, Pids, lists:duplicate(length(Pids), [status, current_function, reductions])),
+    IsActive = {'orelse', {'=/=', '$4', waiting}, {'not', {is_map_key, '$5', {const, Loops}}}},
+    Active = Select(lists:zip3(Ids, Pids, States),
+        [{{'$1', '$2', [{'_', '$4'}, {'_', {'$5', '_', '_'}}, {'_', '$3'}]}, [IsActive], [{{'$1', '$2', '$3'}}]}]),
+    Asked = [{case is_list(Id) of true -> iolist_to_binary(Id); false -> Id end, Process, Before,
+        erpc:send_request(node(), sys, statistics, [Process, get, Time])} || {Id, Process, Before} <- Always ++ Active],
+    Unlisted ++ [Id || {Id, Process, Before, Request} <- Asked, try element(1, erpc:receive_response(Request)) =/= ok catch _:_ -> true end,
+        Before =:= any orelse case process_info(Process, reductions) of
+            {_, After} -> Doubted =:= all orelse lists:member(Id, Doubted) orelse After - Before < 10000;
+            undefined -> false
+        end]").
+
+%% The modules in which an idle process waits.
+-define(LOOPS, [erlang, gen_batch_server, gen_server, gen_server2, gen_statem]).
 
 %% What all parts of a look start from: the nodes that are not in maintenance mode, and the processes of those that run.
 take(Node) -> take(Node, true, 0, []).
@@ -85,16 +103,15 @@ processes(Node, Nodes, Time, Earlier) ->
 with_progress(#{fresh := IsFresh, answers := Answers} = Survey, #{replicas := Replicas} = Memory) ->
     Patience = progress:patience(Survey),
     Earlier = maps:get(silent, Memory, #{}),
+    Classic = inventory:classic_processes(Memory),
     Asked = [begin
         {Names, Encoded} = maps:get(N, Replicas, {[], term_to_binary([])}),
-        {Queues, Streams} = case IsFresh of
-            true -> {Names, all};
-            false -> {[Name || map_size(Earlier) > 0, Name <- Names, is_map_key({N, Name}, Earlier)],
-                [Id || {Its, Id} <- maps:keys(Earlier), Its =:= N, is_binary(Id)]}
-        end,
+        Doubted = case IsFresh of true -> all; false -> [Id || {Its, Id} <- maps:keys(Earlier), Its =:= N] end,
         Always = [?QUEUE_WAL, ?QUORUM_WAL | [Name || Name <- maps:values(?QUORUMS), lists:member(Name, Registered)]],
         {N, Names, remote:evaluate(Survey, N, ?WRITTEN, [{'Encoded', Encoded}]),
-            remote:evaluate(Survey, N, ?SILENT, [{'Names', Always ++ Queues}, {'Streams', Streams}, {'Time', Patience}])}
+            remote:evaluate(Survey, N, ?SILENT, [{'Always', [{Name, Name, any} || Name <- Always]}, {'Encoded', Encoded},
+                {'Classic', [Pid || Pid <- Classic, node(Pid) =:= N]}, {'Doubted', Doubted}, {'Loops', maps:from_keys(?LOOPS, true)},
+                {'Time', Patience}])}
     end || {N, Registered, _} <- Answers, not remote:is_late(N), lists:member(rabbit, Registered)],
     Deadlines = remote:deadlines(Survey, Patience + 1000),
     Written = [{N, progress:indexes(Names, Value)}

@@ -52,8 +52,11 @@ ask_members(#{node := Node} = Survey, Restarts, Known, Attempts) ->
     Informed = remote:with_late(Survey#{live => Live, restarts => Restarts}),
     Serving = [N || deadline(0) < Deadlines(Node), N <- Live -- late()],
     maps:from_list([begin
-        Members = [{N, Role, maps:find({N, Argument}, Answers)} || {N, Role, _, Argument} <- Questions],
-        {Name, progress:doubted(watched_group:assess_queue(Informed, Members, Before, Attempt), Serving)}
+        Stuck = [N || {N, _, _, Argument} <- Questions, progress:is_hung(Survey, Argument)],
+        Members = [{N, Role, case lists:member(N, Stuck) of true -> {ok, false}; false -> maps:find({N, Argument}, Answers) end}
+            || {N, Role, _, Argument} <- Questions],
+        Seen = progress:doubted(watched_group:assess_queue(Informed, Members, Before, Attempt), Serving -- Stuck),
+        {Name, Seen#{mirrors => [Pid || {_, Role, _, Pid} <- Questions, is_pid(Pid), Role =/= writer], stuck => Stuck}}
     end || {Name, Before, Attempt, Questions} <- Due]).
 
 %% A writer that was killed leaves its counters behind, and RabbitMQ reports them in place of those of the node's new replica.

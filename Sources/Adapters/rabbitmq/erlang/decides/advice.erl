@@ -85,7 +85,7 @@ resize(#{size_policy := {error, _}}) -> [{resize, <<"muster topics set {name} --
 resize(_) -> [].
 
 %% The procedures for what Muster does not repair. Those that keep the data come first.
-recovery(Node, #{settings := Settings, quorums := Quorums}) ->
+recovery(Node, #{settings := Settings, quorums := Quorums} = Memory) ->
     Shrinks = maps:get(shrinks, Settings, true),
     Deletion = #{action => <<"delete it, and declare it again">>, risk => <<"all its messages are lost">>,
         command => text("~ts delete_queue -p {1} -- {2}", [tool("rabbitmqctl", Node)])},
@@ -97,6 +97,8 @@ recovery(Node, #{settings := Settings, quorums := Quorums}) ->
         || {Key, Ra} <- maps:to_list(?QUORUMS), When <- ['member-stopped', 'no-leader']]
     ++ [#{'when' => 'no-leader', action => <<"restart its stopped or hung replicas">>,
         command => eval(Node, ?REPLICAS "S = quorum_queues, " ?REVIVAL, "{1} {2}")}]
+    ++ [end_classic(Node, When) || lists:any(fun(Seen) -> maps:get(stuck, Seen, []) =/= [] end, maps:values(maps:get(watched, Memory, #{}))),
+        When <- ['member-stopped', 'no-leader']]
     ++ [#{'when' => 'quorum-lost', action => <<"shrink it to its newest surviving replica, from which Muster rebuilds the others">>,
         risk => <<"messages that only the lost nodes had are lost, and these nodes must not return with their data">>,
         command => eval(Node, ?REPLICAS ?SURVIVORS
@@ -106,6 +108,15 @@ recovery(Node, #{settings := Settings, quorums := Quorums}) ->
     ++ [Deletion#{'when' => 'quorum-lost', action => <<"delete it and declare it again, because this RabbitMQ cannot force a quorum">>}
         || not Shrinks]
     ++ [Deletion#{'when' => 'all-lost'}, Deletion#{'when' => 'all-lost', kind => 'classic queue'}].
+
+%% The command ends only processes that neither answer nor work for 10 s, and fails unless the queue then answers.
+end_classic(Node, When) ->
+    #{'when' => When, kind => 'classic queue', action => <<"end its hung process, which RabbitMQ then replaces">>,
+        risk => <<"its transient messages are lost, unless a mirror has them">>,
+        command => eval(Node, "F = fun() -> " ?QUEUE "[amqqueue:get_pid(Q) | try amqqueue:get_slave_pids(Q) catch _:_ -> [] end] end, "
+            "W = fun(P) -> element(2, rpc:pinfo(P, reductions)) end, "
+            "[exit(P, kill) || P <- F(), B <- [W(P)], try sys:statistics(P, get, 10000), false catch _:_ -> W(P) - B < 100000 end], "
+            "timer:sleep(5000), [sys:statistics(P, get, 60000) || P <- F()], ok", "{1} {2}")}.
 
 %% This is what `force_standalone_khepri_boot` does. But that keeps only one node, and any other would lose its replicas in a reset.
 force_quorum(Node, Key) ->

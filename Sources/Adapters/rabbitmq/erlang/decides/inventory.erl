@@ -1,7 +1,7 @@
 %% Which queues there are, and which of them a poll has to ask.
 -module(inventory).
 
--export([is_at_rest/3, is_outdated/3, outdated/1, recall/3, replica_nodes/3, take/5]).
+-export([classic_processes/1, is_at_rest/3, is_outdated/3, outdated/1, recall/3, replica_nodes/3, take/5]).
 -import(progress, [hung/3]).
 
 -include("../adapter.hrl").
@@ -27,7 +27,14 @@ take(#{up := Up, processes := Processes}, Queues, Contract, Stopped, Memory) ->
     Replicas = maps:map(fun(_, Its) -> {[Ra || {Ra, _} <- Its], term_to_binary(Its)} end,
         maps:groups_from_list(fun({_, N}) -> N end, Servers)),
     Memory#{stock => Stock, groups => maps:from_list(Groups), others => Others, replicas => Replicas,
-        zone_tags => queue_record:zone_tags(Managed)}.
+        zone_tags => queue_record:zone_tags(Managed),
+        classic => [Pid || Q <- Others, queue_record:kind(Q) =:= 'classic queue', queue_record:is_lasting(Q),
+            Pid <- [queue_record:pid(Q)], is_pid(Pid)]}.
+
+%% The processes of the lasting classic queues. Their records lack the mirrors, which the previous poll has seen.
+-spec classic_processes(progress:memory()) -> [pid()].
+classic_processes(#{classic := Recorded} = Memory) ->
+    Recorded ++ [Pid || #{mirrors := Mirrors} <- maps:values(maps:get(watched, Memory, #{})), Pid <- Mirrors].
 
 %% The nodes that run a replica of a queue.
 replica_nodes(Q, Sets, Up) ->
@@ -47,9 +54,12 @@ outdated(Seen) -> maps:remove(asked, Seen#{whole => false}).
 -spec is_outdated(progress:survey(), queue_record:resource(), progress:seen()) -> boolean().
 is_outdated(Survey, Name, Before) -> not (is_recent(Survey, Name, Before) andalso is_steady(Survey, Before)).
 
-%% A fully replicated queue is asked again in every 16th poll, after a minute, or in a fresh poll. Until then its JSON stays.
-is_at_rest(Survey, Name, #{whole := IsWhole} = Seen) -> IsWhole andalso is_recent(Survey, Name, Seen).
+%% Whether a classic queue need not be asked in this poll.
+is_at_rest(Survey, Name, #{whole := IsWhole, now := {Q, _}} = Seen) ->
+    IsWhole andalso is_recent(Survey, Name, Seen)
+        andalso not lists:any(fun(Pid) -> progress:is_hung(Survey, Pid) end, [queue_record:pid(Q) | maps:get(mirrors, Seen, [])]).
 
+%% A fully replicated queue is asked again in every 16th poll, after a minute, or in a fresh poll. Until then its JSON stays.
 is_recent(#{fresh := false, turn := Turn, time := Time}, Name, #{asked := Asked}) ->
     Time - Asked < ?LONGEST_REST andalso (Turn + erlang:phash2(Name)) rem 16 > 0;
 is_recent(_, _, _) -> false.

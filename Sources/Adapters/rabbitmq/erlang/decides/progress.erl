@@ -1,7 +1,7 @@
 %% Which replicas run, hang or lag, by what their own nodes say.
 -module(progress).
 
--export([doubted/2, due/4, earlier_lag/3, highest_before/4, hung/3, indexes/2, patience/1, record/4, running/2, standing/2]).
+-export([doubted/2, due/4, earlier_lag/3, highest_before/4, hung/3, indexes/2, is_hung/2, patience/1, record/4, running/2, standing/2]).
 -export_type([survey/0, seen/0, memory/0]).
 
 -include("../adapter.hrl").
@@ -17,9 +17,9 @@
 
 %% Adds the answers of the nodes to a survey. `Told` has the processes that were silent, for each node that has answered.
 %% - `written`: the last index of each queue's replica, by node. `previous` has those of the previous poll.
-%% - `silent`: the processes that have not answered, as {Node, Name}. An idle replica does not lag if it hangs, or if its WAL does.
+%% - `silent`: the processes that have not answered, as {Node, Id}. An idle replica does not lag if it hangs, or if its WAL does.
 %% - `hung`: those that were silent in the previous poll, too. A fresh poll waits longer instead.
--spec record(survey(), #{node() => #{atom() => integer()}}, #{node() => [atom() | binary()]}, memory()) -> survey().
+-spec record(survey(), #{node() => #{atom() => integer()}}, #{node() => [atom() | binary() | pid()]}, memory()) -> survey().
 record(#{fresh := IsFresh, answers := Answers, late := Late} = Survey, Written, Told, Memory) ->
     Earlier = maps:get(silent, Memory, #{}),
     %% A missing answer changes nothing, except that a fresh poll needs good news from each node that it does not list as late.
@@ -46,6 +46,9 @@ patience(_) -> 1000.
 %% Those of some nodes on which one of these processes hangs.
 hung(#{hung := Hung}, _, _) when map_size(Hung) =:= 0 -> [];
 hung(#{hung := Hung}, Nodes, Names) -> [N || N <- Nodes, lists:any(fun(Name) -> is_map_key({N, Name}, Hung) end, Names)].
+
+%% The same for the process of a classic queue or mirror.
+is_hung(#{hung := Hung}, Pid) -> is_pid(Pid) andalso is_map_key({node(Pid), Pid}, Hung).
 
 %% The index that a member needs to be in sync: what its group had at the previous poll, because the rest may be in flight. A fresh poll
 %% compares with its own first attempt.

@@ -83,7 +83,8 @@ view(_, _) -> [].
 latest_role(Writer, Replica) ->
     case view(stream, {any, Replica}) > view(stream, {any, Writer}) of true -> {replica, Replica}; false -> {writer, Writer} end.
 
-hung_members(Survey, Stream, Nodes) -> hung(Survey, Nodes, [queue_record:stream_id(Stream)]).
+%% While the supervisor of a node's members does not list them, it is unknown which of them hang.
+hung_members(Survey, Stream, Nodes) -> hung(Survey, Nodes, [osiris_server_sup, queue_record:stream_id(Stream)]).
 
 %% The writer with the latest epoch, and the indexes of the members in that epoch. If none has answered, it may be a `Late` one.
 writer(Views, Late) ->
