@@ -43,10 +43,10 @@ stream_with_two_members_wants_a_third_unless_its_size_is_declared_test_() ->
         ?assertEqual(none, wants(stream(Recorded, recorded:nodes(), #{}, #{})))
     end).
 
-stream_with_one_member_wants_more_only_after_a_loss_test_() ->
+stream_with_one_member_wants_three_without_an_earlier_poll_test_() ->
     recorded:for_versions(fun(Recorded) ->
-        Damaged = stream(Recorded, recorded:nodes(), #{live => [?N1], silent_members => [?N2, ?N3]}, #{}),
-        ?assertEqual([none, 3], [wants(stream(Recorded, [?N1], #{}, Before)) || Before <- [#{}, Damaged]])
+        ?assertEqual(3, wants(stream(Recorded, [?N1], #{}, #{}))),
+        ?assertEqual(1, wants(stream(Recorded, [?N1], #{arguments => [{<<"x-initial-cluster-size">>, long, 1}]}, #{})))
     end).
 
 coordinator(Recorded, Silent, Keys, Before) ->

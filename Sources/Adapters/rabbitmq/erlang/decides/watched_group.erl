@@ -50,7 +50,7 @@ assess_queue(#{time := Time, live := Live, late := Late} = Survey, Answers, #{no
         _ -> #{answering => [], hung => []}
     end,
     Led = writer([{N, View} || {N, [View]} <- Answered], [N || N <- Unheard, N =:= queue_record:recorded_writer(queue_record:kind(Q), Q)]),
-    Seen = watched(Survey, heading(Survey, Q, Nodes, Before), Members#{nodes => Nodes, unheard => Unheard}, Led, Before, Attempt),
+    Seen = watched(Survey, heading(Survey, Q, Nodes), Members#{nodes => Nodes, unheard => Unheard}, Led, Before, Attempt),
     Seen#{now => Now, asked => Time}.
 
 %% A watched group, from the indexes of the members that follow its leader. `Unheard` members run, but have not answered in time. They
@@ -94,20 +94,17 @@ writer(Views, Late) ->
         {[{Epoch, Writer} | _], _} -> {Writer, [{N, Index} || {N, {_, Its, Index}} <- Views, Its =:= Epoch]}
     end.
 
-heading(#{restarts := Restarts} = Survey, Q, Nodes, Before) ->
+heading(#{restarts := Restarts} = Survey, Q, Nodes) ->
     {resource, Host, queue, Name} = queue_record:name(Q),
     maps:from_list([{key, [Host, Name]}, {kind, queue_record:kind(Q)} | case queue_record:kind(Q) of
         stream ->
             [{handsOver, true} || Restarts]
                 ++ [{wants, min(max(1, queue_record:number(Size)), 64)}
-                    || maps:get(contract, Survey, 1) >= 7,
-                    [Size | _] <- [queue_record:declared_size(Q) ++ implied_size(Survey, Nodes, Before)]];
+                    || maps:get(contract, Survey, 1) >= 7, [Size | _] <- [queue_record:declared_size(Q) ++ implied_size(Nodes)]];
         _ -> [{needs, 1}]
     end]).
 
-%% By default a stream gets a member on each node, and RabbitMQ does not record that number. Three members are enough, and two are never
-%% meant, because the loss of either stops the stream. A single one is too few only if this adapter has seen it lose the others.
--spec implied_size(progress:survey(), [node()], progress:seen()) -> [pos_integer()].
-implied_size(_, [_, _], _) -> [3];
-implied_size(#{live := Live}, Nodes, Before) ->
-    [Size || #{facts := #{wants := Size}} <- [Before], Size > length(Nodes)] ++ [min(3, length(Nodes)) || Nodes -- Live =/= []].
+%% By default a stream gets a member on each node, and RabbitMQ does not record that number. Three members are enough. Fewer may be what is
+%% left after a loss, which nothing tells from a stream that was declared in a smaller cluster.
+-spec implied_size([node()]) -> [pos_integer()].
+implied_size(Nodes) -> [3 || length(Nodes) < 3].
