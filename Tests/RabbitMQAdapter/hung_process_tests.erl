@@ -52,6 +52,13 @@ only_replicas_that_their_queue_needs_are_suspects_test_() ->
         ?assertNot(IsSuspect(null, [null, null, null], recorded:nodes() -- [?N1]))
     end).
 
+learner_does_not_make_a_follower_needed_test_() ->
+    recorded:for_versions(fun(Recorded) ->
+        Facts = #{leader => n2@localhost, members => #{?N1 => 1, n2@localhost => 0, n3@localhost => 0, n4@localhost => 9}},
+        Seen = #{now => {Recorded({record, orders}), recorded:nodes(), {8, false}}, facts => Facts, learners => [n4@localhost]},
+        ?assertNot(is_map_key(?ORDERS, hung_process:suspects(?N1, [Seen], [])))
+    end).
+
 every_other_kind_has_an_alarm_with_a_remedy_test_() ->
     recorded:for_versions(fun(Recorded) ->
         Suspects = hung_process:suspects(?N1, [], [Recorded({record, journal}), Recorded({record, postbox})]),

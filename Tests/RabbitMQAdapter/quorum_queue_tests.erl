@@ -139,3 +139,54 @@ older_agents_get_no_earlier_answer_of_a_late_node_test_() ->
         Shown = fun(Late) -> lags(#{latest => hd(poll_answer:shown(#{<<"contract">> => 7}, Late, [poll(Recorded, whole, #{})]))}) end,
         ?assertEqual([{?N1, [0, 0, null]}, {null, [null, null, null]}], [Shown([?N3]), Shown([?N1])])
     end).
+
+with_learners(Test) -> recorded:for_versions(["4.2", "4.3"], Test).
+
+learners_are_listed_for_agents_that_know_them_test_() ->
+    with_learners(fun(Recorded) ->
+        Keys = #{takes_learners => true, has_learners => true},
+        Voting = fun(#{latest := Group}) -> maps:with([votes, learners], Group) end,
+        Seen = poll(Recorded, held, Keys#{node => ?N2}),
+        ?assertEqual({?N1, [0, 0, 1]}, lags(Seen)),
+        ?assertEqual(#{votes => 'after-copy', learners => [?N3]}, Voting(Seen)),
+        [?assertEqual(Voting(Seen), Voting(poll(Recorded, none, Keys#{node => ?N2, late => Late}, Seen))) || Late <- [[], [?N1]]],
+        ?assertEqual(#{votes => 'after-copy'}, Voting(poll(Recorded, whole, Keys, Seen))),
+        ?assertEqual(#{}, Voting(poll(Recorded, whole, Keys#{has_learners := false}))),
+        ?assertEqual(#{}, Voting(poll(Recorded, held, Keys#{takes_learners := false})))
+    end).
+
+learner_is_no_part_of_a_majority_test_() ->
+    with_learners(fun(Recorded) ->
+        ?assertEqual({?N1, [0, 0, null]}, lags(poll(Recorded, learner, #{processes => without([?N3])}))),
+        ?assertMatch({null, _}, lags(poll(Recorded, held, #{processes => without([?N2])})))
+    end).
+
+only_a_held_learner_that_has_caught_up_is_released_test_() ->
+    with_learners(fun(Recorded) ->
+        Server = {'%2F_orders', ?N3},
+        CaughtUp = fun(Status, Keys) ->
+            maps:get(caught_up, poll(fun(status) -> Status; (Label) -> Recorded(Label) end, status, Keys))
+        end,
+        ?assertEqual([Server], CaughtUp(Recorded(held), #{})),
+        ?assertEqual([], CaughtUp(replaced(match_index, 1, Recorded(held)), #{})),
+        ?assertEqual([], CaughtUp(replaced(target, 1, Recorded(held)), #{})),
+        ?assertEqual([], CaughtUp(Recorded(held), #{processes => without([?N3])})),
+        ?assertEqual([], CaughtUp(Recorded(held), #{hung => #{{?N3, ra_log_wal} => true}}))
+    end).
+
+%% A term in whose maps a key has another value.
+replaced(Key, New, #{} = Map) -> maps:map(fun(Its, _) when Its =:= Key -> New; (_, Value) -> replaced(Key, New, Value) end, Map);
+replaced(Key, New, [Head | Tail]) -> [replaced(Key, New, Head) | replaced(Key, New, Tail)];
+replaced(Key, New, Tuple) when is_tuple(Tuple) -> list_to_tuple(replaced(Key, New, tuple_to_list(Tuple)));
+replaced(_, _, Term) -> Term.
+
+promotion_changes_neither_a_voter_nor_a_removed_member_test_() ->
+    with_learners(fun(Recorded) ->
+        Step = fun(Label, What) -> quorum_queue:retargeting(Recorded(Label), {'%2F_orders', ?N3}, What) end,
+        ?assertMatch({join, #{membership := promotable, uid := <<"absent">>, target := 1 bsl 58}}, Step(learner, hold)),
+        {join, Released} = Step(held, release),
+        ?assertEqual([id, membership, uid], lists:sort(maps:keys(Released))),
+        ?assertEqual([done, done], [Step(held, hold), Step(learner, release)]),
+        [?assertEqual([done, unknown], [Step(whole, What), Step(removed, What)]) || What <- [hold, release]],
+        ?assertEqual({follows, {'%2F_orders', ?N1}}, Step(follower, hold))
+    end).

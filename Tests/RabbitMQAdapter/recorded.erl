@@ -1,14 +1,16 @@
 %% The answers that `record` has kept, and the polls in which they arrive. n1 leads all groups but the stream coordinator.
 -module(recorded).
 
--export([for_versions/1, survey/1, nodes/0]).
+-export([for_versions/1, for_versions/2, survey/1, nodes/0]).
 
 %% A test for each version. It gets a function that returns the answer with a label.
-for_versions(Test) ->
+for_versions(Test) -> for_versions(["3.10", "4.2", "4.3"], Test).
+
+for_versions(Versions, Test) ->
     [{Version, fun() ->
         {ok, Terms} = file:consult("Tests/RabbitMQAdapter/recorded/" ++ Version ++ ".terms"),
         Test(fun(Label) -> maps:get(Label, maps:from_list([{version, Version} | Terms])) end)
-    end} || Version <- ["3.10", "4.2", "4.3"]].
+    end} || Version <- Versions].
 
 nodes() -> [n1@localhost, n2@localhost, n3@localhost].
 

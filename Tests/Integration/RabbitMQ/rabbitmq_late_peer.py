@@ -40,6 +40,7 @@ poll(#{answers := Earlier, quorums := Before, groups := #{q := Known}} = Memory)
 """
 HOOKS = """
 test_call(_, erlang, nodes, _, _) -> [n1];
+test_call(_, rabbit_feature_flags, is_enabled, _, _) -> true;
 test_call(_, application, get_env, [_, _, Default], _) -> Default.
 
 test_request(_, erpc, call, [N, Module, Function, Arguments, _]) -> test_request(N, Module, Function, Arguments);

@@ -33,7 +33,10 @@ serve(Node, Output, Turn, Memory) ->
             connection:runs(Node, 1) orelse case map_size(Memory) of 0 -> halt(0); _ -> throw("is no longer running") end,
             {Answer, Next} = case call(Node, rabbit_json, decode, [Line]) of
                 #{<<"do">> := <<"look">>, <<"overview">> := true} = Look -> {overview:poll(Node, poll_answer:contract(Look)), Memory};
-                #{<<"do">> := <<"look">>} = Look -> poll:look(Node, Look, Turn, Memory);
+                #{<<"do">> := <<"look">>} = Look ->
+                    {_, Found} = Result = poll:look(Node, Look, Turn, Memory),
+                    promotion:release(Node, Found),
+                    Result;
                 Request -> {respond(Node, Request), Memory}
             end,
             port_command(Output, [json_text:encode(Answer), $\n]),

@@ -65,7 +65,9 @@ change_members(Node, #{what := What, key := Key, leader := {Ra, _} = Leader, ser
         add ->
             repair_record(Node, Key, Target, false),
             Traces =:= [] orelse leftovers:clear(Node, {Ra, Target}),
-            Start(add_member, [5000]);
+            Begun = Start(add_member, [5000]),
+            Begun =:= #{} andalso promotion:hold(Node, Leader, {Ra, Target}),
+            Begun;
         drop ->
             repair_record(Node, Key, Target, true),
             case is_recorded(Node, Key, Target) of

@@ -10,7 +10,9 @@ poll(#{node := Node} = Survey, Known) ->
     Sizes = {call(Node, application, get_env, [rabbit, quorum_cluster_size, 3]),
         call(Node, application, get_env, [rabbit, quorum_membership_reconciliation_target_group_size, 0])},
     Due = maps:filter(fun(Name, Before) -> inventory:is_outdated(Survey, Name, Before) end, Known),
-    Informed = Survey#{sizes => Sizes, queue_count => map_size(Known)},
+    %% RabbitMQ 3.13.1 has introduced the flag, and 4.3 requires it.
+    HasLearners = call(Node, rabbit_feature_flags, is_enabled, [quorum_queue_non_voters, non_blocking]) =:= true,
+    Informed = Survey#{sizes => Sizes, queue_count => map_size(Known), has_learners => HasLearners},
     settling:settled_queues(Survey, Known, Due, fun(Current, Attempts) -> ask_leaders(Informed, Current, Attempts) end).
 
 %% The leaders are asked all at once, and have 1.5 s together. A queue's record names a new leader later than its former leader does.

@@ -17,7 +17,7 @@ poll(Node, Contract) ->
     Measured = [{N, answer(Limit, Deadline),
         case answer(Directory, Deadline) of none -> none; Path -> Ask(N, os, cmd, [node_state:df(Path)]) end}
         || {N, Directory, Limit} <- Asked],
-    Poll = #{<<"contract">> => 3, takes_late => Contract >= 8},
+    Poll = #{<<"contract">> => 3, takes_late => Contract >= 8, takes_learners => Contract >= 10},
     {Settled, Memory} = settled_look(Node, Poll, #{}, -1),
     Look = case Contract < 4 of true -> Settled; false -> look_with_traffic(Node, Poll, Memory) end,
     Alarms = [{N, Resource} || {{resource_limit, Resource, N}, _} <- call(Node, rabbit_alarm, get_alarms, [])]

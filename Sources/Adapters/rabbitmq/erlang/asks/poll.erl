@@ -13,7 +13,7 @@ look(Node, Look, Turn, Earlier) ->
     #{groups := Known, others := Others} = Stock =
         take_stock(Nodes, Queues, poll_answer:contract(Look), Earlier#{records => Records, answers => Answers}),
     Survey = survey:with_progress(Nodes#{records => Records, until => poll_answer:wait_limit(Nodes, Look, Earlier)}, Stock),
-    Found = leaders:poll(Survey, Known),
+    Found = leaders:poll(Survey#{takes_learners => poll_answer:takes_learners(Look)}, Known),
     IsOutdated = map_size(Found) < map_size(Known)
         orelse lists:any(fun({Name, #{now := Now}}) -> maps:get(now, maps:get(Name, Known)) =/= Now end, maps:to_list(Found)),
     Kept = maps:without([stock || IsOutdated], Stock),

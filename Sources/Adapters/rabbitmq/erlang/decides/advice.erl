@@ -97,7 +97,7 @@ recovery(Node, #{settings := Settings, quorums := Quorums} = Memory) ->
         || {Key, Ra} <- maps:to_list(?QUORUMS), When <- ['member-stopped', 'no-leader']]
     ++ [#{'when' => 'no-leader', action => <<"restart its stopped or hung replicas">>,
         command => eval(Node, ?REPLICAS "S = quorum_queues, " ?REVIVAL, "{1} {2}")}]
-    ++ [end_classic(Node, When) || lists:any(fun(Seen) -> maps:get(stuck, Seen, []) =/= [] end, maps:values(maps:get(watched, Memory, #{}))),
+    ++ [end_classic(Node, When) || [yes || #{stuck := [_ | _]} <- maps:values(maps:get(watched, Memory, #{}))] =/= [],
         When <- ['member-stopped', 'no-leader']]
     ++ [#{'when' => 'quorum-lost', action => <<"shrink it to its newest surviving replica, from which Muster rebuilds the others">>,
         risk => <<"messages that only the lost nodes had are lost, and these nodes must not return with their data">>,

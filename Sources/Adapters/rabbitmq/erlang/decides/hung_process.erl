@@ -21,12 +21,13 @@ suspects(Node, QuorumQueues, Others) ->
     maps:from_list([{?QUEUE_WAL, wal}, {?QUORUM_WAL, wal}]
         ++ [{Ra, {quorum, Key}} || {Key, Ra} <- maps:to_list(?QUORUMS)]
         ++ [{element(1, queue_record:pid(Q)), {replica, queue_record:name(Q)}}
-            || #{now := {Q, Running, _}, facts := Facts} <- QuorumQueues, lists:member(Node, Running), is_needed(Node, Facts)]
+            || #{now := {Q, Running, _}, facts := #{members := Members} = Facts} = Seen <- QuorumQueues, lists:member(Node, Running),
+            is_needed(Node, Facts#{members := maps:without(maps:get(learners, Seen, []), Members)})]
         ++ [{queue_record:stream_id(Q), {stream, queue_record:name(Q)}} || Q <- Others, queue_record:kind(Q) =:= stream]).
 
 %% Whether a queue is unavailable if its replica on a node hangs. Followers elect nobody while their leader's node runs.
 is_needed(Node, #{leader := Leader}) when Leader =:= Node; Leader =:= null -> true;
-is_needed(Node, #{members := Members}) -> 2 * length([N || {N, 0} <- maps:to_list(Members), N =/= Node]) =< map_size(Members).
+is_needed(Node, #{members := Voters}) -> 2 * length([N || {N, 0} <- maps:to_list(Voters), N =/= Node]) =< map_size(Voters).
 
 %% The name of each alarm, with its process.
 -spec alarms(suspects()) -> [{binary(), atom() | binary(), part()}].

@@ -33,8 +33,8 @@ take(#{up := Up, processes := Processes}, Queues, Contract, Stopped, Memory) ->
 
 %% The processes of the lasting classic queues. Their records lack the mirrors, which the previous poll has seen.
 -spec classic_processes(progress:memory()) -> [pid()].
-classic_processes(#{classic := Recorded} = Memory) ->
-    Recorded ++ [Pid || #{mirrors := Mirrors} <- maps:values(maps:get(watched, Memory, #{})), Pid <- Mirrors].
+classic_processes(Memory) ->
+    maps:get(classic, Memory, []) ++ [Pid || #{mirrors := Mirrors} <- maps:values(maps:get(watched, Memory, #{})), Pid <- Mirrors].
 
 %% The nodes that run a replica of a queue.
 replica_nodes(Q, Sets, Up) ->

@@ -1,7 +1,8 @@
 %% What the answer to a poll contains, which depends on the agent's contract, and when it is due.
 -module(poll_answer).
 
--export([contract/1, later_keys/4, listed_late/3, renew_figures/3, shown/3, takes_late/1, wait_limit/3, without_late/2]).
+-export([contract/1, later_keys/4, listed_late/3, renew_figures/3, shown/3, takes_late/1, takes_learners/1, wait_limit/3,
+    without_late/2]).
 -import(progress, [running/2]).
 
 %% For how many milliseconds regular polls go on listing a node that was late. On a full link only some answers are late.
@@ -15,6 +16,8 @@
 contract(Request) -> maps:get(<<"contract">>, Request, 1).
 
 takes_late(Look) -> maps:get(takes_late, Look, contract(Look) >= 8).
+
+takes_learners(Look) -> maps:get(takes_learners, Look, contract(Look) >= 10).
 
 %% The keys that contract 3 and later ones have added, except those that describe the node. `Run` is the key `run`, if it is known.
 -spec later_keys(progress:survey(), map(), [{run, binary()}], progress:memory()) -> map().

@@ -1,7 +1,7 @@
 %% What the status of a replica says of its quorum queue.
 -module(quorum_queue).
 
--export([assess/5]).
+-export([assess/5, retargeting/3]).
 -export_type([server/0]).
 -import(progress, [hung/3]).
 
@@ -13,6 +13,8 @@
 -define(MANY_QUEUES, 100).
 %% For how many milliseconds a new replica may run before it is a member.
 -define(JOINS_WITHIN, 10000).
+%% The target of a learner whose promotion the adapter holds. No log reaches this index.
+-define(HELD, (1 bsl 58)).
 
 %% A queue after one attempt to ask its leader. `Status` is the answer of `sys:get_status`, or `none`. Members that are missing on `Serving`
 %% nodes are worth another attempt.
@@ -57,6 +59,31 @@ with_majority(State, _, _) -> State.
 votes(#{voter_status := #{membership := Membership}}) -> Membership =:= voter;
 votes(_) -> true.
 
+%% What holds or releases the promotion of a member, by the status of its leader: a member to `join`, or nothing if that is `done`.
+%% Without a target, Ra takes the end of its log.
+-spec retargeting(term(), server(), hold | release) -> {join, map()} | done | {follows, server()} | unknown.
+retargeting(Status, Server, What) ->
+    case state(Status) of
+        #{cluster := #{Server := #{voter_status := #{membership := promotable, uid := Id, target := Target}}}} ->
+            Member = #{id => Server, uid => Id, membership => promotable},
+            case {What, Target} of
+                {hold, _} when Target =/= ?HELD -> {join, Member#{target => ?HELD}};
+                {release, ?HELD} -> {join, Member};
+                _ -> done
+            end;
+        #{cluster := #{Server := _}} -> done;
+        {follows, Leader} -> {follows, Leader};
+        _ -> unknown
+    end.
+
+%% The keys about votes, if the agent knows them.
+voting(#{takes_learners := true, has_learners := HasLearners}, Learners) ->
+    maps:from_list([{votes, 'after-copy'} || HasLearners] ++ [{learners, Learners} || Learners =/= []]);
+voting(_, _) -> #{}.
+
+%% Those of some members that did not vote when their leader last answered.
+earlier_learners(Members, Before) -> [N || N <- maps:get(learners, Before, []), is_map_key(N, Members)].
+
 %% A queue as its leader sees it. It counts the leader's last entry and not the last committed one, which stays where it is if a majority
 %% hangs.
 group(Survey, Wants, State, #{now := {Q, Running, _}} = Before, #{server := {Ra, _} = Server} = Attempt) ->
@@ -79,13 +106,20 @@ group(Survey, Wants, State, #{now := {Q, Running, _}} = Before, #{server := {Ra,
                     {true, true} -> max(0, Needs - Has)
                 end}
             end || {{_, N}, #{match_index := Matched}} <- maps:to_list(Cluster)]),
+            Learners = lists:sort([N || {{_, N}, Peer} <- maps:to_list(Cluster), N =/= Leader, not votes(Peer)]),
+            CaughtUp = [Id || {{_, N} = Id, #{match_index := Matched, voter_status := #{membership := promotable, target := ?HELD}}}
+                <- maps:to_list(Cluster), Matched >= Due, lists:member(N, Running -- Hung)],
             (progress:standing(Members, Able -- New))#{server => Server, servers => Servers, index => Index, due => Due,
+                learners => Learners, caught_up => CaughtUp,
                 span => {maps:get(smallest_raft_index, Machine, none), Index},
-                facts => Group#{leader => Leader, bytes => meter:held_bytes(Machine), members => Members}};
+                facts => maps:merge(voting(Survey, Learners),
+                    Group#{leader => Leader, bytes => meter:held_bytes(Machine), members => Members})};
         _ ->
             Members = maps:from_keys(queue_record:recorded_nodes(Q), null),
             {Next, Able} = case State of {follows, Other} -> {#{server => Other}, Running -- Hung}; none -> {#{}, []} end,
-            maps:merge(progress:standing(Members, Able), Next#{facts => Group#{leader => null, members => Members}})
+            Learners = earlier_learners(Members, Before),
+            maps:merge(progress:standing(Members, Able),
+                Next#{learners => Learners, facts => maps:merge(voting(Survey, Learners), Group#{leader => null, members => Members})})
     end.
 
 %% Since which poll each member is known, and the nodes of the new ones. A new member may have started after its node's processes were
@@ -132,15 +166,17 @@ unconfirmed(#{node := Node, up := Up, written := Written, late := Late} = Survey
             ++ [1 || #{N := #{Ra := Has}} <- [Written], Has < Due]);
         false -> null
     end} || N <- Nodes]),
-    Heading = #{key => [Host, Name], wants => Wants},
-    Facts = case 2 * length([N || {N, null} <- maps:to_list(Members)]) > map_size(Members) of
+    Learners = earlier_learners(Members, Last),
+    Heading = (voting(Survey, Learners))#{key => [Host, Name], wants => Wants},
+    Voters = maps:without(Learners, Members),
+    Facts = case 2 * length([N || {N, null} <- maps:to_list(Voters)]) > map_size(Voters) of
         true -> Heading#{leader => null, members => maps:map(fun(_, _) -> null end, Members)};
         false -> maps:merge(maps:with([bytes], Earlier), Heading#{leader => Leader, members => Members})
     end,
     Group = maps:merge(maps:with([written || Contract >= 4] ++ [failed || Contract >= 3, has_crashed(Survey, Facts)], Earlier), Facts),
     Standing = progress:standing(maps:get(members, Facts), []),
-    inventory:outdated(maps:merge(Last, Standing#{now => Now, index => none, facts => Facts, latest => Group,
-        group => case Last of #{latest := Group, group := Text} -> Text; _ -> json_text:encoded(Group) end})).
+    inventory:outdated(maps:merge(Last, Standing#{now => Now, index => none, facts => Facts, latest => Group, learners => Learners,
+        caught_up => [], group => case Last of #{latest := Group, group := Text} -> Text; _ -> json_text:encoded(Group) end})).
 
 %% Since when this node runs a replica that the leader does not list, or `none`.
 -spec stray_since(progress:survey(), map(), progress:seen()) -> integer() | none.
