@@ -65,6 +65,8 @@ struct DiskKeeper: Codable {
     private var busyAt: Instant
     /// When the broker was last asked to change a cordon.
     var cordonedAt: Instant?
+    /// ``DiskLayout/heldBytes(in:)`` of the last poll.
+    var heldBytes: UInt64?
 
     init(at now: Instant) { (stillSince, busyAt) = (now, now) }
 

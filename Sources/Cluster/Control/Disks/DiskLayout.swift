@@ -164,6 +164,11 @@ struct DiskLayout {
             .sorted()
     }
 
+    /// The whole sizes of the replicas that Muster knows. Like ``disks``, it includes what the running copies still bring.
+    func heldBytes(in table: ReplicaTable) -> UInt64 {
+        replicas.reduce(0) { table.row(of: $1.partition) == nil ? $0 : min($0 + min($1.bytes, 1 << 53), 1 << 62) }
+    }
+
     func disk(at path: String) -> Int? { disks.firstIndex { $0.path == path } }
 
     /// The bytes that a copy between disks still lacks.

@@ -195,7 +195,8 @@ struct PolledCluster {
                 DiskFacts(list: $0.disks, evicted: nodes[place].evicted, isUnsafe: $0.report.hazard != nil)
             }
             disks?.steady(by: known)
-            if let room = disks?.list.room ?? rules.room { nodes[place].room.note(room, held: held[place], at: now) }
+            let bytes: UInt64 = layout(of: broker.name)?.heldBytes(in: table) ?? held[place]
+            if let room = disks?.list.room ?? rules.room { nodes[place].room.note(room, held: bytes, at: now) }
             var attributes: NodeAttributes = NodeAttributes()
             attributes.domain = rules.rack.map { [DomainName.fitting($0)] } ?? []
             attributes.facts = BrokerFacts(room: nodes[place].room.room, rack: rules.rack, tags: rules.tags)

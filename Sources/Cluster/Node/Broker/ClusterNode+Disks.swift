@@ -41,6 +41,7 @@ extension ClusterNode {
             isExcluded: configuration.isExcludedFromDisks(in: table), isCancelled: isCancelled,
             acceptingStalls: records.compactMap(\.diskOrder).filter(\.acceptsStalls).map(\.disk.path))
         keeper.take(layout, in: look, cluster, pace: pace, at: now)
+        keeper.heldBytes = layout.heldBytes(in: table)
         addCordons(of: records, in: layout, to: &keeper, at: now)
         // Before it knows a coordinator, the node may not have heard of a voter that forbids any change.
         if !removesThrottles || highestTenure() == nil { keeper.due = nil }

@@ -26,7 +26,9 @@ extension ClusterNode {
     mutating func takeFacts(from rules: BrokerRules, at now: Instant) -> BrokerFacts {
         if let run = rules.run { brokerRun = run.digest }
         // A broker that does not tell its room this time has not got more.
-        if let room = rules.room { roomWatch.note(room, held: replication.hostedBytes, at: now) }
+        if let room = rules.room {
+            roomWatch.note(room, held: diskKeeper?.heldBytes ?? replication.hostedBytes, at: now)
+        }
         let isOverridden = configuration.attributes.capacity != nil || NodeMutant.ignoresRoom.isActive
         return BrokerFacts(
             room: isOverridden ? nil : roomWatch.room, rack: polledBroker?.rack, cluster: rules.cluster?.digest,
