@@ -1,12 +1,12 @@
 # A broker is drained. Applications write 40 MB/s to its partition, and Kafka counts the followers' share of that against
-# the throttle.
+# the throttle. The agents have not measured the writes yet.
 #
 # Why this exists: a throttle below the rate of the writes never ends.
 format: 1
 name: copy-outruns-the-writes
 about: The rate never stays below what a copy needs to end.
 seeds: {count: 5, first: 1}
-run: {warmup: 110s, until: 400s}
+run: {warmup: 30s, until: 320s}
 nodes:
   count: 4
   config: {act: on-events}
@@ -17,7 +17,7 @@ brokers: {like: kafka}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:
-  - {at: 120s, direct: {drain: n3}}
+  - {at: 40s, direct: {drain: n3}}
 expect:
   eventually:
-    - {replicas: "== 0", at: n3, within: 200s, after: 120s}
+    - {replicas: "== 0", at: n3, within: 200s, after: 40s}

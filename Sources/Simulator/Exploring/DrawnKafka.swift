@@ -7,6 +7,7 @@ struct DrawnKafka {
     let replicas: Int
     /// Whether a partition gets a megabyte per second or more.
     let hasHeavyWrites: Bool
+    let hasRateLimit: Bool
 
     private let nodes: [String]
     private let settings: String
@@ -20,6 +21,7 @@ struct DrawnKafka {
         let racked = stream.pick([0, 0, count, count, count - 1])
         nodes = (1...count).map { $0 <= racked ? "{name: n\($0), rack: r\(($0 - 1) % 3 + 1)}" : "{name: n\($0)}" }
         let rate = stream.pick(["", "", ", copy_rate: 4MB/s", ", copy_rate: 10MB/s"])
+        hasRateLimit = !rate.isEmpty
         settings = "act: on-events, stall_after: 40s, balance: \(stream.pick(["counts", "load"]))\(rate)"
 
         let (partitions, size) = (

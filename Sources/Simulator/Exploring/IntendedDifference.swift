@@ -2,10 +2,8 @@
 package enum IntendedDifference: String, Sendable {
     /// Agents keep an operation until a broker is back or repaired. A command would have to hold its terminal for that.
     case waiting = "agents can wait for a broker"
-    /// Agents drop a dead node from the member list, and repair its partitions once another node joins.
-    case removal = "agents repair once a node joins"
-    /// Only a command has this option.
-    case rate = "--max-rate is too low"
+    /// Agents drop a dead node from the member list, and repair its partitions once that is possible.
+    case removal = "agents repair once they can"
     /// Heavy writes decide which replicas can move between disks. A command samples them, and agents need minutes for their
     /// average.
     case writes = "the writes are measured differently"
@@ -16,9 +14,8 @@ package enum IntendedDifference: String, Sendable {
     init?(of draw: OperationDraw, withAgents: OperationAnswer, withoutAgents: OperationAnswer) {
         let further = withoutAgents.refusals.filter { !withAgents.refusals.contains($0) }.map { refusal -> Self? in
             let hasNoPlace = refusal.hasPrefix("nowhere-to-go")
-            if refusal.hasPrefix("rate-too-low") { return .rate }
             if refusal == "node-down" || hasNoPlace && withAgents.warnings.contains("moves-wait") { return .waiting }
-            guard hasNoPlace, draw.operation == .remove else { return nil }
+            guard hasNoPlace || refusal.hasPrefix("rate-too-low"), draw.operation == .remove else { return nil }
             if withAgents.warnings.contains("under-replicated") { return .removal }
             // A command also has to place the replicas of other dead brokers in the same partitions.
             return draw.hasAbsentBystander ? .waiting : nil

@@ -6,8 +6,10 @@ package struct OperationDraw: Sendable {
         case commands = "without-agents"
     }
 
-    /// The operator asks at this second. By then the brokers and the agents have noticed every trouble.
-    static let askedAt: Int = 60
+    /// By this second the brokers and the agents have noticed every trouble.
+    private static let noticedAt: Int = 60
+    /// By this second the agents have measured the writes.
+    private static let measuredAt: Int = 130
     /// One seed in so many of ``ScenarioDraw`` is such a scenario.
     private static let rarity: UInt64 = 12
 
@@ -57,6 +59,9 @@ package struct OperationDraw: Sendable {
 
     var hasHeavyWrites: Bool { cluster.hasHeavyWrites }
 
+    /// The second at which the operator asks.
+    var askedAt: Int { cluster.hasHeavyWrites && cluster.hasRateLimit ? Self.measuredAt : Self.noticedAt }
+
     private static let voter: String = "n1"
 
     /// The scenario of a mode, as a file.
@@ -66,10 +71,10 @@ package struct OperationDraw: Sendable {
             // The pause keeps the agents from repairing or relieving anything before the operator asks.
             case .agents:
                 ["at: 15s, direct: pause"] + troubleLines(in: mode) + [
-                    "at: \(Self.askedAt)s, direct: {resume: true, through: \(agent)}",
-                    "at: \(Self.askedAt)s, \(operation.line(through: agent))",
+                    "at: \(askedAt)s, direct: {resume: true, through: \(agent)}",
+                    "at: \(askedAt)s, \(operation.line(through: agent))",
                 ]
-            case .commands: troubleLines(in: mode) + ["at: \(Self.askedAt)s, command: \(operation.command)"]
+            case .commands: troubleLines(in: mode) + ["at: \(askedAt)s, command: \(operation.command)"]
             }
         return text(named: mode.rawValue, in: mode, timeline: timeline)
     }
@@ -83,9 +88,9 @@ package struct OperationDraw: Sendable {
         let command = "command: \(stream.below(7) == 0 ? "rebalance" : draw.operation.command)"
         var timeline = draw.troubleLines(in: .commands)
         if stream.below(4) == 0 {
-            timeline += ["at: \(askedAt)s, \(command)", "at: \(askedAt + stream.pick(2...9))s, command: kill"]
+            timeline += ["at: \(noticedAt)s, \(command)", "at: \(noticedAt + stream.pick(2...9))s, command: kill"]
         }
-        return draw.text(named: "drawn", in: .commands, timeline: timeline + ["at: \(askedAt + 10)s, \(command)"])
+        return draw.text(named: "drawn", in: .commands, timeline: timeline + ["at: \(noticedAt + 10)s, \(command)"])
     }
 
     private func text(named name: String, in mode: Mode, timeline: [String]) -> String {

@@ -31,7 +31,7 @@ struct OperationRun {
     init(_ draw: OperationDraw, in mode: OperationDraw.Mode, seed: UInt64) throws(ScenarioError) {
         let scenario = try Scenario(parsing: draw.text(in: mode), file: mode.rawValue)
         var engine = Engine(scenario, seed: seed)
-        engine.run(until: UInt64(OperationDraw.askedAt) * Self.second - 1)
+        engine.run(until: UInt64(draw.askedAt) * Self.second - 1)
         let brokers = engine.brokers
         layouts = brokers.groups.enumerated().map { index, group in
             let leader = brokers.node(leading: index)

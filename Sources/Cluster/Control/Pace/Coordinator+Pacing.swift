@@ -31,8 +31,23 @@ extension Coordinator {
     /// The bytes per second of new messages that count against the throttle of a goal's copies.
     func writes(to goal: Goal, _ partition: Diagnosis?, in table: ReplicaTable) -> UInt64 {
         guard bandwidth.total.rate > 0, let leader = partition?.group.leader, throttles(leader) else { return 0 }
-        let rate: UInt64 = table.row(of: goal.partition)?.traffic ?? writes[goal.partition] ?? 0
-        return rate.multipliedSaturating(by: UInt64(goal.receivers.count { partition?.isInSync($0) != true }))
+        return fetchedWrites(of: goal, partition, in: table)
+    }
+
+    private func fetchedWrites(of goal: Goal, _ partition: Diagnosis?, in table: ReplicaTable) -> UInt64 {
+        traffic(of: goal.partition, in: table)
+            .multipliedSaturating(by: UInt64(goal.receivers.count { partition?.isInSync($0) != true }))
+    }
+
+    /// The bytes that are written to a partition per second; 0 if that is not known.
+    func traffic(of partition: PartitionID, in table: ReplicaTable) -> UInt64 {
+        table.row(of: partition)?.traffic ?? writes[partition] ?? 0
+    }
+
+    /// Whether a goal only rebalances, and its copy could not outrun the writes at the operator's rate limit.
+    func isStarvedBalance(_ goal: Goal, _ partition: Diagnosis?, in table: ReplicaTable) -> Bool {
+        guard goal.move.isBalance, source(of: goal, partition)?.isThrottled == true else { return false }
+        return MoveTime.isStarved(by: writes(to: goal, partition, in: table), rate: bandwidth.total.rate)
     }
 
     /// Why a copy has to wait for its sender; nil if it need not.
@@ -42,7 +57,7 @@ extension Coordinator {
         return permits ?? true ? nil : .pace(source.id)
     }
 
-    private func throttles(_ id: MemberID) -> Bool {
+    func throttles(_ id: MemberID) -> Bool {
         situation.roster[id].map { $0.isPresent && $0.attributes?.facts.throttles == true } ?? false
     }
 
@@ -123,6 +138,13 @@ extension Coordinator {
             guard let source = source(of: target.goals[index], partition), source.isThrottled else { return nil }
             return (index, source)
         }
+        // A throttle stays if all agents are killed, so it leaves twice the writes even during a backoff. Never iterated.
+        var floors: [MemberID: UInt64] = [:]
+        for (index, source) in copies {
+            let goal = target.goals[index]
+            let fetched = fetchedWrites(of: goal, situation.diagnosis(of: goal.partition, in: table), in: table)
+            floors[source.id] = min((floors[source.id] ?? 0) + 2 * min(fetched, SendingRate.most), SendingRate.most)
+        }
         let senders = Set(copies.map(\.source.id)).count
         let limit = bandwidth.total.rate == 0 ? .max : max(1, bandwidth.total.rate / UInt64(max(1, senders)))
         for (index, source) in copies {
@@ -139,7 +161,7 @@ extension Coordinator {
                 step = makeStep(.addLearner(receiver), of: goal.partition, group: group, leader: sender, to: change)
             }
             guard case .addLearner? = step?.action else { continue }
-            step?.bytesPerSecond = min(rate.throttle.rounded(toBits: 5), limit)
+            step?.bytesPerSecond = min(max(rate.throttle, floors[sender] ?? 0).rounded(toBits: 5), limit)
             if step != goal.transfer?.step {
                 target.goals[index].transfer?.step = step
                 let (former, next) = (goal.transfer?.step?.bytesPerSecond ?? 0, step?.bytesPerSecond ?? 0)

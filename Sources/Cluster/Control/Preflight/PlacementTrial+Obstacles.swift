@@ -21,6 +21,7 @@ extension PlacementTrial {
         let risk: Preflight.Risk = cluster.agent == nil ? .nowhereToGo(unless: request.flagToLeaveReplicas) : .waits
         let others = [
             misfit, replacedMembers(among: open, moves), racklessReceivers(of: moves), idleSuccessor(in: moves),
+            unfitSuccessor(in: moves), starvedCopies(among: changes, open),
         ]
         return waits.map { Preflight.Finding(risk, $0) } + others.compactMap(\.self)
     }
@@ -102,6 +103,15 @@ extension PlacementTrial {
             "\(request.subject(names)) without a broker.rack, which counts as a rack of its own: set it first, or "
             + "replicas may end up in the same real rack"
         return .init(.fewerRacks, text)
+    }
+
+    /// The planner gives a successor its replicas in any state.
+    private func unfitSuccessor(in moves: [Preflight.Reassignment]) -> Preflight.Finding? {
+        guard let name = operation.replacement?.successor, let successor = cluster[name], successor.standing.isAlarmed,
+            moves.contains(where: { $0.add.contains(name) })
+        else { return nil }
+        let cause = successor.hasFailedDisk ? "one of its disks has failed" : "its broker has an alarm"
+        return .init(.nowhereToGo(unless: nil), "\(cluster.title(name)) cannot take replicas, because \(cause)")
     }
 
     private func idleSuccessor(in moves: [Preflight.Reassignment]) -> Preflight.Finding? {

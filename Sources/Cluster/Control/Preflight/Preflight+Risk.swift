@@ -9,7 +9,7 @@ extension Preflight {
         case rackLossStopsWrites, fewerRacks, unthrottled
         /// Moves wait for a broker, which only agents can do.
         case waits
-        /// A command's copies cannot outrun the writes at its `--max-rate`.
+        /// The copies cannot outrun the writes at the operator's rate limit.
         case rateTooLow(unless: RiskFlag?)
         // Quorums.
         case brokerQuorum, voterNeeded, voterRetired, votersDrained, fewerVoters, votersShareARack, startsActing

@@ -25,7 +25,7 @@ extension StandaloneRun {
         guard !preflight.findings.contains(where: { $0.severity == .invalid }) else {
             return (moves, diskPlans) = ([], [])
         }
-        preflight.findings += own + [starvedCopies, starvedDiskMove].compactMap(\.self)
+        preflight.findings += own + [starvedDiskMove].compactMap(\.self)
         progress.timeLeft = estimate(of: moves + inheritedMoves).addingSaturating(diskEstimate)
         guard moves.reduce(diskBytes, { $0.addingSaturating($1.copiedBytes) }) > maximumBytes else { return }
         let reason = ObjectionCode.tooManyBytes.reason("the plan copies more than --max-bytes")
@@ -91,22 +91,6 @@ extension StandaloneRun {
                     / 100
                 return move
             })
-    }
-
-    private var starvedCopies: Preflight.Finding? {
-        let limit = coordinator.configuration.maximumBytesPerSecond
-        guard limit > 0, !StandaloneMutant.acceptsAnyRate.isActive else { return nil }
-        // New copies take turns, but those that are running share the rate.
-        let running = inheritedMoves
-        let shared = (running.map(writes).max() ?? 0).multipliedSaturating(by: UInt64(running.count))
-        let load = max(moves.map(writes).max() ?? 0, shared)
-        guard MoveTime.isStarved(by: load, rate: limit),
-            let busiest = (moves + running).max(by: { writes(to: $0) < writes(to: $1) })
-        else { return nil }
-        let text =
-            "the copy of \(busiest.partition) has to fetch \(writes(to: busiest) / 1_000) KB/s of new messages, so it would "
-            + "hardly catch up at this rate: use --max-rate \(load / 500_000 + 1)MB/s or more"
-        return .init(.rateTooLow(unless: emptied.isEmpty ? nil : .force), text)
     }
 }
 

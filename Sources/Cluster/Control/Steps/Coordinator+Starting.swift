@@ -130,6 +130,7 @@ extension Coordinator {
         let receivers = goal.change.isCreation ? goal.change.target : goal.receivers
         if let away = receivers.first(where: situation.isAwaited) { return .away(away) }
         if let leader = starvingLeader(of: goal, partition) { return .starving(leader) }
+        if isStarvedBalance(goal, partition, in: table) { return .outrun }
         if isUnremembered(goal) { return .unremembered }
         if goal.isBrief, batches.isFull { return .batch }
         let scopes = goal.scopes(source: partition?.group.leader, roster: situation.roster)

@@ -7,6 +7,8 @@ enum MoveWait: Hashable, Codable {
     case budget(MoveBudgets.Exhaustion)
     /// The byte budget is still in debt for the moves before it.
     case bytes(UInt64)
+    /// At the operator's rate limit, its copy would not catch up with the writes.
+    case outrun
     /// The node that would send the copy has no bandwidth to spare.
     case pace(MemberID)
     /// The node that would receive the copy has enough bytes on their way to it.
@@ -51,6 +53,8 @@ enum MoveWait: Hashable, Codable {
             WaitCode.budget.reason(MoveWait.text(exhaustion, roster))
         case .bytes(let rate):
             WaitCode.bytesBudget.reason("the throttle of \(MoveWait.text(bytes: rate))/s is reached")
+        case .outrun:
+            WaitCode.bytesBudget.reason("its writes would outrun the copy: raise placement.maximum_bytes_per_second")
         case .pace(let id):
             WaitCode.pace.reason("\(roster.name(of: id)) is using all its spare bandwidth")
         case .intake(let id):
