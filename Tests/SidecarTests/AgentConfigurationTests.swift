@@ -18,6 +18,21 @@ import Testing
         #expect(configuration.node.cluster.topics.allSatisfy { $0.replicationFactor == 3 })
     }
 
+    @Test(arguments: [("none", APIAccess.development), ("watch", .loopback)])
+    func aDevelopmentAgentNeedsATokenOnlyWithARealBroker(kind: String, access: APIAccess) throws {
+        var configuration = try AgentConfiguration(
+            parsing: """
+                cluster: {name: c}
+                node: {name: n1, bind: "127.0.0.1:7946", state_directory: s}
+                security: {keyring: k.json}
+                api: {listen: "127.0.0.1:7947"}
+                driver: {kind: \(kind)}
+
+                """, file: "/etc/m.yaml")
+        configuration.openForDevelopment()
+        #expect(configuration.listener?.access == access)
+    }
+
     /// Without a token, every user of the host can read the cluster's state.
     @Test(arguments: [("127.0.0.1:7947", true), ("[::1]:7947", true), ("0.0.0.0:7947", false)])
     func loopbackWithoutATokenIsForEveryUser(address: String, isOpen: Bool) throws {

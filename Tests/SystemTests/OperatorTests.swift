@@ -14,7 +14,9 @@ extension SystemTests {
             try cluster.start(names.map { ($0, "rack-\($0)") }, cluster: "operators") { agent in
                 agent.voters = Array(names.prefix(3))
                 agent.timings = .short(recoverAfter: "1s", stabilize: "500ms")
+                // By default, the moves that a rollback has undone would wait for an approval.
                 agent.more = """
+                      act: always
                     topics: [{name: t, partitions: 8, replication_factor: 3}]
                     driver: {directory: {root: replicas, segment_bytes: 8KiB, partition_bytes: 20KiB}}
 

@@ -81,13 +81,14 @@ struct DevelopmentSeat {
         ] where !text.isEmpty {
             draft.propose(path, text, "")
         }
-        let configuration =
+        var configuration =
             try playground?.configuration(draft, seat: name, port: port)
             ?? InitCommand.parse(draft, file: "the options")
         if configuration.listenAddress?.isLoopback == false {
             throw ValidationError(
                 "--dev uses only loopback: give --api-listen a loopback address, such as 127.0.0.1:7947")
         }
+        configuration.openForDevelopment()
         return configuration
     }
 

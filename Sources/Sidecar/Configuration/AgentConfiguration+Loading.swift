@@ -70,9 +70,21 @@ extension AgentConfiguration {
         if let warning = TagSize.warning(about: node.cluster.attributes.tagsByKey) { warnings.append(warning) }
         if let listener, listener.access == .loopback {
             warnings.append(
-                "api.listen: every user of this host can read the cluster's state at \(listener.address), and "
-                    + "operations are refused there; set api.token_file")
+                "\(Self.openListener) read the cluster's state at \(listener.address), and operations are refused "
+                    + "there; set api.token_file")
         }
+    }
+
+    private static let openListener: String = "api.listen: every user of this host can"
+
+    /// Lets programs on this host run operations without a token, unless the agent manages a real broker.
+    package mutating func openForDevelopment() {
+        guard adapter == nil else { return }
+        switch driver {
+        case nil, .directory?: listener?.isThrowaway = true
+        case .watch?, .exec?: return
+        }
+        warnings.removeAll { $0.hasPrefix(Self.openListener) }
     }
 
     /// Warns if the driver's program cannot be run. It may still be installed later, so this is no error.

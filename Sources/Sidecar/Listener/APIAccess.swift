@@ -11,6 +11,8 @@ enum APIAccess: Hashable, Sendable {
     /// Programs on this host may read, but change nothing. Web pages of other sites are rejected, even if a browser on
     /// this host shows them.
     case loopback
+    /// The same with operations, for a throwaway agent of `--dev`.
+    case development
     /// Clients with the full token get the whole API, and those with the other one ``readablePaths``.
     case tokens(full: APIToken?, readOnly: APIToken?)
 
@@ -44,7 +46,7 @@ enum APIAccess: Hashable, Sendable {
                 type: "not-served", title: "not served here", status: 404,
                 detail: "without a token only \(Self.openPaths.joined(separator: ", ")) are served at this address; "
                     + "see api.token_file in the agent's configuration")
-        case .loopback:
+        case .loopback, .development:
             // Another site may use a host name that resolves to this host. A browser would then let that site's pages
             // call the agent.
             guard let host = credentials.host, Self.isLocal(host),
@@ -54,7 +56,7 @@ enum APIAccess: Hashable, Sendable {
                     type: "foreign-host", title: "not for this host", status: 403,
                     detail: "without a token, only requests from this host to localhost or 127.0.0.1 are served")
             }
-            if ["GET", "HEAD"].contains(method) || path == APIPath.preflight { return nil }
+            if self == .development || ["GET", "HEAD"].contains(method) || path == APIPath.preflight { return nil }
             return Problem(
                 type: "token-required", title: "operations need a token", status: 403,
                 detail: "permission denied: without a token, api.listen accepts no operations; use the agent's socket, "

@@ -15,10 +15,13 @@ struct ListenerConfiguration: Sendable {
     var certificate: ServerCertificate?
     /// Why the certificate's files, which have changed since, cannot be served.
     var certificateRefusal: String?
+    /// Whether the agent has nothing to protect, so that programs on this host need no token for operations.
+    var isThrowaway: Bool = false
 
     var access: APIAccess {
         guard token == nil, readToken == nil else { return .tokens(full: token, readOnly: readToken) }
-        return address.isLoopback ? .loopback : .healthOnly
+        guard address.isLoopback else { return .healthOnly }
+        return isThrowaway ? .development : .loopback
     }
 
     /// Nil unless tokens cross the network unencrypted.
