@@ -80,10 +80,10 @@ extension Engine {
         }
     }
 
-    /// Checks that a copy does not have to make up for one that has just been discarded.
+    /// Checks that a copy does not have to make up for one that was discarded just now, or since the last event.
     private mutating func watchRepetition(of index: Int, on receivers: [Int]) {
         guard let discard = promises.progressWatch.discards.removeValue(forKey: index),
-            now - discard.at <= 2 * reactionTime
+            now - discard.at <= 2 * reactionTime || promises.lineAt <= discard.at
         else { return }
         let (group, replica) = (brokers.groups[index], discard.replica)
         let label: String = "copy of \(group.partition) on \(hosts[replica.node].name) is deleted"
