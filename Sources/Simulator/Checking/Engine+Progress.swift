@@ -60,7 +60,10 @@ extension Engine {
         guard !added.isEmpty else { return }
         let (voters, missing): ([Int], [Int]) = (formerVoters(of: group), missingVoters(of: index))
         let leavers: [Int] = voters.filter { !goal.voters.contains(hosts[$0].id) }
-        let lost: [Int] = leavers.filter(missing.contains)
+        // A rebalance may begin while its source is down for a moment.
+        let lost: [Int] = leavers.filter {
+            missing.contains($0) && (brokers.processes[$0].wasGivenUp || hosts[$0].isBrokerUp)
+        }
         // A member may have returned since its repair was decided.
         let isRepair: Bool =
             !lost.isEmpty || voters.count < group.replicationFactor
@@ -71,7 +74,7 @@ extension Engine {
         promises.progressWatch.copies[index] =
             running + added.map { ProgressWatch.Copy(receiver: $0, purpose: purpose, lost: lost, usefulAt: now) }
         for node in added { watchChoice(of: node, for: index) }
-        for node in lost where running.isEmpty { watchDelay(of: node, for: index) }
+        for node in leavers where missing.contains(node) && running.isEmpty { watchDelay(of: node, for: index) }
         if purpose != .balance { watchRepetition(of: index, on: added) }
         // A command that only rebalances repairs nothing.
         if case .rebalance? = lastOperation { return }

@@ -269,6 +269,8 @@ struct PlacementWatch {
             if move.reasons.isEmpty || move.reasons.contains(where: { $0.rule.isEmpty || $0.text.isEmpty }) {
                 result.append((.everythingExplained, "\(label) does not say why \(move.partition) moves"))
             }
+            // A later plan only lists it.
+            if planned.state.isOver { continue }
             // These moves are not the planner's choice: moves that an earlier coordinator began, rollbacks, and
             // replacements that an operator ordered. Moves for capacity are left out because the bound counts replicas,
             // not bytes.
