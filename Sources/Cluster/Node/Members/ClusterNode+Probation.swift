@@ -23,6 +23,12 @@ extension ClusterNode {
             sample.isExcused =
                 attributes?.stopping != nil || attributes?.isBrokerDrained == true
                 || orders.directives.maintenanceEnd(of: member.name, at: now) != nil
+            sample.isReceiving =
+                sample.standing.isSlow
+                && publishedMoves?.contains {
+                    !$0.state.isOver && $0.state != .waiting && $0.move.add.contains(member.name)
+                }
+                    == true
             samples.append((member.id, sample))
         }
         observer.note(samples, at: now)

@@ -41,10 +41,20 @@ struct NodeRecord: Codable {
         var isDead: Bool = false
         /// Whether it is expected to stop.
         var isExcused: Bool = false
+        /// Whether a copy to it is running, which may fill its link.
+        var isReceiving: Bool = false
+
+        /// Whether its polls are late, and no other broker misses it. That is no evidence against it.
+        fileprivate var isOnlyLate: Bool { standing.isSlow && contact != .unreached }
+
+        /// Whether a copy explains why its polls are late, and why other brokers miss it.
+        private var isCongested: Bool { standing.isSlow && isReceiving }
+
+        fileprivate var isBrokerGone: Bool { standing.isBrokerGone && !isOnlyLate && !isCongested }
 
         /// Whether anybody misses its agent or its broker, if only for a moment.
         fileprivate var isMissed: Bool {
-            standing.isBrokerGone || standing.agent == .suspect || standing.agent == .dead
+            standing.isBrokerGone && !isOnlyLate || standing.agent == .suspect || standing.agent == .dead
         }
 
         fileprivate var isWell: Bool {
@@ -145,9 +155,12 @@ struct NodeRecord: Codable {
 
     /// A node has failed if it is dead, if its broker has been gone for a while, or if it has lost a leadership while it
     /// was missed.
+    ///
+    /// For example, a broker hangs at 0 s, its peers miss it at 2 s, and elect another leader at 3 s. That is a failure.
+    /// If its polls only time out while its peers reach it, the outage stays open, and ends without one.
     mutating func note(_ sample: Sample, _ limits: Limits, at now: Instant) {
         // Kafka's other brokers list a crashed one as reached for some seconds.
-        let isUnasked: Bool = sample.standing.state == .unasked
+        let isUnasked: Bool = sample.standing.state == .unasked && !sample.isOnlyLate
         if sample.isMissed || isUnasked { missedAt = now }
         if sample.leaderships < leaderships, !StateMutant.overlooksBriefFailures.isActive { deposedAt = now }
         leaderships = sample.leaderships
@@ -157,7 +170,7 @@ struct NodeRecord: Codable {
         let isCounted: Bool = adoptedAt.take().map { now - $0 < limits.patience } ?? false
         var current: Outage = outage ?? Outage(verdict: isCounted ? .excused : .open, before: past)
         current.missedSince = sample.isMissed || isUnasked ? current.missedSince ?? now : nil
-        let isGone: Bool = sample.standing.isBrokerGone || sample.hasStaleClaim && sample.standing.isPresent
+        let isGone: Bool = sample.isBrokerGone || sample.hasStaleClaim && sample.standing.isPresent
         current.goneSince = isGone ? current.goneSince ?? now : nil
         if sample.contact != .untold { current.unreachedAt = sample.contact == .unreached ? now : nil }
         if current.verdict == .open {

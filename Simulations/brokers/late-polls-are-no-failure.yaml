@@ -1,6 +1,9 @@
-# After a crash, a node that has had no fault can be avoided. The cause is not known.
+# A node crashes, and the copies of its repair make the polls of healthy brokers late.
+#
+# Why this exists: polls that timed out counted as a failure, so a node without any fault was avoided.
 format: 1
-name: healthy-node-is-avoided
+name: late-polls-are-no-failure
+about: Late polls enter no node's record.
 seeds: [9302081]
 run: {warmup: 30s, until: 95s, ends: settled}
 nodes:
