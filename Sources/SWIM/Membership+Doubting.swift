@@ -16,7 +16,7 @@ extension Membership {
     /// Whether this member has declared another one dead since any last answered it, and still lists one that should run.
     package var isCutOff: Bool { doubts.isCutOff && !(table.peers.isEmpty && table.dead.isEmpty) }
 
-    /// The members to save for ``recall(_:)`` after the next start, the dead ones first. The others are more likely to
+    /// The members to save for ``recall(_:at:)`` after the next start, the dead ones first. The others are more likely to
     /// be found anyway.
     ///
     /// - Complexity: O(members)
@@ -27,13 +27,15 @@ extension Membership {
             return FormerMember(table.member(at: Int(slot)), age: UInt32(clamping: age))
         }
         let present = table.peers.prefix(Doubts.formerLimit).map { FormerMember(table.member(at: Int($0)), age: 0) }
-        return Array((dead + doubts.former + present).prefix(Doubts.formerLimit))
+        return Array((dead + doubts.former + present + departures(at: now)).prefix(Doubts.formerLimit))
     }
 
     /// Takes the members that an earlier process has saved.
-    package mutating func recall(_ members: [FormerMember]) {
+    package mutating func recall(_ members: [FormerMember], at now: Instant) {
         guard !MembershipMutant.forgetsFormerMembers.isActive else { return }
-        doubts.former = members.prefix(Doubts.formerLimit).filter { table.slot(of: $0.member.id) == nil }
+        let unlisted = members.prefix(Doubts.formerLimit).filter { table.slot(of: $0.member.id) == nil }
+        doubts.former = unlisted.filter { $0.member.state != .left }
+        (doubts.departed, doubts.recalledAt) = (unlisted.filter { $0.member.state == .left }, now)
     }
 
     // MARK: - Evidence

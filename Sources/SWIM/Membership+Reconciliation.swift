@@ -150,6 +150,7 @@ extension Membership {
         }
         guard reconciliation.pull == nil else { return }
         beginPull(from: sender.id, at: sender.endpoint, ranges: differing, isJoin: false, into: &effects)
+        if isAnswer { reconciliation.pull?.comparison = sequence }
     }
 
     // MARK: - Pages
@@ -269,7 +270,7 @@ extension Membership {
     private mutating func endPull(into effects: inout Effects) {
         guard let pull = reconciliation.pull else { return }
         reconciliation.pull = nil
-        noteComparedList(sequence: pull.sequence)
+        if let sequence = pull.isJoin ? pull.sequence : pull.comparison { noteComparedList(sequence: sequence) }
         if pull.isJoin {
             completeJoin(into: &effects)
         } else {

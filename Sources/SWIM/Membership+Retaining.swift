@@ -4,7 +4,7 @@ extension Membership {
     mutating func insertTombstone(_ update: Update, from reader: borrowing PacketReader, into effects: inout Effects) {
         // It may be too old for a tombstone, or removed, and must not be checked then either.
         if !doubts.former.isEmpty { doubts.former.removeAll { $0.member.id == update.id } }
-        guard let endpoint = update.endpoint else { return }
+        guard !correctDeath(update, into: &effects), let endpoint = update.endpoint else { return }
         let member = Member(
             id: update.id, name: reader.text(in: update.name), endpoint: endpoint, incarnation: update.incarnation,
             state: update.state)

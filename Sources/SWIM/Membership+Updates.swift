@@ -7,7 +7,7 @@ extension Membership {
         }
         guard let slot = known else {
             // A member that was never listed needs no removal.
-            if update.isRemoval { return }
+            if update.isRemoval || correctDeath(update, into: &effects) { return }
             if isVouchedFor(update, rest: reader) {
                 admit(update, from: reader, into: &effects)
             } else if update.state.isPresent {

@@ -17,6 +17,12 @@ import Testing
 
     @Test func aListIsReadAsItWasWritten() { #expect(SavedMembers(payload: saved.payload) == saved) }
 
+    @Test(arguments: [false, true]) func aMemberThatHasLeftIsReadAsSuch(isRemoved: Bool) {
+        let departed = FormerMember(Self.former(3, .left, age: 0).member, age: 40, isRemoved: isRemoved)
+        let list = SavedMembers(members: [departed])
+        #expect(SavedMembers(payload: list.payload) == list)
+    }
+
     @Test func aCutListIsRefusedOrShorter() {
         for count in 0..<saved.payload.count {
             #expect(SavedMembers(payload: Array(saved.payload.prefix(count)))?.members.count ?? 0 < 2)

@@ -50,7 +50,7 @@ import Testing
         loopback.add(3, bootEpoch: 2)
         loopback.loses = { $0.from == 3 }
         loopback.withNode(3) { membership, now, effects in
-            membership.recall(former)
+            membership.recall(former, at: now)
             membership.join(through: [LocalMember.fixture(0).endpoint], at: now, into: &effects)
         }
         loopback.run(for: .seconds(60))

@@ -142,7 +142,7 @@ public struct ClusterNode: ~Copyable {
     package mutating func recall(_ members: [FormerMember], at now: Instant) {
         if isRecorded { record(.recall(members), at: now) }
         defer { if isRecorded { record(ClusterEffects()) } }
-        membership.recall(members)
+        membership.recall(members, at: now)
     }
 
     // MARK: - The three calls

@@ -1,6 +1,6 @@
 import SWIM
 
-/// The member list as a node has last saved it, without those that had left.
+/// The member list as a node has last saved it.
 struct SavedMembers: Equatable, Sendable {
     /// The wall clock at that time.
     var unixMilliseconds: UInt64 = 0
@@ -14,6 +14,9 @@ struct SavedMembers: Equatable, Sendable {
 }
 
 extension SavedMembers {
+    /// Added to the age of a member that has left. So 0.8.0 drops it as too old, instead of reading it as dead.
+    private static let leftFlag: UInt32 = 1 << 31
+
     /// Nil if the payload is malformed.
     init?(payload: [UInt8]) {
         var reader = PacketReader(payload.span.bytes)
@@ -23,22 +26,22 @@ extension SavedMembers {
                 let id = MemberID(high: try reader.read(), low: try reader.read())
                 let endpoint = Endpoint(high: try reader.read(), low: try reader.read(), port: try reader.read())
                 let incarnation = Incarnation(rawValue: try reader.read())
-                let (isDead, age): (Bool, UInt32) = (try reader.read(UInt8.self) != 0, try reader.read())
+                let (state, age): (UInt8, UInt32) = (try reader.read(), try reader.read())
                 var name: [UInt8] = []
                 for _ in 0..<(try reader.read(UInt8.self)) { name.append(try reader.read()) }
                 guard Member.isValidName(name), endpoint.isRoutable else { return nil }
                 let member = Member(
                     id: id, name: String(decoding: name, as: UTF8.self), endpoint: endpoint, incarnation: incarnation,
-                    state: isDead ? .dead : .alive)
-                members.append(FormerMember(member, age: age))
+                    state: state == 0 ? .alive : state == 1 ? .dead : .left)
+                members.append(FormerMember(member, age: age & ~Self.leftFlag, isRemoved: state == 3))
             }
         } catch {
             return nil
         }
     }
 
-    /// 8 bytes of time. Then for each member 16 bytes of identity, 18 of address, 8 of incarnation, 1 that is 1 if it is
-    /// dead, 4 of age, 1 of length, and its name.
+    /// 8 bytes of time. Then for each member 16 bytes of identity, 18 of address, 8 of incarnation, 1 of state (present,
+    /// dead, left or removed), 4 of age, 1 of length, and its name.
     var payload: [UInt8] {
         var bytes: [UInt8] = []
         bytes.append(bigEndian: unixMilliseconds)
@@ -49,8 +52,8 @@ extension SavedMembers {
             }
             bytes.append(bigEndian: member.endpoint.port)
             bytes.append(bigEndian: member.incarnation.rawValue)
-            bytes.append(member.state.isPresent ? 0 : 1)
-            bytes.append(bigEndian: former.age)
+            bytes.append(member.state.isPresent ? 0 : member.state == .dead ? 1 : former.isRemoved ? 3 : 2)
+            bytes.append(bigEndian: member.state == .left ? former.age | Self.leftFlag : former.age)
             bytes.append(UInt8(member.name.utf8.count))
             bytes += member.name.utf8
         }

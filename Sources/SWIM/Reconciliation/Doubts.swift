@@ -1,10 +1,13 @@
 /// A member that an earlier process of this one has listed.
 package struct FormerMember: Hashable, Codable, Sendable {
     package var member: Member
-    /// For how many seconds it has been dead; 0 if it was present.
+    /// For how many seconds it has been absent; 0 if it was present.
     package var age: UInt32
+    /// Whether an operator has removed it.
+    package var isRemoved: Bool
 
-    package init(_ member: Member, age: UInt32) {
+    package init(_ member: Member, age: UInt32, isRemoved: Bool = false) {
+        self.isRemoved = isRemoved
         self.member = member
         self.age = age
     }
@@ -17,7 +20,8 @@ package struct FormerMember: Hashable, Codable, Sendable {
         members.compactMap { former in
             let age = UInt64(former.age) + time / .seconds(1)
             guard age < retention / .seconds(1) else { return nil }
-            return FormerMember(former.member, age: former.member.state.isPresent ? 0 : UInt32(clamping: age))
+            let absence = former.member.state.isPresent ? 0 : UInt32(clamping: age)
+            return FormerMember(former.member, age: absence, isRemoved: former.isRemoved)
         }
     }
 }
@@ -57,6 +61,9 @@ struct Doubts: Codable {
     var reportedDead: [MemberID] = []
     /// Those that are not in the list yet.
     var former: [FormerMember] = []
+    /// The members that had left before the restart, with their ages at ``recalledAt``.
+    var departed: [FormerMember] = []
+    var recalledAt: Instant = Instant(nanoseconds: 0)
     var checks: [Check] = []
     var lastRound: Instant = Instant(nanoseconds: 0)
     var lastAbsence: ClosedRange<Instant>?

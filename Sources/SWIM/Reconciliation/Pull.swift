@@ -22,6 +22,9 @@ struct Pull: Codable {
     var sequence: UInt32 = 0
     /// When it is asked for again.
     var retryAt: Instant
+    /// The number of this member's comparison that found the ranges. Nil if the peer has sent its digests unasked: they
+    /// may have waited here throughout a pause, and lack the ranges that have changed since.
+    var comparison: UInt32?
 
     /// How often one page is asked for before the peer is given up.
     static let attemptLimit = 4

@@ -50,7 +50,7 @@ extension Engine {
             hosts[node].formerMembers, after: now - hosts[node].stoppedAt,
             retention: scenario.configuration.membership.retention)
         nodes[node].recall(former, at: hosts[node].clock(at: now))
-        startWatchingList(of: node, among: former.map(\.member))
+        startWatchingList(of: node, among: former.map(\.member).filter { $0.state != .left })
         announceStatus(of: node)
         joinThroughContacts(node)
         if !adapters.isEmpty, hasBroker(node) { startAdapter(node, keepsState: keepsState) }
