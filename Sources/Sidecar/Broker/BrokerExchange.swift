@@ -34,6 +34,8 @@ final class BrokerExchange: Sendable {
         var rules = BrokerRules()
         /// How often a command has reported again after a failure.
         var returns: UInt64 = 0
+        /// When the broker last closed its stream.
+        var closedAt: Time?
 
         /// Tells the node what has come with a report.
         ///
@@ -41,10 +43,27 @@ final class BrokerExchange: Sendable {
         mutating func announce(_ told: BrokerRules?, run: UInt64) {
             guard let node else { return }
             let run = "\(node.envelope.incarnation) \(run)"
-            guard told != nil || run != rules.run else { return }
+            guard told != nil || run != rules.run || rules.overdueSeconds != nil else { return }
             rules = told ?? rules
-            rules.run = run
+            (rules.run, rules.overdueSeconds) = (run, nil)
             node.context.announce(rules)
+        }
+
+        /// Tells the node when the last report is in doubt, and when it has expired after that.
+        ///
+        /// A leader that reports `inSync` shows the crash of a follower. Without that, only the follower's agent can.
+        mutating func announceDoubt(isLate: Bool, at now: Time) {
+            let isValid = machine.account.state == .reporting && !machine.isEnded
+            if rules.overdueSeconds != nil {
+                guard !isValid else { return }
+                rules.overdueSeconds = nil
+            } else {
+                guard isValid, isLate, let reportedAt = machine.account.reportedAt,
+                    machine.account.reports.contains(where: { $0.inSync.isEmpty && $0.hasNoneInSync != true })
+                else { return }
+                rules.overdueSeconds = UInt64(max(1, reportedAt.duration(to: now).components.seconds))
+            }
+            node?.context.announce(rules)
         }
 
         mutating func note(_ problem: String, _ trouble: Trouble, at now: Time) {
@@ -83,6 +102,9 @@ final class BrokerExchange: Sendable {
 
     /// The shortest pause between two calls of ``advance()`` in ``keepTime()``.
     static let tick = Duration.milliseconds(200)
+
+    /// How long a broker may take to open its stream again, and how late its report may be.
+    private static let grace: Duration = .seconds(2)
 
     /// The driver's kind, as in the configuration.
     let driver: String
@@ -129,7 +151,7 @@ final class BrokerExchange: Sendable {
     /// Handles timeouts until the task is cancelled.
     func keepTime() async {
         // Anything that begins during this pause is due after this time at the earliest.
-        let longest = min(settings.expireAfter, settings.bookmarkInterval, settings.resyncInterval)
+        let longest = min(settings.expireAfter, settings.bookmarkInterval, settings.resyncInterval, Self.grace)
         while !Task.isCancelled {
             advance()
             let deadline = state.withLock { $0.machine.nextDeadline }
@@ -145,10 +167,25 @@ final class BrokerExchange: Sendable {
             let outcome = state.machine.advance(to: now)
             // This is called under the lock, so that no later report arrives before it.
             if outcome.hasExpired { state.node?.context.reportAbsence() }
+            let isLate = isReportLate(state, at: now)
+            state.announceDoubt(isLate: isLate, at: now)
             return outcome
         }
         waiter?.resume()
         if hasExpired { logExpiry() }
+    }
+
+    /// Whether the broker may have crashed since its last report: its command fails, or it has closed its stream, or it
+    /// has missed a report.
+    private func isReportLate(_ state: borrowing State, at now: Time) -> Bool {
+        guard let reportedAt = state.machine.account.reportedAt, reportedAt + Self.grace <= now else { return false }
+        // A command has no session, and its own interval.
+        guard state.machine.session > 0 else { return state.troubles.contains(.look) }
+        if let closedAt = state.closedAt, !state.machine.isWatched, reportedAt <= closedAt, closedAt + Self.grace <= now
+        {
+            return true
+        }
+        return reportedAt + .seconds(settings.reportSeconds) + Self.grace <= now
     }
 
     /// Makes the last report expire now. An adapter's driver calls this in place of ``keepTime()``.
@@ -268,7 +305,12 @@ final class BrokerExchange: Sendable {
 
     /// Closes a stream. The broker's session continues.
     func close(_ stream: Stream) {
-        state.withLock { $0.machine.close(stream.number) }?.resume()
+        let now = now()
+        let waiter = state.withLock { state in
+            state.closedAt = now
+            return state.machine.close(stream.number)
+        }
+        waiter?.resume()
     }
 
     // MARK: - The broker's messages

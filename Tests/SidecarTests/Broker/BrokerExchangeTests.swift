@@ -59,6 +59,35 @@ import Testing
         #expect(node.all == [.report([F.partition(1)]), .rules(rules)])
     }
 
+    /// The ages of the reports that the node has heard to be overdue.
+    private var overdueAges: [UInt64] {
+        node.all.compactMap { if case .rules(let rules) = $0 { rules.overdueSeconds } else { nil } }
+    }
+
+    @Test(arguments: [(true, 2), (false, 12)] as [(Bool, UInt64)])
+    func aBrokerThatNoLeaderVouchesForIsInDoubtBeforeItExpires(closes: Bool, seconds: UInt64) throws {
+        let exchange = exchange()
+        let stream = try exchange.open(since: nil, incarnation: nil, session: nil)
+        _ = try exchange.report(F.report([F.replica(1)], sequence: 1))
+        if closes { exchange.close(stream) }
+        for _ in 0..<seconds + 2 {
+            clock.advance(by: .seconds(1))
+            exchange.advance()
+        }
+        #expect(overdueAges == [seconds] && !node.all.contains(.absence))
+    }
+
+    @Test func aFailedCommandPutsItsLastReportInDoubt() throws {
+        let exchange = exchange()
+        try exchange.accept(ExecReply(envelope: F.envelope, replicas: [F.replica(1)], acks: nil))
+        clock.advance(by: .seconds(20))
+        exchange.advance()
+        #expect(overdueAges.isEmpty)
+        exchange.noteFailure("status", "the broker is down")
+        exchange.advance()
+        #expect(overdueAges == [20])
+    }
+
     @Test func aNewSessionIsANewRun() throws {
         let exchange = exchange()
         for session in [1, 2] as [UInt64] {

@@ -144,6 +144,7 @@ extension BrokerRules {
         [
             BrokerComplaint(.alarm, about: alarms, remedy: alarmRemedy),
             BrokerComplaint(.failedDisk, about: failedDisks), BrokerComplaint(.unseen, about: unseen),
+            overdueSeconds.map { BrokerComplaint(.overduePoll, text: "\($0) s") },
         ].compactMap(\.self)
     }
 

@@ -83,6 +83,8 @@ package struct BrokerRules: Hashable, Codable, Sendable {
     package var flow: Flow?
     /// Those of all nodes, in the order of their names and nodes.
     package var limits: [BrokerLimit]?
+    /// Set by the agent of a custom broker whose next report is late: the age of the last one, in seconds.
+    package var overdueSeconds: UInt64?
 
     package init() {}
 }
