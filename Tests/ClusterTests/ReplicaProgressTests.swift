@@ -33,13 +33,20 @@ import Testing
         #expect(progress.state == .advancing && progress.idleTime(at: time(1_000)) == 0)
     }
 
-    @Test(arguments: [ReplicaProgress.State.unknown, .disconnected, .queued])
+    @Test(arguments: [ReplicaProgress.State.unknown, .disconnected, .queued, .throttled])
     func theClockPausesWithoutEvidence(state: ReplicaProgress.State) {
         var progress = stalled()
         progress.wait(as: state, at: time(40))
         #expect(progress.state == state && !progress.hasFailed(for: .seconds(1), at: time(1_000)))
         progress.standStill(patience: Self.patience, at: time(1_000))
         #expect(progress.time(ofReaching: Self.limit) == time(1_020))
+    }
+
+    @Test func anExcusedStallIsReportedAndNeverFails() {
+        var progress = stalled()
+        progress.excuseStall(beyond: Self.patience)
+        #expect(progress.hasFailed(for: Self.patience, at: time(1_000)))
+        #expect(!progress.hasFailed(for: Self.limit, at: time(1_000)))
     }
 
     @Test func aStarvedReplicaGetsItsWholeTimeAgain() {

@@ -108,6 +108,7 @@ extension ClusterNode {
             readsGoals: everybodyReads(version: ProtocolVersion.goal) && !NodeMutant.keepsGoalsToItself.isActive,
             readsRefusals: everybodyReads(version: ProtocolVersion.evidence),
             floor: floor ?? replication.state.lastVersion, readsStalls: everybodyReads(version: ProtocolVersion.stall),
-            readsProgress: everybodyReads(version: ProtocolVersion.progress))
+            readsProgress: everybodyReads(version: ProtocolVersion.progress),
+            readsAcceptance: everybodyReads(version: ProtocolVersion.acceptance))
     }
 }

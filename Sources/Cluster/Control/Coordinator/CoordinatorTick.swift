@@ -30,12 +30,15 @@ package final class CoordinatorTick: Sendable {
         var readsStalls = true
         /// The same for ``ProtocolVersion/progress``.
         var readsProgress: Bool = true
+        /// The same for ``ProtocolVersion/acceptance``.
+        var readsAcceptance: Bool = true
 
         func reads(_ hold: Hold) -> Bool {
             switch hold {
             case .refused: readsRefusals
             case .stalled, .arriving: readsStalls
             case .starving, .unmeasured: readsProgress
+            case .stalledLink: readsAcceptance
             default: true
             }
         }

@@ -17,6 +17,7 @@ extension Diagnoser {
         guard partition.replicas.contains(where: { $0.condition != .inSync }) else { return }
         guard !DiagnosisMutant.judgesOnlyNodes.isActive else { return }
         let canDecide = partition.standing.canDecide
+        if !partition.upcomingVoters.isEmpty { partition.writes = row.traffic }
         for (place, replica) in partition.replicas.enumerated() where isBehind(replica, in: partition, row) {
             var progress = former?.progress(of: replica.id) ?? ReplicaProgress(of: replica.id)
             progress.isHeard = leaderVerdict(on: replica.id, in: partition.group, row) != .unreached
@@ -49,9 +50,15 @@ extension Diagnoser {
         // Without a position, a falling lag still shows progress.
         let isMeasured = position != nil || DiagnosisMutant.discardsWithoutProof.isActive
         progress.advance(to: position?.value ?? report?.bytes ?? 0, isMeasured: isMeasured)
-        guard isPolledInTime(replica.id) else { return progress.missPoll(at: now) }
+        // A broker may stop its replicas for maintenance, so a stall there is only reported.
+        let isInMaintenance = self[replica.id].state == .maintenance && !DiagnosisMutant.rebuildsInMaintenance.isActive
+        defer { if isInMaintenance { progress.excuseStall(beyond: configuration.stallPatience) } }
+        guard isPolledInTime(replica.id), !isInMaintenance || replica.condition != .unreached else {
+            return progress.missPoll(at: now)
+        }
         progress.resume(isRising: position?.isRising == true && !DiagnosisMutant.forgetsLateProgress.isActive)
-        let patience = configuration.stallPatience
+        // Polls may be far apart, so only its own agent can tell that a position has stopped rising.
+        let patience = position?.isRising == true ? .max : configuration.stallPatience
         // That needs no word from its leader.
         if progress.state == .advancing, progress.idleTime(at: now) < patience, replica.condition != .unreached {
             return position?.isStill == false
@@ -71,16 +78,24 @@ extension Diagnoser {
             progress.stop(patience: patience, at: now)
         } else if flows.starvingLeaders.contains(leader) {
             progress.starve()
+        } else if mayBeThrottled(replica.id, in: partition, by: leader) {
+            progress.wait(as: .throttled, at: now)
         } else {
             progress.standStill(patience: patience, at: now)
         }
     }
 
+    /// Whether Muster's own rate limit may leave a copy nothing beside the new messages, which count against it.
+    private func mayBeThrottled(_ id: MemberID, in partition: Diagnosis, by leader: MemberID) -> Bool {
+        let limit = configuration.maximumBytesPerSecond
+        guard limit > 0, self[leader].throttles, partition.upcomingVoters.contains(id) else { return false }
+        // Agents know the traffic only once they have run for a while.
+        return partition.writes.map { MoveTime.isStarved(by: $0, rate: flows.share(of: limit, for: leader)) } ?? true
+    }
+
     private func isPolledInTime(_ id: MemberID) -> Bool {
         let node = self[id]
         if DiagnosisMutant.timesSlowPolls.isActive { return true }
-        // A broker may stop its replicas for maintenance.
-        if node.state == .maintenance, !DiagnosisMutant.rebuildsInMaintenance.isActive { return false }
         return node.standing.isSpeaking && !node.standing.isSlow && node.standing.agent == .alive
     }
 

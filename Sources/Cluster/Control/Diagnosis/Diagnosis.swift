@@ -89,6 +89,8 @@ struct Diagnosis: Equatable, Codable {
     var recheckAt: Instant?
     /// The replicas that are out of sync although their brokers run.
     var progress: [ReplicaProgress] = []
+    /// The bytes per second that are written to it, if that is known and a reassignment has to catch up with them.
+    var writes: UInt64?
     /// When time alone changes one of them. All progress postpones that, so unlike ``recheckAt`` it calls for no new plan.
     var progressCheckAt: Instant?
 

@@ -35,6 +35,8 @@ struct NodeDiagnosis: Equatable, Codable {
     var isUnlistable: Bool = false
     /// Whether what only it holds may be erased.
     var isLossAccepted: Bool = false
+    /// Whether its broker keeps the copies that it sends to a rate.
+    var throttles: Bool = false
 }
 
 extension Situation {
@@ -46,7 +48,8 @@ extension Situation {
             isAwaited: awaitedUntil(entry) != nil, isLostAsTarget: isLostAsTarget(entry), isGivenUp: isGivenUp(entry),
             isRelieved: isRelieved(entry),
             isEmptied: directives.emptying(of: entry.name) != nil, isStopping: entry.isSteppingAside,
-            isUnlistable: entry.isUnlistable, isLossAccepted: directives.acceptsLoss(of: entry.id))
+            isUnlistable: entry.isUnlistable, isLossAccepted: directives.acceptsLoss(of: entry.id),
+            throttles: entry.attributes?.facts.throttles == true)
     }
 
     private func presence(of entry: Roster.Entry) -> NodeDiagnosis.Presence {

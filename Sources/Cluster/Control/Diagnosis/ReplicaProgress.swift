@@ -18,11 +18,13 @@ struct ReplicaProgress: Equatable, Codable {
         case queued
         /// Its leader serves no follower.
         case starved
+        /// It is a copy that stands still, and the writes to its partition may take all of Muster's own rate limit.
+        case throttled
         /// Its adapter reports no position, and nothing else shows progress.
         case unmeasured
         /// It has no leader, or no connection to it. A new replica would have none either.
         case disconnected
-        /// Its agent or its leader's has no timely poll, or its node is in maintenance.
+        /// Its agent or its leader's has no timely poll, or its broker has stopped it for maintenance.
         case unknown
     }
 
@@ -99,6 +101,11 @@ struct ReplicaProgress: Equatable, Codable {
     /// Its position has changed since the previous poll, so it is not stalled, even if it has not risen.
     mutating func waver(at now: Instant) { pause(at: now) }
 
+    /// Its stall is reported, but the time from now on does not count against it.
+    mutating func excuseStall(beyond patience: Nanoseconds) {
+        if state == .stalled { (counted, runningSince) = (patience, nil) }
+    }
+
     mutating func starve() {
         restart()
         state = .starved
@@ -106,7 +113,7 @@ struct ReplicaProgress: Equatable, Codable {
 
     /// Its standstill proves nothing for now.
     mutating func wait(as state: State, at now: Instant) {
-        assert([.queued, .disconnected, .unknown].contains(state), "the clock pauses only in these states")
+        assert([.queued, .throttled, .disconnected, .unknown].contains(state), "the clock pauses only in these states")
         pause(at: now)
         self.state = state
     }

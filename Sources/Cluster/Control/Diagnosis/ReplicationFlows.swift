@@ -17,6 +17,10 @@ struct ReplicationFlows: Equatable, Codable {
     private var busyLinks: [Link] = []
     /// Those of them on which the leader does not hear that replica, in order.
     private var blockedLinks: [Link] = []
+    /// The pairs between which a replica has stalled while nothing shows which of the two is the cause, in order.
+    private var doubtfulLinks: [Link] = []
+    /// The leader of each partition that its broker is reassigning, in order.
+    private var senders: [MemberID] = []
 
     init() {}
 
@@ -31,6 +35,7 @@ struct ReplicationFlows: Equatable, Codable {
         var starved: [MemberID: Set<MemberID>] = [:]
         for partition in diagnoses.withProgress {
             guard let leader = partition.group.leader else { continue }
+            if !partition.upcomingVoters.isEmpty { senders.append(leader) }
             for progress in partition.progress where progress.state == .advancing {
                 serving.insert(leader)
                 busyLinks.append(Link(leader, progress.member))
@@ -43,11 +48,46 @@ struct ReplicationFlows: Equatable, Codable {
             }
         }
         (busyLinks, blockedLinks) = (busyLinks.sorted().withoutRepetitions, blockedLinks.sorted().withoutRepetitions)
+        senders.sort()
+        doubtfulLinks = Self.doubtfulLinks(among: diagnoses.withProgress, serving: serving)
         guard !DiagnosisMutant.blamesFollowersForLeaders.isActive else { return }
         let witnesses = DiagnosisMutant.blamesLeadersForOneFollower.isActive ? 1 : 2
         starvingLeaders = suspects.sorted().withoutRepetitions.filter { leader in
             !serving.contains(leader) && starved[leader]?.count ?? 0 >= witnesses
         }
+    }
+
+    /// A stall is the follower's if its leader serves another one, or if it gets nothing from a second leader either.
+    private static func doubtfulLinks(among partitions: [Diagnosis], serving: Set<MemberID>) -> [Link] {
+        var stalls: [(leader: MemberID, follower: MemberID)] = []
+        var firstLeaders: [MemberID: MemberID] = [:]
+        var proven: Set<MemberID> = []
+        for partition in partitions {
+            guard let leader = partition.group.leader else { continue }
+            for progress in partition.progress where progress.state == .stalled {
+                let first = firstLeaders[progress.member] ?? leader
+                firstLeaders[progress.member] = first
+                stalls.append((leader, progress.member))
+                if first != leader || partition.followersInSync > 0 || serving.contains(leader) {
+                    proven.insert(progress.member)
+                }
+            }
+        }
+        return stalls.filter { !proven.contains($0.follower) }.map { Link($0.leader, $0.follower) }.sorted()
+            .withoutRepetitions
+    }
+
+    /// Whether a replica has stalled, and its leader may as well be the cause.
+    func isCauseUnknown(of progress: ReplicaProgress, in partition: Diagnosis) -> Bool {
+        guard progress.state == .stalled, partition.followersInSync == 0, let leader = partition.group.leader else {
+            return false
+        }
+        return doubtfulLinks.element(Link(leader, progress.member), sortedBy: \.self) != nil
+    }
+
+    /// What one copy from a leader gets of a limit for all copies. Leaders share it equally.
+    func share(of limit: UInt64, for leader: MemberID) -> UInt64 {
+        limit / UInt64(max(1, senders.withoutRepetitions.count * senders.count { $0 == leader }))
     }
 
     /// Whether a replica advances between two brokers, in either direction. Its data may hold up all other replicas

@@ -72,6 +72,8 @@ extension Situation {
     /// Whether a copy to a member is not worth waiting for: its broker has been gone for longer than a start takes.
     func isLostAsTarget(_ entry: Roster.Entry) -> Bool {
         guard !entry.isPresent else {
+            // A broker whose polls time out has not provably stopped: the copy itself may fill its link.
+            if entry.standing.isSlow, !isGivenUp(entry) { return false }
             return brokerGoneSince(entry).map { $0 + configuration.startPatience <= now } ?? false
         }
         // A broker whose replicas are all still catching up is not seen as healthy, but their leaders reach it.

@@ -150,6 +150,9 @@ private struct Advisor {
         case .replicaStalled:
             guard case .node(let node) = hold.subject else { return [] }
             return [restart(of: node)]
+        case .replicationStalled:
+            return manual(
+                "read the logs of both brokers, and check that the follower can reach the leader's replication port")
         case .leaderStalled:
             guard case .node(let node) = hold.subject else { return [] }
             let advice = "check that the other brokers can reach the replication port of \(node), and read its log"

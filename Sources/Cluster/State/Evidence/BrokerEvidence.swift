@@ -105,12 +105,12 @@ extension BrokerEvidence {
         return verdict == .inSync && isOutdated ? .inSync : .catchingUp
     }
 
-    /// Whether the group still hears a member whose own polls time out.
+    /// Whether the group still hears a member whose own polls time out, or no agent can tell.
     private func isOnlySlow(
         _ id: MemberID, verdict: ReplicaCondition?, in group: GroupConfiguration, _ row: ReplicaTable.Row
     ) -> Bool {
         if StateMutant.takesSlowForMissing.isActive { return false }
-        guard verdict == nil else { return true }
+        guard verdict == nil, row.holders.indices.contains(where: { isHeard($0, in: row) }) else { return true }
         return group.leader == id
             && row.holders.indices.contains { isHeard($0, in: row) && row.holders[$0].report.group.leader == id }
     }

@@ -42,6 +42,7 @@ package struct PartitionTally {
         let slow = view.members.filter { $0.member.state == .alive && $0.troubles.isSlow }.map(\.member.id)
         total = view.partitions.count
         var buffer: [GroupStanding<MemberID>.Voter] = []
+        var unheard: [GroupStanding<MemberID>] = []
         // By index, because copying each partition would be slow.
         for index in view.partitions.indices {
             let factor = view.partitions[index].replicationFactor
@@ -55,8 +56,16 @@ package struct PartitionTally {
                     unreached[voter.node, default: (view.partitions[index].id, 0)].count += 1
                 }
             }
-            if group.phase == .established { count(slow.isEmpty ? group : group.presumingInSync(slow)) }
+            guard group.phase == .established else { continue }
+            if !slow.isEmpty, group.reached == 0 {
+                unheard.append(group)
+            } else {
+                count(slow.isEmpty ? group : group.presumingInSync(slow))
+            }
         }
+        // Only the leaders of other partitions can tell whether the slow brokers of these have hung.
+        let unmissed = slow.filter { unreached[$0] == nil }
+        for group in unheard { count(group.presumingInSync(unmissed)) }
     }
 
     private mutating func count(_ group: GroupStanding<MemberID>) {

@@ -9,7 +9,7 @@ extension Hold {
         case uncoordinated, waitingForMembers, uncertain, invalidInput, paused, rolledBack, stabilizing, recoverDelay
         case massFailure, minority, unconfirmed, maintenance, flapping, drainLate, successorMissing, cancelled
         case allCancelled, brokerSilent, unreported, avoided, rollingBack, agentMissing, refused, stalled, arriving
-        case starving, unmeasured
+        case starving, unmeasured, stalledLink
     }
 
     /// One part of a hold.
@@ -59,6 +59,8 @@ extension Hold {
             (.refused, [.name(name), .partition(partition), .text(text), .until(until)])
         case .stalled(let name, let partitions, let until):
             (.stalled, [.name(name), .members(partitions), .perhapsUntil(until)])
+        case .stalledLink(let name, let leader, let partitions):
+            (.stalledLink, [.name(name), .name(leader), .members(partitions)])
         case .starving(let name, let partitions): (.starving, [.name(name), .members(partitions)])
         case .unmeasured(let name, let partitions): (.unmeasured, [.name(name), .members(partitions)])
         case .arriving(let name, let example): (.arriving, [.name(name), .text(example)])

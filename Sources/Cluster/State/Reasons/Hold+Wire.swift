@@ -97,6 +97,9 @@ extension Hold {
             self = .stalled(
                 name: try reader.readText(), partitions: try NameList(from: &reader),
                 until: try reader.readFlag() ? try reader.readFuture() : nil)
+        case .stalledLink:
+            self = .stalledLink(
+                name: try reader.readText(), leader: try reader.readText(), partitions: try NameList(from: &reader))
         case .starving: self = .starving(name: try reader.readText(), partitions: try NameList(from: &reader))
         case .unmeasured: self = .unmeasured(name: try reader.readText(), partitions: try NameList(from: &reader))
         case .arriving: self = .arriving(name: try reader.readText(), example: try reader.readText())

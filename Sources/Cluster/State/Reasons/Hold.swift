@@ -51,6 +51,8 @@ enum Hold: Hashable, Codable {
     case refused(name: String, PartitionID, String, until: Instant)
     /// Replicas on a running broker make no progress. With a time, the next of them is rebuilt then.
     case stalled(name: String, partitions: NameList, until: Instant?)
+    /// Replicas on a running broker make no progress, and their leader may as well be the cause.
+    case stalledLink(name: String, leader: String, partitions: NameList)
     /// A leader serves none of its followers.
     case starving(name: String, partitions: NameList)
     /// Replicas on a running broker show no progress, and its adapter cannot tell whether they make any.
@@ -171,6 +173,10 @@ enum Hold: Hashable, Codable {
             return HoldCode.replicaStalled.reason(
                 "replication of \(partitions.text) to \(name) has stalled, although that broker is running"
                     + (until == nil ? "" : "; after the recovery delay, Muster looks for a node to rebuild it on"))
+        case .stalledLink(let name, let leader, let partitions):
+            return HoldCode.replicationStalled.reason(
+                "replication of \(partitions.text) from \(leader) to \(name) has stalled; either broker may be the cause"
+            )
         case .starving(let name, let partitions):
             return HoldCode.leaderStalled.reason(
                 "the leader \(name) replicates \(partitions.text) to no follower, so nothing is rebuilt or copied from it"

@@ -22,6 +22,7 @@ package enum HoldCode: String, RuleCode {
     case agentMissing = "agent-missing"
     case targetRefused = "target-refused"
     case replicaStalled = "replica-stalled"
+    case replicationStalled = "replication-stalled"
     case replicasArriving = "replicas-arriving"
     case leaderStalled = "leader-stalled"
     case progressUnknown = "progress-unknown"
@@ -33,7 +34,7 @@ package enum HoldCode: String, RuleCode {
         case .noQuorum, .noCoordinator, .waitingForMembers, .invalidInput, .recoverDelay, .massFailure,
             .unconfirmedDeath, .maintenance, .flapping, .drainLate, .successorMissing, .brokerSilent,
             .replicasUnreported, .targetAvoided, .agentMissing, .targetRefused, .replicaStalled, .leaderStalled,
-            .progressUnknown:
+            .replicationStalled, .progressUnknown:
             false
         }
     }
