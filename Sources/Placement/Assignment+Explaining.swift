@@ -114,7 +114,15 @@ extension Draft {
                 return (domain, limit)
             }
         }
-        return nil
+        // The replicas that are still lacking may all be needed elsewhere.
+        let (kind, home) = (Int(catalog.class[partition]), topology.home[node])
+        guard hasFloors(partition), !holds(partition, Int32(node)), census(of: partition).all < limits.limit(kind, 0),
+            !sparesFloors(kind, slots.span.extracting(range(partition)), adding: Int(home), without: Self.none)
+        else { return nil }
+        let crowded = topology.chain[node * topology.depth..<(node + 1) * topology.depth].last {
+            $0 >= 0 && !others(partition, than: node, in: $0).isEmpty
+        }
+        return crowded.map { ($0, Int32(others(partition, than: node, in: $0).count)) }
     }
 
     /// The other nodes in a domain on which a replica stays.

@@ -30,7 +30,7 @@ public struct Assignment: Sendable {
         for (position, rank) in ranks.enumerated() where position == 0 || ranks[position - 1] != rank {
             topics[sorted[position].id.topic] = rank
         }
-        draft = try Self.draft(Topology(nodes), sorted, ranks, count, policy)
+        draft = try Self.draft(Topology(nodes, policy), sorted, ranks, count, policy)
     }
 
     private static func draft(

@@ -197,7 +197,8 @@ extension Draft {
     private func canMove(_ slot: Int, to node: Int32) -> Bool {
         let partition = Int(slotPartition[slot])
         return hasRoom(partition, in: Int(topology.home[Int(node)]), leaving: slots[slot]) && !holds(partition, node)
-            && permits(partition, Int(node)) && !isFixed(partition, Int(slots[slot]))
+            && permits(partition, Int(node)) && !avoids(partition, Int(node))
+            && !isFixed(partition, Int(slots[slot]))
     }
 
     /// Whether the nodes of two slots have the capacity to exchange their replicas.

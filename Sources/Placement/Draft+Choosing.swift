@@ -12,6 +12,7 @@ extension Draft {
     /// Whether the domains of `group` have room for a replica of a partition, after the replica on `leaving` is gone.
     @inline(__always)
     func hasRoom(_ partition: Int, in group: Int, leaving: Int32) -> Bool {
+        if hasFloors(partition) { return hasRoomAboveFloors(partition, in: group, leaving: leaving) }
         let depth = topology.depth
         var harm = 0
         for level in 0..<depth {
@@ -93,7 +94,7 @@ extension Draft {
     /// The domain with room that lacks most, even if none of its nodes can take the replica; -1: none.
     @inline(__always)
     private func bestGroup(for partition: Int, leaving: Int32, below bound: Bound) -> Int {
-        if topology.isFlat, rules.isEmpty, leaving < 0 || !isOverfull[partition] {
+        if topology.isFlat, rules.isEmpty, !hasFloors(partition), leaving < 0 || !isOverfull[partition] {
             return bestFlatGroup(for: partition, leaving: leaving, below: bound)
         }
         var best = -1
@@ -106,7 +107,7 @@ extension Draft {
         return best
     }
 
-    /// The same for clusters with only one level and no rules, which most are.
+    /// The same for clusters with only one level, no rules and no floors, which most are.
     ///
     /// The better domain is unpredictable, so nothing branches on it. The short ones are predictable.
     @inline(__always)
@@ -434,7 +435,8 @@ extension Draft {
         var best = Self.none
         var bestHarm = Int.max
         var bestIsOld = false
-        for node in topology.members
+        let others = openLastResorts(partition)
+        for node in others.isEmpty ? topology.members : topology.members + others
         where !holds(partition, node) && (isOpen(partition, Int(node)) || former.contains(node)) {
             let harm = harm(partition, on: node)
             let isOld = hadReplica(of: partition, on: node)
@@ -449,14 +451,16 @@ extension Draft {
         return best
     }
 
-    /// How many domains of a node are already full of a partition.
+    /// How many domains of a node are already full of a partition, less those that are below their floor.
     func harm(_ partition: Int, on node: Int32) -> Int {
         let depth = topology.depth
         var harm = 0
         for level in 0..<depth {
             let domain = topology.chain[Int(node) * depth + level]
             if domain < 0 { break }
-            if count(of: partition, in: domain, level) >= limit(partition, domain) { harm += 1 }
+            let count = count(of: partition, in: domain, level)
+            if count >= limit(partition, domain) { harm += 1 }
+            if count < limits.floor(Int(catalog.class[partition]), Int(domain)) { harm -= 1 }
         }
         return harm
     }

@@ -51,8 +51,8 @@ extension Draft {
         return faults
     }
 
-    /// By how much a partition exceeds its limits, over all domains. A node that holds it twice counts as well.
-    /// Replicas that cannot stay do not count.
+    /// By how much a partition exceeds its limits and misses its floors, over all domains. A node that holds it twice
+    /// counts as well. Replicas that cannot stay do not count.
     func excess(_ partition: Int) -> Int { excess(partition, slots.span.extracting(range(partition))) }
 
     /// The same if these nodes held it; -1 stands for no node.
@@ -75,7 +75,7 @@ extension Draft {
                 if rank > limits.limit(kind, Int(domain)) { excess += 1 }
             }
         }
-        return excess
+        return limits.hasFloors[kind] ? excess + shortfall(partition, holders) : excess
     }
 
     /// Whether two of these nodes are in the same outermost domain.
@@ -157,7 +157,7 @@ extension Draft {
     @inline(__always)
     func isOpen(_ partition: Int, _ node: Int) -> Bool {
         if !isConstrained { return true }
-        return permits(partition, node)
+        return permits(partition, node) && !avoids(partition, node)
             && (used.isEmpty || used[node] + catalog.bytes[partition] <= topology.capacity[node])
     }
 
@@ -166,7 +166,8 @@ extension Draft {
     func isBound(_ partition: Int, _ node: Int) -> Bool {
         !topology.receives[node]
             || (isConstrained
-                && (isPinned(partition, node) || isKept(partition) || isTolerated(partition, node)))
+                && (isPinned(partition, node) || isKept(partition) || isTolerated(partition, node)
+                    || isIndispensable(partition, node)))
     }
 
     /// Whether a replica does not move for balance: it has to stay, or it exists and its topic is left out of

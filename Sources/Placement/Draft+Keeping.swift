@@ -15,6 +15,12 @@ extension Draft {
     /// - Returns: The partitions for `keep`.
     mutating func begin() -> [Reduction] {
         isConstrained = !rules.isEmpty || topology.hasCapacities || !catalog.isUnbalanced.isEmpty
+        if !rules.reluctance.isEmpty || !topology.lastResorts.isEmpty {
+            accepted = [UInt8](repeating: 0, count: catalog.count)
+        }
+        if !topology.expected.isEmpty {
+            (awaited, isConstrained) = ([Int32](repeating: Self.none, count: catalog.count), true)
+        }
         ledBefore = led
         for node in 0..<topology.count where topology.nodes[node].state == .maintenance {
             var partition = leaderLists.first[node]
@@ -99,10 +105,17 @@ extension Draft {
                     guard topology.receives[node] else { return Int64(heldBefore[node]) }
                     guard !rules.isEmpty else { return partitions }
                     var most: Int64 = 0
-                    for (number, kind) in catalog.classes.enumerated()
-                    where rules.permits[Int(kind.rules) * topology.count + node] { most += active[number] }
-                    return most
-                }))
+                    var isAvoided = false
+                    for (number, kind) in catalog.classes.enumerated() {
+                        let place = Int(kind.rules) * topology.count + node
+                        if !rules.reluctance.isEmpty, rules.reluctance[place] > 0 {
+                            isAvoided = true
+                        } else if rules.permits[place] {
+                            most += active[number]
+                        }
+                    }
+                    return isAvoided ? min(partitions, most + Int64(heldBefore[node])) : most
+                }, domainFloor: limits.floors { active[$0] }))
         leaderShares = Self.leaderShares(topology, of: partitions, held: shares.high)
     }
 
@@ -112,8 +125,10 @@ extension Draft {
     /// - Parameter permitted: counts the nodes that hold it and that the rules permit.
     @inline(__always)
     func wantedReplicas(_ partition: Int, _ permitted: Census) -> Int32 {
-        let possible = min(
-            catalog.factor[partition], limits.receivers[Int(catalog.class[partition])] + permitted.fixed)
+        var possible = min(catalog.factor[partition], limits.receivers[Int(catalog.class[partition])] + permitted.fixed)
+        if possible < catalog.factor[partition] {
+            possible = min(catalog.factor[partition], possible + spareNodes(partition))
+        }
         if purposes.isEverything { return possible }
         return wantedForPurposes(partition, possible: possible, staying: permitted.keeping)
     }
@@ -163,8 +178,8 @@ extension Draft {
     /// Removes the replicas that may not stay: those on nodes that do not keep theirs, those that a rule forbids, and
     /// those beyond the limits of the domains or the wanted number.
     ///
-    /// Any set of replicas within the limits can be completed within them. So nothing that is kept here has to move
-    /// later for the sake of the spread.
+    /// Any set of replicas that `hasRoom` admits can be completed. So nothing that is kept here has to move later for
+    /// the sake of the spread.
     ///
     /// - Parameter reductions: the partitions that cannot keep all their replicas, from `begin`.
     mutating func keep(_ reductions: [Reduction]) {
@@ -233,7 +248,8 @@ extension Draft {
     }
 
     private mutating func reserve(_ partition: Int, on node: Int) {
-        guard topology.receives[node], !permits(partition, node), !isTolerated(partition, node) else { return }
+        let mayReceive = topology.receives[node] || topology.lastResorts.contains(Int32(truncatingIfNeeded: node))
+        guard mayReceive, !permits(partition, node), !isTolerated(partition, node) else { return }
         used[node] += catalog.bytes[partition]
         reserved.append((Int32(truncatingIfNeeded: partition), Int32(truncatingIfNeeded: node)))
     }

@@ -2,7 +2,7 @@ extension Draft {
     /// Fills the empty slots.
     ///
     /// A slot stays empty only if every node that may receive a replica of the partition has one, or has no free
-    /// capacity.
+    /// capacity, or if the replica waits for a better node.
     ///
     /// - Returns: The number of slots that were filled.
     @discardableResult
@@ -48,6 +48,10 @@ extension Draft {
     }
 
     private mutating func nodeForMissing(_ partition: Int, below bound: Bound, former: [Int32]) -> Int32 {
+        // With capacities, a better node may have got room since the partition's last replica was placed.
+        let reached = accepted.isEmpty ? 0 : accepted[partition]
+        if reached > 0 { accepted[partition] = 0 }
+        defer { if reached > 0 { accepted[partition] = max(accepted[partition], reached) } }
         let usual = bestNode(for: partition, leaving: Self.none, below: bound)
         if usual >= 0 { return usual }
         // Rare: no node that is short may hold this replica.
@@ -57,10 +61,7 @@ extension Draft {
             let node = bestNode(for: partition, leaving: Self.none, below: bound)
             if node >= 0 { return node }
         }
-        var node = leastHarmfulNode(for: partition, former: former)
-        // If the replica has to be beside another one anyway, the successor may as well have it.
-        let heir = heir(of: partition)
-        if heir >= 0, node < 0 || harm(partition, on: heir) <= harm(partition, on: node) { node = heir }
+        let node = lastResort(for: partition, former: former)
         // Without capacities, the cause is replicas that cannot move.
         if node >= 0 { isOverfull[partition] = true }
         return node

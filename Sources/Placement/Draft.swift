@@ -65,6 +65,11 @@ struct Draft {
     var frozen: PartitionSet
     /// Partitions that cannot respect the limits, because of pins, or of replicas on nodes that cannot give them up.
     var isOverfull: [Bool]
+    /// The raw value of the highest `Reluctance` that each partition has had to accept, or 0. Empty if no node is
+    /// avoided.
+    var accepted: [UInt8] = []
+    /// The node of `Policy.expected` for which each partition waits, or `none`. Empty if no node is expected.
+    var awaited: [Int32] = []
     /// How many replicas have to be copied for any balance: the missing ones, and those that exceed the limits.
     var forced = 0
     /// How many replicas are copied to successors. The rest of the plan treats them as if they were there already.
@@ -230,7 +235,7 @@ struct Draft {
     /// keeps a part of its capacity free, in thousandths.
     private func isWithinCapacities(reserving part: UInt32) -> Bool {
         let reserved = topology.reserving(part).capacity
-        return topology.members.map(Int.init)
+        return (topology.members + topology.lastResorts).map(Int.init)
             .allSatisfy { used[$0] <= (used[$0] > usedBefore[$0] ? reserved[$0] : topology.capacity[$0]) }
             && pending.members.allSatisfy { census(of: Int($0)).all >= wantedReadable(Int($0)) }
     }

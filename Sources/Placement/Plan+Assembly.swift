@@ -74,12 +74,17 @@ extension Plan {
         let kept = holders.count { draft.keepsReplica(partition, Int($0)) }
         let permitted = draft.permitted(draft.census(of: partition), of: partition)
         let isFull = Int(draft.wantedReplicas(partition, permitted)) > kept
+        let awaited = draft.awaited.isEmpty ? Draft.none : draft.awaited[partition]
+        let cause =
+            awaited < 0
+            ? ": no other node can take it"
+            : " until \(topology.nodes[Int(awaited)].id) is available: every other node is a worse place"
         let reasons =
             blocked.map { node in
                 let name = topology.nodes[Int(node)].id
                 return Reason(
                     rule: topology.keeps[Int(node)] ? "exclusion-blocked" : "drain-blocked",
-                    text: "\(name) keeps its replica: no other node can take it")
+                    text: "\(name) keeps its replica\(cause)")
             }
             + [Reason](
                 repeating: isFull

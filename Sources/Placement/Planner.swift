@@ -1,6 +1,6 @@
 /// Decides which node should hold each replica.
 ///
-/// The planner optimises in this order: rules and capacities; missing replicas; replicas that share a failure domain;
+/// The planner optimises in this order: rules and capacities; missing replicas; an even spread over failure domains;
 /// replicas per node; replicas of a topic per node (if data moves anyway); leaders per node; replicas copied; changes
 /// of leader; bytes copied. The counts are as even as possible: no exchange improves them. With `Policy.Solver.fast`
 /// the number of moves is near `Plan.lowerBound`, which the plan states too. With `exact` it is the least possible.

@@ -3,7 +3,7 @@
 struct Reasons {
     private enum Kind: Int, CaseIterable {
         case dead, leaving, excluded, full, over, receives, pinned, leaderGone, leaderOver, leaderExcluded
-        case succeeds
+        case succeeds, lastResort
 
         static let count = allCases.count
     }
@@ -117,7 +117,11 @@ struct Reasons {
             }
             change.forEachArriving { position in
                 let node = planned[position]
-                if !draft.isPinned(partition, Int(node)), !succeeded.contains(node) { say(.receives, node) }
+                if draft.isPinned(partition, Int(node)) || succeeded.contains(node) { return }
+                let isLastResort =
+                    !draft.accepted.isEmpty
+                    && (draft.reluctance(partition, Int(node)) > 0 || draft.topology.lastResorts.contains(node))
+                say(isLastResort ? .lastResort : .receives, node)
             }
         }
         if !current.isEmpty, !planned.isEmpty, current[0] != planned[0] {
@@ -287,6 +291,8 @@ struct Reasons {
             return held < draft.shares.high[node]
                 ? Reason(rule: "below-ideal", text: "\(id)\(place) holds \(held), its share is \(share)")
                 : Reason(rule: "exchange", text: "\(id)\(place) gives up another one instead, its share is \(share)")
+        case .lastResort:
+            return Reason(rule: "last-resort", text: "\(id) is avoided, but no better node is left")
         case .leaderGone:
             switch topology.nodes[node].state {
             case .dead: return Reason(rule: "leader-lost", text: "the leader \(id) is dead")
@@ -323,6 +329,8 @@ struct Reasons {
             var count: Int32 = 0
             for position in current.indices where isIn(domain, level, partition, current[position]) { count += 1 }
             if count > draft.limits.limit(kind, Int(domain)) { return level }
+            guard draft.limits.hasFloors[kind], count > max(1, draft.limits.floor(kind, Int(domain))) else { continue }
+            if draft.shortfall(partition, current) > 0 { return level }
         }
         return nil
     }
@@ -341,7 +349,7 @@ struct Reasons {
             .map { topology.nodes[Int($0)].id }
         let list = names.dropLast().joined(separator: ", ") + " and " + names[names.count - 1]
         let limit = draft.limits.limit(Int(draft.catalog.class[partition]), Int(domain))
-        return Reason(
-            rule: "rack-shared", text: "\(list) share \(topology.path[Int(domain)]), whose share is \(limit)")
+        let why = names.count > limit ? "whose share is \(limit)" : "while another failure domain has too few"
+        return Reason(rule: "rack-shared", text: "\(list) share \(topology.path[Int(domain)]), \(why)")
     }
 }

@@ -3,6 +3,11 @@
 ///
 /// Set 0 has no rules. The entry of a node is at `set * nodes + node`. The tables are empty if there are no rules.
 struct RuleSets {
+    private struct Effect: Hashable {
+        var demand: PlacementRule.Demand
+        var reluctance: Reluctance?
+    }
+
     /// The rules of each set, by their positions in the policy. The first of several rules with the same demand stands
     /// for all.
     private(set) var sets: [[Int]] = [[]]
@@ -20,6 +25,8 @@ struct RuleSets {
 
     /// Whether a node may hold a replica.
     private(set) var permits: [Bool] = []
+    /// The raw value of the highest reluctance of the soft rules against a node, or 0. Empty if no rule is soft.
+    private(set) var reluctance: [UInt8] = []
     /// Whether a node may lead.
     private(set) var permitsLeader: [Bool] = []
     /// Whether a node must hold a replica, and no other rule forbids it.
@@ -45,10 +52,11 @@ struct RuleSets {
     /// Sorts the rules by the partitions that they are for.
     init(_ rules: [PlacementRule]) {
         self.rules = rules
-        var known: [PlacementRule.Demand: Int] = [:]
+        var known: [Effect: Int] = [:]
         for (position, rule) in rules.enumerated() {
-            first.append(known[rule.demand] ?? position)
-            known[rule.demand] = first[position]
+            let effect = Effect(demand: rule.demand, reluctance: rule.reluctance)
+            first.append(known[effect] ?? position)
+            known[effect] = first[position]
             if rule.isPattern {
                 patterned.append(position)
             } else if let topic = rule.topic, let index = rule.index {
@@ -89,6 +97,7 @@ struct RuleSets {
         let count = topology.count
         permits = [Bool](repeating: true, count: sets.count * count)
         permitsLeader = permits
+        if rules.contains(where: { $0.reluctance != nil }) { reluctance = permits.map { _ in 0 } }
         pins = [Bool](repeating: false, count: sets.count * count)
         pinned = [[Int32]](repeating: [], count: sets.count)
         keeps = [Bool](repeating: false, count: sets.count)
@@ -99,7 +108,12 @@ struct RuleSets {
                     if let node = topology.numbers[id] { pins[number * count + Int(node)] = true }
                 case .exclude, .within:
                     for node in 0..<count where !rules[position].demand.permits(topology.nodes[node]) {
-                        permits[number * count + node] = false
+                        let place = number * count + node
+                        if let soft = rules[position].reluctance {
+                            reluctance[place] = max(reluctance[place], soft.rawValue)
+                        } else {
+                            permits[place] = false
+                        }
                     }
                 case .excludeLeader:
                     for node in 0..<count where !rules[position].demand.permitsLeader(topology.nodes[node]) {
@@ -111,7 +125,8 @@ struct RuleSets {
             }
             for node in 0..<count where pins[number * count + node] {
                 pinned[number].append(Int32(node))
-                // An exclusion overrides a pin.
+                // An exclusion overrides a pin, unless it is soft.
+                if !reluctance.isEmpty { reluctance[number * count + node] = 0 }
                 pins[number * count + node] = permits[number * count + node]
             }
         }

@@ -25,6 +25,8 @@ struct Shares {
         var weight: [Int64]
         /// The most that each node can hold.
         var nodeCapacity: [Int64]
+        /// The least that each domain holds, as far as its nodes can; empty: nothing.
+        var domainFloor: [Int64] = []
     }
 
     /// Shares for no nodes.
@@ -34,12 +36,36 @@ struct Shares {
     ///
     /// O(domains that fill up × (nodes + domains)). What does not fit is left over.
     init(of total: Int64, within limits: Limits) {
+        var (limits, isRaised) = (limits, [Bool](repeating: false, count: limits.parent.count))
+        self = Shares(of: total, within: limits, raised: isRaised)
+        guard !limits.domainFloor.isEmpty else { return }
+        func sums(_ amounts: [Int64]) -> [Int64] {
+            var sums = [Int64](repeating: 0, count: limits.parent.count)
+            for node in amounts.indices { sums[Int(limits.home[node])] += amounts[node] }
+            for domain in sums.indices.dropFirst().reversed() { sums[Int(limits.parent[domain])] += sums[domain] }
+            return sums
+        }
+        let floors = zip(limits.domainFloor, sums(limits.nodeCapacity)).map { min($0, $1) }
+        // A domain below its floor gets exactly that. This lowers the others, which may then be below theirs.
+        while true {
+            let held = sums(ideal)
+            guard
+                let domain = floors.indices.dropFirst()
+                    .first(where: { !isRaised[$0] && held[$0] < floors[$0] * Self.fraction })
+            else { return }
+            (isRaised[domain], limits.domainCapacity[domain]) = (true, floors[domain])
+            self = Shares(of: total, within: limits, raised: isRaised)
+        }
+    }
+
+    /// - Parameter raised: the domains that hold exactly their capacity.
+    private init(of total: Int64, within limits: Limits, raised: [Bool]) {
         let count = limits.home.count
         low = [Int32](repeating: 0, count: count)
         high = low
         ideal = [Int64](repeating: 0, count: count)
         for node in 0..<count where limits.weight[node] == 0 { set(node, limits.nodeCapacity[node], 1) }
-        var filling = Filling(limits)
+        var filling = Filling(limits, raised: raised)
         // A full domain is filled separately.
         var open: [(domain: Int, budget: Int64)] = [(0, min(total, limits.domainCapacity[0]))]
         while let (domain, budget) = open.popLast() {
@@ -66,6 +92,8 @@ struct Shares {
 /// The rising level in one domain of a `Shares` computation.
 private struct Filling {
     let limits: Shares.Limits
+    /// The domains that are full from the beginning.
+    let raised: [Bool]
     /// For each node the topmost full domain above it, or else the domain that is being filled; -1 for nodes outside.
     var stop: [Int]
     /// Whether a node holds as much as it can.
@@ -73,8 +101,9 @@ private struct Filling {
     /// The topmost domains that are full.
     var fullDomains: [Int] = []
 
-    init(_ limits: Shares.Limits) {
+    init(_ limits: Shares.Limits, raised: [Bool]) {
         self.limits = limits
+        self.raised = raised
         stop = [Int](repeating: -1, count: limits.home.count)
         isFull = [Bool](repeating: false, count: limits.home.count)
     }
@@ -84,7 +113,7 @@ private struct Filling {
     mutating func level(of top: Int, budget: Int64) -> (amount: Int64, weight: Int64) {
         let domains = limits.parent.count
         var inside = [Bool](repeating: false, count: domains)
-        var full = inside
+        var full = raised
         inside[top] = true
         for domain in top + 1..<max(domains, top + 1) { inside[domain] = inside[Int(limits.parent[domain])] }
         for node in limits.home.indices where inside[Int(limits.home[node])] { isFull[node] = limits.weight[node] == 0 }
@@ -119,7 +148,7 @@ private struct Filling {
                     full[domain] = true
                     changed = true
                 }
-                held[Int(limits.parent[domain])] += min(held[domain], capacity)
+                held[Int(limits.parent[domain])] += raised[domain] ? capacity : min(held[domain], capacity)
             }
             if !changed { return (amount, weight) }
         }

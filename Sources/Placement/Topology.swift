@@ -27,6 +27,9 @@ struct Topology {
     let isLeaving: [Bool]
     /// The node that replaces each node; -1: none. Empty if no node is replaced.
     let successor: [Int32]
+    /// `Policy.lastResorts` and `Policy.expected`, as far as they are cordoned or in maintenance.
+    let lastResorts: [Int32]
+    let expected: [Int32]
 
     /// The most bytes each node can hold.
     private(set) var capacity: [UInt64]
@@ -46,6 +49,8 @@ struct Topology {
     let homeBit: [UInt64]
     /// The parent of each domain; -1 for the root.
     let parent: [Int32]
+    /// How many domains are above each domain, the root included.
+    let levels: [Int32]
     /// `domainChain[domain * depth + level]`: like `chain`, for a domain.
     let domainChain: [Int32]
     /// The name of each domain, joined with `/`; empty for the root.
@@ -70,6 +75,12 @@ struct Topology {
     /// The number of domains, the root included.
     var domains: Int { parent.count }
 
+    /// Whether a node is in a domain, at any level below it. The empty slot -1 is nowhere.
+    @inline(__always)
+    func contains(_ node: Int32, in domain: Int) -> Bool {
+        node >= 0 && (domain == 0 || Int(chain[Int(node) * depth + Int(levels[domain]) - 1]) == domain)
+    }
+
     /// How many named domains two nodes share, counted from the outermost.
     func sharedLevels(_ a: Int32, _ b: Int32) -> Int {
         (0..<depth).prefix { level in
@@ -81,7 +92,7 @@ struct Topology {
     /// Numbers the nodes, which may be in any order, and builds the tree.
     ///
     /// - Throws: `PlacementError.duplicateNode`.
-    init(_ nodes: [Node]) throws(PlacementError) {
+    init(_ nodes: [Node], _ policy: Policy) throws(PlacementError) {
         let sorted = nodes.sorted { $0.id.utf8.lexicographicallyPrecedes($1.id.utf8) }
         var numbers = [String: Int32](minimumCapacity: sorted.count)
         for (number, node) in sorted.enumerated() {
@@ -91,6 +102,7 @@ struct Topology {
         var chain = [Int32](repeating: -1, count: sorted.count * depth)
         var home: [Int32] = []
         var parent: [Int32] = [-1]
+        var levels: [Int32] = [0]
         var path = [""]
         var known: [DomainKey: Int32] = [:]
         for (number, node) in sorted.enumerated() {
@@ -102,6 +114,7 @@ struct Topology {
                 } else {
                     path.append(domain == 0 ? name : path[Int(domain)] + "/" + name)
                     parent.append(domain)
+                    levels.append(Int32(level + 1))
                     domain = Int32(parent.count - 1)
                     known[key] = domain
                 }
@@ -123,6 +136,15 @@ struct Topology {
         self.isLeaving = sorted.map { $0.state == .maintenance }
         let hasSuccessors = sorted.contains { $0.successor != nil }
         self.successor = hasSuccessors ? sorted.map { $0.successor.flatMap { numbers[$0] } ?? -1 } : []
+        func cordoned(_ names: [String]) -> [Int32] {
+            names.compactMap { numbers[$0] }.sorted().filter {
+                let node = sorted[Int($0)]
+                return [.cordoned, .maintenance].contains(node.state) && node.weight > 0
+                    && !successors.contains(node.id)
+            }
+        }
+        self.lastResorts = cordoned(policy.lastResorts)
+        self.expected = cordoned(policy.expected)
         self.capacity = sorted.map { $0.capacity ?? .max }
         self.hasCapacities = sorted.contains { $0.capacity != nil }
         self.depth = depth
@@ -137,8 +159,9 @@ struct Topology {
         self.home = home
         self.homeBit = [0] + home.map { 1 &<< UInt64($0) }
         self.parent = parent
+        self.levels = levels
         self.path = path
-        self.domainChain = Self.chains(parent: parent, depth: depth)
+        self.domainChain = Self.chains(parent: parent, levels: levels, depth: depth)
 
         var live = [Int32](repeating: 0, count: parent.count)
         var memberStart = [Int32](repeating: 0, count: parent.count + 1)
@@ -192,14 +215,12 @@ struct Topology {
         return weights
     }
 
-    private static func chains(parent: [Int32], depth: Int) -> [Int32] {
+    private static func chains(parent: [Int32], levels: [Int32], depth: Int) -> [Int32] {
         var chains = [Int32](repeating: -1, count: parent.count * depth)
-        var levels = [Int](repeating: 0, count: parent.count)
         for domain in parent.indices.dropFirst() {
-            let above = Int(parent[domain])
-            levels[domain] = levels[above] + 1
-            for level in 0..<levels[above] { chains[domain * depth + level] = chains[above * depth + level] }
-            chains[domain * depth + levels[above]] = Int32(domain)
+            let (above, last) = (Int(parent[domain]), Int(levels[domain]) - 1)
+            for level in 0..<last { chains[domain * depth + level] = chains[above * depth + level] }
+            chains[domain * depth + last] = Int32(domain)
         }
         return chains
     }

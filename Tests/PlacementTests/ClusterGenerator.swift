@@ -139,6 +139,28 @@ extension Cluster {
         }
     }
 
+    /// The same cluster with soft exclusions of some nodes, and with some cordoned nodes as a last resort or expected
+    /// back.
+    func avoidingNodes(seed: UInt64, usesCordoned: Bool) -> Cluster {
+        var (random, copy) = (SplitMix(seed: ~seed), self)
+        for _ in 0..<random.draw(1...4) {
+            var rule = PlacementRule(
+                topic: random.chance(60) ? "t\(random.draw(0...2))" : nil,
+                .exclude(nodes.filter { _ in random.chance(30) }.map { .node($0.id) }))
+            rule.reluctance = Reluctance.allCases[random.draw(0...2)]
+            copy.policy.rules.append(rule)
+        }
+        for index in nodes.indices where usesCordoned && nodes[index].state == .up && random.chance(25) {
+            copy.nodes[index].state = .cordoned
+            if random.chance(50) {
+                copy.policy.lastResorts.append(nodes[index].id)
+            } else {
+                copy.policy.expected.append(nodes[index].id)
+            }
+        }
+        return copy
+    }
+
     private mutating func addRules(_ random: inout SplitMix) {
         for _ in 0..<random.draw(1...3) {
             let selectors: [PlacementRule.Selector] = (0..<random.draw(1...2)).map { _ in

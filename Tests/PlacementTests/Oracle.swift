@@ -28,34 +28,60 @@ struct Oracle {
 
     private func isLive(_ node: Node) -> Bool { [.up, .cordoned, .maintenance].contains(node.state) }
 
-    /// The fair maximum per domain, by the path's prefix.
-    func limits(factor: Int) -> [[String]: Int] {
-        var limits: [[String]: Int] = [:]
-        func share(_ prefix: [String], _ total: Int) {
-            limits[prefix] = total
-            let below = cluster.nodes.filter { isLive($0) && $0.domain.starts(with: prefix) }
-            var sizes: [[String]: Int] = [:]
-            for node in below where node.domain.count > prefix.count {
-                sizes[Array(node.domain.prefix(prefix.count + 1)), default: 0] += 1
+    /// The fair numbers of replicas per domain, by the path's prefix. They begin at 0 if every complete partition within
+    /// the maxima has the minima anyway.
+    func limits(factor: Int) -> [[String]: ClosedRange<Int>] {
+        var limits: [[String]: ClosedRange<Int>] = [:]
+        var areMinimaImplied = true
+        let live = cluster.nodes.filter(isLive)
+        func share(_ prefix: [String], _ totals: ClosedRange<Int>) {
+            limits[prefix] = totals
+            let below = live.filter { $0.domain.starts(with: prefix) }
+            let direct = below.count { $0.domain == prefix }
+            let children = Array(Set(below.filter { $0.domain != prefix }.map { Array($0.domain[...prefix.count]) }))
+            let members = children.map { child in below.filter { $0.domain.starts(with: child) } }
+            // Every way to divide the replicas among the children, and last the nodes without a further domain.
+            var ways: [[Int]] = [[]]
+            for size in members.map(\.count) + repeatElement(1, count: direct) {
+                ways = ways.flatMap { way in (0...size).map { way + [$0] } }
+                    .filter { $0.reduce(0, +) <= totals.upperBound }
             }
-            let direct = below.count { $0.domain.count == prefix.count }
-            var level = 0
-            while sizes.values.reduce(0, { $0 + min($1, level) }) + min(direct, level * direct) < total { level += 1 }
-            for (child, size) in sizes { share(child, min(size, level)) }
+            // The most even ones, and among them those with the fewest replicas that have to share a rack.
+            func cost(_ way: [Int]) -> [Int] {
+                [
+                    way.reduce(0) { $0 + $1 * $1 },
+                    zip(way, members).reduce(0) { $0 + max(0, $1.0 - Set($1.1.map(\.domain)).count) },
+                ]
+            }
+            let best = totals.flatMap { total in
+                let possible = ways.filter { $0.reduce(0, +) == total }
+                let least = possible.map(cost).min { $0.lexicographicallyPrecedes($1) }
+                return possible.filter { cost($0) == least }
+            }
+            let ranges = children.indices.map { child in best.map { $0[child] }.min()!...best.map { $0[child] }.max()! }
+            let most = ranges.reduce(direct) { $0 + $1.upperBound }
+            for (child, range) in zip(children, ranges) {
+                if range.lowerBound > max(0, totals.lowerBound - most + range.upperBound) { areMinimaImplied = false }
+                share(child, range)
+            }
         }
-        share([], min(factor, cluster.nodes.count(where: isLive)))
-        return limits
+        share([], min(factor, live.count)...min(factor, live.count))
+        limits[[]] = nil
+        return areMinimaImplied ? limits.mapValues { 0...$0.upperBound } : limits
     }
 
-    func excess(_ holders: [Int], _ limits: [[String]: Int]) -> Int {
-        var counts: [[String]: Int] = [:]
-        for holder in holders {
-            let node = cluster.nodes[holder]
-            for depth in 1...max(1, node.domain.count) where depth <= node.domain.count {
-                counts[Array(node.domain.prefix(depth)), default: 0] += 1
-            }
+    /// How far some replicas are from the fair numbers.
+    func excess(_ holders: [Int], _ limits: [[String]: ClosedRange<Int>]) -> Int {
+        limits.reduce(0) { sum, limit in
+            let count = holders.count { cluster.nodes[$0].domain.starts(with: limit.key) }
+            return sum + max(0, count - limit.value.upperBound) + max(0, limit.value.lowerBound - count)
         }
-        return counts.reduce(0) { $0 + max(0, $1.value - limits[$1.key]!) }
+    }
+
+    /// How much the soft rules object to a new replica on a node.
+    private func reluctance(_ id: PartitionID, _ node: Int) -> Int {
+        cluster.policy.rules.filter { ($0.topic ?? id.topic) == id.topic && ($0.index ?? id.index) == id.index }
+            .filter { !$0.demand.permits(cluster.nodes[node]) }.map { Int($0.reluctance?.rawValue ?? 0) }.max() ?? 0
     }
 
     /// The result that no plan can beat.
@@ -75,9 +101,12 @@ struct Oracle {
                 partition.replicationFactor)
             let draining = readable.count { cluster.nodes[$0].state == .draining }
             let size = min(partition.replicationFactor - fixed.count, receivers.count)
+            let reluctance = receivers.map { current.contains($0) ? 0 : self.reluctance(partition.id, $0) }
+            let unavoidable = reluctance.sorted().prefix(size).reduce(0, +)
             missing += max(0, partition.replicationFactor - fixed.count - size - draining)
             let limits = limits(factor: partition.replicationFactor)
-            var choices = subsets(size).map { set in (set, self.excess(set.map { receivers[$0] } + fixed, limits)) }
+            var choices = subsets(size).filter { set in set.reduce(0) { $0 + reluctance[$1] } == unavoidable }
+                .map { set in (set, self.excess(set.map { receivers[$0] } + fixed, limits)) }
             let least = choices.map(\.1).min() ?? 0
             choices.removeAll { $0.1 > least }
             excess += least

@@ -4,9 +4,11 @@ import Testing
 
 @Suite("Against an oracle that tries everything")
 struct OracleTests {
-    private func tiny(_ seed: UInt64) -> Cluster {
-        var cluster = Cluster.random(
-            seed: seed, Cluster.Variety(nodes: 1...6, partitions: 1...6, factors: 1...4, levels: 0...2))
+    private func tiny(
+        _ seed: UInt64,
+        _ variety: Cluster.Variety = Cluster.Variety(nodes: 1...6, partitions: 1...6, factors: 1...4, levels: 0...2)
+    ) -> Cluster {
+        var cluster = Cluster.random(seed: seed, variety)
         for index in cluster.nodes.indices where cluster.nodes[index].weight == 0 { cluster.nodes[index].weight = 1500 }
         // If there are too many replicas, and some are on nodes that receive nothing, the oracle does not judge which
         // ones go.
@@ -49,6 +51,20 @@ struct OracleTests {
             let (reached, possible) = (oracle.measure(plan), oracle.best())
             #expect(reached == possible, "seed \(seed)")
             #expect(plan.isOptimal && plan.lowerBound == possible.additions, "seed \(seed)")
+        }
+    }
+
+    @Test("The same with more replicas than failure domains, and with avoided nodes", arguments: [false, true])
+    func floors(avoidsNodes: Bool) throws {
+        let variety = Cluster.Variety(nodes: 6...9, partitions: 1...3, factors: 3...7, levels: 1...2)
+        for seed in (UInt64(0)..<600).sampled {
+            var cluster = tiny(seed, variety).solved(by: .exact)
+            if avoidsNodes { cluster = cluster.avoidingNodes(seed: seed, usesCordoned: false) }
+            let (plan, oracle) = (try cluster.plan(), Oracle(cluster))
+            let possible = oracle.best()
+            #expect(oracle.measure(plan) == possible, "seed \(seed)")
+            #expect(plan.isOptimal && plan.lowerBound == possible.additions, "seed \(seed)")
+            #expect(try cluster.solved(by: .fast).plan().lowerBound <= possible.additions, "seed \(seed)")
         }
     }
 

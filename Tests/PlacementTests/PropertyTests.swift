@@ -44,6 +44,23 @@ struct PropertyTests {
         }
     }
 
+    @Test("The same with more replicas than failure domains", arguments: Policy.Solver.allCases)
+    func manyReplicas(solver: Policy.Solver) {
+        let variety = Cluster.Variety(nodes: 5...16, factors: 4...9, levels: 1...3, hasRules: true, hasCapacities: true)
+        check(7000..<7300, variety) { try Soundness(cluster: $0.solved(by: solver)).violation() }
+    }
+
+    @Test(
+        "The same with nodes that are avoided or expected back",
+        arguments: [(Policy.Solver.fast, false), (.exact, false), (.fast, true)])
+    func avoidedNodes(solver: Policy.Solver, isByLoad: Bool) {
+        check(8000..<8300, Cluster.Variety(hasRules: true, hasCapacities: true, isByLoad: isByLoad)) { cluster in
+            let seed = UInt64(cluster.nodes.count * 100 + cluster.partitions.count)
+            return try Soundness(cluster: cluster.solved(by: solver).avoidingNodes(seed: seed, usesCordoned: true))
+                .violation()
+        }
+    }
+
     @Test("The order of the input does not matter", arguments: Policy.Solver.allCases)
     func order(solver: Policy.Solver) {
         check(0..<250, PropertyTests.everything) {

@@ -76,7 +76,9 @@ struct Soundness {
     }
 
     private func rules(for id: PartitionID) -> [PlacementRule] {
-        cluster.policy.rules.filter { ($0.topic ?? id.topic) == id.topic && ($0.index ?? id.index) == id.index }
+        cluster.policy.rules.filter {
+            $0.reluctance == nil && ($0.topic ?? id.topic) == id.topic && ($0.index ?? id.index) == id.index
+        }
     }
 
     private func mayHold(_ id: PartitionID, _ node: String) -> Bool {
@@ -94,7 +96,9 @@ struct Soundness {
         let receivers = Set(cluster.nodes.filter { $0.state == .up && $0.weight > 0 }.map(\.id))
         for move in plan.moves {
             for node in move.add {
-                if !receivers.contains(node) { return "\(node) receives \(move.partition)" }
+                if !receivers.contains(node), !cluster.policy.lastResorts.contains(node) {
+                    return "\(node) receives \(move.partition)"
+                }
                 if !mayHold(move.partition, node) { return "\(node) receives \(move.partition) against a rule" }
             }
         }
@@ -103,7 +107,9 @@ struct Soundness {
             let settled = partition.replicas.filter { state($0) != .dead && mayHold(partition.id, $0) }
             let forbidden = partition.replicas.filter { state($0) != .dead && !mayHold(partition.id, $0) }
             let free = receivers.filter { mayHold(partition.id, $0) && !partition.replicas.contains($0) }
-            if !forbidden.isEmpty, !free.isEmpty { return "\(partition.id) stays where it may not" }
+            if !forbidden.isEmpty, !free.isEmpty, cluster.policy.expected.isEmpty {
+                return "\(partition.id) stays where it may not"
+            }
             let fixed = settled.filter { !receivers.contains($0) }
             let pins = rules(for: partition.id).compactMap { rule in
                 if case .pin(let node) = rule.demand, receivers.contains(node), mayHold(partition.id, node) {

@@ -38,7 +38,8 @@ struct NodeLoads {
                 of: total / scale,
                 within: Shares.Limits(
                     parent: topology.parent, home: topology.home, domainCapacity: domainCapacity, weight: weights,
-                    nodeCapacity: nodeCapacity))
+                    nodeCapacity: nodeCapacity,
+                    domainFloor: role == .replica ? draft.limits.floors { loads.byClass[$0][part] / scale } : []))
             for node in shares.indices {
                 shares[node][part] = divided.ideal[node] * scale / Shares.fraction
                 if weights[node] > 0 { largestShare[part] = max(largestShare[part], shares[node][part]) }

@@ -111,6 +111,8 @@ struct TopicLimits {
             of: shape.items,
             within: Shares.Limits(
                 parent: topology.parent, home: topology.home, domainCapacity: domains, weight: weights,
-                nodeCapacity: nodes))
+                nodeCapacity: nodes,
+                domainFloor: role == .replica
+                    ? draft.limits.floors { kind in Int64(shape.classes.count { Int($0) == kind }) } : []))
     }
 }

@@ -30,6 +30,8 @@ public struct PlacementRule: Hashable, Codable, Sendable {
     public var demand: Demand
     /// Whether `topic` is a pattern, in which `*` stands for any text.
     package var isPattern = false
+    /// If set, `exclude` and `within` are soft: they move no replica, and only make new ones avoid those nodes.
+    package var reluctance: Reluctance?
 
     /// Creates a rule.
     public init(topic: String? = nil, index: Int? = nil, _ demand: Demand) {

@@ -63,6 +63,11 @@ public struct Policy: Hashable, Sendable {
     package var unbalancedTopics: [String] = []
     /// If there are any, a plan by load balances only with copies to these nodes.
     package var takers: [String] = []
+    /// Cordoned nodes that get a replica all the same if its partition has no other place, as ``Reluctance/doubtful``.
+    package var lastResorts: [String] = []
+    /// Nodes that are cordoned only for a moment. A replica that has to leave its node waits for one of them, rather
+    /// than go to a worse failure domain or to an avoided node.
+    package var expected: [String] = []
     /// What a plan by load does besides lowering the peaks.
     package var refinements: Refinements = [.lifting, .spreadingTopics]
 

@@ -4,7 +4,8 @@ public struct Score: Hashable, Sendable {
     public var missing: Int
     /// Replicas beyond the fair number in their failure domain, over all partitions and levels. The fair number is an
     /// even share among the domains with a node that keeps its replicas, rounded up. So three replicas in the only rack
-    /// are no excess.
+    /// are no excess. If these numbers alone would let a domain go short, as four replicas may leave one of three racks
+    /// empty, the replicas that a domain lacks of its share, rounded down, count too.
     public var spreadExcess: Int
     /// The largest difference in replica counts between two nodes of equal weight that are up.
     public var replicaSpread: Int

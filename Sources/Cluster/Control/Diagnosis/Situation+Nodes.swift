@@ -42,6 +42,19 @@ extension Situation {
         return node(hasLostBroker(entry) && !isOnlyLate ? .maintenance : .cordoned)
     }
 
+    /// A member that would be up for the planner if its broker's answers were not late, or if it were back from what
+    /// looks like a restart; nil for any other.
+    func expectedNode(for entry: Roster.Entry) -> Node? {
+        guard directives.order(for: entry.name, at: now) == nil, entry.isSelfDescribed, !entry.standing.isSpeaking,
+            !isGivenUp(entry), !isAvoided(entry), !hasNoRoom(entry), !entry.isSteppingAside
+        else { return nil }
+        let isLate = entry.isPresent && voting != .promoted && entry.contact != .unreached
+        let isRestarting = entry.isPresent ? !isLostAsTarget(entry) : awaitedUntil(entry) != nil
+        guard isLate || isRestarting, var node = node(for: entry, isTarget: true) else { return nil }
+        node.state = .cordoned
+        return node
+    }
+
     // MARK: - Room and racks
 
     /// Notes that a member has run out of room during a copy.

@@ -10,7 +10,9 @@ extension Coordinator {
     func trialPlan(in table: ReplicaTable) -> TrialPlan? {
         var trial = self
         trial.expectReports(in: table)
-        let input = trial.input(from: table)
+        var input = trial.input(from: table)
+        // To wait for a node is no shortfall.
+        input.basis.expected = []
         return (try? trial.plan(input.basis, for: [.recover, .spread, .drain])).map { (input, $0) }
     }
 

@@ -137,6 +137,10 @@ extension Coordinator {
         input.basis.constraints += situation.roster.diskFacts.flatMap { name, disks in
             disks.evicted.map { PlacementRule($0, .exclude([.node(name)])) }
         }
+        let isEmptying =
+            input.basis.nodes.contains { $0.state == .draining }
+            || situation.roster.diskFacts.contains { _, disks in !disks.evicted.isEmpty }
+        if isEmptying { input.basis.expected = situation.roster.entries.compactMap(situation.expectedNode) }
         input.basis.unbalancedTopics = situation.unbalancedTopics(among: input.basis.partitions)
         input.basis.refusedTargets =
             situation.refusedRules(among: input.basis.partitions)

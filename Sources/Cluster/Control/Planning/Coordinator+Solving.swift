@@ -27,78 +27,28 @@ extension Coordinator {
         }
     }
 
-    /// Makes a plan. The planner knows only disks, and upper limits for racks. So a move that exceeds another limit of
-    /// its node, or that leaves a rack without a replica, is sent elsewhere.
+    /// Makes a plan.
+    ///
+    /// The planner knows one capacity for each node. It does not know that a replica has to fit on one of the node's
+    /// disks, or that it counts against a broker's quotas with what it reserves. That is bin packing across the moves
+    /// of a plan, so a move that exceeds such a limit is sent elsewhere by another plan.
     ///
     /// - Throws: `PlacementError` if the input contradicts itself.
     func plan(
         _ basis: PlanBasis, for purposes: Set<Move.Class> = Set(Move.Class.allCases)
     ) throws(PlacementError) -> Plan {
         var basis = basis
-        var plan = try carefulPlan(basis, for: purposes)
+        let known = Set(basis.nodes.map(\.id))
+        basis.nodes += basis.expected.filter { !known.contains($0.id) }
+        var plan = try Coordinator.solve(basis, purposes)
         for _ in 0..<Self.mostRetries {
-            let rules = basis.rulesAgainstExceededLimits(in: plan) + basis.rulesAgainstVacatedRacks(in: plan)
+            let rules = basis.rulesAgainstExceededLimits(in: plan)
             // A partition without another place gets its misfit again.
             guard !Set(rules).isSubset(of: basis.refusedTargets) else { break }
             basis.refusedTargets += rules
-            plan = try carefulPlan(basis, for: purposes)
+            plan = try Coordinator.solve(basis, purposes)
         }
         return plan
-    }
-
-    /// Nodes on probation get a replica only for a partition that has no other place.
-    private func carefulPlan(_ basis: PlanBasis, for purposes: Set<Move.Class>) throws(PlacementError) -> Plan {
-        var plan: Plan = try promptPlan(basis, for: purposes)
-        guard !basis.avoided.isEmpty, !plan.refused.isEmpty, !PlanningMutant.hasNoLastResort.isActive else {
-            return plan
-        }
-        var trusting: PlanBasis = basis
-        for index in trusting.nodes.indices where basis.avoided.contains(basis.nodes[index].id) {
-            trusting.nodes[index].state = .up
-        }
-        if PlanningMutant.fillsNodesOnProbation.isActive { return try promptPlan(trusting, for: purposes) }
-        let stuck: Set<PartitionID> = Set(plan.refused.map(\.partition))
-        let copies: Int = plan.replicaMoves
-        plan.moves.removeAll { stuck.contains($0.partition) }
-        if !PlanningMutant.spendsCapacityTwice.isActive { trusting.assume(plan.moves) }
-        let other: Plan = try promptPlan(trusting, for: purposes.subtracting([.balance]))
-        for var move in other.moves where stuck.contains(move.partition) && move.class != .leader {
-            if move.leaderAfter.map(basis.avoided.contains) == true { move.keepLeader() }
-            plan.moves.append(move)
-        }
-        plan.refused = other.refused.filter { stuck.contains($0.partition) }
-        plan.lowerBound = max(0, plan.lowerBound + plan.replicaMoves - copies)
-        return plan
-    }
-
-    /// Nodes that are away get no replica if a lost replica would have to wait for them. A target that a broker has refused
-    /// is tried again only for a partition that has no other place.
-    private func promptPlan(_ basis: PlanBasis, for purposes: Set<Move.Class>) throws(PlacementError) -> Plan {
-        var basis = basis
-        var open = try Coordinator.solve(basis, purposes)
-        if !basis.refusedTargets.isEmpty {
-            let (demands, refused) = (basis.constraints, Set(open.refused.map(\.partition)))
-            basis.constraints = demands + basis.refusedTargets
-            open = try Coordinator.solve(basis, purposes)
-            let stuck = Set(open.refused.lazy.map(\.partition).filter { !refused.contains($0) })
-            if !stuck.isEmpty {
-                let isStuck = { (rule: PlacementRule) in
-                    stuck.contains(PartitionID(topic: rule.topic ?? "", index: rule.index ?? 0))
-                }
-                basis.constraints = demands + basis.refusedTargets.filter { !isStuck($0) }
-                open = try Coordinator.solve(basis, purposes)
-            }
-        }
-        let waits = open.moves.contains { move in
-            move.class == .recover && !move.remove.isEmpty && move.add.contains(where: basis.away.contains)
-        }
-        guard waits, !PlanningMutant.recoveriesWait.isActive else { return open }
-        var careful = basis
-        for index in careful.nodes.indices where basis.away.contains(basis.nodes[index].id) {
-            careful.nodes[index].state = .cordoned
-        }
-        let plan = try Coordinator.solve(careful, purposes)
-        return plan.after.missing <= open.after.missing && plan.refused.count <= open.refused.count ? plan : open
     }
 
     private static func solve(_ basis: PlanBasis, _ purposes: Set<Move.Class>) throws(PlacementError) -> Plan {
@@ -112,9 +62,11 @@ extension Coordinator {
 
     private static func policy(of basis: PlanBasis, _ purposes: Set<Move.Class>) -> Policy {
         var policy = Policy(
-            rules: basis.constraints, purposes: purposes,
+            rules: basis.constraints + basis.softRules, purposes: purposes,
             balanceReserve: PlanningMutant.fillsSmallNodes.isActive ? 0 : balanceReserve)
         policy.unbalancedTopics = basis.unbalancedTopics
+        policy.lastResorts = PlanningMutant.hasNoLastResort.isActive ? [] : basis.avoided
+        policy.expected = basis.expected.map(\.id)
         return policy
     }
 

@@ -29,6 +29,9 @@ struct PlanBasis: Equatable, Codable {
     var refusedTargets: [PlacementRule] = []
     /// Nodes that are away for a moment. They keep what they have, but no lost replica waits for them.
     var away: [String] = []
+    /// Nodes that can take nothing only for a moment, while replicas have to leave others. Those wait for them rather
+    /// than share a rack. They need not be among ``nodes``.
+    var expected: [Node] = []
     /// Partitions whose group cannot decide anything, or that exist and no member reports. In order.
     var refused: [Refusal] = []
     /// Partitions whose moves operators have cancelled; nil: all.
@@ -46,13 +49,20 @@ struct PlanBasis: Equatable, Codable {
     /// - Complexity: O(log partitions)
     func partition(_ id: PartitionID) -> Partition? { partitions.element(id, sortedBy: \.id) }
 
-    /// Treats some moves as done, so that another plan cannot use the same capacity.
-    mutating func assume(_ moves: [Move]) {
-        for move in moves {
-            let place: Int = partitions.partitioningIndex { $0.id >= move.partition }
-            guard place < partitions.count, partitions[place].id == move.partition else { continue }
-            partitions[place].replicas = partitions[place].replicas.filter { !move.remove.contains($0) } + move.add
-            _ = rooms.take(move.bytes, on: move.add)
+    /// The exclusions that hold unless a partition has no other place.
+    ///
+    /// - Complexity: O(rules), and O(replicas) while one node is dead and another is away.
+    var softRules: [PlacementRule] {
+        func soft(_ rule: PlacementRule, _ reluctance: Reluctance) -> PlacementRule {
+            var rule = rule
+            rule.reluctance = reluctance
+            return rule
         }
+        let refused = refusedTargets.map { soft($0, .refused) }
+        let dead = Set(nodes.lazy.filter { $0.state == .dead }.map(\.id))
+        guard !away.isEmpty, !dead.isEmpty, !PlanningMutant.recoveriesWait.isActive else { return refused }
+        let demand = PlacementRule.Demand.exclude(away.map { .node($0) })
+        let repaired = partitions.filter { $0.replicas.contains(where: dead.contains) }
+        return refused + repaired.map { soft(PlacementRule($0.id, demand), .delayed) }
     }
 }

@@ -26,16 +26,10 @@ enum PlanningMutant: String, Mutant {
     case recoveriesWait = "recoveries-wait"
     /// A node that failed to copy a replica gets the next copies too.
     case insistsOnFailed = "insists-on-failed"
-    /// If one partition has no other place, all of them may go to a node on probation.
-    case fillsNodesOnProbation = "fills-nodes-on-probation"
-    /// The plan that uses nodes on probation ignores the capacity that the other partitions' moves need.
-    case spendsCapacityTwice = "spends-capacity-twice"
     /// A replica stays missing although a node on probation could take it.
     case hasNoLastResort = "has-no-last-resort"
     /// Nothing is proposed or rebalanced until a flapping node has its leaders back.
     case waitsForFlappingNodes = "waits-for-flapping-nodes"
-    /// A move takes the last replica out of one rack, and puts a second one into another.
-    case vacatesRacks = "vacates-racks"
     /// A move waits for a member that was lost on the way.
     case waitsForTheLost = "waits-for-the-lost"
     /// Leaders are balanced although a former leader may soon be back.

@@ -1,8 +1,11 @@
 # A node is drained while the only broker of the free rack answers its polls late.
+#
+# Why this exists: the drain put the replica into an occupied rack, where it stayed.
 format: 1
-name: drain-avoids-a-slow-rack
+name: drain-waits-for-a-slow-rack
+about: A drain waits for the free rack, and ends once its broker answers in time.
 seeds: [1202873266]
-run: {warmup: 30s, until: 65s, ends: settled}
+run: {warmup: 30s, until: 180s}
 nodes:
   count: 5
   racks: 3
@@ -18,6 +21,10 @@ topics: |
 brokers: {like: rabbitmq, bandwidth: 10MB/s, snapshots: true}
 links: {default: {latency: {uniform: {min: 1ms, max: 10ms}}}}
 timeline:
-- {at: 42s, for: 172s, adapter-slow: {nodes: n3, polls: 15000ms}}
+- {at: 42s, for: 60s, adapter-slow: {nodes: n3, polls: 15000ms}}
 - {at: 47s, direct: {drain: n5}}
-expect: {always: [replicas-in-distinct-racks]}
+expect:
+  always: [replicas-in-distinct-racks]
+  eventually:
+  - {replicas: 0, at: n5, within: 60s, after: 102s}
+  - {replicas: 5, at: n3, within: 60s, after: 102s}
